@@ -111,6 +111,7 @@ def missing_files(text: str) -> list[str]:
     return list(dict.fromkeys(found))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("file", PAGES, ids=name)
 def test_links_and_paths_resolve(file):
     assert dead_links(TEXTS[file], file.parent) == []

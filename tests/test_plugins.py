@@ -10,6 +10,8 @@ import pytest
 from tests.systems.manual_examples import EXAMPLES, placed
 from tests.test_tidy import ROOT
 
+pytestmark = pytest.mark.proof
+
 
 def plugin(folder, name: str, group: str, module: str) -> None:
     """Write the metadata that pip installs for a package with one entry point."""
@@ -30,7 +32,6 @@ def examples():
     return {placed(source).rpartition("/")[2]: source for source in EXAMPLES}
 
 
-@pytest.mark.proof
 def test_plugin_protocol_runs_its_bundled_scenario(tmp_path, examples):
     (tmp_path / "token_ring" / "scenarios").mkdir(parents=True)
     (tmp_path / "token_ring" / "__init__.py").write_text(examples["token_ring.py"])
@@ -41,7 +42,6 @@ def test_plugin_protocol_runs_its_bundled_scenario(tmp_path, examples):
     assert done.returncode == 0 and "digest: " in done.stdout, done.stderr
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("name", ["shortest_expected_delay", "haproxy_leastconn"])
 def test_plugin_strategy_serves_requests(tmp_path, examples, name):
     (tmp_path / f"{name}.py").write_text(examples["shortest_expected_delay.py"].replace("shortest_expected_delay", name))
@@ -52,7 +52,6 @@ def test_plugin_strategy_serves_requests(tmp_path, examples, name):
     assert ("replaces the built-in one" in done.stderr) == (name == "haproxy_leastconn")
 
 
-@pytest.mark.proof
 def test_broken_plugin_is_named_in_error(tmp_path):
     (tmp_path / "broken.py").write_text("import nothing_of_the_kind\n")
     plugin(tmp_path, "broken-ring", "distviz.systems", "broken")

@@ -9,6 +9,8 @@ import pytest
 
 from tests.stack import WAIT_S, Stack, Visitor, wait_until
 
+pytestmark = pytest.mark.proof
+
 DOCUMENT = {"format": "distviz-scenario/1", "system": "paxos", "duration_s": 1}
 
 
@@ -17,7 +19,6 @@ def without_cookies(stack: Stack, path: str, **headers: str) -> dict:
         return json.load(response)
 
 
-@pytest.mark.proof
 def test_work_survives_another_client_and_a_new_secret_key(tmp_path):
     stack = Stack(tmp_path, DISTVIZ_WORKERS="1")
     del stack.environment["DISTVIZ_SINGLE_USER"]

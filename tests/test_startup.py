@@ -11,6 +11,8 @@ from tests.scenarios import digests
 from tests.systems.manual_examples import EXAMPLES, placed
 from tests.test_tidy import ROOT
 
+pytestmark = pytest.mark.slow
+
 SERVER_ONLY = {"distviz.settings", "celery", "redis", "django.db.models", "simulator.runs.models"}
 
 

@@ -7,8 +7,9 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import run_id, wait_until_done
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 @pytest.mark.usefixtures("no_autoplay")
 def test_staff_write_a_scenario_run_it_and_put_it_on_the_home_page(staff):
     page = staff

@@ -7,6 +7,8 @@ from tests.browser.page_api import posted
 from tests.browser.test_experiments import result
 from tests.systems.architecture.diagrams import at_rate, chain, clients, constant
 
+pytestmark = pytest.mark.proof
+
 
 def bakery() -> dict:
     """A diagram with user-chosen names, in which bread requests are cached and cake requests are not."""
@@ -44,7 +46,6 @@ def varied(page: Page, name: str, values: str) -> None:
     axis.get_by_label("Values", exact=True).fill(values)
 
 
-@pytest.mark.proof
 def test_experiment_reports_max_load_within_slo(page):
     asked(page)
     load = page.get_by_role("region", name="hungry › Arrivals › Rate")
@@ -61,7 +62,6 @@ def test_experiment_reports_max_load_within_slo(page):
     )
 
 
-@pytest.mark.proof
 def test_sizing_reports_instance_count_and_cost(page):
     asked(page, "sizing")
     varied(page, "hungry › Arrivals › Rate", "180")
@@ -71,7 +71,6 @@ def test_sizing_reports_instance_count_and_cost(page):
     expect(page.locator(".report-verdict h2")).to_contain_text("is 2, at a total cost of 2 per hour.")
 
 
-@pytest.mark.proof
 def test_sizing_finds_maximum_load(page):
     asked(page, "sizing")
     page.get_by_label("Search for").select_option(label="maximum: hungry › Arrivals › Rate")
@@ -82,7 +81,6 @@ def test_sizing_finds_maximum_load(page):
     expect(page.locator(".report-verdict h2")).to_contain_text("within 80 ms is 107 requests/s or more, at")
 
 
-@pytest.mark.proof
 def test_cache_crash_shows_impact_by_request_type(page):
     page.goto("/")
     run = posted(page, "/api/runs/", {"document": bakery()})

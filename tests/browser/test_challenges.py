@@ -11,6 +11,8 @@ from tests.browser.conftest import run_id
 from tests.browser.test_protocols import pause_at
 from tests.conftest import PATIENCE_MS
 
+pytestmark = pytest.mark.proof
+
 
 @pytest.fixture
 def teacher(browser: Browser, page: Page) -> Iterator[Page]:
@@ -35,7 +37,6 @@ def begin(page: Page, link: str) -> None:
     page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
 
 
-@pytest.mark.proof
 def test_challenge_is_solved_by_keyboard_and_submitted_to_teacher(page, teacher):
     begin(page, teacher.url)
     panel = page.get_by_role("region", name="Challenge")
@@ -63,7 +64,6 @@ def test_challenge_is_solved_by_keyboard_and_submitted_to_teacher(page, teacher)
     expect(teacher.get_by_role("region", name="Challenge")).to_contain_text("Solved!")
 
 
-@pytest.mark.proof
 def test_challenge_and_assignment_have_no_accessibility_violations(page, teacher):
     begin(page, teacher.url)
     expect(page.get_by_role("region", name="Challenge")).to_contain_text("0 of 1 met")

@@ -11,6 +11,8 @@ from simulator.scenarios.library import builtin
 from tests.browser.accessibility import barriers
 from tests.browser.forms import post
 
+pytestmark = pytest.mark.proof
+
 DESKTOP = {"width": 1440, "height": 900}
 """An audit ends at a phone's size."""
 TITLE = "Spring_term_section_B_on_Tuesday_and_Thursday_afternoons_in_room_101"
@@ -20,7 +22,6 @@ def selected(page, name: str) -> list[str]:
     return page.locator(f"[name='{name}']:checked").evaluate_all("(boxes) => boxes.map((box) => box.value)")
 
 
-@pytest.mark.proof
 def test_a_teacher_reorders_the_course_and_sees_a_learners_answer(staff):
     page, (first, second, third, fourth, *rest) = staff, library.chapters().values()
     keys, concepts = list(library.chapters()), list(third.concepts)
@@ -75,7 +76,6 @@ def test_a_teacher_reorders_the_course_and_sees_a_learners_answer(staff):
     assert [*found, *barriers(page)] == []
 
 
-@pytest.mark.proof
 def test_a_finished_story_is_recorded_and_leads_to_the_concepts_next_scenario(page):
     concept = next(key for key in library.chapters()["cap"].concepts if len(library.page(key).scenarios) > 1)
     first, second = library.page(concept).scenarios[:2]
@@ -98,7 +98,6 @@ def test_a_finished_story_is_recorded_and_leads_to_the_concepts_next_scenario(pa
     expect(panel.get_by_role("link", name="Back to")).to_be_visible()
 
 
-@pytest.mark.proof
 def test_a_story_opens_with_the_scenarios_description(page):
     page.emulate_media(reduced_motion="reduce")
     page.goto("/runs/")

@@ -8,6 +8,8 @@ from tests.browser.layout import DETECTOR, SIZES, faults
 from tests.browser.page_api import posted
 from tests.conftest import PATIENCE_MS
 
+pytestmark = pytest.mark.slow
+
 S = 1_000_000_000
 
 

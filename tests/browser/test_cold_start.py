@@ -7,6 +7,8 @@ from tests.browser.test_experiments import result
 from tests.stack import Stack, children, wait_until
 from tests.systems.architecture.diagrams import chain, clients
 
+pytestmark = pytest.mark.proof
+
 PARTS = [
     clients(50, name="clients"),
     {"kind": "balancer", "name": "balancer", "target": "service"},
@@ -30,7 +32,6 @@ def cold(tmp_path):
     stack.stop()
 
 
-@pytest.mark.proof
 def test_default_diagram_sizing_works_after_cold_start(cold, browser):
     wait_until(lambda: cold.pool() and cold.pids()["reconciler"], what="the worker and the reconciler")
     assert not cold.jobs() and not children(cold.pids()["web"])

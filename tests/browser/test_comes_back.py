@@ -11,6 +11,8 @@ from tests.browser.page_api import mark, post
 from tests.conftest import PATIENCE_MS
 from tests.stack import wait_until
 
+pytestmark = pytest.mark.proof
+
 LONG = {
     "format": "distviz-scenario/1", "system": "load_balancer", "title": "A long run", "seed": 1, "duration_s": 1200,
     "config": {"arrivals": {"law": "poisson", "rate_per_s": 3000}, "servers": [{"count": 40}]},
@@ -28,7 +30,6 @@ def watched(page):
     return page
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("child", ["valkey", "web"])
 def test_a_watched_run_goes_on_after_a_restart(watched, stack, child):
     before = stack.pids()[child]

@@ -5,6 +5,8 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import run_id, wait_until_done
 
+pytestmark = pytest.mark.proof
+
 POST = """async ([path, body]) => {
   const { ask } = await import(new URL("lib/rest.js", document.querySelector("script[src*=main]").src));
   return ask("POST", `/api/comparisons/${path}`, body);
@@ -43,7 +45,6 @@ def choose(page: Page, button: str, *entries: str) -> None:
         page.get_by_role("menuitem").filter(has=page.get_by_text(entry, exact=True)).click()
 
 
-@pytest.mark.proof
 def test_lanes_are_added_up_to_four_and_removed_and_back_returns(page):
     before = open_comparison(page, RANDOM)["runs"]
     choose(page, "Add a strategy", "Peak EWMA")
@@ -59,7 +60,6 @@ def test_lanes_are_added_up_to_four_and_removed_and_back_returns(page):
     expect_lanes(page, "Round robin", "Random", "Peak EWMA", "Least connections")
 
 
-@pytest.mark.proof
 def test_undo_reverts_a_lane_change_and_then_the_action_before_it(page):
     open_comparison(page, RANDOM)
     undo = page.get_by_role("button", name="Undo the lane change")
@@ -76,7 +76,6 @@ def test_undo_reverts_a_lane_change_and_then_the_action_before_it(page):
     expect(page.locator(".branch-chip")).to_have_count(0)
 
 
-@pytest.mark.proof
 def test_a_strategy_is_switched_by_keyboard_and_the_menu_loads_on_demand(page):
     requested = []
     page.on("request", lambda request: requested.append(request.url))
@@ -98,7 +97,6 @@ def test_a_strategy_is_switched_by_keyboard_and_the_menu_loads_on_demand(page):
     assert expect_lanes(page, "Round robin", "Least connections")[1]["config"]["strategy"]["name"] == "least_connections"
 
 
-@pytest.mark.proof
 def test_on_a_phone_a_switched_lane_keeps_its_other_options_and_their_title(page):
     page.set_viewport_size({"width": 390, "height": 844})
     open_comparison(page, {"title": "Six servers, random", "config": RANDOM["config"] | {"servers": [{"count": 6}]}})
@@ -107,7 +105,6 @@ def test_on_a_phone_a_switched_lane_keeps_its_other_options_and_their_title(page
     assert expect_lanes(page, "Round robin", "Six servers, Round robin")[1]["config"]["servers"][0]["count"] == 6
 
 
-@pytest.mark.proof
 def test_an_embed_has_no_controls(page):
     made = open_comparison(page, RANDOM)
     page.evaluate(POST.replace('"POST"', '"PATCH"'), [f"{made['id']}/", {"visibility": "unlisted"}])
@@ -116,7 +113,6 @@ def test_an_embed_has_no_controls(page):
     expect(page.locator(".lane-head button, .add-strategy")).to_have_count(0)
 
 
-@pytest.mark.proof
 def test_results_repeat_the_lanes_and_the_crash_with_other_seeds(page):
     comparison = open_comparison(page, RANDOM)
     page.get_by_role("tab", name="Results").click()

@@ -7,8 +7,9 @@ from playwright.sync_api import expect
 
 from tests.browser.shared_runs import shared_run
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_stage_links_its_terms(page):
     run = shared_run(page, "raft-isolated-leader")
     page.goto(f"/runs/{run}/?t=2.3")
@@ -24,7 +25,6 @@ def test_stage_links_its_terms(page):
     expect(page).to_have_url(re.compile("/learn/power-of-two-choices/$"))
 
 
-@pytest.mark.proof
 def test_saved_file_has_no_links_to_a_course(page, browser, tmp_path):
     run = shared_run(page, "raft-isolated-leader")
     saved = tmp_path / "run.html"
@@ -36,7 +36,6 @@ def test_saved_file_has_no_links_to_a_course(page, browser, tmp_path):
         expect(offline.locator("a.term")).to_have_count(0)
 
 
-@pytest.mark.proof
 def test_search_links_the_concept_that_it_defines(page):
     page.goto("/?q=2PC")
     expect(page.locator(".catalogue-matches dt").get_by_role("link")).to_have_attribute("href", "/learn/two-phase-commit/")

@@ -10,8 +10,9 @@ from tests.browser.forms import choose
 from tests.browser.layout import WIDTH
 from tests.web.proxy_files import HAPROXY, SECRET, TWO_UPSTREAMS, access_log
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 @pytest.mark.usefixtures("no_autoplay")
 def test_configuration_and_log_to_changed_lines(page):
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
@@ -49,7 +50,6 @@ def test_configuration_and_log_to_changed_lines(page):
     assert page.evaluate("navigator.clipboard.readText()").strip() == "least_conn;"
 
 
-@pytest.mark.proof
 def test_configuration_with_the_traffic_of_a_scenario_on_a_phone(page):
     page.set_viewport_size({"width": 390, "height": 844})
     page.goto("/recordings/")

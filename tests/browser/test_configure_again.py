@@ -7,8 +7,9 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import run_id
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 @pytest.mark.usefixtures("no_autoplay")
 def test_configure_continues_from_the_edited_options(page):
     page.goto("/scenarios/calm/")

@@ -10,6 +10,8 @@ from simulator.scenarios.library import builtin
 from tests.browser.accessibility import barriers
 from tests.browser.conftest import CONCEPT
 
+pytestmark = pytest.mark.proof
+
 PAINTED = """() => {
   const colours = (canvas) => {  // of a copy: Chromium warns when a canvas is read twice
     const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d', { willReadFrequently: true });
@@ -45,7 +47,6 @@ def answer(page, right):
     page.get_by_role("button", name="Run it and see").click()
 
 
-@pytest.mark.proof
 def test_the_outcome_stays_hidden_until_the_learner_has_chosen(page):
     question = library.page(CONCEPT).question
     open_concept(page, f"/learn/{CONCEPT}/")
@@ -61,7 +62,6 @@ def test_the_outcome_stays_hidden_until_the_learner_has_chosen(page):
     expect_time(page, question.until_ns)
 
 
-@pytest.mark.proof
 def test_the_first_answer_is_kept_and_counts_as_progress(page):
     page.emulate_media(reduced_motion="reduce")
     open_concept(page, f"/learn/{CONCEPT}/")
@@ -81,7 +81,6 @@ def test_the_first_answer_is_kept_and_counts_as_progress(page):
     expect(page.locator("[data-done]")).to_have_text(re.compile(r"^0 of "))
 
 
-@pytest.mark.proof
 def test_a_double_click_answers_once(page):
     page.emulate_media(reduced_motion="reduce")
     open_concept(page, f"/learn/{CONCEPT}/")
@@ -90,7 +89,6 @@ def test_a_double_click_answers_once(page):
     expect(page.locator(".predict-result")).to_contain_text(library.page(CONCEPT).question.explanation.en)
 
 
-@pytest.mark.proof
 def test_answering_by_keyboard_on_a_phone_keeps_the_focus_and_shows_the_verdict(page):
     page.emulate_media(reduced_motion="reduce")
     page.set_viewport_size({"width": 390, "height": 640})
@@ -104,7 +102,6 @@ def test_answering_by_keyboard_on_a_phone_keeps_the_focus_and_shows_the_verdict(
     expect(page.locator(".predict-result")).to_be_in_viewport()
 
 
-@pytest.mark.proof
 def test_an_answer_counts_only_once_it_is_saved_and_can_be_sent_again(page):
     page.emulate_media(reduced_motion="reduce")
     page.route("**/api/course/answers/", lambda route: route.fulfill(status=503), times=2)
@@ -121,7 +118,6 @@ def test_an_answer_counts_only_once_it_is_saved_and_can_be_sent_again(page):
     page.troubles[:] = [trouble for trouble in page.troubles if "503" not in trouble]
 
 
-@pytest.mark.proof
 def test_progress_kept_by_the_browser_moves_to_the_server(page):
     question, scenario = library.page(CONCEPT).question, library.page(CONCEPT).scenarios[0]
     kept = {"answers": {"removed-concept": "a", CONCEPT: question.answer}, "scenarios": [scenario]}
@@ -139,7 +135,6 @@ def test_progress_kept_by_the_browser_moves_to_the_server(page):
     page.troubles[:] = [trouble for trouble in page.troubles if "503" not in trouble and "400" not in trouble]
 
 
-@pytest.mark.proof
 def test_the_back_button_shows_the_current_progress(page):
     page.emulate_media(reduced_motion="reduce")
     page.goto("/learn/glossary/")  # pages are cached by cookie, and the first visit sets it
@@ -153,7 +148,6 @@ def test_the_back_button_shows_the_current_progress(page):
     expect(page.locator(".predict-result")).to_contain_text("Correct.")
 
 
-@pytest.mark.proof
 def test_a_picture_that_fails_to_load_says_so_and_can_be_retried(page):
     page.route("**/learn/*/trace/**", lambda route: route.fulfill(status=503), times=1)
     page.goto(f"/learn/{CONCEPT}/")
@@ -163,7 +157,6 @@ def test_a_picture_that_fails_to_load_says_so_and_can_be_retried(page):
     page.troubles[:] = [trouble for trouble in page.troubles if "503" not in trouble]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("system", sorted(first_of_each_system()))
 def test_the_live_picture_of_each_system_is_drawn_and_fits_a_phone(page, system):
     page.emulate_media(reduced_motion="reduce")
@@ -173,7 +166,6 @@ def test_the_live_picture_of_each_system_is_drawn_and_fits_a_phone(page, system)
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
 
 
-@pytest.mark.proof
 def test_the_glossary_finds_a_term_by_its_synonym_in_either_language(page):
     page.goto("/learn/glossary/")
     for words, term in [("join the SHORTEST queue", "Least connections"), ("最短队列", "Least connections"), ("cap", "CAP theorem")]:
@@ -181,7 +173,6 @@ def test_the_glossary_finds_a_term_by_its_synonym_in_either_language(page):
         expect(page.get_by_role("main").get_by_role("heading", level=3)).to_have_text([re.compile(f"^{term}")])
 
 
-@pytest.mark.proof
 def test_the_course_has_no_accessibility_violations(page):
     page.goto("/learn/")
     found = list(barriers(page))
@@ -195,7 +186,6 @@ def test_the_course_has_no_accessibility_violations(page):
     assert [*found, *barriers(page)] == []
 
 
-@pytest.mark.proof
 def test_the_static_site_plays_keeps_progress_and_says_what_needs_a_server(page, site):
     requested = []
     note = lambda request: requested.append(request.url)  # noqa: E731

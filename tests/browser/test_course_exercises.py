@@ -8,6 +8,8 @@ from playwright.sync_api import expect
 from simulator.scenarios.exercises.library import exercises
 from tests.browser.accessibility import barriers
 
+pytestmark = pytest.mark.proof
+
 KEY = "build-lin-kv"
 
 
@@ -18,7 +20,6 @@ def choose(page, right):
     expect(page.locator(".blamed").first).to_contain_text(choice.code.splitlines()[0].strip())
 
 
-@pytest.mark.proof
 def test_the_fix_appears_after_the_first_answer_which_is_kept(page):
     page.set_viewport_size({"width": 390, "height": 844})
     page.route("**/api/course/answers/", lambda route: route.fulfill(status=503), times=1)
@@ -41,7 +42,6 @@ def test_the_fix_appears_after_the_first_answer_which_is_kept(page):
     page.troubles[:] = [trouble for trouble in page.troubles if "503" not in trouble]
 
 
-@pytest.mark.proof
 def test_the_static_site_copies_commands_and_keeps_the_language_and_the_answer(page, site):
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     page.goto(f"{site}en/index.html")

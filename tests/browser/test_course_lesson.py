@@ -14,6 +14,8 @@ from tests.kept_page import KeptPage, lent
 from tests.lessons import fixture
 from tests.lessons.exported import exported
 
+pytestmark = pytest.mark.proof
+
 CAPTIONS = "captions: [{at_ms: 50, text: An <b>early</b> caption.}, {at_ms: 600, text: A late caption" + " that goes on" * 12 + ".}]\n"
 MORE_CONTROLS = """  - {name: spare, label: Spare, kind: switch, values: [false, true], labels: [without, with]}
   - {name: rule, label: Rule, kind: choice, values: [1, 2], labels: [The first of two long labels, The second of two long labels]}
@@ -76,7 +78,6 @@ def height(step):
     return step.locator("figure").bounding_box()["height"]
 
 
-@pytest.mark.proof
 def test_a_figure_plays_once_while_visible_and_rests_at_captions(page):
     with_motion(page)
     first, _asked, playground = open_lesson(page)
@@ -97,7 +98,6 @@ def test_a_figure_plays_once_while_visible_and_rests_at_captions(page):
     assert time_of(first) == "0 ms"
 
 
-@pytest.mark.proof
 def test_playback_waits_for_the_answer_and_a_control_replays(page):
     with_motion(page)
     asked = open_lesson(page, "#overload")[1]
@@ -113,7 +113,6 @@ def test_playback_waits_for_the_answer_and_a_control_replays(page):
     expect(button(asked, "Pause")).to_be_visible()
 
 
-@pytest.mark.proof
 def test_short_messages_and_close_captions_get_time_to_be_seen(page):
     open_lesson(page)
     run = {
@@ -131,7 +130,6 @@ def test_short_messages_and_close_captions_get_time_to_be_seen(page):
     assert (arrived - sent, other - one, end) == pytest.approx((0.8, 0.5, 6.5), abs=0.01)
 
 
-@pytest.mark.proof
 def test_a_control_updates_prose_and_outcome_without_the_network(page):
     first = open_lesson(page)[0]
     page.route("**/*", lambda route: route.abort())
@@ -144,7 +142,6 @@ def test_a_control_updates_prose_and_outcome_without_the_network(page):
     expect(page.locator(".current [data-steps-done]")).to_have_text("1 of 2")
 
 
-@pytest.mark.proof
 def test_reduced_motion_steps_through_still_frames_without_layout_jumps(page):
     first = open_lesson(page)[0]
     frames = [(time_of(first), height(first))]
@@ -155,7 +152,6 @@ def test_reduced_motion_steps_through_still_frames_without_layout_jumps(page):
     expect(first.get_by_role("status")).to_contain_text("early")
 
 
-@pytest.mark.proof
 def test_nothing_gives_the_answer_away_and_arrow_keys_do_not_submit(page):
     _first, asked, playground = open_lesson(page)
     secrets = ["are queued.", "A late caption", "The backlog is", "right answer", "too slow", "[pressed]"]
@@ -178,7 +174,6 @@ def test_nothing_gives_the_answer_away_and_arrow_keys_do_not_submit(page):
     assert (time_of(asked), height(asked)) == ("1,000 ms", before)
 
 
-@pytest.mark.proof
 def test_the_first_answer_is_restored_and_an_unknown_one_counts_as_skipped(page):
     asked = open_lesson(page)[1]
     for choice in ("It stays empty", "It grows"):
@@ -193,7 +188,6 @@ def test_the_first_answer_is_restored_and_an_unknown_one_counts_as_skipped(page)
     expect(page.locator("li.current.studied")).to_have_count(1)
 
 
-@pytest.mark.proof
 def test_skipping_keeps_the_focus_and_a_failed_save_can_be_retried(page):
     asked = open_lesson(page)[1]
     page.evaluate("() => { window.setItem = Storage.prototype.setItem; Storage.prototype.setItem = null; }")
@@ -206,7 +200,6 @@ def test_skipping_keeps_the_focus_and_a_failed_save_can_be_retried(page):
     assert stored(page)[ASKED] == "_done"
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("status", "remedy"), [(503, "Try again"), (409, "Reload the page")])
 def test_runs_that_fail_to_load_offer_a_remedy(page, status, remedy):
     page.route("**/traces/*", lambda route: route.fulfill(status=status))
@@ -218,7 +211,6 @@ def test_runs_that_fail_to_load_offer_a_remedy(page, status, remedy):
     page.troubles[:] = [text for text in page.troubles if str(status) not in text]
 
 
-@pytest.mark.proof
 def test_the_playground_takes_its_settings_to_the_stage(page):
     playground = open_lesson(page)[2]
     playground.get_by_role("slider", name="Rate").press("End")
@@ -232,7 +224,6 @@ def test_the_playground_takes_its_settings_to_the_stage(page):
     expect(page.locator("#stage canvas").first).to_be_visible()
 
 
-@pytest.mark.proof
 def test_deep_links_and_the_navigation_on_a_phone(page):
     page.set_viewport_size({"width": 390, "height": 844})
     first, asked, _playground = open_lesson(page, "#overload")
@@ -253,7 +244,6 @@ def test_deep_links_and_the_navigation_on_a_phone(page):
     assert {name for name in ids if "_" not in name} <= PAGE_IDS
 
 
-@pytest.mark.proof
 def test_the_page_has_no_accessibility_violations(page):
     asked = open_lesson(page)[1]
     found = list(barriers(page))

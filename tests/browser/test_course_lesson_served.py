@@ -7,8 +7,9 @@ from playwright.sync_api import expect
 
 from simulator.web.course.links import ServerLinks
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_the_server_keeps_an_answer_and_opens_the_playground(page):
     page.goto(ServerLinks().lesson("basics"))
     expect(page.locator(".figure-pending")).to_have_count(0)
@@ -23,7 +24,6 @@ def test_the_server_keeps_an_answer_and_opens_the_playground(page):
     assert page.evaluate("localStorage.getItem('distviz.course')") is None
 
 
-@pytest.mark.proof
 def test_the_first_step_works_while_the_others_are_missing(page):
     """No other test opens this lesson, so the server has not built it."""
     second = "**/steps/backup/*"

@@ -10,6 +10,8 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import AZURE, find_server, needs_azure, run_id, seek, wait_until_done
 
+pytestmark = pytest.mark.proof
+
 
 def import_azure(page: Page) -> None:
     """Upload the hour of real requests; 0.02 s of work for each generated token."""
@@ -21,7 +23,6 @@ def import_azure(page: Page) -> None:
     page.wait_for_url(re.compile("/recordings/[0-9a-f]{16}/"))
 
 
-@pytest.mark.proof
 @needs_azure
 def test_a_real_log_is_compared_broken_and_taken_away(page):
     import_azure(page)

@@ -14,6 +14,8 @@ from tests.browser.conftest import TRACES
 from tests.browser.test_rate_curve import draw_a_hill, drawn_points
 from tests.web.parquet import columns_of
 
+pytestmark = pytest.mark.proof
+
 APACHE = TRACES / "apache_logs_semicomplete_2015.log.gz"
 PATIENCE_MS = 240_000
 
@@ -35,7 +37,6 @@ def result(page: Page) -> dict:
     return page.request.get(f"/api{page.url.removeprefix(page.stack.url)}").json()
 
 
-@pytest.mark.proof
 def test_four_strategies_are_compared_under_many_seeds_and_the_worst_cell_is_opened(page):
     page.goto("/")
     page.get_by_role("link", name="Configure: Round robin with one slow server", exact=True).click()
@@ -109,7 +110,6 @@ def opens_the_worst_cell(page: Page, said: dict) -> None:
     expect(page.get_by_role("slider", name="Time")).to_have_attribute("aria-valuenow", re.compile(rf"^{worst['worst']['at_ns'] // 10**8 / 10}"))
 
 
-@pytest.mark.proof
 def test_a_drawn_rate_is_the_load_of_an_experiment_of_four_strategies(page):
     """Draw a rate curve, run an experiment of four strategies under it, read the band and the verdict, open the worst cell."""
     page.goto("/scenarios/calm/")
@@ -135,7 +135,6 @@ def test_a_drawn_rate_is_the_load_of_an_experiment_of_four_strategies(page):
     opens_the_worst_cell(page, said)
 
 
-@pytest.mark.proof
 @needs_apache
 def test_an_access_log_says_how_many_servers_it_needs_with_one_of_them_lost(page):
     page.goto("/recordings/")

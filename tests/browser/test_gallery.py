@@ -7,6 +7,8 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import find_server, run_id, run_scenario, seek, wait_until_done
 
+pytestmark = pytest.mark.proof
+
 TITLE = "Steady load: queueing at 60 % utilisation"
 COLOURS = """canvas => {
     const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
@@ -14,7 +16,6 @@ COLOURS = """canvas => {
 }"""
 
 
-@pytest.mark.proof
 def test_a_stranger_runs_a_scenario_crashes_a_server_and_gets_a_branch(page):
     parent = run_scenario(page, TITLE)
     before = wait_until_done(page, f"/api/runs/{parent}/")
@@ -33,7 +34,6 @@ def test_a_stranger_runs_a_scenario_crashes_a_server_and_gets_a_branch(page):
     assert branch["parent"] == parent and branch["digest"] != before["digest"]
 
 
-@pytest.mark.proof
 def test_back_from_a_run_leads_to_the_gallery_and_forward_to_the_run(page):
     run = run_scenario(page, TITLE)
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
@@ -46,7 +46,6 @@ def test_back_from_a_run_leads_to_the_gallery_and_forward_to_the_run(page):
     assert run in page.url
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_the_stage_looks_alike_whichever_way_it_was_opened(page, scheme):
     """Same stylesheets, same theme, same title; and no console message in either case."""

@@ -7,8 +7,9 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import run_id, wait_until_done
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_crashing_a_server_on_home_page_opens_a_branch(page):
     page.goto("/")
     page.get_by_role("region", name="Round robin").get_by_role("button", name="Crash server-4").click()
@@ -20,7 +21,6 @@ def test_crashing_a_server_on_home_page_opens_a_branch(page):
     assert journals == [[("crash", "server-4")], [("crash", "server-4")]] and branch["parent"]
 
 
-@pytest.mark.proof
 def test_folded_scenarios_are_reached_by_search_filters_and_all(page):
     page.goto("/")
     raft, bridge = page.locator("#system-raft li:visible"), page.get_by_label("Run: Raft: partial partition with a bridge node")
@@ -45,7 +45,6 @@ def test_folded_scenarios_are_reached_by_search_filters_and_all(page):
     expect(raft).to_have_count(13)
 
 
-@pytest.mark.proof
 def test_all_works_without_javascript(browser, stack):
     with browser.new_context(base_url=stack.url, java_script_enabled=False) as context:
         page = context.new_page()
@@ -55,7 +54,6 @@ def test_all_works_without_javascript(browser, stack):
         page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
 
 
-@pytest.mark.proof
 def test_a_question_runs_its_scenario(page):
     page.goto("/")
     expect(page.locator(".player")).to_be_visible()
@@ -64,7 +62,6 @@ def test_a_question_runs_its_scenario(page):
     expect(page.get_by_role("heading", level=1)).to_have_text("Raft: leader in a minority partition")
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("size", [{"width": 1440, "height": 900}, {"width": 390, "height": 844}])
 def test_tools_menu_works_with_mouse_and_keyboard(page, size):
     page.set_viewport_size(size)
@@ -82,7 +79,6 @@ def test_tools_menu_works_with_mouse_and_keyboard(page, size):
     expect(page).to_have_url(re.compile("/judge/"))
 
 
-@pytest.mark.proof
 def test_run_button_is_near_top_on_mobile(page):
     page.set_viewport_size({"width": 390, "height": 844})
     page.goto("/scenarios/raft-isolated-leader/")

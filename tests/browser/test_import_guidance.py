@@ -10,12 +10,13 @@ from tests.browser.forms import choose
 from tests.browser.layout import WIDTH
 from tests.web.proxy_files import HAPROXY, TWO_UPSTREAMS, access_log
 
+pytestmark = pytest.mark.proof
+
 
 def top(locator) -> float:
     return locator.bounding_box()["y"]
 
 
-@pytest.mark.proof
 def test_on_a_phone_the_calibration_comes_first_and_row_conditions_have_examples(page):
     page.set_viewport_size({"width": 390, "height": 844})
     page.goto("/recordings/")
@@ -27,7 +28,6 @@ def test_on_a_phone_the_calibration_comes_first_and_row_conditions_have_examples
     assert page.evaluate(WIDTH) == 390
 
 
-@pytest.mark.proof
 def test_next_steps_come_before_deleting_and_keep_unsaved_changes(page):
     page.goto("/recordings/")
     choose(page, "haproxy.cfg", HAPROXY.encode())
@@ -40,7 +40,6 @@ def test_next_steps_come_before_deleting_and_keep_unsaved_changes(page):
     expect(page.locator("#field-seed")).to_have_value("77")
 
 
-@pytest.mark.proof
 @pytest.mark.usefixtures("no_autoplay")
 def test_the_logged_latencies_line_up_with_the_prediction(page):
     page.goto("/recordings/")

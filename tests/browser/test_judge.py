@@ -7,6 +7,8 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import run_id, run_scenario, wait_until_done
 
+pytestmark = pytest.mark.proof
+
 STALE = """\
 {:type :invoke :f :write :value 1 :key :x :process 0 :time 1000000}
 {:type :ok :f :write :value 1 :key :x :process 0 :time 2000000}
@@ -45,7 +47,6 @@ def reached_by_tab(page, target, most=60):
     raise AssertionError("Tab does not lead there")
 
 
-@pytest.mark.proof
 def test_a_file_is_dropped_its_verdicts_are_read_and_the_smallest_part_is_shown_in_the_history(page):
     page.goto("/judge/")
     page.evaluate(DROP, [page.locator(".drop").element_handle(), "history.edn", STALE])
@@ -71,7 +72,6 @@ def test_a_file_is_dropped_its_verdicts_are_read_and_the_smallest_part_is_shown_
     assert page.locator(".verdict-part").get_by_role("listitem").count() == 1
 
 
-@pytest.mark.proof
 def test_the_keys_alone_lead_from_the_file_to_the_witness(page):
     page.goto("/judge/")
     choose = page.get_by_label("Choose a file")
@@ -90,7 +90,6 @@ def test_the_keys_alone_lead_from_the_file_to_the_witness(page):
     expect(page.locator(".history-rows tr.chosen").get_by_role("button")).to_have_attribute("aria-pressed", "true")
 
 
-@pytest.mark.proof
 def test_a_file_that_is_no_history_gets_one_sentence_with_the_line_and_the_next_one_is_judged(page):
     other = page.context.new_page()  # its console tells of the 400
     other.goto("/judge/")
@@ -103,7 +102,6 @@ def test_a_file_that_is_no_history_gets_one_sentence_with_the_line_and_the_next_
     expect(row_of(other, "Linearizable")).to_contain_text("violated")
 
 
-@pytest.mark.proof
 def test_a_file_with_only_the_faults_has_no_verdict(page):
     page.goto("/judge/")
     page.locator("#file").set_input_files(file_of("\n".join(line for line in STALE.splitlines() if ":nemesis" in line)))
@@ -111,7 +109,6 @@ def test_a_file_with_only_the_faults_has_no_verdict(page):
     expect(row_of(page, "Linearizable")).to_contain_text("undecided")
 
 
-@pytest.mark.proof
 def test_the_history_of_a_run_is_judged_by_a_button_and_its_stale_read_is_read_in_words(page):
     run_scenario(page, "Raft: find the stale-read bug")
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
@@ -128,7 +125,6 @@ def test_the_history_of_a_run_is_judged_by_a_button_and_its_stale_read_is_read_i
     expect(lines.first).to_contain_text(re.compile(r"client-\d: read .*, returned .*, invoked at "))
 
 
-@pytest.mark.proof
 def test_what_a_file_does_not_say_is_said_on_the_page(page):
     page.goto("/judge/")
     page.get_by_label("Choose a file").set_input_files(file_of("0 :invoke :read nil\n0 :ok :read 0\n", "history.txt"))

@@ -9,6 +9,8 @@ from tests.browser.conftest import run_id, run_scenario, seek
 from tests.conftest import PATIENCE_MS
 from tests.front.hands import choose_from
 
+pytestmark = pytest.mark.proof
+
 
 @pytest.fixture
 def others(page, kept):
@@ -45,7 +47,6 @@ def crash_a_server(page: Page) -> None:
     page.keyboard.press("c")
 
 
-@pytest.mark.proof
 def test_students_follow_branch_off_and_reconnect(page, others):
     curious, unlucky = others
     run = run_scenario(page, "Raft: figure 8 without the commit rule")

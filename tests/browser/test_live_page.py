@@ -9,8 +9,9 @@ from tests.conftest import PATIENCE_MS
 from tests.maelstrom.hosting import program
 from tests.maelstrom.opened import opened
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_action_branches_a_deterministic_test_and_undo_returns(browser, tmp_path):
     words = ("test", "-w", "echo", "--node-count=1", "--time-limit=1", "--deterministic", "--no-store", "--bin", str(program(tmp_path)))
     with opened(tmp_path, *words) as command, browser.new_context(reduced_motion="reduce") as context:

@@ -9,6 +9,8 @@ from playwright.sync_api import Page, expect
 from tests.importers.logs.played import MS, played
 from tests.importers.logs.written import BEGIN_MS, KINDS, Asked
 
+pytestmark = pytest.mark.proof
+
 MOST = 20
 WIDTH = "document.documentElement.scrollWidth"
 
@@ -40,7 +42,6 @@ def ingress_log(file: Path) -> None:
     file.write_text(KINDS["ingress-nginx"].text(requests))
 
 
-@pytest.mark.proof
 def test_recording_pages_fit_mobile_viewport(page, tmp_path):
     ingress_log(tmp_path / "ingress.log")
     page.set_viewport_size({"width": 390, "height": 844})
@@ -61,7 +62,6 @@ def test_recording_pages_fit_mobile_viewport(page, tmp_path):
     assert page.evaluate(WIDTH) == 390
 
 
-@pytest.mark.proof
 def test_ingress_log_to_sizing_report_with_calibration_and_slo(page, tmp_path):
     ingress_log(tmp_path / "ingress.log")
     hand = Hand(page)

@@ -9,8 +9,9 @@ from tests.browser.accessibility import barriers
 from tests.browser.conftest import wait_until_done
 from tests.browser.forms import post
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_a_row_is_searched_renamed_shared_and_deleted(page):
     page.goto("/runs/")
     post(page, "/api/runs/", scenario="calm")

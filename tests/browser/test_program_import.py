@@ -9,8 +9,9 @@ from tests.browser.accessibility import barriers
 from tests.browser.conftest import wait_until_done
 from tests.maelstrom.recorded_runs import digest_today, path_of
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_a_run_is_imported_submitted_and_shown_as_unverified(page):
     page.goto("/runs/")
     page.get_by_label("Import a run").set_input_files({"name": "run.json", "mimeType": "application/json", "buffer": b"{}"})

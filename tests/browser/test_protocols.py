@@ -8,6 +8,8 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import run_id, run_scenario, seek, wait_until_done
 from tests.front.hands import box_of, draw, point_on
 
+pytestmark = pytest.mark.proof
+
 
 def pause_at(page: Page, at_s: float) -> None:
     """Stop the playback at a moment that has been computed; with reduced motion an Action does not play on."""
@@ -33,7 +35,6 @@ def patch(page: Page, path: str, **changes) -> None:
     assert answer.ok, answer.text()
 
 
-@pytest.mark.proof
 def test_paxos_is_crashed_cut_and_healed_and_its_link_gives_the_same_digest(page, browser, stack):
     parent = run_scenario(page, "Paxos: duelling proposers cause a livelock")
     pause_at(page, 1.03)
@@ -78,7 +79,6 @@ def opens_elsewhere(browser, stack, link: str, run: dict) -> None:
         context.close()
 
 
-@pytest.mark.proof
 def test_a_crash_after_all_voted_yes_shows_who_is_in_doubt_since_when_and_who_waits(page):
     page.goto("/scenarios/commit-crash-all-voted-yes/")
     page.get_by_role("button", name="Run", exact=True).click()
@@ -109,7 +109,6 @@ def test_a_crash_after_all_voted_yes_shows_who_is_in_doubt_since_when_and_who_wa
     expect(page.locator(".transport-now")).to_have_text(f"{at} s")
 
 
-@pytest.mark.proof
 def test_the_flag_of_a_broken_promise_leads_to_the_moment_and_says_why(page):
     run_scenario(page, "Paxos: disk loss violates agreement")
     pause_at(page, 0.2)

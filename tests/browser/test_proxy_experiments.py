@@ -8,6 +8,8 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import run_id, wait_until_done
 from tests.web.proxy_files import NGINX
 
+pytestmark = pytest.mark.proof
+
 WEIGHTED = NGINX.replace("10.0.0.1:80;", "10.0.0.1:80 weight=2;")
 INEXACT = "lines differ from the simulation"
 
@@ -25,7 +27,6 @@ def finished(page: Page) -> dict:
     return wait_until_done(page, f"/api/experiments/{page.url.split('/')[-2]}/")
 
 
-@pytest.mark.proof
 @pytest.mark.usefixtures("no_autoplay")
 def test_a_lane_that_changes_servers_has_a_title_that_fits_and_legible_controls(page, scenario):
     page.goto(f"/compare/new/?scenario={scenario}")
@@ -50,7 +51,6 @@ def test_a_lane_that_changes_servers_has_a_title_that_fits_and_legible_controls(
     assert choices[0]["exact"] and not choices[-1]["exact"]
 
 
-@pytest.mark.proof
 def test_the_default_sweep_answers_for_the_current_strategy_and_load(page, scenario):
     page.goto(f"/experiments/new/?scenario={scenario}")
     expect(page.locator("li.chosen")).to_have_count(4)
@@ -60,7 +60,6 @@ def test_the_default_sweep_answers_for_the_current_strategy_and_load(page, scena
     assert "at the scenario's load, " in finished(page)["answer"]["sentence"].lower()
 
 
-@pytest.mark.proof
 def test_a_sizing_shows_the_total_and_its_report_fits_the_window(page, scenario):
     page.goto(f"/experiments/new/?scenario={scenario}&kind=sizing")
     page.get_by_label("Maximum seeds", exact=True).fill("5")

@@ -10,6 +10,8 @@ from tests.browser.layout import DETECTOR, faults
 from tests.browser.page_api import posted
 from tests.scenarios.questions import shop, storm
 
+pytestmark = pytest.mark.proof
+
 COMPUTING_MS = 300_000
 
 
@@ -20,7 +22,6 @@ def open_run(page: Page, document: dict) -> None:
     page.goto(run["url"])
 
 
-@pytest.mark.proof
 @pytest.mark.usefixtures("no_autoplay")
 def test_the_database_is_sized_in_the_inspector(page):
     open_run(page, shop())
@@ -36,7 +37,6 @@ def test_the_database_is_sized_in_the_inspector(page):
     assert page.request.get(f"/api/runs/{run_id(page)}/summary/").json()["served"]
 
 
-@pytest.mark.proof
 @pytest.mark.usefixtures("no_autoplay")
 def test_the_recovery_map_leads_to_a_run_and_to_the_cure(page):
     page.add_init_script(DETECTOR)

@@ -7,11 +7,12 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import run_id, wait_until_done
 
+pytestmark = pytest.mark.proof
+
 LEFT, RIGHT, TOP, BOTTOM = 52, 14, 12, 26
 END_S = 60
 
 
-@pytest.mark.proof
 def test_draw_a_rate_curve_and_run_it(page):
     page.goto("/scenarios/calm/")
     page.get_by_role("combobox", name="Arrivals").select_option("curve")

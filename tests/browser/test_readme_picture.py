@@ -8,11 +8,12 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import run_id, run_scenario, seek, wait_until_done
 
+pytestmark = pytest.mark.proof
+
 PICTURE = Path(__file__).resolve().parents[2] / "static" / "distviz" / "readme-stage.png"
 AT_S = 21.0
 
 
-@pytest.mark.proof
 def test_the_picture_of_the_readme(page: Page, tmp_path):
     """The stage of one slow server in the middle of its run. DISTVIZ_PICTURES=1 replaces the picture in the repository."""
     page.set_viewport_size({"width": 1280, "height": 800})

@@ -12,6 +12,8 @@ from tests.browser.conftest import run_id, run_scenario, seek, wait_until_done
 from tests.conftest import PATIENCE_MS
 from tests.front.hands import choose_from
 
+pytestmark = pytest.mark.proof
+
 SCENARIO, BROKEN_S = "Raft: figure 8 without the commit rule", 4.12
 ACTING = re.compile(
     "^(Actions|Group actions|Heal|Compare|Undo|Share|Cancel|Go to the parent|Draw a network partition|Partition|Crash|Inject)"
@@ -61,7 +63,6 @@ def leads_through_the_run(stage) -> None:
     expect(stage.get_by_role("button", name="server-4, Server")).to_be_visible()
 
 
-@pytest.mark.proof
 def test_exported_html_plays_offline(page, quiet, tmp_path):
     run_scenario(page, SCENARIO)
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
@@ -85,7 +86,6 @@ def test_exported_html_plays_offline(page, quiet, tmp_path):
     assert {url.partition(":")[0] for url in alone.asked} <= {"file", "blob", "data"}
 
 
-@pytest.mark.proof
 def test_run_embeds_in_cross_origin_iframe(page, quiet, stack, elsewhere):
     run_scenario(page, SCENARIO)
     run = run_id(page)

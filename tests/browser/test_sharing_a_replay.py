@@ -5,6 +5,8 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+pytestmark = pytest.mark.proof
+
 LOG = "time,work_ms\n" + "".join(f"{row / 10},{5 + row % 7}\n" for row in range(300))
 
 
@@ -29,7 +31,6 @@ def answer(page, accept, act):
     assert "private recordings: payroll" in asked.value.message
 
 
-@pytest.mark.proof
 def test_visibility_change_needs_confirmation(page, replay):
     select = page.locator("#own-visibility")
     answer(page, False, lambda: select.select_option("unlisted"))
@@ -40,7 +41,6 @@ def test_visibility_change_needs_confirmation(page, replay):
     assert page.request.get(replay).json()["visibility"] == "unlisted"
 
 
-@pytest.mark.proof
 def test_saving_a_shared_copy_needs_confirmation(page, replay):
     original = page.url
     page.get_by_role("button", name="Save as scenario…").click()

@@ -10,6 +10,8 @@ from tests.browser.shared_runs import shared_run
 from tests.conftest import PATIENCE_MS
 from tests.front.hands import choose_from
 
+pytestmark = pytest.mark.proof
+
 PHONE, EMBED = {"width": 390, "height": 844}, {"width": 800, "height": 500}
 SUBJECTS = {
     "raft-figure-8": (3.2, ["log index", "≠ 2", *(f"server-{number}" for number in range(5))]),
@@ -51,7 +53,6 @@ def assert_readable(page, size, texts):
         assert all(left["x"] + left["width"] <= right["x"] + 0.5 for left, right in itertools.pairwise(boxes))
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("key", SUBJECTS)
 def test_subject_is_visible_on_a_phone_and_in_an_embed(page, browser, stack, key):
     run, (at_s, texts) = shared_run(page, key), SUBJECTS[key]
@@ -64,7 +65,6 @@ def test_subject_is_visible_on_a_phone_and_in_an_embed(page, browser, stack, key
             assert_readable(small, size, texts)
 
 
-@pytest.mark.proof
 def test_a_phone_shows_the_other_controls_on_request(page):
     run = shared_run(page, "raft-isolated-leader")
     page.set_viewport_size(PHONE)
@@ -79,7 +79,6 @@ def test_a_phone_shows_the_other_controls_on_request(page):
         expect(control).to_be_in_viewport(ratio=1)
 
 
-@pytest.mark.proof
 def test_first_screen_of_a_phone_says_what_distviz_is(page):
     page.set_viewport_size(PHONE)
     page.goto("/")

@@ -8,6 +8,8 @@ from playwright.sync_api import expect
 from tests.browser.conftest import run_scenario, wait_until_done
 from tests.browser.test_protocols import branched, pause_at
 
+pytestmark = pytest.mark.proof
+
 CUT_NS = 10_000_000_000
 TITLE = "CAP theorem: choosing availability (AP)"
 
@@ -16,7 +18,6 @@ def flags_of(page):
     return page.get_by_role("group", name="Incorrect responses to clients").get_by_role("link")
 
 
-@pytest.mark.proof
 def test_cut_the_network_see_the_stale_read_click_the_flag_and_read_the_witness(page):
     before = run_scenario(page, TITLE)
     pause_at(page, 2.0)
@@ -44,7 +45,6 @@ def test_cut_the_network_see_the_stale_read_click_the_flag_and_read_the_witness(
     expect(page.get_by_role("complementary", name="Inspector").get_by_role("heading", level=2)).to_have_text(re.compile(r"^Operation \d+$"))
 
 
-@pytest.mark.proof
 def test_a_flag_is_a_link_that_opens_the_witness_and_arrows_lead_from_one_to_the_next(page):
     id = run_scenario(page, TITLE)
     run = wait_until_done(page, f"/api/runs/{id}/")
@@ -63,7 +63,6 @@ def test_a_flag_is_a_link_that_opens_the_witness_and_arrows_lead_from_one_to_the
     expect(page.get_by_role("row").filter(has=page.get_by_role("rowheader", name=re.compile("^Converged")))).to_contain_text("holds")
 
 
-@pytest.mark.proof
 def test_staleness_against_time_stands_beside_what_theory_says(page):
     id = run_scenario(page, "Probabilistically bounded staleness (PBS)")
     told = wait_until_done(page, f"/api/runs/{id}/")["summary"]["staleness"]

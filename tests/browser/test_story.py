@@ -5,6 +5,8 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import run_scenario, wait_until_done
 
+pytestmark = pytest.mark.proof
+
 NEXT_AND_SKIP = """async (button) => {
   button.click();
   await new Promise(requestAnimationFrame);
@@ -13,7 +15,6 @@ NEXT_AND_SKIP = """async (button) => {
 """In one call: once playback reaches the beat, the same button says "Next" again, and a late click would go one beat too far."""
 
 
-@pytest.mark.proof
 def test_last_beat_of_slow_server_story_creates_a_branch(page):
     told = run_scenario(page, "Round robin with one slow server")
     panel = page.get_by_role("region", name="What is happening")

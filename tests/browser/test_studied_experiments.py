@@ -7,10 +7,11 @@ from playwright.sync_api import expect
 
 from tests.browser.test_experiments import result
 
+pytestmark = pytest.mark.proof
+
 OF_LOAD = re.compile(r"(?<!fsync )latenc|warm.up|stab(le|ility)|sizing|goodput|served|sustain|objective|\bSLO\b|requests", re.IGNORECASE)
 
 
-@pytest.mark.proof
 def test_speculative_execution_experiment_and_opening_worst_seed(page):
     page.goto("/experiments/new/?scenario=mapreduce-slow-disk&kind=sizing")
     page.get_by_label("Seeds", exact=True).fill("4")
@@ -36,7 +37,6 @@ def test_speculative_execution_experiment_and_opening_worst_seed(page):
     assert run["seed"] == said["cells"][-1]["worst"]["seed"]
 
 
-@pytest.mark.proof
 def test_nullable_option_accepts_none_as_axis_value(page):
     page.goto("/experiments/new/?scenario=edge-raw-or-means")
     page.get_by_label("Values", exact=True).fill("none, 5")

@@ -7,8 +7,9 @@ from playwright.sync_api import expect
 
 from tests.importers.traces.written import Piece, numbered, otlp
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_imported_traces_open_as_a_scenario_and_run(page, tmp_path):
     requests = [
         Piece(
@@ -36,7 +37,6 @@ def test_imported_traces_open_as_a_scenario_and_run(page, tmp_path):
     expect(calibration.get_by_role("row", name="p50")).to_contain_text(re.compile(r"30\.4.ms30\.4.ms"))
 
 
-@pytest.mark.proof
 def test_the_import_page_sends_cores_and_a_sampling_rate(page, tmp_path):
     requests = [Piece("shop", "GET /", at, at + 900, "server") for at in range(0, 2_000_000, 100_000)]
     (tmp_path / "orders.json").write_text(otlp(numbered(*requests)))

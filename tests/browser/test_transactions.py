@@ -3,8 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_write_skew_is_reported_and_visualized(page):
     page.goto("/judge/")
     page.get_by_role("button", name="Show a transaction example").click()

@@ -13,6 +13,8 @@ from tests.front.canvas import add, connect, drag, middle, part, swipe
 from tests.importers.traces.written import Piece, numbered, otlp
 from tests.in_browser.stage import choose
 
+pytestmark = pytest.mark.proof
+
 COMPOSE = """services:
   web: {image: shop, ports: ["80:80"], depends_on: [db]}
   db: {image: postgres}
@@ -33,7 +35,6 @@ def names(run) -> list[str]:
     return [component["name"] for component in run["config"]["parts"]]
 
 
-@pytest.mark.proof
 def test_a_stranger_draws_a_system_kills_the_cache_and_sizes_the_database(page):
     page.add_init_script("addEventListener('pointerdown', () => sessionStorage.gestures = Number(sessionStorage.gestures ?? 0) + 1, true)")
     page.goto("/")
@@ -64,7 +65,6 @@ def test_a_stranger_draws_a_system_kills_the_cache_and_sizes_the_database(page):
     expect(effect).to_contain_text(re.compile(r"failed \d+\s% → 0(\.\d)?\s%cost per hour .* →"))
 
 
-@pytest.mark.proof
 @pytest.mark.usefixtures("no_autoplay")
 def test_positions_names_and_unfinished_components_survive_a_reload_without_a_rerun(page):
     web_shop(page)
@@ -84,7 +84,6 @@ def test_positions_names_and_unfinished_components_survive_a_reload_without_a_re
     assert middle(part(page, "cache"))[1] < middle(part(page, "catalogue"))[1] and run_id(page) == run["id"]
 
 
-@pytest.mark.proof
 @pytest.mark.usefixtures("no_autoplay")
 def test_multi_select_copy_paste_undo_and_zoom(page):
     before = web_shop(page)
@@ -103,7 +102,6 @@ def test_multi_select_copy_paste_undo_and_zoom(page):
     expect(part(page, "cache")).to_have_css("width", re.compile(rf"^{int(width / 1.25)}"))
 
 
-@pytest.mark.proof
 def test_the_keyboard_alone_draws_a_running_system(page):
     page.goto("/draw/")
     for title in ("Clients", "Service"):
@@ -119,7 +117,6 @@ def test_the_keyboard_alone_draws_a_running_system(page):
     assert [action["target"] for action in crashed["journal"]] == ["service-0"]
 
 
-@pytest.mark.proof
 def test_a_finger_draws_a_running_system_on_a_phone(browser, stack):
     with browser.new_context(base_url=stack.url, viewport={"width": 390, "height": 844}, has_touch=True, is_mobile=True) as phone:
         page = phone.new_page()
@@ -135,7 +132,6 @@ def test_a_finger_draws_a_running_system_on_a_phone(browser, stack):
         assert edited(page, part(page, "database").tap)["summary"]["parts"][2]["answered"]
 
 
-@pytest.mark.proof
 @pytest.mark.usefixtures("no_autoplay")
 def test_an_error_points_at_its_component_and_the_last_run_stays(page):
     run = web_shop(page)
@@ -150,7 +146,6 @@ def test_an_error_points_at_its_component_and_the_last_run_stays(page):
     expect(alert).to_have_count(0)
 
 
-@pytest.mark.proof
 def test_a_built_in_scenario_opens_unchanged_and_loses_its_story_with_an_edit(page):
     first = run_scenario(page, "Microservice shop: checkout as a saga")
     story = page.get_by_role("region", name="What is happening")
@@ -166,7 +161,6 @@ def test_a_built_in_scenario_opens_unchanged_and_loses_its_story_with_an_edit(pa
     assert run_id(page) == first
 
 
-@pytest.mark.proof
 @pytest.mark.usefixtures("no_autoplay")
 def test_dropped_files_are_imported(page):
     page.goto("/draw/")
@@ -192,7 +186,6 @@ def test_dropped_files_are_imported(page):
     expect(part(page, "shop")).to_be_visible()
 
 
-@pytest.mark.proof
 def test_an_edit_late_in_the_run_appears_without_the_earlier_segments(page):
     def forward_text(socket):
         server = socket.connect_to_server()
@@ -209,7 +202,6 @@ def test_an_edit_late_in_the_run_appears_without_the_earlier_segments(page):
     expect(status(page)).to_contain_text("Loading the run up to this moment")
 
 
-@pytest.mark.proof
 @pytest.mark.usefixtures("no_autoplay")
 def test_a_fault_returns_with_a_longer_run_and_with_undo(page):
     def field(name):
@@ -234,7 +226,6 @@ def test_a_fault_returns_with_a_longer_run_and_with_undo(page):
     page.troubles[:] = [trouble for trouble in page.troubles if "400" not in trouble]
 
 
-@pytest.mark.proof
 @pytest.mark.usefixtures("no_autoplay")
 def test_an_edit_is_compared_only_under_the_same_faults(page):
     def resize(instances):

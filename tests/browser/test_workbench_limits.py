@@ -11,8 +11,9 @@ from tests.front.architecture_picture import pooled
 from tests.front.canvas import part
 from tests.importers.traces.written import Piece, numbered, otlp
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_an_unknown_pool_gets_a_size_and_calls_queue_for_it(page):
     document = pooled(80)
     document["config"]["links"][1] = {"source": "api", "target": "db", "min_pool_size": 2}
@@ -31,7 +32,6 @@ def test_an_unknown_pool_gets_a_size_and_calls_queue_for_it(page):
     expect(limits).not_to_contain_text("unknown")
 
 
-@pytest.mark.proof
 def test_imported_instances_are_measured_until_they_are_edited(page):
     requests = [Piece("shop", "GET /", at, at + 20_000 + at % 7000, "server") for at in range(0, 4_000_000, 100_000)]
     page.goto("/draw/")

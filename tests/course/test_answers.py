@@ -11,6 +11,8 @@ from tests.course import answers
 from tests.course.actors import operations
 from tests.course.observed import Observed
 
+pytestmark = pytest.mark.slow
+
 
 def _reader(concept):
     name = concept.replace("-", "_")

@@ -34,6 +34,7 @@ def test_same_name_properties_are_reported_separately():
     assert list(run.cluster.telling.breaches) == ["<lambda>_2"]
 
 
+@pytest.mark.slow
 @both_modes
 @pytest.mark.parametrize(
     "parts",
@@ -98,6 +99,7 @@ def test_every_attribute_of_node_is_reserved_a_method_or_documented():
     assert ", ".join(f"`{name}`" for name in sorted(RESERVED)) in manual
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", RESERVED)
 def test_reserved_name_is_rejected_everywhere(name):
     mixin = type("Mixin", (), {name: 0})

@@ -14,6 +14,8 @@ from simulator.engine.protocol import Protocol
 from tests.engine.custom_nodes import again, both_modes, refusal, start, survive
 from tests.tools import toys
 
+pytestmark = pytest.mark.slow
+
 
 @both_modes
 @pytest.mark.parametrize(

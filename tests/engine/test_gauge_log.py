@@ -16,6 +16,8 @@ from simulator.standalone.codec import pack
 from tests.engine.test_actors import ROUGH
 from tests.tools.toys import TOY, start
 
+pytestmark = pytest.mark.slow
+
 PLAN = Plan(200 * MS, 50 * MS, 10 * MS)
 GAUGES = {
     "passed": ("Passed", "", lambda world: sum(peer.passed for peer in world.of("peer"))),

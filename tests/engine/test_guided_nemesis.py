@@ -12,6 +12,8 @@ from simulator.engine.nemesis import PALETTE
 from simulator.engine.simulation import Plan
 from tests.tools.toys import start
 
+pytestmark = pytest.mark.slow
+
 PLAN = Plan(5 * S, 5 * S, 5 * S)
 UNTIL_NS = 4 * S
 CONFIG = {"peers": 5, "chats": 2}

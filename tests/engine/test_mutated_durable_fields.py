@@ -11,7 +11,7 @@ from simulator.engine.clock import MS
 from simulator.engine.custom import checked_fields
 from tests.engine.custom_nodes import Box, Lease, start
 
-pytestmark = pytest.mark.filterwarnings("ignore::simulator.engine.custom.node_warnings.NodeWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::simulator.engine.custom.node_warnings.NodeWarning")]
 ONCE = "self.ticks == 2 and self.persist('x')"
 LATER = "self.ticks == 4 and self.x.update(b=1)"
 

@@ -83,6 +83,7 @@ def test_its_actions_scheduled_give_the_same_run_without_it(seed):
     assert one.cluster.rows == other.cluster.rows
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kinds", [["crash"], ["crash", "pause", "isolate"], ["partition", "crash"], ["partition"]])
 @pytest.mark.parametrize("peers", [3, 4, 5])
 def test_it_leaves_a_majority_alone_where_that_is_wanted(kinds, peers):

@@ -1,5 +1,9 @@
 """The card of an architecture's component: its badge, and the concurrency of a function."""
 
+import pytest
+
+pytestmark = pytest.mark.slow
+
 CARDS = """async (readings) => {
   const { cardOf } = await import("/static/distviz/systems/architecture/picture/card_model.js");
   const part = { name: "api", kind: "service" };

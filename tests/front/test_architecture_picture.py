@@ -8,10 +8,11 @@ from tests.front.architecture_picture import PICTURE, call, evaluate, service
 from tests.front.status_cases import CASES
 from tests.front.status_line import S
 
+pytestmark = pytest.mark.proof
+
 WORK = {"do": "work"}
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("key", "at_s", "texts", "shapes"),
     [
@@ -36,7 +37,6 @@ def test_trouble_is_named_and_traffic_has_its_shape(page, site, key, at_s, texts
     assert texts <= set(written) and shapes <= set(drawn)
 
 
-@pytest.mark.proof
 def test_card_behind_an_open_breaker_gets_no_calls_and_its_dot_is_in_the_key(page, site):
     link, card, written = evaluate(
         page,
@@ -52,7 +52,6 @@ def test_card_behind_an_open_breaker_gets_no_calls_and_its_dot_is_in_the_key(pag
     assert "instances:|up|paused" in written
 
 
-@pytest.mark.proof
 def test_failures_have_one_name_and_no_goodput_is_an_empty_bar(page, site):
     written, (red, green, blue, _alpha) = evaluate(
         page,
@@ -68,7 +67,6 @@ def test_failures_have_one_name_and_no_goodput_is_an_empty_bar(page, site):
     assert max(red, green, blue) - min(red, green, blue) < 30
 
 
-@pytest.mark.proof
 def test_calls_lost_in_the_network_are_not_shown_as_queued(page, site):
     document, at_s, *_ = CASES["lost requests"]
     written = evaluate(
@@ -84,7 +82,6 @@ def test_calls_lost_in_the_network_are_not_shown_as_queued(page, site):
     assert re.search(r"\d+ hanging", written) and "Calls lost" in written and not re.search("queued|waits", written)
 
 
-@pytest.mark.proof
 def test_between_samples_only_dots_move_and_with_reduced_motion_nothing(page, site):
     assert evaluate(
         page,
@@ -99,7 +96,6 @@ def test_between_samples_only_dots_move_and_with_reduced_motion_nothing(page, si
     ) == [[1, True], [1, False]]
 
 
-@pytest.mark.proof
 def test_draft_with_a_cycle_and_partial_positions_is_drawn_without_a_run(page, site):
     parts = [
         {"kind": "clients", "name": "用户", "asks": []},
@@ -129,7 +125,6 @@ def test_draft_with_a_cycle_and_partial_positions_is_drawn_without_a_run(page, s
     assert found["hits"] == [{"component": "b"}, {"arrow": ["Web 前端", "b"]}, None]
 
 
-@pytest.mark.proof
 def test_arrows_have_order_routes_and_cache_misses(page, site):
     routes = [{"target": "a", "weight": 3}, {"target": "b", "weight": 1}, {"target": "b", "path": "/b"}]
     parts = [
@@ -154,7 +149,6 @@ def test_arrows_have_order_routes_and_cache_misses(page, site):
     assert drafted == arrows[1:]
 
 
-@pytest.mark.proof
 def test_svg_export_has_the_icons_and_texts(page, site):
     icons, texts = evaluate(
         page,

@@ -8,6 +8,8 @@ from simulator.runs import service
 from simulator.scenarios.document import parse
 from simulator.scenarios.library import builtin
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def run(page, site):

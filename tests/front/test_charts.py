@@ -3,6 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
+pytestmark = pytest.mark.proof
+
 
 @pytest.fixture
 def charts(page, site):
@@ -21,7 +23,6 @@ def legend(page, number):
     return page.locator(".chart").nth(number).locator(".chart-legend")
 
 
-@pytest.mark.proof
 def test_four_charts_say_their_values_at_the_cursor(charts):
     page = charts()
     expect(legend(page, 0)).to_contain_text("succeeded 100/s")
@@ -33,7 +34,6 @@ def test_four_charts_say_their_values_at_the_cursor(charts):
     expect(page.get_by_role("slider", name="Requests", exact=True)).to_have_attribute("aria-valuetext", "Requests at 24.00 s – 26.00 s: succeeded 80/s, sent 100/s, failed 20/s")
 
 
-@pytest.mark.proof
 def test_a_click_a_drag_and_the_keys_seek(charts):
     page = charts()
     area = page.locator(".chart .u-over").first
@@ -57,7 +57,6 @@ def test_a_click_a_drag_and_the_keys_seek(charts):
     assert page.evaluate("cursor.value") == 60e9
 
 
-@pytest.mark.proof
 def test_the_cursor_line_stands_at_its_time_in_every_chart(charts):
     page = charts()
     page.evaluate("cursor.value = 15e9")
@@ -67,7 +66,6 @@ def test_the_cursor_line_stands_at_its_time_in_every_chart(charts):
         assert head["x"] + 1 - over["x"] == pytest.approx(over["width"] / 4, abs=1.5)
 
 
-@pytest.mark.proof
 def test_tables_stand_in_for_the_pictures(charts):
     page = charts("?lanes=2")
     page.get_by_role("button", name="Show as tables").click()
@@ -78,7 +76,6 @@ def test_tables_stand_in_for_the_pictures(charts):
     expect(table.locator("tr[aria-current=time]")).to_contain_text("12.00 s")
 
 
-@pytest.mark.proof
 def test_lanes_share_a_chart_and_choose_their_line(charts):
     page = charts("?lanes=4")
     expect(legend(page, 1).locator("li")).to_have_count(5)
@@ -88,7 +85,6 @@ def test_lanes_share_a_chart_and_choose_their_line(charts):
     assert len(dashes) == 4, "lanes are told apart by colour alone"
 
 
-@pytest.mark.proof
 def test_a_growing_run_keeps_its_plots(charts):
     page = charts("?live&lanes=2")
     page.evaluate("document.querySelector('.u-over').dataset.kept = 'yes'")
@@ -101,14 +97,12 @@ def test_a_growing_run_keeps_its_plots(charts):
     expect(page.get_by_role("button", name="Cancel")).to_be_visible()
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("width", [390, 900, 2560])
 def test_nothing_is_wider_than_the_page(charts, width):
     page = charts("?lanes=4", width=width)
     assert page.evaluate("document.documentElement.scrollWidth") <= width
 
 
-@pytest.mark.proof
 def test_dark_turns_the_plots_dark(charts, page):
     page.emulate_media(color_scheme="light")
     charts()

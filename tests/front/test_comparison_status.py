@@ -7,6 +7,8 @@ import pytest
 from tests.front.balancer_requests import document, latencies_of, percentile, requests_of
 from tests.front.status_line import S, lines, load, recorded
 
+pytestmark = pytest.mark.proof
+
 ONE_SLOW = [{"count": 9}, {"count": 1, "speed": 0.2}]
 """At 120 requests/s of 50 ms, round robin sends the slow server 12 requests/s, and it can serve 4."""
 EWMA = {"name": "peak_ewma"}
@@ -33,7 +35,6 @@ def queued(requests, t_ns):
     return sum(one["sent_ns"] + one["at_server"] <= t_ns and not one["sent_ns"] + one["start"] <= t_ns for one in requests)
 
 
-@pytest.mark.proof
 def test_an_overloaded_lane_is_contrasted_with_one_that_keeps_up(compare):
     t_ns = 17_654_321_000
     status, (slow, fast) = compare(t_ns, document(20, 120, 50, ONE_SLOW), document(20, 120, 50, ONE_SLOW, strategy=EWMA))
@@ -42,7 +43,6 @@ def test_an_overloaded_lane_is_contrasted_with_one_that_keeps_up(compare):
     assert (status["tone"], status["more"]) == ("failed", "")
 
 
-@pytest.mark.proof
 def test_queues_are_contrasted_while_the_p99_does_not_show_the_overload(compare):
     """The requests that round robin sends to a paused server have no response yet."""
     pause = {"actions": [{"at_ns": 2 * S, "kind": "pause", "target": "server-0"}]}
@@ -50,7 +50,6 @@ def test_queues_are_contrasted_while_the_p99_does_not_show_the_overload(compare)
     assert status["words"].startswith(f"“A” cannot keep up, “B” can: {queued(stuck, 9 * S)} requests are queued against ")
 
 
-@pytest.mark.proof
 def test_further_overloaded_lanes_are_named(compare):
     strategies = (EWMA, {"name": "round_robin"}, {"name": "random"})
     status, _requests = compare(18 * S, *(document(20, 120, 50, ONE_SLOW, strategy=strategy) for strategy in strategies))
@@ -58,27 +57,23 @@ def test_further_overloaded_lanes_are_named(compare):
     assert status["more"] == f"Overload in “{'BC'.replace(worst, '')}”."
 
 
-@pytest.mark.proof
 def test_a_lane_that_rejects_requests_is_not_said_to_keep_up(compare):
     status, (unbounded, bounded) = compare(9 * S, *(document(10, 150, 50, [{"count": 4, **limit}]) for limit in ({}, {"queue_limit": 2})))
     assert status["words"].startswith(f"“A” cannot keep up: p99 latency is {p99(unbounded, 9 * S)} against {p99(bounded, 9 * S)} in “B”")
     assert re.match(r".* in “B”: \d+ of \d+ requests failed", status["more"])
 
 
-@pytest.mark.proof
 def test_no_lane_keeps_up_and_different_loads_are_not_the_same_requests(compare):
     status, (high, low) = compare(9 * S, *(document(10, rate_per_s, 50, [{"count": 4}]) for rate_per_s in (200, 150)))
     assert status["words"] == f"No lane can keep up: total queue length is {queued(low, 9 * S):,} to {queued(high, 9 * S):,}."
 
 
-@pytest.mark.proof
 def test_failures_outrank_the_lower_latency_that_they_cause(compare):
     status, both = compare(9 * S, *(document(10, 60, 50, [{"count": 4, **limit}]) for limit in ({}, {"queue_limit": 1})))
     failed = sum(request["outcome"] > 1 and request["sent_ns"] + request["done"] <= 9 * S for request in both[1])
     assert status["words"] == f"“B” has more failures than “A”: {failed} against 0 on the same requests."
 
 
-@pytest.mark.proof
 def test_healthy_lanes_are_compared_by_their_tails(compare):
     blind, aware = (document(10, 130, 50, [{"count": 10}], strategy={"name": name}) for name in ("random", "least_connections"))
     status, (long, short) = compare(9 * S, blind, aware)
@@ -87,7 +82,6 @@ def test_healthy_lanes_are_compared_by_their_tails(compare):
     assert compare(0, blind, aware)[0]["words"].startswith("All runs are healthy.")
 
 
-@pytest.mark.proof
 def test_a_saturated_proxy_is_overloaded(compare):
     one_core, four_cores = (
         document(10, 150, 5, [{"count": 6}], balancers={"kind": {"name": "layer_7", "request_ms": 10, "cores": cores}}) for cores in (1, 4)

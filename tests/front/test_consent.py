@@ -4,6 +4,8 @@ import pytest
 
 from tests.front.site import Answer, told
 
+pytestmark = pytest.mark.slow
+
 ASK = """async () => (await import("/static/distviz/lib/rest.js")).askSure("DELETE", "/api/runs/1/")"""
 
 

@@ -7,6 +7,8 @@ from tests.front.fake_cluster import FakeCluster
 from tests.front.status_cases import crash, scenario
 from tests.front.status_line import S
 
+pytestmark = pytest.mark.proof
+
 CHALLENGE = {
     "key": "c",
     "title": "A challenge",
@@ -33,7 +35,6 @@ def open_challenge(page, site, at_s: float, **rules) -> None:
     fake.open(page, site, t_ns=int(at_s * S), challenge=CHALLENGE | rules)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("at_s", "rules", "offer"),
     [
@@ -50,7 +51,6 @@ def test_the_status_strip_keeps_to_the_rules(page, site, at_s, rules, offer):
     expect(page.get_by_role("group", name="Current status").get_by_role("button").last).to_contain_text(offer)
 
 
-@pytest.mark.proof
 def test_a_forbidden_action_is_refused_and_a_solution_leads_on(page, site):
     open_challenge(page, site, 1.5)
     expect(page.get_by_role("link", name="Next chapter: Replication")).to_have_attribute("href", "/learn/quorum/")
@@ -59,7 +59,6 @@ def test_a_forbidden_action_is_refused_and_a_solution_leads_on(page, site):
     expect(page.get_by_text("This challenge does not allow this action.").first).to_be_visible()
 
 
-@pytest.mark.proof
 def test_a_stage_without_a_story_leads_back_to_its_concept(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     concept = {"key": "quorum", "title": "Quorum", "url": "/learn/quorum/"}

@@ -2,6 +2,8 @@
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 HELPERS = """
 const load = (name) => import(`/static/distviz/${name}.js`);
 const { html, render } = await load("lib/html");

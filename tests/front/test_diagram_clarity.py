@@ -8,6 +8,8 @@ from tests.front.architecture_picture import KEYS, PICTURE, call, evaluate, serv
 from tests.front.canvas import add, connect
 from tests.front.diagram_editor import clear
 
+pytestmark = pytest.mark.slow
+
 ENTRY = [
     {"kind": "clients", "name": "users", "asks": [{"part": "gateway"}]},
     {"kind": "gateway", "name": "gateway", "routes": [{"target": "booking"}, {"target": "search"}]},

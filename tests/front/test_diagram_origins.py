@@ -9,6 +9,8 @@ from tests.front.architecture_picture import PICTURE, SIZES, call, evaluate
 from tests.front.canvas import part
 from tests.front.diagram_editor import more, sent
 
+pytestmark = pytest.mark.slow
+
 MEASURED = {"law": "empirical", "mean_ms": 2.0, "samples": "1 2 3"}
 UNKNOWN_CORES = {"cores": 4, "guessed": ["cores"], "min_cores": 2}
 

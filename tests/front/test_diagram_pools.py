@@ -7,6 +7,8 @@ from tests.front.architecture_picture import PICTURE, SIZES, evaluate, pooled
 from tests.front.canvas import add, connect, part
 from tests.front.diagram_editor import clear, more, sent
 
+pytestmark = pytest.mark.slow
+
 DRAWINGS = """
   return argument.map(([width, height]) => {
     const picture = recording(width, height);

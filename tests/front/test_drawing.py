@@ -9,8 +9,9 @@ from simulator.scenarios import library
 from tests.front.canvas import add, connect, part
 from tests.front.diagram_editor import clear, more, sent
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_architecture_is_drawn_from_an_empty_canvas(sheet):
     page, posted = sheet()
     clear(page)
@@ -34,7 +35,6 @@ def test_architecture_is_drawn_from_an_empty_canvas(sheet):
     assert config["links"] == []
 
 
-@pytest.mark.proof
 def test_keyboard_connect_delete_undo_and_redo(sheet):
     page, _posted = sheet("architecture-three-layers")
     names = page.locator("[data-part]").evaluate_all("(all) => all.map((one) => one.dataset.part)")
@@ -53,7 +53,6 @@ def test_keyboard_connect_delete_undo_and_redo(sheet):
     expect(page.locator("[data-part]")).to_have_count(len(names) + 1)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("control", ["card", "panel"])
 def test_undo_works_at_once_after_the_focused_control_is_removed(sheet, control):
     page, _posted = sheet("architecture-three-layers")
@@ -66,7 +65,6 @@ def test_undo_works_at_once_after_the_focused_control_is_removed(sheet, control)
     expect(part(page, "cache")).to_have_count(1)
 
 
-@pytest.mark.proof
 def test_edited_connection_gets_its_own_link_settings(sheet):
     page, posted = sheet()
     clear(page)
@@ -83,7 +81,6 @@ def test_edited_connection_gets_its_own_link_settings(sheet):
     assert (link["source"], link["target"], link["timeout_ms"], link["tries"]) == ("users", "database", 300, 1)
 
 
-@pytest.mark.proof
 def test_threat_is_configured_in_the_form(sheet):
     page, posted = sheet()
     expect(page.get_by_label("Attacking clients", exact=True)).to_be_hidden()
@@ -92,7 +89,6 @@ def test_threat_is_configured_in_the_form(sheet):
     assert sent(page, posted)["threats"]["stolen"]["thieves"] == "customers"
 
 
-@pytest.mark.proof
 def test_component_rename_updates_threat_and_undo_reverts_only_the_name(sheet):
     page, posted = sheet(threats={"stolen": {"thieves": "customers"}})
     thieves = page.get_by_label("Attacking clients", exact=True)
@@ -111,7 +107,6 @@ def test_component_rename_updates_threat_and_undo_reverts_only_the_name(sheet):
     assert (stolen["thieves"], stolen["at_s"]) == ("buyers", 7)
 
 
-@pytest.mark.proof
 def test_rename_in_comparison_lane_submits_updated_threat(sheet):
     parts = library.builtin()["architecture-shop-checkout"].document()["config"]["parts"]
     lanes = [{"title": name, "config": {"parts": parts}} for name in "AB"]
@@ -127,7 +122,6 @@ def test_rename_in_comparison_lane_submits_updated_threat(sheet):
     assert "threats" not in first and second["threats"]["stolen"]["thieves"] == "buyers"
 
 
-@pytest.mark.proof
 def test_nested_steps_and_validation_error_in_unselected_component(sheet):
     page, posted = sheet()
     part(page, "mailer").click()
@@ -151,7 +145,6 @@ def test_nested_steps_and_validation_error_in_unselected_component(sheet):
     assert (call["part"], call["endpoint"], mailer["instances"]) == ("products", "write", 2)
 
 
-@pytest.mark.proof
 def test_deleting_a_component_in_one_lane_removes_its_links(sheet):
     parts = library.builtin()["architecture-shop-checkout"].document()["config"]["parts"]
     page, posted = sheet(panel="compare_new", lanes=[{"title": name, "config": {"parts": parts}} for name in "AB"], lanes_at_most=4)
@@ -165,7 +158,6 @@ def test_deleting_a_component_in_one_lane_removes_its_links(sheet):
     assert "mails" not in {component["name"] for component in posted[0]["lanes"][1]["config"]["parts"]}
 
 
-@pytest.mark.proof
 def test_provider_preset_sets_function_limits(sheet):
     page, posted = sheet("architecture-cold-starts")
     part(page, "thumbnails").click()

@@ -14,6 +14,8 @@ from simulator.standalone.codec import unpack
 from tests.front.balancer_requests import document, latencies_of, percentile, requests_of
 from tests.front.fake_cluster import FakeCluster
 
+pytestmark = pytest.mark.proof
+
 S = 1_000_000_000
 PROBE = "async ([name, ...given]) => (await import('/tests/front/fan_probe.js'))[name](...given)"
 SIZES = ((1076, 470), (530, 400), (660, 300), (326, 290), (392, 210), (262, 370), (182, 260))
@@ -49,7 +51,6 @@ def probe(page, site):
     return load
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("key", ["one-slow-server", "black-hole"])
 def test_percentiles_and_histogram_match_a_recount_of_the_responses_so_far(probe, key):
     call, payloads = probe(key)
@@ -63,7 +64,6 @@ def test_percentiles_and_histogram_match_a_recount_of_the_responses_so_far(probe
         assert sum(shown["bins"]) == len(counted)
 
 
-@pytest.mark.proof
 def test_p99_of_a_sampled_trace_includes_a_server_that_the_sample_misses(probe):
     scenario = document(0.6, 900_000, 0.002, [{"count": 3}, {"count": 1, "speed": 0.5}])
     call, payloads = probe(scenario)
@@ -74,7 +74,6 @@ def test_p99_of_a_sampled_trace_includes_a_server_that_the_sample_misses(probe):
     assert call("draw", 600_000_000, 530, 400)["texts"][1].startswith("≈ ")
 
 
-@pytest.mark.proof
 def test_heap_has_a_dot_per_queued_request_and_the_wait_matches_theory(probe):
     call, payloads = probe("one-slow-server")
     queued = sum(
@@ -89,7 +88,6 @@ def test_heap_has_a_dot_per_queued_request_and_the_wait_matches_theory(probe):
     assert float(re.search(r"waits about (\d+) s", words)[1]) == pytest.approx(queued * 0.25, rel=0.2)  # 50 ms at a fifth of the speed
 
 
-@pytest.mark.proof
 def test_a_phone_shows_the_rate_of_each_of_a_few_servers(probe):
     call, _ = probe(document(10, 40, 50, [{"count": 4}]))
     texts = call("draw", 9 * S, 326, 290)["texts"]
@@ -97,7 +95,6 @@ def test_a_phone_shows_the_rate_of_each_of_a_few_servers(probe):
     assert [int(rate.removesuffix("/s")) for rate in rates] == pytest.approx([10] * 4, abs=3)
 
 
-@pytest.mark.proof
 def test_queues_of_all_lanes_share_one_scale(probe):
     def requests_per_dot(call):
         return int(re.search(r"1 dot = (\d+)", " ".join(call("draw", 9 * S, 530, 400)["texts"]))[1])
@@ -110,7 +107,6 @@ def test_queues_of_all_lanes_share_one_scale(probe):
     assert requests_per_dot(probe(mild)[0]) == shared > alone
 
 
-@pytest.mark.proof
 def test_crashed_server_is_named_with_the_traffic_that_it_still_gets(probe):
     call, payloads = probe("black-hole")
     sent = sum(request["server"] == 4 and 20 * S < request["sent_ns"] + request["at_server"] <= 23 * S for request in requests_of(payloads))
@@ -118,7 +114,6 @@ def test_crashed_server_is_named_with_the_traffic_that_it_still_gets(probe):
     assert "crashed" not in " ".join(call("draw", 20 * S - 1, 530, 400)["texts"])
 
 
-@pytest.mark.proof
 def test_failures_are_written_beside_the_node_at_which_they_occur(probe):
     def headline(scenario, t_ns):
         drawn = probe(scenario)[0]("draw", t_ns, 1076, 470)
@@ -133,7 +128,6 @@ def test_failures_are_written_beside_the_node_at_which_they_occur(probe):
     assert text["right"] < layout["servers"]["x"] and text["top"] > layout["under"]["y"] - 1
 
 
-@pytest.mark.proof
 def test_requests_in_the_proxy_queue_are_at_the_balancer_and_not_on_wires(probe):
     call, payloads = probe(PROXY_QUEUE)
     requests = requests_of(payloads)
@@ -146,7 +140,6 @@ def test_requests_in_the_proxy_queue_are_at_the_balancer_and_not_on_wires(probe)
         assert waiting - 6 <= drawn["red"] <= waiting and f"{drawn['red']} waiting at the balancer" in " ".join(drawn["texts"])
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("server_delay", [{"law": "none"}, {"law": "constant", "delay_ms": 2}], ids=itemgetter("law"))
 def test_requests_that_wait_for_a_saturated_proxy_are_shown_and_count_as_queued(probe, server_delay):
     """One core at 10 ms per request serves 100 of the 150 requests/s."""
@@ -161,7 +154,6 @@ def test_requests_that_wait_for_a_saturated_proxy_are_shown_and_count_as_queued(
     assert texts[2] == "queued" and waiting <= int(texts[3].removeprefix("≈ ")) <= waiting + 3
 
 
-@pytest.mark.proof
 def test_queued_figure_includes_the_proxy_queue(probe):
     call, payloads = probe(PROXY_QUEUE)
     samples = unpack(payloads[-2])["tables"]["samples"]
@@ -170,7 +162,6 @@ def test_queued_figure_includes_the_proxy_queue(probe):
     assert texts[2:4] == ["queued", str(samples["pending"][-1] + samples["queued"][-1])]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("scenario", "seconds"),
     [
@@ -193,7 +184,6 @@ def test_nothing_covers_text_and_every_node_can_be_clicked_at_any_size(probe, sc
     assert {size: faults for size in SIZES if (faults := call("draw", seconds * S, *size)["faults"])} == {}
 
 
-@pytest.mark.proof
 def test_comparison_table_adds_up_and_the_story_continues_after_a_crash(page, site):
     runs = FakeCluster("one-slow-server", LANES)
     page.set_viewport_size({"width": 1440, "height": 900})
@@ -220,7 +210,6 @@ def test_comparison_table_adds_up_and_the_story_continues_after_a_crash(page, si
         expect(page.locator(".story li p")).to_contain_text(f"{p99} in “{LANES[lane][0]}”")
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("strategy", ["round_robin", "peak_ewma"])
 def test_a_narrow_lane_cuts_no_word_of_a_crash_note(probe, strategy):
     slow = library.builtin()["one-slow-server"].document()

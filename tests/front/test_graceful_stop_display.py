@@ -5,6 +5,8 @@ import pytest
 from simulator.engine.clock import MS, S
 from tests.front.status_line import load, recorded
 
+pytestmark = pytest.mark.proof
+
 FRAMES = """async (times) => {
   const { frame } = await import("/static/distviz/trace/frame.js");
   return window.desk.lanes.map(({ store }) => times.map((t_ns) => {
@@ -14,7 +16,6 @@ FRAMES = """async (times) => {
 }"""
 
 
-@pytest.mark.proof
 def test_graceful_stop_does_not_appear_on_stage(page, site):
     config = {
         "arrivals": {"law": "deterministic", "rate_per_s": 20},

@@ -7,6 +7,8 @@ from playwright.sync_api import expect
 from tests.front import pages
 from tests.front.site import Answer, told
 
+pytestmark = pytest.mark.proof
+
 PLAY = """async (options) => {
     const { read } = await import("/static/distviz/player/playback.js");
     const { show } = await import("/static/distviz/player/player.js");
@@ -44,7 +46,6 @@ def play(page, site):
     return start
 
 
-@pytest.mark.proof
 def test_demo_autoplays_and_can_be_paused(play):
     page = play()
     assert page.evaluate(FRAMES, 10) > 0
@@ -53,14 +54,12 @@ def test_demo_autoplays_and_can_be_paused(play):
     assert page.evaluate(FRAMES, 5) == 0
 
 
-@pytest.mark.proof
 def test_each_lane_shows_its_status(play):
     page = play(from_ns=25_000_000_000)
     expect(page.get_by_role("region", name="Round robin")).to_contain_text("queued and rising")
     expect(page.get_by_role("region", name="Peak EWMA")).to_contain_text("p99 510 ms")
 
 
-@pytest.mark.proof
 def test_reduced_motion_shows_a_still_frame(page, play):
     page.emulate_media(reduced_motion="reduce")
     play()
@@ -68,7 +67,6 @@ def test_reduced_motion_shows_a_still_frame(page, play):
     assert page.evaluate(FRAMES, 5) == 0 and page.evaluate("window.player.at.value") == 27_000_000_000
 
 
-@pytest.mark.proof
 def test_server_is_selectable_by_mouse_or_keyboard_in_any_lane(play):
     page = play()
     page.get_by_role("button", name="Pause").click()
@@ -100,7 +98,6 @@ def titles(page) -> list[str]:
         .filter((line) => line.offsetParent).map((line) => line.firstChild.textContent)""")
 
 
-@pytest.mark.proof
 def test_search_matches_scenario_text_and_system(page, lines):
     every = lines()
     assert every == ["Split votes", "Old value", "The duel"]
@@ -117,7 +114,6 @@ def test_search_matches_scenario_text_and_system(page, lines):
     expect(page.get_by_text("none")).to_be_visible()
 
 
-@pytest.mark.proof
 def test_system_and_bug_filters_apply_and_appear_in_url(page, lines):
     lines()
     page.get_by_role("link", name="Raft", exact=True).click()
@@ -129,7 +125,6 @@ def test_system_and_bug_filters_apply_and_appear_in_url(page, lines):
     assert lines("?q=duel") == ["The duel"] and lines("?system=paxos") == ["The duel"]
 
 
-@pytest.mark.proof
 def test_anchor_links_focus_search_and_reveal_filtered_out_system(page, lines):
     assert lines("?system=paxos&q=duel") == ["The duel"]
     page.get_by_role("link", name="Find").click()
@@ -139,7 +134,6 @@ def test_anchor_links_focus_search_and_reveal_filtered_out_system(page, lines):
     expect(page.get_by_role("searchbox")).to_have_value("")
 
 
-@pytest.mark.proof
 def test_custom_systems_folder_does_not_break_search_or_prefetch(page, lines):
     ring = {"file": "ring.py", "title": "Token ring", "about": "", "kernel": "actors", "run": "/scenarios/ring/", "url": ""}
     own = render_to_string("_own_folder.html", {"folder": {"path": "/own", "files": [ring]}})

@@ -9,8 +9,9 @@ from tests.front.status_cases import scenario
 from tests.front.status_line import S, lines, load, recorded
 from tests.systems.architecture.diagrams import clients, constant, link, service
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_a_deploy_shows_its_phases_and_is_no_fault(page, site):
     web = service("web", constant(10), instances=2, price=1.0, rollout={"max_surge": 1, "startup_s": 4, "pre_stop_s": 2})
     document = scenario("architecture", 16, {"parts": [clients(50), web]})
@@ -27,7 +28,6 @@ def test_a_deploy_shows_its_phases_and_is_no_fault(page, site):
     assert {(line["tone"], line["more"]) for line in lines(page, [at * S for at in (1, 3, 7, 11, 15)])} == {("ok", "")}
 
 
-@pytest.mark.proof
 def test_a_breaker_shows_its_state_and_is_named_as_the_cause(page, site):
     breaker = {"window": 10, "open_s": 4, "half_open_calls": 5}
     config = {
@@ -72,7 +72,6 @@ def pipeline(attack_per_s: int) -> dict:
     )
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("attack_per_s", [0, 200])
 def test_a_queue_drains_and_demands_at_the_rate_of_all_its_messages(page, site, attack_per_s):
     load(page, site, recorded(pipeline(attack_per_s)))
@@ -83,7 +82,6 @@ def test_a_queue_drains_and_demands_at_the_rate_of_all_its_messages(page, site, 
     assert bottleneck["capacity"] == pytest.approx(50, rel=0.05) and 150 < bottleneck["demand"] < 350
 
 
-@pytest.mark.proof
 def test_a_queue_at_one_instance_gives_neither_a_wait_nor_a_capacity(page, site):
     document = scenario("architecture", 10, {"parts": [clients(150), service("web", constant(10), instances=3, cores=1)]})
     steps = [(1, "crash", {}), (2, "restart", {}), (3, "slower", {"factor": 4})]
@@ -94,7 +92,6 @@ def test_a_queue_at_one_instance_gives_neither_a_wait_nor_a_capacity(page, site)
     assert now["components"]["web"]["wait_ms"] is None and now["bottleneck"]["capacity"] is None
 
 
-@pytest.mark.proof
 def test_a_bottleneck_behind_a_queue_is_not_blamed_for_failed_requests(page, site):
     load(page, site, recorded(pipeline(0)))
     assert "s. api is rejecting calls; behind a queue, the bottleneck is worker: demand" in lines(page, [15 * S])[0]["words"]

@@ -10,11 +10,12 @@ import distviz
 from tests.conftest import PATIENCE_MS
 from tests.python_api.example_notebooks import executed
 
+pytestmark = pytest.mark.proof
+
 FRAMES = "count => new Promise((done) => { const next = () => (count-- ? requestAnimationFrame(next) : done()); next(); })"
 START = re.compile(r"^0(\.0+)? s")
 
 
-@pytest.mark.proof
 def test_executed_output_plays_inline(browser):
     with ThreadPoolExecutor(1) as thread:  # Playwright's event loop occupies this one
         output = thread.submit(executed, "custom_protocol", "stage").result()["stage"]["text/html"]
@@ -47,7 +48,6 @@ def test_executed_output_plays_inline(browser):
         assert errors == []
 
 
-@pytest.mark.proof
 def test_comparison_starts_although_one_lane_is_decoded_first(browser):
     output = distviz.compare("one-slow-server", ["round_robin", "least_connections"])._repr_html_()
     with browser.new_context(viewport={"width": 1200, "height": 1400}, offline=True, reduced_motion="no-preference") as context:

@@ -6,6 +6,8 @@ from playwright.sync_api import expect
 from tests.front.fake_cluster import FakeCluster
 from tests.front.site import told
 
+pytestmark = pytest.mark.proof
+
 MODELS = ["Linearizable", "Sequentially consistent", "Causally consistent", "Converged"]
 
 WHOLE = 0.95
@@ -28,7 +30,6 @@ def answer(operations):
     return {"object": "register", "verdicts": rows, "anomalies": {"stale": [], "lost": [], "duplicated": []}}
 
 
-@pytest.mark.proof
 def test_verdicts_and_operations_are_in_view_together(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeCluster("raft-stale-read").open(page, site, t_ns=1_000_000_000)
@@ -43,7 +44,6 @@ def test_verdicts_and_operations_are_in_view_together(page, site):
     expect(page.locator(".history-rows")).to_be_in_viewport(ratio=1)
 
 
-@pytest.mark.proof
 def test_current_operation_stays_visible_when_window_shrinks(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeCluster("raft-stale-read").open(page, site, t_ns=3_000_000_000)

@@ -2,6 +2,8 @@
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 OPENS = """() => new Promise((done) => {
   const socket = new WebSocket(`ws://${location.host}/no-socket/`);
   Object.assign(socket, { onopen: () => done(true), onerror: () => done(false) });

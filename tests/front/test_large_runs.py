@@ -5,10 +5,11 @@ from playwright.sync_api import expect
 
 from tests.front import large_runs
 
+pytestmark = pytest.mark.proof
+
 ARROWS_AT_MOST = 2200
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("open_run", [large_runs.open_racks, large_runs.open_architecture], ids=["racks", "architecture"])
 def test_a_large_run_plays_without_an_error(page, site, open_run):
     open_run(page, site)
@@ -18,7 +19,6 @@ def test_a_large_run_plays_without_an_error(page, site, open_run):
     expect(time).not_to_have_attribute("aria-valuenow", before)
 
 
-@pytest.mark.proof
 def test_large_spacetime_diagram_draws_arrows_only_when_zoomed_in(page, site):
     large_runs.open_messages(page, site)
     page.get_by_role("tab", name="Space-time").click()

@@ -9,6 +9,8 @@ from tests.front.hands import choose_from
 from tests.front.synthetic import S
 from tests.stack import wait_until
 
+pytestmark = pytest.mark.slow
+
 PHONE = {"width": 390, "height": 844}
 
 

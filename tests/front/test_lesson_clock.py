@@ -2,6 +2,8 @@
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 LOAD = """async () => {
   const { LeaderClock, catchUpRate } = await import("/static/distviz/lesson/clock.js");
   const { Clock } = await import("/static/distviz/trace/clock.js");

@@ -19,6 +19,8 @@ from simulator.standalone.series_colours import series_colours
 from tests.front.lesson_scenes import TIME, TURN_MS, node, scenes
 from tests.front.site import ROOT
 
+pytestmark = pytest.mark.slow
+
 PROBE = "async ([name, given]) => (await import('/tests/front/lesson_picture_probe.js'))[name](JSON.parse(given))"
 MORE_LAYOUTS = [(330, "写入日志"), (510, "vote for me?"), (800, "write")]
 

@@ -6,6 +6,8 @@ from tests.front.readings import readings
 from tests.front.status_line import S, lines, load, recorded
 from tests.scenarios.questions import pooled
 
+pytestmark = pytest.mark.slow
+
 NOTE = "An unknown limit may be exceeded: the threads of orders (at least 2)."
 BUTTONS = """async (certain) => {
   const { html, render } = await import("/static/distviz/lib/html.js");

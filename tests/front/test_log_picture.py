@@ -27,6 +27,8 @@ from tests.front.log_picture import (
 )
 from tests.released.release import HERE, unpack
 
+pytestmark = pytest.mark.proof
+
 
 def end_of(broker, name):
     return max([batch["base"] + batch["records"] for batch in broker["logs"][name]], default=0)
@@ -59,7 +61,6 @@ def check_replicas(picture, panel, nodes):
         assert numbers(texts_in(picture, panel), "high watermark #") == [nodes[f"broker-{state['leader']}"]["high_watermarks"][name]]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("key", "times"), [("log-first-records", (3.3, 9, 20.05)), ("log-last-replica", (3, 5.5, 9, 14)), ("log-silent-follower", (30, 50, 70))]
 )
@@ -77,7 +78,6 @@ def test_replicas_offsets_and_lag_match_the_trace(page, site, key, times):
             assert_lag_adds_up(texts)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("count", [3, 12, 40])
 def test_lags_of_partitions_and_of_consumers_add_up_to_the_metric(page, site, count):
     log = Log(page, site, FakeCluster(partitions(count)))
@@ -88,7 +88,6 @@ def test_lags_of_partitions_and_of_consumers_add_up_to_the_metric(page, site, co
     assert max(by_consumer) == by_consumer[1]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("protocol", ["none", "classic", "consumer"])
 def test_lag_between_commits_is_measured_from_the_committed_offset_and_is_healthy(page, site, protocol):
     """500 records per second are processed at once, but committed only every 5 s."""
@@ -114,7 +113,6 @@ def test_lag_between_commits_is_measured_from_the_committed_offset_and_is_health
     assert lags[1] > 2000 and lags[2] < 600
 
 
-@pytest.mark.proof
 def test_lag_adds_up_while_the_leader_changes(page, site):
     """The controller's new leader learns of its election only after the slow network has delivered the metadata."""
     config = {
@@ -129,7 +127,6 @@ def test_lag_adds_up_while_the_leader_changes(page, site):
         assert_lag_adds_up(texts_in(picture, picture["panels"][0]))
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("key", "acks", "before_s", "after_s"),
     [
@@ -148,7 +145,6 @@ def test_lost_records_match_the_metric_and_do_not_appear_early(page, site, key, 
     assert not numbers(words(log.drawn(before_s)), "# acknowledged records? lost")
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("key", "at_s", "pattern", "metric", "metric_s"),
     [
@@ -162,14 +158,12 @@ def test_skipped_and_duplicate_records_match_their_metrics(page, site, key, at_s
     assert not numbers(words(log.drawn(3)), pattern)
 
 
-@pytest.mark.proof
 def test_unread_records_deleted_by_retention_match_the_metric(page, site):
     config = {"topics": {"partitions": 1, "retention_s": 1, "segment_s": 0.3}, "brokers": {"cleanup_s": 0.5}, "consumers": {"commit_s": 0}}
     log = Log(page, site, FakeCluster(scenario(config, [(1, "crash", "consumer-0")], 5)))
     assert numbers(words(log.drawn(4.9)), "Retention deleted # unread") == [log.metrics(4.9)["deleted_unread"]]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("key", "healthy_s", "at_s", "problem", "legend"),
     [
@@ -187,7 +181,6 @@ def test_problem_is_named_and_its_marks_are_in_the_legend(page, site, key, healt
     assert not any(text.startswith(problem) for text in words(log.drawn(healthy_s)))
 
 
-@pytest.mark.proof
 def test_partitions_and_consumers_agree_on_the_owner(page, site):
     """consumer-1 crashes at 20 s, and the coordinator removes it about 45 s later."""
     log = Log(page, site, FakeCluster("log-group-one-dies"))
@@ -200,7 +193,6 @@ def test_partitions_and_consumers_agree_on_the_owner(page, site):
         assert blamed == re.findall(r"t0-\d+", "".join(owned)) and len(blamed) == count, at_s
 
 
-@pytest.mark.proof
 def test_legend_is_one_line_of_the_marks_that_are_drawn(page, site):
     log = Log(page, site, FakeCluster(partitions(3)))
     legends = []
@@ -213,7 +205,6 @@ def test_legend_is_one_line_of_the_marks_that_are_drawn(page, site):
     assert ["high lag" in legend for legend in legends] == [False, False, True]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("key", "at_s", "expected"),
     [
@@ -231,7 +222,6 @@ def test_headline_shows_a_fault_before_and_after_kafka_detects_it(page, site, ke
     assert {title: value for title, value in counters.items() if value != "0" and title != "consumer lag"} == expected
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("document", "at_s", "count"),
     [
@@ -265,7 +255,6 @@ FAST = {"between": {"law": "constant", "delay_ms": 20}}
 ALARMS = r"NaN|undefined|\d lost|records? lost|twice|duplicate|more than once"
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("config", "actions"),
     [
@@ -298,7 +287,6 @@ def test_other_setups_fit_and_show_no_false_alarm(page, site, config, actions):
             assert not [pair for pair in combinations(picture["texts"], 2) if overlap(*pair)], (at_s, size)
 
 
-@pytest.mark.proof
 def test_each_lane_of_a_comparison_shows_its_own_log(page, site):
     lanes = [(f"acks={acks}", {"producers": {"between": None, "acks": acks}}) for acks in ("1", "all", "0")]
     log = Log(page, site, FakeCluster("log-isolated-leader", lanes), stage_at_s=212)
@@ -310,7 +298,6 @@ def test_each_lane_of_a_comparison_shows_its_own_log(page, site):
     assert [sum(numbers(lane, "# (?:acknowledged records )?lost")) for lane in texts] == [100, 0, 100]
 
 
-@pytest.mark.proof
 def test_controllers_are_small_unless_an_action_targets_one(page, site):
     heights = []
     for target in ("broker-0", "controller-0"):
@@ -319,7 +306,6 @@ def test_controllers_are_small_unless_an_action_targets_one(page, site):
     assert heights[0] < 30 and heights[1] > 60
 
 
-@pytest.mark.proof
 def test_unhealthy_or_chosen_partition_is_the_expanded_one(page, site):
     log = Log(page, site, FakeCluster(partitions(12)))
     expanded = [
@@ -329,7 +315,6 @@ def test_unhealthy_or_chosen_partition_is_the_expanded_one(page, site):
     assert expanded == [["t0-0"], ["t0-1"], ["t0-8"]]
 
 
-@pytest.mark.proof
 def test_clicks_select_nodes_and_links_and_expand_a_partition(page, site):
     log = Log(page, site, FakeCluster(partitions(12)), stage_at_s=1.9)
     log.drawn(0)
@@ -352,7 +337,6 @@ def test_clicks_select_nodes_and_links_and_expand_a_partition(page, site):
     click(middle(log.drawn(1.9, size, partition="t0-8")["panels"][8]["rows"][2]), f"broker-{replicas[2]}")
 
 
-@pytest.mark.proof
 def test_a_stroke_across_a_replication_link_cuts_it(page, site):
     cluster = FakeCluster(scenario({"topics": {"partitions": 1, "replication_factor": 3, "placement": "0,1,2"}}))
     log = Log(page, site, cluster, stage_at_s=2)
@@ -368,7 +352,6 @@ def test_a_stroke_across_a_replication_link_cuts_it(page, site):
     expect(page.locator(".cut-chip")).to_contain_text(re.compile("broker-0.*broker-2"))
 
 
-@pytest.mark.proof
 def test_run_stored_by_an_earlier_engine_is_drawn(page, site, tmp_path):
     release = unpack(HERE / "fccde2f", tmp_path)
     stored = release.rows("SELECT * FROM runs_run WHERE state = 'done' AND json_extract(document, '$.system') = 'replicated_log'")[0]

@@ -9,8 +9,9 @@ from simulator.runs.histories.verdicts import judge_text
 from simulator.web.histories.api import told
 from tests.judges.delivery import kafka
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_unseen_records_are_counted_beside_a_violation(page, site):
     log = kafka.Kafka(0)
     log.entries.clear()

@@ -20,6 +20,8 @@ from tests.front.fake_cluster import FakeCluster
 from tests.front.site import ROOT
 from tests.tools.modules_js import SHARED_BY_SYSTEMS, imports, loaded, modules, opened, system_of
 
+pytestmark = pytest.mark.slow
+
 OWN = ROOT / "static" / "distviz"
 SYSTEMS = sorted(folder.name for folder in (OWN / "systems").iterdir() if folder.is_dir() and folder.name not in SHARED_BY_SYSTEMS)
 CARDS = {"gallery", "lib", "vendor"}

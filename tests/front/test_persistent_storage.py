@@ -2,6 +2,8 @@
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 SCRIPT = """async ([module, name, values, browser]) => {
   const save = (await import(`/static/distviz/${module}`))[name];
   let requests = 0;

@@ -8,6 +8,8 @@ from tests.front.status_cases import scenario
 from tests.front.status_line import S, lines, load, recorded
 from tests.systems.architecture.diagrams import clients, constant, link, service
 
+pytestmark = pytest.mark.proof
+
 WATERFALL = """async () => {
   const { html, render } = await import("/static/distviz/lib/html.js");
   const { Waterfall } = await import("/static/distviz/systems/architecture/waterfall.js");
@@ -27,7 +29,6 @@ def shop(rate_per_s, instances=1, connections=None, patience=None, **pool):
     return scenario("architecture", 6, {"parts": parts, "links": [link("clients", "orders"), link("orders", "db", pool_size=3, **pool)]})
 
 
-@pytest.mark.proof
 def test_full_pool_is_the_bottleneck(page, site):
     load(page, site, recorded(shop(60)))
     (now,), (line,) = readings(page, [5 * S]), lines(page, [5 * S])
@@ -50,7 +51,6 @@ def test_full_pool_is_the_bottleneck(page, site):
     expect(page.locator(".breakdown dt")).to_have_text(["In its own queue", "Queued for a connection to db", "Waiting for db", "Own work"])
 
 
-@pytest.mark.proof
 def test_database_without_connections_for_half_of_the_instances(page, site):
     load(page, site, recorded(shop(40, 4, 6, pool_timeout_ms=200)))
     (now,), (line,) = readings(page, [5 * S]), lines(page, [5 * S])
@@ -61,7 +61,6 @@ def test_database_without_connections_for_half_of_the_instances(page, site):
     assert "db is out of connections: the pools want 12, and max_connections is 6" in line["words"]
 
 
-@pytest.mark.proof
 def test_calls_for_abandoned_requests_are_no_errors_without_deadline_propagation(page, site):
     load(page, site, recorded(shop(60, patience={"patience_ms": 300, "propagates_deadline": False})))
     (now,) = readings(page, [5 * S])

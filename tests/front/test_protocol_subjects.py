@@ -7,8 +7,9 @@ import pytest
 from simulator.scenarios.library import builtin
 from tests.front.actor_picture import DESK, Probe
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_figure_8_has_no_administrator_and_a_column_for_each_entry(page, site):
     probe = Probe(page, site, "raft-figure-8-broken")
     for at_s in (0, 3.2):
@@ -18,7 +19,6 @@ def test_figure_8_has_no_administrator_and_a_column_for_each_entry(page, site):
         assert [text.removeprefix("≠ ") for text in header] == ["1", "2", "3", "server-0"]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     "work",
     [{"actions": [{"at_ns": 900_000_000, "kind": "exclude", "target": "server-1"}]}, {"config": {"change_every_s": 0.9}}],
@@ -29,7 +29,6 @@ def test_administrator_with_work_is_there_from_the_start(page, site, work):
     assert "administrator-0" in Probe(page, site, document).look(DESK, 0)["cards"]["administrator-0"]
 
 
-@pytest.mark.proof
 def test_ballots_of_one_round_read_differently(page, site):
     seen = Probe(page, site, "paxos-duel").look(DESK, 0.15)
     assert [re.search(r"ballot ([\d.]+)", seen["cards"][f"proposer-{nth}"])[1] for nth in (0, 1)] == ["1.0", "1.1"]

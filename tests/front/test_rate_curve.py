@@ -11,6 +11,8 @@ from simulator.systems.load_balancer.config import Config
 from tests.front import pages
 from tests.front.test_setup import shown  # noqa: F401 (a fixture)
 
+pytestmark = pytest.mark.slow
+
 POINTS = [[0, 200], [20, 200], [30, 900], [40, 200], [60, 200]]
 ARRIVALS = {"law": "curve", "points": POINTS, "shape": "linear", "repeat_s": None}
 LEFT, RIGHT, TOP, BOTTOM = 52, 14, 12, 26

@@ -9,6 +9,8 @@ from tests.front.legibility import LEAST_PX, MEASURE
 from tests.front.synthetic_files import FakeFiles, Files
 from tests.front.test_stage_racks import LOSE
 
+pytestmark = pytest.mark.slow
+
 FOUR = [(name, {"servers": 10, "rate": 60, "service_s": 0.06, "seconds": 3}) for name in ("One", "Two", "Three", "Four")]
 STAGES = {"racks": lambda: FakeFiles(Files(), [LOSE]), "four lanes": lambda: FakeStage(FOUR), "protocol": lambda: FakeCluster("paxos-duel")}
 BRIEF = """async ([value, name, room]) => {

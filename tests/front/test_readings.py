@@ -13,6 +13,8 @@ from tests.front.status_line import Recorded, S, lines, load, older, recorded
 from tests.systems.architecture.diagrams import chain, clients, constant, link, service
 from tests.systems.architecture.figure_recount import Recount, builtin
 
+pytestmark = pytest.mark.proof
+
 
 def shop(**options) -> dict:
     """Checkouts need 400 writes a second from a database that can do 300. The catalogue is not affected."""
@@ -30,7 +32,6 @@ def subset(found: dict, expected: dict) -> dict:
     return {name: found[name] for name in expected}
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     "document",
     [
@@ -80,7 +81,6 @@ def test_readings_match_a_recount_of_the_calls(page, site, document):
                 assert [found["exhausted"]["attacker"], found["exhausted"]["users"]] == held
 
 
-@pytest.mark.proof
 def test_bottleneck_is_the_saturated_resource_and_its_caller_is_blocked(page, site):
     load(page, site, recorded(shop()))
     (now,), (line,) = readings(page, [7 * S]), lines(page, [7 * S])
@@ -107,14 +107,12 @@ def test_bottleneck_is_the_saturated_resource_and_its_caller_is_blocked(page, si
     expect(page.locator(".breakdown dt")).to_have_text(["Succeeded", "Rejected at checkout"])
 
 
-@pytest.mark.proof
 def test_capacity_is_not_understated_when_deadlines_cancel_most_work(page, site):
     load(page, site, recorded(scenario("architecture", 8, {"parts": [clients(200, patience_ms=300), service("app", constant(10))]})))
     (now,) = readings(page, [7 * S])
     assert now["goodput"]["served"] < 50 and now["bottleneck"]["capacity"] == pytest.approx(100, rel=0.01)
 
 
-@pytest.mark.proof
 def test_function_needs_its_rate_times_its_duration(page, site):
     load(page, site, recorded(CASES["function at its limit"][0]))
     rate = readings(page, [8 * S])[0]["components"]["resize"]["rate"]
@@ -124,7 +122,6 @@ def test_function_needs_its_rate_times_its_duration(page, site):
     expect(section.locator("p")).to_have_text(f"{rate} req/s × 200 ms need a concurrency of {-(-rate // 5)}; the limit is 5.")
 
 
-@pytest.mark.proof
 def test_components_that_hang_do_not_look_healthy(page, site):
     load(page, site, recorded(CASES["hung database"][0]))
     before, paused, later = readings(page, [5 * S - 1, 5 * S, 8 * S])
@@ -134,7 +131,6 @@ def test_components_that_hang_do_not_look_healthy(page, site):
     assert (later["goodput"]["share"], later["components"]["app"]["blocked_on"]) == (0, "db")
 
 
-@pytest.mark.proof
 def test_pool_deadlock_is_named(page, site):
     front, back = service("front", constant(1), "back", threads=2), service("back", constant(30), threads=4)
     front["endpoints"].append({"name": "callback"})
@@ -145,7 +141,6 @@ def test_pool_deadlock_is_named(page, site):
     assert re.match(r"Outage: .*\. There is a thread pool deadlock in front and back", lines(page, [7 * S])[0]["words"])
 
 
-@pytest.mark.proof
 def test_a_segment_needs_no_other(page, site):
     run = recorded(shop())
     times = [50 * run.run["window_ns"] + offset_ns for offset_ns in (0, run.run["sample_ns"] + 1)]
@@ -155,7 +150,6 @@ def test_a_segment_needs_no_other(page, site):
     assert readings(page, [*times, S]) == [*whole, None]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("name", ["database behind threads", "function at its limit"])
 def test_older_runs_have_null_for_what_they_did_not_record(page, site, name):
     run = recorded(CASES[name][0])
@@ -168,7 +162,6 @@ def test_older_runs_have_null_for_what_they_did_not_record(page, site, name):
     assert {old["goodput"][key] for key in ("offered", "served", "failed", "share", "p99_ms")} == {None}
 
 
-@pytest.mark.proof
 def test_threats_are_active_from_when_they_begin(page, site):
     document = builtin("stolen-tokens", 14)
     document["config"]["threats"]["stolen"]["at_s"] = 6
@@ -181,7 +174,6 @@ def test_threats_are_active_from_when_they_begin(page, site):
     ]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("key", "expected"),
     [
@@ -200,7 +192,6 @@ def test_harm_equals_the_results_of_a_run_that_ends_at_that_time(page, site, key
     assert (start, later) == ({}, {place: metrics[name] for place, name in expected.items()})
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("name", "column", "title", "objective"),
     [("errors", "recent_p99_ms", "p99 latency, last 1 s", 50), ("function at its limit", "recent_goodput", "Goodput, last 1 s", None)],

@@ -1,10 +1,13 @@
 """The pages besides the stage, compared with a recording: what they show at first, and after each of their controls is used."""
 
+import pytest
 from django.contrib.auth import get_user_model
 
 from simulator.runs.models import Scenario
 from tests.scenarios.questions import single
 from tests.web.proxy_files import NGINX, access_log
+
+pytestmark = pytest.mark.slow
 
 STRATEGIES = {"path": "strategy", "values": [{"name": "random"}, {"name": "round_robin"}]}
 FOUR_SERVERS = {

@@ -1,5 +1,9 @@
 """The panels and controls that all stages share, compared with a recording."""
 
+import pytest
+
+pytestmark = pytest.mark.slow
+
 DIAGRAM = ".spacetime-canvas"
 TIMELINE = ".timeline-track"
 

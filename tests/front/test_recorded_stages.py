@@ -5,6 +5,8 @@ import pytest
 from tests.maelstrom.recorded_runs import exported
 from tests.scenarios.questions import shop
 
+pytestmark = pytest.mark.slow
+
 SIZES = [[340, 420], [480, 270], [800, 170], [1500, 820]]
 RUNS = {
     "edge": [("edge-update-in-waves", 6, {"duration_s": 40})],

@@ -14,6 +14,8 @@ from tests.front.sandbox.visitor import shortened
 from tests.front.site import Answer, told
 from tests.front.status_line import S
 
+pytestmark = pytest.mark.slow
+
 STRATEGIES = ("round_robin", "peak_ewma", "least_connections", "random")
 CRASH = {"at_ns": 8 * S, "kind": "crash", "target": "server-2", "params": {}}
 OVERFLOWING = """() => [...document.querySelectorAll(".results, .report-card, .report-chart text")].filter((element) => {

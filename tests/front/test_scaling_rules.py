@@ -6,8 +6,9 @@ from playwright.sync_api import expect
 from tests.front.canvas import add, part
 from tests.front.diagram_editor import more, sent
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_scaling_rules_are_edited_in_the_inspector_and_survive_other_edits(sheet):
     page, posted = sheet()
     part(page, "mailer").click()

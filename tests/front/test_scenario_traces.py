@@ -8,6 +8,8 @@ from tests.front.actor_picture import LONGEST_LEGEND
 from tests.front.status_audit import audit
 from tests.front.status_line import S, load_with_theme, recorded
 
+pytestmark = pytest.mark.proof
+
 WATCHED_S = (45, 90)
 FIRST_WITHIN_S = 10
 LONGEST_UNFOLDED = 15
@@ -25,7 +27,6 @@ GEOMETRY = """async (sizes) => {
 }"""
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("key", builtin())
 def test_pace_status_line_and_picture(page, site, key):
     run = recorded(key)

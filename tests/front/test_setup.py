@@ -8,6 +8,8 @@ from simulator.systems.load_balancer.config import Config
 from tests.front import pages
 from tests.front.site import Answer, told
 
+pytestmark = pytest.mark.proof
+
 
 @pytest.fixture
 def shown(page, site):
@@ -38,7 +40,6 @@ def form(shown, answers=None, **more):
     return page, asked
 
 
-@pytest.mark.proof
 def test_the_browser_fills_in_the_same_defaults_as_the_server(page, site):
     page.goto(f"{site}/tests/front/charts/blank.html")
     for given in ({}, {"service": {"law": "bounded_pareto"}}, {"servers": [{"count": 3}, {"speed": 0.5}]},
@@ -51,7 +52,6 @@ def test_the_browser_fills_in_the_same_defaults_as_the_server(page, site):
         assert got == [Config.model_validate(given).model_dump(mode="json"), []]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("path", "value"), [
     ("arrivals.rate_per_s", 0), ("arrivals.rate_per_s", "fast"), ("servers.0.count", 1.5), ("servers.0.count", 1001),
     ("servers", []), ("timeout_ms", -1), ("detection_ms", 3_600_001), ("strategy.choices", 0)])
@@ -64,7 +64,6 @@ def test_the_browser_sees_what_the_server_would_refuse(page, site, path, value):
     assert [problem["path"] for problem in got] == [f"config.{path}"]
 
 
-@pytest.mark.proof
 def test_an_untouched_scenario_is_run_by_its_key(shown):
     page, asked = form(shown, {"/api/runs/": (201, {"url": "/runs/1/"})})
     page.get_by_role("button", name="Run", exact=True).click()
@@ -72,7 +71,6 @@ def test_an_untouched_scenario_is_run_by_its_key(shown):
     assert asked == [("POST", "/api/runs/", {"scenario": "one-slow"})]
 
 
-@pytest.mark.proof
 def test_an_endpoint_of_the_log_can_be_a_class_of_requests(shown):
     arrivals = {"law": "recorded", "recording": pages.RECORDING["key"]}
     log = pages.RECORDING | {"endpoints": ["GET /", "POST /orders"]}
@@ -91,7 +89,6 @@ def test_an_endpoint_of_the_log_can_be_a_class_of_requests(shown):
         "name": "", "endpoint": "POST /orders", "share": 1, "demand": 1, "priority": 3, "group": None}
 
 
-@pytest.mark.proof
 def test_options_that_a_scenario_leaves_as_they_are_stay_folded(page, site):
     page.goto(f"{site}/tests/front/charts/blank.html")
     assert page.evaluate("""async ([schema, given]) => {
@@ -101,7 +98,6 @@ def test_options_that_a_scenario_leaves_as_they_are_stay_folded(page, site):
     }""", [Config.model_json_schema(), Config.model_validate({}).model_dump(mode="json")]) == []
 
 
-@pytest.mark.proof
 def test_a_changed_scenario_is_run_as_a_whole_document(shown):
     page, asked = form(shown, {"/api/runs/": (201, {"url": "/runs/1/"})})
     page.get_by_role("group", name="Arrivals").get_by_label("Rate", exact=True).fill("1,200")
@@ -122,7 +118,6 @@ def test_a_changed_scenario_is_run_as_a_whole_document(shown):
     assert sent["actions"] == [{"at_ns": 20_500_000_000, "kind": "slow", "target": "server-3", "params": {"factor": 5}}]
 
 
-@pytest.mark.proof
 def test_the_menu_of_strategies_is_grouped_by_what_they_go_by(shown):
     """Whatever families there are: the schema brings them, and one without a heading would stand there, too."""
     page, _asked = form(shown)
@@ -136,7 +131,6 @@ def test_the_menu_of_strategies_is_grouped_by_what_they_go_by(shown):
     assert "maglev" in shown_["Client affinity"] and shown_["Reference"] == ["least_work_left"]
 
 
-@pytest.mark.proof
 def test_a_slip_is_named_at_its_field_and_nothing_typed_is_lost(shown):
     page, asked = form(shown)
     page.get_by_role("group", name="Arrivals").get_by_label("Rate", exact=True).fill("12x")
@@ -149,7 +143,6 @@ def test_a_slip_is_named_at_its_field_and_nothing_typed_is_lost(shown):
     assert asked == []
 
 
-@pytest.mark.proof
 def test_a_refusal_without_a_field_comes_into_view_on_a_phone(shown):
     page, _asked = form(shown, {"/api/runs/": (429, {"error": "Too many requests.", "field": ""})})
     page.set_viewport_size({"width": 390, "height": 844})
@@ -157,7 +150,6 @@ def test_a_refusal_without_a_field_comes_into_view_on_a_phone(shown):
     expect(page.get_by_role("alert")).to_be_in_viewport()
 
 
-@pytest.mark.proof
 def test_a_refusal_of_the_server_stands_at_its_field_until_that_is_changed(shown):
     sentence = "The total number of servers is limited to 1,000."
     page, _asked = form(shown, {"/api/runs/": (400, {"error": sentence, "field": "config.servers"})})
@@ -170,7 +162,6 @@ def test_a_refusal_of_the_server_stands_at_its_field_until_that_is_changed(shown
     expect(page.get_by_text(sentence)).to_have_count(0)
 
 
-@pytest.mark.proof
 def test_what_was_typed_into_another_choice_and_before_a_reload_is_kept(shown):
     page, _asked = form(shown)
     law = page.get_by_role("combobox", name="Arrivals")
@@ -187,7 +178,6 @@ def test_what_was_typed_into_another_choice_and_before_a_reload_is_kept(shown):
     expect(page.get_by_text("No changes")).to_be_visible()
 
 
-@pytest.mark.proof
 def test_numbers_step_with_the_arrow_keys_and_stop_at_their_bounds(shown):
     page, _asked = form(shown)
     count = page.get_by_label("Count, group 1")
@@ -198,7 +188,6 @@ def test_numbers_step_with_the_arrow_keys_and_stop_at_their_bounds(shown):
     expect(count).to_have_value("1")
 
 
-@pytest.mark.proof
 def test_a_scenario_is_saved_under_a_title_of_its_own(shown):
     page, asked = form(shown, {"/api/scenarios/": (201, {"key": "mine", "url": "/scenarios/mine/"})})
     page.get_by_role("button", name="Save as scenario…").click()
@@ -211,7 +200,6 @@ def test_a_scenario_is_saved_under_a_title_of_its_own(shown):
     assert asked[0][2]["visibility"] == "private" and asked[0][2]["document"]["title"] == "Mine"
 
 
-@pytest.mark.proof
 def test_a_comparison_asks_for_what_differs_and_no_more(shown):
     lanes = [{"title": name, "config": {"strategy": {"name": name}}} for name in ("random", "round_robin")]
     page, asked = shown("compare_new", pages.data(lanes=lanes, lanes_at_most=4), {"/api/comparisons/": (201, {"url": "/compare/1/"})})
@@ -240,7 +228,6 @@ PREVIEW = {
 }
 
 
-@pytest.mark.proof
 def test_a_log_is_looked_at_mapped_and_imported(shown):
     answers = {"/api/recordings/preview/": (200, PREVIEW), "/api/recordings/": (201, {"url": "/recordings/abc/"})}
     page, asked = shown("recordings", pages.data(upload_bytes_at_most=1_000_000, formats=[]), answers)
@@ -259,7 +246,6 @@ def test_a_log_is_looked_at_mapped_and_imported(shown):
     assert b'"demand":"size","demand_factor":0.02' in asked[-1][2] and b"My log" in asked[-1][2]
 
 
-@pytest.mark.proof
 def test_a_refused_import_is_seen_on_a_phone(shown):
     answers = {"/api/recordings/preview/": (200, PREVIEW), "/api/recordings/": (429, {"error": "Too many requests.", "field": ""})}
     page, _asked = shown("recordings", pages.data(upload_bytes_at_most=1_000_000, formats=[]), answers)
@@ -269,7 +255,6 @@ def test_a_refused_import_is_seen_on_a_phone(shown):
     expect(page.get_by_role("alert")).to_be_in_viewport()
 
 
-@pytest.mark.proof
 def test_a_file_that_is_too_large_is_refused_before_it_is_sent(shown):
     page, asked = shown("recordings", pages.data(upload_bytes_at_most=10, formats=[]))
     page.get_by_label("Choose a file").set_input_files({"name": "log.csv", "mimeType": "text/csv", "buffer": b"when,size\n1,44\n"})
@@ -277,7 +262,6 @@ def test_a_file_that_is_too_large_is_refused_before_it_is_sent(shown):
     assert asked == []
 
 
-@pytest.mark.proof
 def test_a_scenario_of_ones_own_is_kept_as_changed(shown):
     given = pages.data()
     given["scenario"] |= {"mine": True, "builtin": False, "visibility": "private"}

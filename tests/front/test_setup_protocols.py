@@ -10,6 +10,8 @@ from simulator.scenarios import library
 from tests.front import pages
 from tests.front.site import Answer, told
 
+pytestmark = pytest.mark.proof
+
 
 @pytest.fixture
 def form(page, site):
@@ -31,7 +33,6 @@ def form(page, site):
     return show
 
 
-@pytest.mark.proof
 def test_bugs_are_numbered_until_one_asks_what_they_are(form):
     page, _ = form("paxos-bug")
     bug = page.get_by_role("combobox", name="Planted bug")
@@ -44,7 +45,6 @@ def test_bugs_are_numbered_until_one_asks_what_they_are(form):
     expect(bug.locator("option").nth(1)).to_have_text("Bug 1")
 
 
-@pytest.mark.proof
 def test_the_world_is_folded_away_and_faults_are_chosen_among(form):
     page, posted = form("paxos-one-proposer")
     world = page.locator("details.setup-section")
@@ -59,7 +59,6 @@ def test_the_world_is_folded_away_and_faults_are_chosen_among(form):
     assert posted[0]["document"]["config"]["nemesis"]["faults"]
 
 
-@pytest.mark.proof
 def test_actions_take_links_points_and_groups(form):
     page, posted = form("paxos-one-proposer")
     page.get_by_role("button", name="Add an action").click()
@@ -83,7 +82,6 @@ def test_actions_take_links_points_and_groups(form):
     assert not page.get_by_label("Action type, action 1").is_visible()
 
 
-@pytest.mark.proof
 def test_nothing_is_offered_that_the_system_refuses(form):
     page, _ = form("raft-figure-8")
     page.get_by_role("button", name="Add an action").click()

@@ -7,6 +7,8 @@ from tests.front.fake_stage import FakeStage
 from tests.front.hands import choose_from
 from tests.front.site import told
 
+pytestmark = pytest.mark.proof
+
 CLIPBOARD = "() => navigator.clipboard.readText()"
 
 
@@ -34,7 +36,6 @@ def asked(page, site, stage):
     return changes
 
 
-@pytest.mark.proof
 def test_share_copies_timestamped_link_and_can_be_undone(page, site, stage, asked):
     choose_from(page, "Share", "Share a link to this moment")
     expect(page.get_by_text("Anyone with the link can now view this run. A link to this moment has been copied.")).to_be_visible()
@@ -45,7 +46,6 @@ def test_share_copies_timestamped_link_and_can_be_undone(page, site, stage, aske
     assert asked == [(url, {"visibility": "unlisted"}), (url, {"visibility": "private"})]
 
 
-@pytest.mark.proof
 def test_share_and_copy_shortcuts(page, asked):
     page.keyboard.press("y")
     expect(page.get_by_text("Currently only you can open it.")).to_be_visible()
@@ -55,7 +55,6 @@ def test_share_and_copy_shortcuts(page, asked):
     assert len(asked) == 1
 
 
-@pytest.mark.proof
 def test_share_dialog_has_embed_code(page, site, stage, asked):
     choose_from(page, "Share", "Embed or save as a file")
     code = page.get_by_role("textbox", name="Embed code").input_value()
@@ -65,7 +64,6 @@ def test_share_dialog_has_embed_code(page, site, stage, asked):
     assert [change for _url, change in asked] == [{"visibility": "unlisted"}]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("sure", [True, False])
 def test_loopback_server_offers_html_export(page, site, stage, sure):
     stage.open(page, site, t_ns=0, loopback=True)
@@ -90,7 +88,6 @@ def test_loopback_server_offers_html_export(page, site, stage, sure):
     page.troubles.clear()  # the server's error responses are expected
 
 
-@pytest.mark.proof
 def test_read_only_stage_disables_actions(page, site, stage):
     stage.open(page, site, t_ns=1_500_000_000, read_only=True, original="/runs/elsewhere/")
     canvas = page.get_by_role("application").first

@@ -10,6 +10,8 @@ from tests.front.fake_cluster import FakeCluster
 from tests.front.spacetime_pages import ACTORS, quiet, view
 from tests.front.synthetic_actors import CUT, DELIVERED
 
+pytestmark = pytest.mark.proof
+
 __all__ = ["quiet", "view"]
 
 
@@ -34,7 +36,6 @@ def lonely(after, kind):
     return next(row for row in ACTORS.messages if row["kind"] == kind and row["sent_ns"] > after and row["fate"] == DELIVERED)
 
 
-@pytest.mark.proof
 def test_a_click_on_an_arrow_chooses_the_message_and_goes_there(view):
     page = view("spacetime")
     row = lonely(0.45e9, 5)
@@ -48,7 +49,6 @@ def test_a_click_on_an_arrow_chooses_the_message_and_goes_there(view):
     expect(page.get_by_role("status")).to_contain_text("Reply")
 
 
-@pytest.mark.proof
 def test_a_lost_message_says_why(view):
     page = view("spacetime", t_ns=2.3e9)
     row = next(row for row in ACTORS.messages if row["fate"] == CUT and row["sent_ns"] > 2.3e9)
@@ -56,7 +56,6 @@ def test_a_lost_message_says_why(view):
     expect(page.get_by_role("status")).to_contain_text("was down")
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("selection", [
     {"node": "acceptor-0"}, {"node": "acceptor-1", "nodes": ["acceptor-0", "acceptor-1"]}, {"link": "proposer-0->acceptor-0"},
     {"operation": 3, "t_ns": 0}, {"event": ACTORS.changes[40]["event"], "t_ns": ACTORS.changes[40]["at_ns"]}, {"message": 10 ** 9, "t_ns": 0}])
@@ -68,7 +67,6 @@ def test_whatever_is_chosen_elsewhere_is_shown(view, selection):
     assert (canvas(page).screenshot() == before) == ("message" in selection)  # there is no such message
 
 
-@pytest.mark.proof
 def test_the_menu_opens_for_what_is_pointed_at(view):
     page = view("spacetime")
     row = lonely(0.45e9, 5)
@@ -78,7 +76,6 @@ def test_the_menu_opens_for_what_is_pointed_at(view):
     assert page.evaluate("desk.menu.value.target") == {}
 
 
-@pytest.mark.proof
 def test_the_wheel_moves_and_zooms_about_the_pointer(view):
     page = view("spacetime")
     reach = "async () => { const { view } = (await import('/static/distviz/spacetime/state.js')).stateOf(desk); return [view.timeAt(0), view.timeAt(300), view.px_per_u]; }"
@@ -97,7 +94,6 @@ def test_the_wheel_moves_and_zooms_about_the_pointer(view):
     assert zoomed[0] > moved[0]
 
 
-@pytest.mark.proof
 def test_keys_choose_one_message_after_the_other(view):
     page = view("spacetime")
     canvas(page).focus()
@@ -110,7 +106,6 @@ def test_keys_choose_one_message_after_the_other(view):
     assert chosen == [*later, later[1]]
 
 
-@pytest.mark.proof
 def test_a_hidden_process_takes_its_messages_along(view):
     page = view("spacetime")
     page.get_by_text("Show", exact=True).click()
@@ -131,7 +126,6 @@ def test_a_hidden_process_takes_its_messages_along(view):
     expect(page.get_by_role("button", name="proposer-1, Proposer")).to_be_visible()
 
 
-@pytest.mark.proof
 def test_the_search_leads_from_match_to_match(view):
     page = view("spacetime", t_ns=0)
     field = page.get_by_role("searchbox", name="Find messages by type, process or field")
@@ -146,7 +140,6 @@ def test_the_search_leads_from_match_to_match(view):
     assert page.evaluate("desk.selection.value.message") == first
 
 
-@pytest.mark.proof
 def test_the_paper_follows_the_cursor_until_it_is_pulled_away(view):
     page = view("spacetime", t_ns=0)
     holds = "async () => { const { view } = (await import('/static/distviz/spacetime/state.js')).stateOf(desk); return view.holds(desk.cursor.value); }"
@@ -165,7 +158,6 @@ def test_the_paper_follows_the_cursor_until_it_is_pulled_away(view):
     page.evaluate("() => { clearInterval(ticking); desk.pause(); }")
 
 
-@pytest.mark.proof
 def test_the_whole_run_and_time_to_the_right(view):
     page = view("spacetime")
     page.get_by_role("button", name="Whole run").click()
@@ -178,7 +170,6 @@ def test_the_whole_run_and_time_to_the_right(view):
     assert all(one["y"] < other["y"] for one, other in zip(boxes, boxes[1:], strict=False))
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("size", [(1440, 900), (390, 844)])
 def test_nothing_is_wider_than_the_page(view, size):
     for name in ("spacetime", "history"):
@@ -187,7 +178,6 @@ def test_nothing_is_wider_than_the_page(view, size):
         assert canvas(page).bounding_box()["height"] > 80
 
 
-@pytest.mark.proof
 def test_a_comparison_shows_one_lane_at_a_time(view):
     page = view("spacetime", lanes=2)
     page.get_by_role("combobox", name="Lane").select_option("lane 1")
@@ -197,7 +187,6 @@ def test_a_comparison_shows_one_lane_at_a_time(view):
 # History
 
 
-@pytest.mark.proof
 def test_the_history_lists_and_draws_every_operation(view):
     page = view("history", t_ns=2.2e9)
     counts = [sum(one["outcome"] == outcome and one["completed_ns"] <= ACTORS.end for one in ACTORS.operations if one["completed_ns"]) for outcome in ("ok", "info", "fail")]
@@ -210,7 +199,6 @@ def test_the_history_lists_and_draws_every_operation(view):
     assert page.locator(".history-rows tbody tr").nth(current).get_attribute("aria-current") == "true"
 
 
-@pytest.mark.proof
 def test_a_row_and_a_bar_choose_the_operation(view):
     page = view("history", t_ns=0)
     operation = sorted(ACTORS.operations, key=lambda one: one["invoked_ns"])[4]
@@ -222,7 +210,6 @@ def test_a_row_and_a_bar_choose_the_operation(view):
     assert page.evaluate("desk.selection.value.operation") == sorted(ACTORS.operations, key=lambda one: one["invoked_ns"])[5]["id"]
 
 
-@pytest.mark.proof
 def test_the_filter_takes_words_and_outcomes(view):
     page = view("history", t_ns=0)
     page.get_by_role("searchbox").fill("client-0 y")
@@ -235,7 +222,6 @@ def test_the_filter_takes_words_and_outcomes(view):
     expect(page.get_by_text("No operations match this filter.")).to_be_visible()
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("stride", "notes"), [(1, []), (4, ["showing 1 in 4 messages"])])
 def test_diagram_says_when_the_trace_has_only_a_sample_of_the_messages(page, site, stride, notes):
     def sampled(payload):

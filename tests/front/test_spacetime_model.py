@@ -7,6 +7,8 @@ import pytest
 from tests.front.spacetime_pages import ACTORS, payloads, quiet
 from tests.front.synthetic_actors import CUT, DELIVERED, DOWN, LOST, system
 
+pytestmark = pytest.mark.proof
+
 __all__ = ["quiet"]
 
 LOAD = """async ({ payloads, run }) => {
@@ -38,7 +40,6 @@ def model(quiet):  # noqa: F811
     return quiet
 
 
-@pytest.mark.proof
 def test_every_message_is_told_once_and_as_it_ended(model):
     told = {row["id"]: row for row in model.evaluate("() => all(model)")}
     assert len(told) == len(model.evaluate("() => all(model)")) == len(ACTORS.messages)
@@ -47,7 +48,6 @@ def test_every_message_is_told_once_and_as_it_ended(model):
     assert all(told[row["id"]]["fate"] == 0 for row in ACTORS.messages if row["arrive_ns"] > ACTORS.end)
 
 
-@pytest.mark.proof
 def test_a_message_is_under_way_until_its_end_is_held(model):
     first = model.evaluate("async () => all(await holding([0]))")
     crossing = [row for row in ACTORS.messages if row["sent_ns"] <= 1e9 < row["arrive_ns"]]
@@ -56,7 +56,6 @@ def test_a_message_is_under_way_until_its_end_is_held(model):
     assert {told[row["id"]] for row in crossing} == {0}
 
 
-@pytest.mark.proof
 def test_a_stretch_of_time_holds_what_touches_it(model):
     for begin, end in ((0.31e9, 0.33e9), (0.99e9, 1.01e9), (3.2e9, 3.7e9), (0, 0)):
         told = sorted(row["id"] for row in model.evaluate("([from, until]) => all(model, from, until)", [begin, end]))
@@ -64,7 +63,6 @@ def test_a_stretch_of_time_holds_what_touches_it(model):
         assert told == wanted, (begin, end)
 
 
-@pytest.mark.proof
 def test_segments_that_come_in_any_order_give_the_same(model):
     same = model.evaluate("""async () => {
       const one = await holding([2, 0, 3, 1]);
@@ -74,7 +72,6 @@ def test_segments_that_come_in_any_order_give_the_same(model):
     assert same
 
 
-@pytest.mark.proof
 def test_timers_that_went_off_are_told_once(model):
     told = model.evaluate("() => { const found = []; model.eachTimer(0, 4e9, (part, row) => { found.push(part.index.timers.id[row]); }); return found; }")
     fired = [row["id"] for row in ACTORS.timers if row["fate"] == 1 and row["due_ns"] <= ACTORS.end]
@@ -82,7 +79,6 @@ def test_timers_that_went_off_are_told_once(model):
     assert len(set(told)) == len(told)
 
 
-@pytest.mark.proof
 def test_faults_and_operations(model):
     bands, network, operations = model.evaluate("() => [model.bands, model.network, model.operations]")
     assert [(band["node"], band["kind"], band["from_ns"], band["until_ns"]) for band in bands] == [(ACTORS.index["acceptor-1"], "down", 1.2e9, 2e9)]
@@ -92,7 +88,6 @@ def test_faults_and_operations(model):
         [one["outcome"] for one in sorted(ACTORS.operations, key=lambda one: (one["invoked_ns"], one["id"])) if one["completed_ns"] and one["completed_ns"] <= ACTORS.end]
 
 
-@pytest.mark.proof
 def test_causes_lead_back_and_effects_on(model):
     by_id = {row["id"]: row for row in [*ACTORS.messages, *ACTORS.timers]}
     reply = next(row for row in ACTORS.messages if row["kind"] == 5 and row["sent_ns"] > 0.5e9)
@@ -109,7 +104,6 @@ def test_causes_lead_back_and_effects_on(model):
     assert all(by_id[number]["cause"] in effects | {request} for number in effects)
 
 
-@pytest.mark.proof
 def test_idle_time_is_skipped_and_time_stays_in_order(model):
     told = model.evaluate("""() => {
       const shown = new Shown({ kinds: new Set([6]), timers: false });
@@ -126,7 +120,6 @@ def test_idle_time_is_skipped_and_time_stays_in_order(model):
         assert gap["until_ns"] - gap["from_ns"] >= 3 * told["grain"] > gap["to"]
 
 
-@pytest.mark.proof
 def test_quiet_stretches_hold_messages_but_no_change(model):
     gaps = model.evaluate("() => warpOf(model, new Shown(), { idle: true, quiet: true }).gaps.filter(({ kind }) => kind === 'quiet')")
     assert gaps
@@ -135,13 +128,11 @@ def test_quiet_stretches_hold_messages_but_no_change(model):
     assert any(gap["from_ns"] < row["sent_ns"] < gap["until_ns"] for gap in gaps for row in ACTORS.messages)
 
 
-@pytest.mark.proof
 def test_gaps_never_overlap(model):
     gaps = model.evaluate("() => warpOf(model, new Shown(), { idle: true, quiet: true }).gaps")
     assert all(one["until_ns"] <= other["from_ns"] for one, other in zip(gaps, gaps[1:], strict=False))
 
 
-@pytest.mark.proof
 def test_densities_count_every_message(model):
     sent, received, failed = model.evaluate("""() => {
       const density = new Density(model, new Shown(), new Warp(), 1e7);
@@ -162,7 +153,6 @@ def svg(model, **options):
     return text, xml.dom.minidom.parseString(text)
 
 
-@pytest.mark.proof
 def test_the_file_is_svg_with_title_names_and_arrows(model):
     text, document = svg(model, from_ns=0.4e9, until_ns=0.5e9)
     assert document.documentElement.getAttribute("xmlns") == "http://www.w3.org/2000/svg"
@@ -177,7 +167,6 @@ def test_the_file_is_svg_with_title_names_and_arrows(model):
     assert "undefined" not in text
 
 
-@pytest.mark.proof
 def test_the_file_of_a_whole_run_in_both_directions(model):
     for vertical in (True, False):
         text, document = svg(model, vertical=vertical, width=1400, height=1000)

@@ -7,8 +7,9 @@ from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_waterfall_shows_call_order_and_critical_path(page, site):
     FakeCluster("architecture-hotel-search").open(page, site, t_ns=5_000_000_000)
     page.get_by_role("tab", name="History").click()

@@ -9,6 +9,8 @@ from playwright.sync_api import expect
 from tests.front.fake_stage import FakeStage
 from tests.front.synthetic import Traffic
 
+pytestmark = pytest.mark.slow
+
 THREE = {"servers": 6, "rate": 60, "service_s": 0.06, "seconds": 6, "balancers": 3, "fronts": [(2, 2.25, 4.5)]}
 
 

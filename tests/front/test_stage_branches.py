@@ -12,6 +12,8 @@ from tests.front.fake_cluster import FakeCluster
 from tests.front.fake_stage import FakeStage
 from tests.front.synthetic import S
 
+pytestmark = pytest.mark.proof
+
 CHANGE |= {"growing": {"before": False, "after": False}, "peaks": {"before": 28, "after": 31}}
 
 
@@ -33,7 +35,6 @@ def shown(page, site):
     return open_stage
 
 
-@pytest.mark.proof
 def test_branch_shows_impact_of_its_action(shown):
     inspector = shown(parent="1", branch_at_ns=S, change=CHANGE)
     table = inspector.get_by_role("table", name="Impact of the action")
@@ -42,14 +43,12 @@ def test_branch_shows_impact_of_its_action(shown):
     assert table.evaluate("({ parentElement: box }) => box.scrollWidth <= box.clientWidth")
 
 
-@pytest.mark.proof
 def test_recovery_time_of_an_earlier_release_is_not_shown(shown):
     inspector = shown(parent="1", branch_at_ns=S, change=CHANGE | {"peaks": None})
     expect(inspector.get_by_role("table", name="Impact of the action")).to_be_visible()
     expect(inspector.get_by_text("recovery")).to_have_count(0)
 
 
-@pytest.mark.proof
 def test_impact_is_also_shown_for_the_target_node(shown):
     crash = {"at_ns": S, "kind": "crash", "target": "server-2", "params": {}}
     inspector = shown(parent="1", branch_at_ns=S, change=CHANGE, journal=[crash])
@@ -60,7 +59,6 @@ def test_impact_is_also_shown_for_the_target_node(shown):
         inspector.get_by_role("button", name="Overview").click()
 
 
-@pytest.mark.proof
 def test_unstable_queue_reports_no_latency(shown):
     stable = {"key": "stable", "title": "No queue grows without bound", "unit": "yes", "better": 1, "before": True, "after": False}
     change = {"recovered_ns": None, "growing": {"before": False, "after": True}, "measures": [stable, SLOWER | {"after": None}]}
@@ -69,14 +67,12 @@ def test_unstable_queue_reports_no_latency(shown):
     expect(inspector.get_by_text("No recovery: a queue keeps growing to the end of the run.")).to_be_visible()
 
 
-@pytest.mark.proof
 def test_root_run_has_no_impact_table(shown):
     inspector = shown(change=None)
     expect(inspector.get_by_role("row", name="sent")).to_be_visible()
     expect(inspector.get_by_text("Impact of the action")).to_have_count(0)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("stride", "t_s", "words"), [(1, 1.52, ""), (2, 1.52, "about "), (2, 2, "")])
 def test_interpolated_counts_are_marked_approximate(page, site, stride, t_s, words):
     """A window that keeps only every second request has no exact counts, so its samples are interpolated."""
@@ -92,7 +88,6 @@ def test_interpolated_counts_are_marked_approximate(page, site, stride, t_s, wor
     expect(inspector.get_by_role("row", name="queued")).not_to_contain_text("about")
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("run", "short", "words"),
     [

@@ -1,5 +1,9 @@
 """The commands that a stage offers to the keyboard, the palette and the help."""
 
+import pytest
+
+pytestmark = pytest.mark.slow
+
 OFFERED = """async (modes) => {
   const { commands } = await import("/static/distviz/stage/commands.js");
   const value = [{ run: { journal: [] } }];

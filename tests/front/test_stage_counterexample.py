@@ -8,6 +8,8 @@ from simulator.programs.replay import replay
 from simulator.programs.runner import run_test
 from tests.maelstrom import hosting
 
+pytestmark = pytest.mark.proof
+
 UNREPLICATED = """
     if kind == "cas" and (body["msg_id"] < 20 or store.get(body["key"]) != body["from"]):  # so that a read is the first to be stale
         reply(type="error", code=11)
@@ -32,7 +34,6 @@ def expect_cursor_at(page, operation):
     expect(page.get_by_role("slider", name="Time")).to_have_attribute("aria-valuenow", f"{operation['completed_ns'] / 1e9:.3f}")
 
 
-@pytest.mark.proof
 def test_why_and_the_counterexample_stay_at_the_stale_read(page, tmp_path):
     replayed = opened(page, tmp_path, UNREPLICATED, workload="lin-kv", actions=(Action(10**9, "partition", params={"groups": "n0|n1"}),))
     read = replayed.history[replayed.results["checks"][0]["decisive"]]
@@ -55,7 +56,6 @@ def test_why_and_the_counterexample_stay_at_the_stale_read(page, tmp_path):
     assert 0.7 < (cursor["x"] - chart["x"]) / chart["width"] < 0.9  # in the whole run, it would be in the first half
 
 
-@pytest.mark.proof
 def test_a_warning_of_a_valid_test_has_a_counterexample(page, tmp_path):
     replayed = opened(page, tmp_path, FORGETFUL, workload="txn-rw-register", consistency_models=("read-committed",))
     wrong = replayed.history[replayed.results["warnings"][0]["decisive"]]

@@ -8,6 +8,8 @@ from playwright.sync_api import expect
 from tests.front.fake_cluster import FakeCluster
 from tests.front.hands import point_on
 
+pytestmark = pytest.mark.proof
+
 
 @pytest.fixture
 def stage(page, site):
@@ -22,7 +24,6 @@ def stage(page, site):
     return open_stage
 
 
-@pytest.mark.proof
 def test_action_while_paused_resumes_playback(stage):
     page = stage("paxos-lost-disk", 250_000_000)
     expect(page.get_by_role("button", name="Play", exact=True)).to_be_visible()
@@ -32,7 +33,6 @@ def test_action_while_paused_resumes_playback(stage):
     expect(page.locator(".transport-now")).not_to_have_text("0.250 s")
 
 
-@pytest.mark.proof
 def test_crowded_space_time_labels_are_not_clipped(stage):
     page = stage("hdfs-lost-rack", 800_000_000_000)
     page.get_by_role("tab", name="Space-time").click()
@@ -46,7 +46,6 @@ def test_crowded_space_time_labels_are_not_clipped(stage):
     assert label.evaluate("label => label.getBoundingClientRect().left >= label.closest('.spacetime-canvas').getBoundingClientRect().left")
 
 
-@pytest.mark.proof
 def test_palette_selects_enabled_commands_and_finished_run_has_no_live_label(stage):
     page = stage("paxos-duel", 0)
     expect(page.locator(".transport-connection")).to_have_attribute("data-state", "live")

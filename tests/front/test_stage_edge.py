@@ -13,6 +13,8 @@ from tests.front.legibility import LEAST_PX, MEASURE, apart
 from tests.front.module_calls import ASK
 from tests.front.saved_images import SVG, saved_svg, texts
 
+pytestmark = pytest.mark.slow
+
 S = 1_000_000_000
 BOUNDS = [15 * S, 60 * S, 300 * S]
 DESK, PHONE, SMALL_LANE = (1074, 640), (366, 400), (470, 170)

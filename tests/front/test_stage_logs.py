@@ -7,6 +7,8 @@ from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
 
+pytestmark = pytest.mark.slow
+
 ASK = """async ([module, name, ...given]) => (await import(`/static/distviz/${module}`))[name](...given)"""
 
 

@@ -19,6 +19,8 @@ from simulator.standalone.told import told_summary
 from tests.front.fake_stage import FakeStage
 from tests.maelstrom import hosting
 
+pytestmark = pytest.mark.slow
+
 S = 10**9
 MARKUP = "<b>{line}</b> leader"
 NO_GOSSIP = f"""

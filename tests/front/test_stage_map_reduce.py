@@ -6,6 +6,8 @@ from playwright.sync_api import expect
 from tests.front.fake_cluster import FakeCluster
 from tests.front.legibility import apart
 
+pytestmark = pytest.mark.slow
+
 PLACED = """async ([workers, width, height]) => {
   const { arrangeGantt, ganttRoute } = await import("/static/distviz/systems/map_reduce/layout.js");
   const others = ["client", "master", "master", "file_system"].map((role) => ({ role }));

@@ -6,6 +6,8 @@ from playwright.sync_api import expect
 from tests.front.fake_cluster import FakeCluster
 from tests.front.module_calls import ASK
 
+pytestmark = pytest.mark.slow
+
 ENTRY = "systems/replicated_log/replicated_log.js"
 BATCH = {"epoch": 0, "records": 2, "kind": ""}
 STATE = {"replicas": [0, 1, 2], "isr": [0, 1], "elr": [2], "leader": 0, "leader_epoch": 3}

@@ -8,6 +8,8 @@ from playwright.sync_api import expect
 from tests.front.fake_cluster import FakeCluster
 from tests.front.hands import box_of, draw, point_on
 
+pytestmark = pytest.mark.slow
+
 WHY = {"event": 46, "at_ns": 2_300_000_000, "node": "acceptor-2", "lamport": 14, "vector": {"proposer-1": 5, "acceptor-2": 4}, "slice": [
     {"event": 8, "at_ns": 1_500_000_000, "node": "acceptor-1", "src": None, "what": "action", "sentence": "From outside: acceptor-1 lost its disk."},
     {"event": 46, "at_ns": 2_300_000_000, "node": "acceptor-2", "src": "proposer-1", "what": "deliver", "sentence": "acceptor-2 got Accept from proposer-1."}]}

@@ -7,6 +7,8 @@ from playwright.sync_api import expect
 
 from tests.front.synthetic_files import FakeFiles, Files
 
+pytestmark = pytest.mark.slow
+
 LOSE = {"kind": "lose_rack", "title": "Fail a rack", "role": "", "states": [], "otherwise": "", "shortcut": "", "done": "lost rack {rack}",
         "params": [{"name": "rack", "title": "Rack", "default": 0, "minimum": 0, "maximum": 99, "unit": "", "integer": True, "choices": [], "pattern": ""}]}
 PART = {"kind": "partition", "title": "Partition the network", "role": "", "states": [], "otherwise": "", "shortcut": "p", "done": "",

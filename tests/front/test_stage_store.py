@@ -7,6 +7,8 @@ from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
 
+pytestmark = pytest.mark.slow
+
 COPIES = """async ([nodes, complete]) => {
   const { replicaKeys } = await import("/static/distviz/systems/replicated_store/trace/copies.js");
   return Object.fromEntries(replicaKeys(nodes, complete));

@@ -5,6 +5,8 @@ from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
 
+pytestmark = pytest.mark.slow
+
 SAY = """async ([times, value, name]) => {
   const [{ learnTimes }, { valueText }, { fullText }] = await Promise.all(
     ["marks/times", "marks/value", "inspector/values"].map((path) => import(`/static/distviz/${path}.js`)));

@@ -6,6 +6,8 @@ from playwright.sync_api import expect
 from tests.front.fake_cluster import FakeCluster
 from tests.front.status_line import S, load, recorded
 
+pytestmark = pytest.mark.proof
+
 CONFIG = {
     "arrivals": {"law": "deterministic", "rate_per_s": 200},
     "service": {"law": "deterministic", "mean_ms": 10},
@@ -28,7 +30,6 @@ UTILISATION = """async () => {
 }"""
 
 
-@pytest.mark.proof
 def test_offered_load_and_utilisation_chart(page, site):
     run = recorded(DOCUMENT)
     load(page, site, run)
@@ -37,7 +38,6 @@ def test_offered_load_and_utilisation_chart(page, site):
     assert all(mean == pytest.approx(0.5) for mean in page.evaluate(UTILISATION))
 
 
-@pytest.mark.proof
 def test_results_mark_the_servers(page, site):
     FakeCluster(DOCUMENT).open(page, site, t_ns=S)
     page.get_by_role("tab", name="Results").click()

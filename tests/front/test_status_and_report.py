@@ -18,6 +18,8 @@ from tests.front.status_line import Recorded, S, lines, load, recorded
 from tests.front.status_recount import BLUE, RED
 from tests.reports.random_branches import random_journal
 
+pytestmark = pytest.mark.slow
+
 MOMENTS = 40
 HOME_CRASH = [Action(19_470_000_000, "crash", "server-2")]
 QUEUES = {"growing", "backlog", "overload"}

@@ -8,6 +8,8 @@ from tests.front.site import told
 from tests.front.story_panel import PLAIN, beats, next_button, present
 from tests.front.synthetic import S
 
+pytestmark = pytest.mark.proof
+
 CRASH = {"label": "Crash server-2", "action": {"kind": "crash", "target": "server-2", "params": {}}}
 LANES = [{"title": "Random", "config": {}}, {"title": "Round robin", "config": {"strategy": {"name": "round_robin"}}}]
 COMPARE = {"label": "Compare them", "compare": LANES}
@@ -27,7 +29,6 @@ def stage(page, site):
     return open_stage
 
 
-@pytest.mark.proof
 def test_story_plays_beat_by_beat_and_ends_with_an_action(page, stage):
     fake = stage()
     panel = page.get_by_role("region", name="What is happening")
@@ -47,7 +48,6 @@ def test_story_plays_beat_by_beat_and_ends_with_an_action(page, stage):
     expect(panel.get_by_role("button", name="Crash server-2")).to_be_visible()
 
 
-@pytest.mark.proof
 def test_next_during_playback_skips_to_the_beat(page, stage):
     stage()
     page.get_by_role("combobox", name="Speed").select_option("0.001")
@@ -61,7 +61,6 @@ def test_next_during_playback_skips_to_the_beat(page, stage):
     expect(present(page)).to_contain_text("All servers are busy.")
 
 
-@pytest.mark.proof
 def test_reduced_motion_jumps_to_the_next_beat(page, stage):
     page.emulate_media(reduced_motion="reduce")
     stage()
@@ -70,7 +69,6 @@ def test_reduced_motion_jumps_to_the_next_beat(page, stage):
     expect(present(page)).to_contain_text("All servers are busy.")
 
 
-@pytest.mark.proof
 def test_pause_cancels_playback_to_next_beat(page, stage):
     stage()
     page.get_by_role("combobox", name="Speed").select_option("0.001")
@@ -79,7 +77,6 @@ def test_pause_cancels_playback_to_next_beat(page, stage):
     expect(next_button(page)).to_be_visible()
 
 
-@pytest.mark.proof
 def test_beats_are_marks_on_the_scrubber(page, stage):
     stage()
     marks = page.locator(".story-mark")
@@ -88,7 +85,6 @@ def test_beats_are_marks_on_the_scrubber(page, stage):
     expect(page.locator(".transport-now")).to_have_text("1.000 s")
 
 
-@pytest.mark.proof
 def test_last_beat_with_earlier_action_hides_invalidated_beats(page, stage):
     fake = stage(CRASH | {"action": CRASH["action"] | {"at_ns": S // 2 + S // 4}}, t_ns=2 * S)
     page.get_by_role("button", name="Crash server-2").click()
@@ -99,7 +95,6 @@ def test_last_beat_with_earlier_action_hides_invalidated_beats(page, stage):
     expect(panel.get_by_role("listitem")).to_have_count(3)
 
 
-@pytest.mark.proof
 def test_other_action_branches_off_the_story(page, stage):
     crash = {"at_ns": S, "kind": "crash", "target": "server-1", "params": {}}
     stage(t_ns=2 * S, parent="1", branch_at_ns=S, journal=[crash])
@@ -109,7 +104,6 @@ def test_other_action_branches_off_the_story(page, stage):
     expect(panel.get_by_role("button", name="Back to the original story")).to_be_visible()
 
 
-@pytest.mark.proof
 def test_the_last_beat_may_open_a_comparison(page, site, stage):
     stage(COMPARE, t_ns=2 * S)
     site.answer("/api/comparisons/", lambda _asked: told({"id": "new"}))
@@ -120,7 +114,6 @@ def test_the_last_beat_may_open_a_comparison(page, site, stage):
     page.wait_for_url("**/compare/new/")
 
 
-@pytest.mark.proof
 def test_a_phone_shows_one_beat_at_a_time(page, stage):
     page.set_viewport_size({"width": 390, "height": 844})
     stage(t_ns=S)
@@ -130,7 +123,6 @@ def test_a_phone_shows_one_beat_at_a_time(page, stage):
     expect(page.locator(".story-title").first).to_be_hidden()
 
 
-@pytest.mark.proof
 def test_run_without_story_shows_what_to_look_for(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeStage([("", PLAIN)]).open(page, site, t_ns=S)

@@ -15,6 +15,8 @@ from tests.front.actor_picture import DESK, LONGEST_LEGEND, MOMENTS, Probe
 from tests.front.fake_stage import FakeStage
 from tests.front.site import ROOT
 
+pytestmark = pytest.mark.slow
+
 OWN = ROOT / "static" / "distviz"
 COMMON = ["round_robin", "peak_ewma", "least_connections", "power_of_two", "random"]
 VIEWS = [

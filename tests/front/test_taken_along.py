@@ -10,6 +10,8 @@ from tests.front.fake_cluster import FakeCluster
 from tests.front.fake_stage import FakeStage
 from tests.front.saved_images import SVG, asked, saved_svg, texts
 
+pytestmark = pytest.mark.proof
+
 SERVERS = {"servers": 4, "rate": 60, "service_s": 0.06, "seconds": 4, "crashes": [(1, 1, 3)]}
 LANES = [("Round robin & <b>co</b>", SERVERS), ("Random", SERVERS | {"strategy": "random"})]
 RAFT, STORE, FILES = "raft-first-election", "store-sequential", "hdfs-lost-rack"
@@ -49,7 +51,6 @@ def stage(page, site):
     return opened
 
 
-@pytest.mark.proof
 def test_svg_export_keeps_text_as_text_elements(stage):
     page = stage(FakeStage(LANES))
     root = saved_svg(page)
@@ -59,7 +60,6 @@ def test_svg_export_keeps_text_as_text_elements(stage):
     assert len(list(root.iter(f"{SVG}circle"))) > 20, "queues and requests are drawn"
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("key", [RAFT, STORE, FILES, "paxos-duel", "commit-crash-all-voted-yes"])
 def test_the_svg_of_a_protocol_names_its_nodes(stage, key):
     fake = FakeCluster(key)
@@ -69,7 +69,6 @@ def test_the_svg_of_a_protocol_names_its_nodes(stage, key):
     assert all(node in named or node.rpartition("-")[2] in named for node in nodes)
 
 
-@pytest.mark.proof
 def test_space_time_tab_exports_its_diagram(stage):
     page = stage(FakeCluster(RAFT))
     page.get_by_role("tab", name="Space-time").click()
@@ -77,7 +76,6 @@ def test_space_time_tab_exports_its_diagram(stage):
     assert "Space-time diagram" in saved_svg(page).findtext(f"{SVG}desc")
 
 
-@pytest.mark.proof
 def test_gif_export_has_requested_length_and_distinct_frames(stage):
     page = stage(FakeStage([("", SERVERS)]))
     asked(page, "clip (GIF)")
@@ -98,7 +96,6 @@ def test_gif_export_has_requested_length_and_distinct_frames(stage):
     assert len(content) < 1_000_000
 
 
-@pytest.mark.proof
 def test_too_long_clip_shows_error_in_dialog(stage):
     page = stage(FakeStage([("", SERVERS)]))
     asked(page, "clip (GIF)")

@@ -10,6 +10,8 @@ from tests.front.fake_stage import FakeStage
 from tests.front.hands import choose_from
 from tests.front.synthetic import S
 
+pytestmark = pytest.mark.proof
+
 SLOW = {"servers": 6, "rate": 60, "service_s": 0.06, "seconds": 6, "slow": [(2, 0, 5, 5.0)]}
 BEATS = [
     {"at_ns": at_ns, "title": title, "text": title, "turn": None}
@@ -51,7 +53,6 @@ def length(part):
     return part["until_ns"] - part["from_ns"]
 
 
-@pytest.mark.proof
 def test_zoom_stays_within_run_and_keeps_its_anchor(page, site):
     page.goto(f"{site}/tests/front/charts/blank.html")
     ask = lambda *given: page.evaluate(ASK, list(given))  # noqa: E731
@@ -67,7 +68,6 @@ def test_zoom_stays_within_run_and_keeps_its_anchor(page, site):
             assert 0 <= ask("shareOf", seen, cursor) <= 1 and length(seen) == pytest.approx(length(part))
 
 
-@pytest.mark.proof
 def test_key_metric_is_labelled_and_shows_value_at_cursor(stage):
     page = stage()
     key = page.locator(".transport-key")
@@ -78,7 +78,6 @@ def test_key_metric_is_labelled_and_shows_value_at_cursor(stage):
     expect(track(page)).to_have_accessible_description(re.compile(rf"^Queued requests {waiting}\s*$"))
 
 
-@pytest.mark.proof
 def test_protocol_shows_its_first_metric(page, site):
     FakeCluster("raft-first-election").open(page, site, t_ns=4_050_000_000)  # the leader crashed at 4 s
     expect(page.locator(".transport-key")).to_have_text("Leaders 0")
@@ -86,7 +85,6 @@ def test_protocol_shows_its_first_metric(page, site):
     expect(page.locator(".transport-key")).to_have_text("Leaders 1")
 
 
-@pytest.mark.proof
 def test_the_curve_is_drawn_for_each_lane(stage):
     page = stage(lanes=(("Slow", SLOW), ("Even", SLOW | {"slow": []})))
     expect(page.locator(".transport-key b")).to_have_text([re.compile("[0-9]")] * 2)
@@ -94,7 +92,6 @@ def test_the_curve_is_drawn_for_each_lane(stage):
     assert slow > even
 
 
-@pytest.mark.proof
 def test_keys_zoom_and_reset_and_markers_follow(stage):
     page = stage()
     marks = page.locator(".story-mark")
@@ -112,7 +109,6 @@ def test_keys_zoom_and_reset_and_markers_follow(stage):
     expect(page.get_by_role("button", name="Whole run")).to_have_count(0)
 
 
-@pytest.mark.proof
 def test_wheel_zooms_around_the_pointer(stage):
     page = stage()
     expect(click_at(page, 0.25)).to_have_text("1.500 s")
@@ -130,7 +126,6 @@ PRESSED = """([key, time]) => {
 }"""
 
 
-@pytest.mark.proof
 def test_cursor_stays_in_view_when_zoomed(stage):
     page = stage()
     for _ in range(4):
@@ -144,7 +139,6 @@ def test_cursor_stays_in_view_when_zoomed(stage):
     expect(page.get_by_role("button", name="Whole run")).to_be_visible()
 
 
-@pytest.mark.proof
 def test_pinch_zooms_without_moving_the_cursor(stage):
     page = stage(390, 844)
     box = track(page).bounding_box()
@@ -166,7 +160,6 @@ def test_pinch_zooms_without_moving_the_cursor(stage):
     expect(page.locator(".story-mark")).to_have_count(3)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("size", [(1440, 900), (390, 844), (800, 500)])
 def test_legend_names_the_marks_that_are_on_the_timeline(page, site, size):
     page.set_viewport_size({"width": size[0], "height": size[1]})
@@ -182,7 +175,6 @@ def test_legend_names_the_marks_that_are_on_the_timeline(page, site, size):
     expect(entries).to_have_count(0)
 
 
-@pytest.mark.proof
 def test_flags_cover_neither_the_playhead_nor_the_track(page, site):
     FakeCluster("raft-figure-8-broken").open(page, site, t_ns=0)
     flag = page.locator(".timeline-flag").first
@@ -194,7 +186,6 @@ def test_flags_cover_neither_the_playhead_nor_the_track(page, site):
     assert not page.evaluate("([x, y]) => document.elementFromPoint(x, y).matches('.timeline-flag')", point)
 
 
-@pytest.mark.proof
 def test_help_lists_zoom_keys(stage):
     page = stage()
     page.keyboard.press("?")

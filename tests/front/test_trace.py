@@ -8,6 +8,8 @@ import pytest
 
 from tests.front.synthetic import S, Traffic
 
+pytestmark = pytest.mark.slow
+
 TRAFFIC = Traffic(servers=4, rate=40, service_s=0.05, delay_s=0.02, seconds=4, crashes=[(1, 1.25, 2.5)], slow=[(2, 0.5, 3, 4.0)])
 LOAD = """async (payloads) => {
   const { TraceStore } = await import("/static/distviz/trace/store.js");

@@ -10,6 +10,8 @@ from simulator.systems.replicated_store.transactions.isolation import Dependency
 from simulator.systems.replicated_store.transactions.workloads import balance
 from tests.front.actor_picture import DESK, SIZES, Probe
 
+pytestmark = pytest.mark.proof
+
 COURSE = SIZES[1]
 ANOMALIES = """async ([count, t_ns]) => {
   const { transactionsOf } = await import("/static/distviz/systems/replicated_store/trace/transactions.js");
@@ -62,7 +64,6 @@ def share_a_read(history, first, second):
     return any(step[0] == "r" and step[1] in written and step in history[first]["result"] for step in history[second]["result"])
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("key", "isolation", "expected"),
     [
@@ -86,7 +87,6 @@ def test_marked_anomalies_agree_with_the_checker(page, site, monkeypatch, key, i
         assert at_ns == history[last]["completed_ns"] and any(anomaly.transactions[0] == last for anomaly in found)
 
 
-@pytest.mark.proof
 def test_write_skew_is_marked_only_once_both_have_committed(page, site):
     probe = Probe(page, site, variant("store-write-skew", 0.4))
     assert "x = on" in probe.look(COURSE, 0.01)["cards"]["replica-0"]
@@ -102,13 +102,11 @@ def test_write_skew_is_marked_only_once_both_have_committed(page, site):
     assert "write skew with client-1 saw x = on, y = on wrote y = off" in probe.look(DESK, 0.181)["cards"]["client-0"]
 
 
-@pytest.mark.proof
 def test_status_line_names_the_marked_anomaly(page, site):
     Probe(page, site, variant("store-write-skew", 0.4))
     assert [page.evaluate(FINDINGS, t_ns) for t_ns in (175e6, 181e6)] == [[], ["write skew between client-0 and client-1"]]
 
 
-@pytest.mark.proof
 def test_lock_holders_and_waiters_are_named(page, site):
     probe = Probe(page, site, variant("store-write-skew", 0.4, isolation="serializable"))
     assert "read lock on x: client-0, client-1 client-1 waits to lock x" in probe.look(COURSE, 0.15)["cards"]["replica-0"]
@@ -116,7 +114,6 @@ def test_lock_holders_and_waiters_are_named(page, site):
     assert not re.search("write skew|no doctor|in doubt", " ".join(texts))
 
 
-@pytest.mark.proof
 def test_lost_update_is_marked_at_its_beat(page, site):
     probe = Probe(page, site, variant("store-lost-update", 3.6))
     assert not any("lost update" in text for at_s in (3.31, 3.369, 3.424) for text in probe.look(COURSE, at_s)["texts"])
@@ -126,7 +123,6 @@ def test_lost_update_is_marked_at_its_beat(page, site):
     assert "two writes replaced x = A19" in cards["replica-0"]
 
 
-@pytest.mark.proof
 def test_blocked_transfer_shows_balances_and_the_lock_holder(page, site):
     document = variant("store-in-doubt", 5)
     playing = play.prepare(parse(document))
@@ -138,14 +134,12 @@ def test_blocked_transfer_shows_balances_and_the_lock_holder(page, site):
     assert re.search("in doubt: waits for replica-0.*prepared: 40 from a a locked by client-0", cards["replica-1"])
 
 
-@pytest.mark.proof
 def test_overdue_decision_is_in_doubt_although_the_coordinator_is_up(page, site):
     document = variant("store-write-skew", 1, {"clients": 1, "network": {"delay": {"law": "constant", "delay_ms": 50}}}, doubt_ms=20)
     probe = Probe(page, site, document)
     assert any("in doubt" in text for ms in range(400, 1000, 30) for text in probe.look(DESK, ms / 1000)["texts"])
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("workload", ["registers", "lists", "transfers", "on_call"])
 def test_every_workload_stays_readable_under_random_faults(page, site, workload):
     config = {"keys": 11, "think_ms": 20, "nemesis": {"rate_per_s": 8, "mean_duration_ms": 200}}
@@ -158,7 +152,6 @@ def test_every_workload_stays_readable_under_random_faults(page, site, workload)
         assert not re.search("undefined|NaN|null", " ".join(seen["texts"])), (size, at_s)
 
 
-@pytest.mark.proof
 def test_ends_of_a_chain_are_named(page, site):
     document = {
         "format": "distviz-scenario/1",

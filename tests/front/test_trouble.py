@@ -2,6 +2,8 @@
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 DRAWN = """async ([module, draw, box, given]) => {
   const { readTheme } = await import("/static/distviz/lib/canvas.js");
   const marks = await import(`/static/distviz/${module}.js`);

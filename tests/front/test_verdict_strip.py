@@ -8,6 +8,8 @@ from playwright.sync_api import expect
 from tests.front.fake_cluster import FakeCluster
 from tests.front.site import told
 
+pytestmark = pytest.mark.proof
+
 
 def strip(page):
     return page.get_by_role("group", name="Current status")
@@ -20,7 +22,6 @@ def seek(page, at_s):
     track.click(position={"x": box["width"] * at_s / float(track.get_attribute("aria-valuemax")), "y": box["height"] / 2})
 
 
-@pytest.mark.proof
 def test_overload_shows_on_every_tab_and_offers_comparison(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     fake = FakeCluster("one-slow-server")
@@ -38,7 +39,6 @@ def test_overload_shows_on_every_tab_and_offers_comparison(page, site):
     assert asked == [{"scenario": "one-slow-server", "seed": 1, "lanes": lanes}]
 
 
-@pytest.mark.proof
 def test_invariant_violation_shows_once_it_occurs_and_links_to_cause(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     fake = FakeCluster("raft-figure-8-broken", why={"event": 1, "at_ns": 0, "node": None, "slice": []})

@@ -6,8 +6,9 @@ from playwright.sync_api import expect
 from tests.front.branch_samples import PLAIN
 from tests.front.fake_stage import FakeStage
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 @pytest.mark.parametrize(
     ("waits", "words", "value"),
     [

@@ -86,6 +86,7 @@ COMPOSE_REFUSALS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", COMPOSE_REFUSALS)
 def test_a_compose_file_past_a_limit_is_refused_with_that_limit(case):
     text, message = COMPOSE_REFUSALS[case]

@@ -14,6 +14,8 @@ from tests.importers.logs.written import KINDS, asked
 from tests.readable import checksum, outline, sections
 from tests.recorded_text import assert_as_recorded
 
+pytestmark = pytest.mark.slow
+
 FOLDER = Path(__file__).with_name("transcripts")
 FORMATS = {"formats": KINDS, "several-lines": SEVERAL_LINES, "misleading": MISLEADING}
 ODD = {

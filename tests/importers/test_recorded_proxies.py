@@ -12,6 +12,8 @@ from tests.importers.proxies.wanted_changes import CLIENTS, FILES, WISHES, strat
 from tests.readable import checksum, sections
 from tests.recorded_text import assert_as_recorded
 
+pytestmark = pytest.mark.slow
+
 FOLDER = Path(__file__).with_name("transcripts")
 INEXPRESSIBLE = [strategy("peak_ewma"), strategy("least_connections"), {"hedging": {"after_ms": 50}, "slow_start": {"window_ms": 3000}}]
 

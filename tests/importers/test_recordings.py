@@ -16,6 +16,8 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
 from simulator.importers.logs import Limits, Recording
 
+pytestmark = pytest.mark.slow
+
 TRACES = Path(__file__).resolve().parents[3] / "shared" / "traces"
 SMALL = Limits(max_bytes=200_000, max_text_bytes=400_000, max_rows=1000, max_line_bytes=10_000)
 

@@ -9,6 +9,8 @@ from hypothesis import strategies as st
 
 from simulator.importers.logs.times import MOST_NS, NotATime, guess_unit, reader, scaled
 
+pytestmark = pytest.mark.slow
+
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
 

@@ -18,6 +18,8 @@ from simulator.standalone.browser_runtime.interpreter import SITE_PACKAGES, STAN
 from simulator.standalone.browser_runtime.pins import PINS
 from tests.in_browser.pyodide import Python, Worker, bundle
 
+pytestmark = pytest.mark.proof
+
 IMPORT_ALL = """
 import importlib
 for name in {names}:
@@ -49,7 +51,6 @@ def shipped():
     return {path: content for name in names for path, content in archives.unpack(decompress(bundle()[name])).items()}
 
 
-@pytest.mark.proof
 def test_the_download_is_at_most_9_mb_for_a_protocol_and_14_mb_with_numpy():
     systems = json.loads(bundle()[MANIFEST])["systems"]
     assert len(systems) >= 12 and set(systems) <= set(system_keys())
@@ -58,7 +59,6 @@ def test_the_download_is_at_most_9_mb_for_a_protocol_and_14_mb_with_numpy():
         assert size <= (14e6 if system in contents.NUMPY_SYSTEMS else 9e6), system
 
 
-@pytest.mark.proof
 def test_the_shipped_files_can_be_imported_name_no_local_path_and_have_their_licences(shipped):
     paths = [path for path in shipped if re.search(r"\.pyc?$", path) and not re.search("__pycache__|__main__|/exercises/kit/", path)]
     names = [re.sub(rf"^({SITE_PACKAGES}|{STANDARD_LIBRARY})/|(/__init__)?\.pyc?$", "", path).replace("/", ".") for path in paths]
@@ -73,7 +73,6 @@ def test_the_shipped_files_can_be_imported_name_no_local_path_and_have_their_lic
     assert [pin for pin in PINS if f"{pin.name} {pin.version}" not in index.lower()] == []
 
 
-@pytest.mark.proof
 def test_the_reduced_catalogue_translates_every_text_of_a_shipped_file(shipped):
     path = "web/locale/zh_Hans/LC_MESSAGES/django"
     reduced = gettext.GNUTranslations(io.BytesIO(shipped[f"{SITE_PACKAGES}/simulator/{path}.mo"]))
@@ -83,7 +82,6 @@ def test_the_reduced_catalogue_translates_every_text_of_a_shipped_file(shipped):
     assert [entry.msgid for entry in entries if reduced.gettext(entry.msgid) != (entry.msgstr or entry.msgstr_plural[0])] == []
 
 
-@pytest.mark.proof
 def test_bytecode_does_not_depend_on_what_was_compiled_before(shipped, monkeypatch):
     paths = [f"{SITE_PACKAGES}/simulator/{path}" for path in contents.own_files() if re.fullmatch(r"reports/[a-z]\w+\.py", path)]
     sources = {path: (contents.ROOT / "reports" / Path(path).name).read_bytes() for path in reversed(paths)}
@@ -94,7 +92,6 @@ def test_bytecode_does_not_depend_on_what_was_compiled_before(shipped, monkeypat
     assert paths and [path for path in paths if compiled[path] != shipped[f"{path}c"]] == []
 
 
-@pytest.mark.proof
 def test_a_server_gets_the_built_files_only_for_the_same_code(monkeypatch):
     assert bundle() == cached_engine_files()
     changed = contents.own_files() | {"engine/clock.py": b""}
@@ -102,7 +99,6 @@ def test_a_server_gets_the_built_files_only_for_the_same_code(monkeypatch):
     assert cached_engine_files() is None
 
 
-@pytest.mark.proof
 def test_a_busy_worker_takes_messages_gets_missing_packages_and_reports_an_exception():
     with Worker("counter", files={"counter.py": COUNTER}) as worker:
 
@@ -120,7 +116,6 @@ def test_a_busy_worker_takes_messages_gets_missing_packages_and_reports_an_excep
         assert worker.installed == ["numpy"]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("system", "scenario"),
     [("raft", "raft-first-election"), ("load_balancer", "one-slow-server"), ("architecture", "architecture-lying-replica")],

@@ -40,6 +40,7 @@ def choose_marks(key):
     return [pytest.mark.proof if key in shortest.values() else pytest.mark.soak]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", [pytest.param(key, marks=choose_marks(key)) for key in FILES])
 def test_the_solution_passes_and_the_untouched_run_does_not_as_on_a_server(server, key):
     offer(key)
@@ -51,6 +52,7 @@ def test_the_solution_passes_and_the_untouched_run_does_not_as_on_a_server(serve
         assert found == verdict(server, key, attempted(server, key, attempt), attempt.answer)
 
 
+@pytest.mark.slow
 @pytest.mark.quick_rows("commit-bug")
 @pytest.mark.parametrize("key", WITH_BUG)
 def test_nothing_names_a_hidden_bug(key):

@@ -9,6 +9,8 @@ from simulator.standalone.browser import budget, computation
 from simulator.standalone.inputs.simulation_inputs import Inputs
 from tests.in_browser.native import Worker
 
+pytestmark = pytest.mark.slow
+
 
 def started(scenario):
     worker = Worker()

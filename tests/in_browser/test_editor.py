@@ -10,8 +10,9 @@ from tests.browser.accessibility import barriers
 from tests.in_browser.programs import KIT, PAGE, code, downloaded, echo_with, flags_of, fragment, in_process, results, run, write
 from tests.lessons.exported import exported
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_a_planted_bug_leads_to_its_counterexample_and_back_to_its_code(reader):
     digest, report = results(in_process(KIT["bugs/echo.py"], flags_of("build-echo"))[0])
     reader.context.grant_permissions(["clipboard-read", "clipboard-write"])
@@ -41,7 +42,6 @@ def test_a_planted_bug_leads_to_its_counterexample_and_back_to_its_code(reader):
     assert reader.evaluate("navigator.clipboard.readText()") == reader.url
 
 
-@pytest.mark.proof
 def test_an_endless_loop_is_stopped_and_an_error_points_at_its_line(reader):
     reader.add_init_script(
         "{ const set = setTimeout; window.setTimeout = (call, ms) => ms === 180000 ? void (window.timeUp = call) : set(call, ms); }"
@@ -72,7 +72,6 @@ def test_an_endless_loop_is_stopped_and_an_error_points_at_its_line(reader):
     expect(reader.locator(".editor-next")).to_have_count(0)
 
 
-@pytest.mark.proof
 def test_a_link_neither_runs_nor_replaces_the_draft_unasked(reader):
     reader.goto(PAGE)
     assert downloaded(reader, "node.py") == KIT["starter.py"]
@@ -93,7 +92,6 @@ def test_a_link_neither_runs_nor_replaces_the_draft_unasked(reader):
     expect(code(other)).to_have_text("theirs = 1")
 
 
-@pytest.mark.proof
 def test_a_damaged_or_oversized_link_is_refused(reader):
     for bad in (fragment("x")[:-9], fragment("x" * 100_001), fragment("x", padding=" " * 10**7), fragment([]), fragment("x", seed="1")):
         reader.goto(PAGE + fragment("good"))
@@ -102,7 +100,6 @@ def test_a_damaged_or_oversized_link_is_refused(reader):
         expect(reader.locator(".editor-notice")).to_contain_text("damaged or too long")
 
 
-@pytest.mark.proof
 def test_the_keyboard_is_not_trapped(reader):
     reader.goto(PAGE)
     reader.get_by_role("button", name="Share").press("Tab")
@@ -115,7 +112,6 @@ def test_the_keyboard_is_not_trapped(reader):
     assert downloaded(reader, "node.py") == "    " + KIT["starter.py"]
 
 
-@pytest.mark.proof
 def test_only_the_last_recordings_are_kept_and_a_missing_one_is_explained(reader):
     reader.goto("run.html#run=maelstrom.0")
     expect(reader.get_by_role("alert")).to_contain_text("does not have the recording")
@@ -127,7 +123,6 @@ def test_only_the_last_recordings_are_kept_and_a_missing_one_is_explained(reader
     assert [*map(bool, kept)] == [False] * 2 + [True] * 5
 
 
-@pytest.mark.proof
 def test_a_page_without_an_editor_only_shows_linked_code(browser, tmp_path):
     with exported(tmp_path, []) as url, browser.new_context() as context:
         page, requests, source = context.new_page(), [], "print('<b>text</b>')\n"

@@ -11,6 +11,8 @@ from tests.in_browser import firefox
 from tests.in_browser.native import Worker
 from tests.in_browser.stage import act, linked_id
 
+pytestmark = pytest.mark.proof
+
 RAFT = "scenario-raft-first-election.html?t=2"
 BACKEND = '(await import(new URL("../static/distviz/lib/rest.js", location.href).href)).backend.local'
 START = f"""async () => {{
@@ -72,7 +74,6 @@ def assert_failure(page, sentence):
     expect(page.locator(".engine-notice").get_by_role("alert")).to_contain_text(sentence)
 
 
-@pytest.mark.proof
 def test_firefox_gives_the_native_digests_from_a_cold_start_and_from_a_snapshot(site):
     with firefox.opened() as page:
         page.add_init_script(RECORD_STARTS)
@@ -84,7 +85,6 @@ def test_firefox_gives_the_native_digests_from_a_cold_start_and_from_a_snapshot(
             page.evaluate(SNAPSHOT_KEY)
 
 
-@pytest.mark.proof
 def test_later_pages_use_the_cache_and_replace_what_is_old_or_damaged(reader, wasm):
     reader.add_init_script(RECORD_STARTS)
     open_stage(reader)
@@ -108,7 +108,6 @@ def test_later_pages_use_the_cache_and_replace_what_is_old_or_damaged(reader, wa
     assert (downloads(reader), reader.evaluate("restored")) == ([wasm.name], [True, False])
 
 
-@pytest.mark.proof
 def test_a_failed_download_is_explained_playback_goes_on_and_retry_works(reader, wasm):
     content, pattern = wasm.read_bytes(), f"**/{wasm.name}"
     open_stage(reader)
@@ -133,7 +132,6 @@ def test_a_failed_download_is_explained_playback_goes_on_and_retry_works(reader,
     assert_native_branch(reader)
 
 
-@pytest.mark.proof
 def test_the_engine_starts_without_storage_and_hashing_from_a_host_that_decompresses(reader, wasm):
     reader.add_init_script("""
         Object.defineProperty(window, "caches", { get() { throw new DOMException("", "SecurityError"); } });
@@ -144,7 +142,6 @@ def test_the_engine_starts_without_storage_and_hashing_from_a_host_that_decompre
     assert_native_branch(reader)
 
 
-@pytest.mark.proof
 def test_a_worker_that_cannot_run_is_explained(reader):
     """Each worker is the real script after a line that breaks something that it needs."""
     reader.add_init_script("window.Blob = class extends Blob { constructor(parts, type) { super([window.fault ?? '', ...parts], type); } }")
@@ -164,7 +161,6 @@ def test_a_worker_that_cannot_run_is_explained(reader):
     reader.errors.clear()
 
 
-@pytest.mark.proof
 def test_the_client_queues_stops_and_replaces_an_unusable_snapshot(reader):
     open_stage(reader)
     assert (
@@ -196,7 +192,6 @@ def test_the_client_queues_stops_and_replaces_an_unusable_snapshot(reader):
     )
 
 
-@pytest.mark.proof
 def test_python_starts_while_numpy_is_still_downloading(reader):
     reader.add_init_script(RECORD_STARTS)
     reader.route("**/engine/numpy.*", lambda _route: None)

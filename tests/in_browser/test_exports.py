@@ -10,6 +10,8 @@ from tests.in_browser.exports import CASES, file_of, run_on
 from tests.in_browser.native import Worker
 from tests.in_browser.server import after_actions, server_fixture  # noqa: F401
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.quick_rows("raft")
 @pytest.mark.parametrize("system", CASES)

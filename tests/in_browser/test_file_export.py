@@ -24,6 +24,8 @@ from tests.web.conftest import client_of, no_broker, visitor, who_of  # noqa: F4
 from tests.web.graded_challenges import stored
 from tests.web.html_files import content_of
 
+pytestmark = pytest.mark.slow
+
 SMALL = "paxos-one-proposer"
 ARCHIVES = dict.fromkeys(("worker", "wasm", "base", "numpy"), b"bytes")
 MANIFEST = {

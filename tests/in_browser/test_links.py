@@ -17,6 +17,8 @@ from simulator.standalone.browser import links
 from simulator.standalone.browser.changes import applied, changes_between
 from tests.in_browser.native import Worker
 
+pytestmark = pytest.mark.slow
+
 RAFT = "raft-first-election"
 CHALLENGE = "raft-bug"
 CRASH = {"at_ns": 1_000_000_000, "kind": "crash", "target": "server-2"}

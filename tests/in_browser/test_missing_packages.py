@@ -12,6 +12,8 @@ from simulator.standalone.browser_runtime.contents import NUMPY_SYSTEMS
 from tests.builtin import ROOT, builtin
 from tests.in_browser.parity import SMALL, visit_builtin
 
+pytestmark = pytest.mark.slow
+
 REPLAY = """
 import json, sys
 sys.modules.update(dict.fromkeys(["numpy", "orjson", "numba", "llvmlite", "django", "rich", "yaml"]))

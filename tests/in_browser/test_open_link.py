@@ -16,6 +16,8 @@ from tests.in_browser.example_links import LANES, link_with
 from tests.in_browser.native import Worker
 from tests.in_browser.server import after_actions, server_fixture  # noqa: F401
 
+pytestmark = pytest.mark.slow
+
 HIDDEN_BUG = "raft-bug"
 
 

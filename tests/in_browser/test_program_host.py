@@ -15,6 +15,8 @@ from simulator.standalone.inputs.program_flags import deterministic_config
 from tests.in_browser.programs import KIT, echo_with, flags_of, in_process, results
 from tests.in_browser.pyodide import Worker
 
+pytestmark = pytest.mark.slow
+
 CRASHES = "-w unique-ids --node-count 2 --time-limit 6 --rate 20 --nemesis kill,pause --nemesis-interval 0.7"
 DURABLE = """
 import os, pickle, random

@@ -10,6 +10,8 @@ from simulator.standalone import codec
 from simulator.standalone.browser import budget, computation
 from tests.in_browser.native import Worker
 
+pytestmark = pytest.mark.slow
+
 RAFT = "raft-first-election"
 AT_NS = 2_000_000_000
 CRASH = {"kind": "crash", "target": "server-0", "params": {}}

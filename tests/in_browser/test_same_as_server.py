@@ -8,6 +8,8 @@ from simulator.scenarios import play
 from simulator.scenarios.library import builtin_scenario
 from tests.in_browser.native import Worker
 
+pytestmark = pytest.mark.slow
+
 ONE_OF_EACH_SYSTEM = (
     "one-slow-server",
     "edge-qos-2-forgot",

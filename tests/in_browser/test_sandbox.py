@@ -8,6 +8,8 @@ import pytest
 from tests.in_browser import firefox
 from tests.in_browser.programs import PAGE, echo_with
 
+pytestmark = pytest.mark.proof
+
 PROBE = """self.onmessage = async ({ data: url }) => {
   const settled = (target) => new Promise((done, failed) => Object.assign(target, { onmessage: done, onsuccess: done, onerror: failed }));
   const nested = new Blob([`fetch("${url}nested", { mode: "no-cors" }).finally(() => postMessage(0)).catch(() => {})`]);
@@ -80,7 +82,6 @@ def evaluate(request, browser, site):
         yield page.evaluate
 
 
-@pytest.mark.proof
 def test_the_sandbox_blocks_what_an_ordinary_worker_can_do(evaluate, site, probed):
     assert json.loads(evaluate(FIRST_REPLY, [PROBE, f"{site}probe-", True])) == []
     assert probed == set()
@@ -88,7 +89,6 @@ def test_the_sandbox_blocks_what_an_ordinary_worker_can_do(evaluate, site, probe
     assert probed == {"fetch", "xhr", "script", "module", "socket", "events", "font", "nested"}
 
 
-@pytest.mark.proof
 def test_only_limited_messages_leave_the_sandbox(evaluate):
     for source in (
         'postMessage({ is: "message", text: "x".repeat(1_000_001) })',
@@ -100,7 +100,6 @@ def test_only_limited_messages_leave_the_sandbox(evaluate):
     assert evaluate(FIRST_REPLY, [late_snapshot, None, True]) == "message"
 
 
-@pytest.mark.proof
 def test_python_reaches_neither_the_site_nor_the_next_program(evaluate, site, probed):
     later = TRACES + echo_with("pass")
     assert evaluate(OUTPUTS, [f"URL = '{site}probe-python'{INTRUDER}{later}", later]) == [

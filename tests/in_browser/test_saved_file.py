@@ -15,6 +15,8 @@ from tests.in_browser.pyodide import require_runtime
 from tests.in_browser.stage import act, linked_id
 from tests.in_browser.worker_messages import WATCH_WORKER, digest
 
+pytestmark = pytest.mark.proof
+
 
 @pytest.fixture(scope="module")
 def raft_file(tmp_path_factory):
@@ -47,7 +49,6 @@ def assert_branches(page, command):
     return run
 
 
-@pytest.mark.proof
 def test_a_branch_has_results_explanations_and_an_address_in_both_languages(browser, raft_file):
     with opened(browser, raft_file) as page:
         page.get_by_role("application").wait_for()
@@ -70,7 +71,6 @@ def test_a_branch_has_results_explanations_and_an_address_in_both_languages(brow
         expect(page.locator(".branch-chip")).to_have_count(0)
 
 
-@pytest.mark.proof
 def test_firefox_branches_and_undoes(raft_file):
     with firefox.opened() as page:
         page.goto(f"{raft_file.as_uri()}?t=1")
@@ -83,7 +83,6 @@ def test_firefox_branches_and_undoes(raft_file):
         page.wait_for_function("() => !location.hash && !document.querySelector('.branch-chip')")
 
 
-@pytest.mark.proof
 def test_a_system_that_needs_numpy_branches(browser, tmp_path):
     require_runtime()
     distviz.simulate("load_balancer", {"duration_s": 3}).save(tmp_path / "run.html", interactive=True)
@@ -91,7 +90,6 @@ def test_a_system_that_needs_numpy_branches(browser, tmp_path):
         assert_branches(page, "crash server-1")
 
 
-@pytest.mark.proof
 def test_the_fragment_sets_the_time_as_in_a_plain_file(browser, raft_file):
     with opened(browser, raft_file) as page:
         page.goto("about:blank")
@@ -101,7 +99,6 @@ def test_the_fragment_sets_the_time_as_in_a_plain_file(browser, raft_file):
         expect(page.get_by_role("slider", name="Time")).to_have_attribute("aria-valuenow", "3.000")
 
 
-@pytest.mark.proof
 def test_a_file_that_was_cut_off_plays_and_says_why_it_cannot_branch(browser, raft_file, tmp_path):
     (tmp_path / "cut.html").write_bytes(raft_file.read_bytes()[:-3_000_000])
     with opened(browser, tmp_path / "cut.html") as page:
@@ -109,7 +106,6 @@ def test_a_file_that_was_cut_off_plays_and_says_why_it_cannot_branch(browser, ra
         expect(page.get_by_role("alert").filter(has_text="The simulator in this file is incomplete")).to_be_visible()
 
 
-@pytest.mark.proof
 def test_a_site_saves_a_branch_as_such_a_file(browser, reader, tmp_path):
     reader.goto("scenario-raft-first-election.html?t=0.5")
     act(reader, "crash server-2")

@@ -17,6 +17,8 @@ from tests.in_browser.native import Worker
 from tests.in_browser.stage import act, linked_id
 from tests.in_browser.workbench import edited, setting, start
 
+pytestmark = pytest.mark.proof
+
 RAFT = "scenario-raft-first-election.html"
 MARKUP = "<img src=x onerror=alert(1)>"
 DRAFT = {"exercise": "build-lin-kv", "title": "Key-value store", "source": "print(1)\n", "test": 0, "seed": None, "flags": ""}
@@ -59,7 +61,6 @@ def share_dialog(page):
     return page.get_by_role("dialog")
 
 
-@pytest.mark.proof
 def test_a_recording_is_shared_without_the_engine_and_is_no_work(reader):
     reader.goto(f"{RAFT}?t=2")
     dialog = share_dialog(reader)
@@ -73,7 +74,6 @@ def test_a_recording_is_shared_without_the_engine_and_is_no_work(reader):
     expect(reader.get_by_text("No runs yet")).to_be_visible()
 
 
-@pytest.mark.proof
 def test_work_goes_from_the_site_through_a_file_to_a_server_with_its_digests(reader, visitor):
     listing = reader.context.new_page()
     listing.goto("work.html")
@@ -108,7 +108,6 @@ def test_work_goes_from_the_site_through_a_file_to_a_server_with_its_digests(rea
     assert (progress["scenarios"], progress["challenges"]) == (PROGRESS["scenarios"], [])
 
 
-@pytest.mark.proof
 def test_a_diagram_is_one_row_with_its_last_edit_and_its_branches(reader):
     listing = reader.context.new_page()
     listing.goto("work.html")
@@ -124,7 +123,6 @@ def test_a_diagram_is_one_row_with_its_last_edit_and_its_branches(reader):
     assert [entry["link"] for entry in json.loads(downloaded(listing, "Export all"))["runs"]] == [crashed, longer]
 
 
-@pytest.mark.proof
 def test_a_link_survives_signing_in_and_opens_at_its_moment(visitor, stack):
     link = link_with(2, document=DOCUMENT | {"title": MARKUP})
     visitor.goto("/runs/")
@@ -147,14 +145,12 @@ def test_a_link_survives_signing_in_and_opens_at_its_moment(visitor, stack):
     expect(visitor.locator(".branch-chip")).to_contain_text(re.compile("crash", re.IGNORECASE))
 
 
-@pytest.mark.proof
 def test_an_imported_program_keeps_its_date(reader):
     reader.goto("work.html")
     upload(reader, work(programs=[DRAFT | {"saved_at": 10**12}]))
     expect(reader.get_by_role("article").locator("time")).to_have_attribute("datetime", "2001-09-09T01:46:40.000Z")
 
 
-@pytest.mark.proof
 def test_an_import_overwrites_nothing_and_names_what_it_leaves_out(reader):
     reader.goto("work.html")
     expect(upload(reader, work(MARKUP, "Second", programs=[DRAFT]), "utf-16-be")).to_have_text("Imported entries: 3 of 3.")
@@ -178,7 +174,6 @@ def test_an_import_overwrites_nothing_and_names_what_it_leaves_out(reader):
     assert [url for url in reader.requests if "/engine/" in url] == []
 
 
-@pytest.mark.proof
 def test_damaged_entries_another_sites_work_and_blocked_storage_are_reported(reader):
     unreadable = {"distviz.work.raft.A": "{", "distviz.draft.build-echo": "[", "distviz.work.raft.B": '{"format": "distviz-work/2"}'}
     foreign = {"format": "distviz-work/1", "site": "/other/", "touched": 1e99, "card": {"system": "edge", "config": {}}}
@@ -193,7 +188,6 @@ def test_damaged_entries_another_sites_work_and_blocked_storage_are_reported(rea
     expect(reader.get_by_text("blocks the site's storage")).to_be_visible()
 
 
-@pytest.mark.proof
 def test_the_stage_reports_a_link_of_another_version_and_full_storage(reader):
     reader.goto("work.html")
     reader.evaluate(FILL_STORAGE)

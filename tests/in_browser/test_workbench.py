@@ -15,6 +15,8 @@ from tests.in_browser.workbench import edited, setting, start
 from tests.in_browser.worker_messages import digest
 from tests.lessons.exported import served
 
+pytestmark = pytest.mark.proof
+
 RECORDED = "architecture-pool-deadlock"
 
 
@@ -33,7 +35,6 @@ def document(page):
     return decoded(linked_id(page)).document().document()
 
 
-@pytest.mark.proof
 def test_every_template_runs_with_the_native_digest(reader):
     start(reader, 2)
     templates = reader.locator(".workbench-start li button")
@@ -44,7 +45,6 @@ def test_every_template_runs_with_the_native_digest(reader):
         reader.keyboard.press("Control+z")
 
 
-@pytest.mark.proof
 def test_the_address_follows_edits_faults_and_the_layout(reader):
     start(reader)
     add(reader, "Clients", "Service")
@@ -80,7 +80,6 @@ def test_the_address_follows_edits_faults_and_the_layout(reader):
     expect(reader.locator("#view-results")).to_contain_text(Worker().ask("GET", f"runs/{longer}/report/")["headline"])
 
 
-@pytest.mark.proof
 def test_compare_skips_an_edit_whose_run_did_not_finish(reader):
     def instances(config):
         return next(component["instances"] for component in config["parts"] if component["name"] == "catalogue")
@@ -99,7 +98,6 @@ def test_compare_skips_an_edit_whose_run_did_not_finish(reader):
     assert [instances(run["config"]) for run in Worker().ask("GET", f"comparisons/{comparison}/")["runs"]] == [7, 5]
 
 
-@pytest.mark.proof
 def test_a_run_that_is_too_large_or_too_slow_says_so(reader):
     start(reader)
     expect(reader.locator(".workbench-start")).to_contain_text(re.compile(r"up to [\d,]+ events"))
@@ -132,7 +130,6 @@ def test_a_run_that_is_too_large_or_too_slow_says_so(reader):
     expect(time).to_have_attribute("aria-valuenow", "0.000")
 
 
-@pytest.mark.proof
 def test_a_recording_leads_to_the_editor_whose_json_can_be_imported_again(reader, tmp_path):
     reader.goto(f"scenario-{RECORDED}.html?t=0")
     link = reader.get_by_role("link", name="Edit the diagram")

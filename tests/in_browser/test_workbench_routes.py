@@ -6,6 +6,8 @@ from simulator.scenarios import play
 from simulator.standalone.browser.links import decoded
 from tests.in_browser.native import Worker
 
+pytestmark = pytest.mark.slow
+
 DIAGRAM = {
     "format": "distviz-scenario/1",
     "system": "architecture",

@@ -15,6 +15,8 @@ from tests.judges.transactions import stores as databases
 from tests.readable import checksum, outline
 from tests.recorded_text import assert_as_recorded
 
+pytestmark = pytest.mark.slow
+
 FOLDER = Path(__file__).with_name("transcripts")
 SEEDS = range(12)
 

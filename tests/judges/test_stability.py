@@ -7,6 +7,8 @@ from simulator.judges import stability
 from simulator.judges.stability import judge
 from tests.judges.queues import bursty, changing, farm, single
 
+pytestmark = pytest.mark.slow
+
 in_part = pytest.mark.parametrize("part", [pytest.param(10, id="a tenth"), pytest.param(1, id="all", marks=pytest.mark.proof)])
 """Of the runs that a test tells."""
 in_part_unmarked = pytest.mark.parametrize("part", [10, 1], ids=["a tenth", "all"])

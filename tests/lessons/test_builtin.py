@@ -19,6 +19,8 @@ from simulator.standalone.lessons.run_data import RunData
 from simulator.standalone.lessons.scope import PLACEHOLDER
 from tests.vocabulary import dialect_in
 
+pytestmark = pytest.mark.slow
+
 CHAPTERS = list(chapters())[:13]
 NUMBER_WORDS = "three|four|five|six|seven|eight|nine|ten|eleven|twelve|fifteen|twenty|thirty|forty|fifty|sixty|hundred|thousand"
 NUMBER = re.compile(rf"(?<![\w-])(\d+(?!PC|\d)|({NUMBER_WORDS})\b(?!-phase|-way))", re.ASCII | re.IGNORECASE)

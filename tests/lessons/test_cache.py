@@ -14,6 +14,8 @@ from tests.lessons.counted_builds import STEPS
 from tests.lessons.counted_builds import builds as builds
 from tests.lessons.fixture import CHAPTER, CHINESE, TEXT, write_lesson
 
+pytestmark = pytest.mark.slow
+
 
 def built(language="en"):
     return lesson_cache.built(library.lesson(CHAPTER, language))

@@ -8,6 +8,8 @@ from simulator.standalone.lessons import library
 from simulator.terminal.commands.lesson import Command
 from tests.lessons.fixture import CHAPTER, CHINESE, TEXT, write_lesson
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def lesson(capsys):

@@ -11,6 +11,8 @@ from simulator.standalone.lessons.parser import MAX_BYTES, parse_lesson, read_le
 from simulator.standalone.lessons.prose import with_links
 from tests.lessons.sample import FILE, TEXT, built, edited
 
+pytestmark = pytest.mark.slow
+
 ERRORS = [
     # the text to replace, its replacement, the message, and the text of the reported line if that is another one
     ("lesson/1", "lesson/2", "format must be", ""),

@@ -14,6 +14,8 @@ from tests.lessons.counted_builds import STEPS
 from tests.lessons.counted_builds import builds as builds
 from tests.lessons.fixture import CHAPTER, write_lesson
 
+pytestmark = pytest.mark.slow
+
 NEXT = "replication"
 WAIT_S = 60
 

@@ -27,6 +27,7 @@ def scenes(picture):
     return [run["scenes"][0] for run in built(edited("  - from: pair\n", f"  - {picture}\n"))["steps"][0]["runs"]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options", [{}, {"timeout_ms": 40}, {"servers": [{"count": 2, "slots": 1, "queue_limit": 1}]}], ids=str)
 def test_queues_recounted_from_requests_equal_those_of_the_kernel(options):
     run = run_of("load_balancer", LOAD | options, CRASH)
@@ -47,6 +48,7 @@ def test_states_and_messages_of_a_protocol_equal_those_of_the_kernel():
     assert run.satisfies("linearizable")
 
 
+@pytest.mark.slow
 def test_levels_of_an_architecture_belong_to_their_instances():
     run = run_of("architecture", builtin_scenario("architecture-shop-checkout").config)
     pairs = [

@@ -12,6 +12,8 @@ from simulator.standalone.lessons.expressions import Evaluator
 from simulator.standalone.lessons.parser import parse_lesson
 from tests.lessons.fixture import CHAPTER, TEXT
 
+pytestmark = pytest.mark.slow
+
 FLAT = tuple(range(1000))
 NAMES = {
     "flat": FLAT,

@@ -9,6 +9,8 @@ import pytest
 from simulator.scenarios.exercises.starter_kit import LANGUAGES, kit_files, write_kit
 from tests.maelstrom.kits import built
 
+pytestmark = pytest.mark.slow
+
 AWKWARD = {
     "text": 'quote " slash \\ / \n\t\x00 é 中 😀 \u2028',
     "numbers": [0, -7, 2**53 - 1, 1.5, -2.5e-7],

@@ -7,6 +7,8 @@ import pytest
 from simulator.programs.command import ProgramError, find_command
 from tests.maelstrom.hosting import ECHO, program, results, script
 
+pytestmark = pytest.mark.slow
+
 OK = "{'src': me, 'dest': message['src'], 'body': {'type': 'init_ok', 'in_reply_to': 1}}"
 FATAL = {
     "not_json": ("print('starting up', flush=True)", "not JSON: starting up."),

@@ -10,6 +10,8 @@ from tests.maelstrom.recorded_runs import digest_today
 from tests.maelstrom.workload_driver import complaint, drive, records, sentence, workload
 from tests.maelstrom.workload_models import BUGS, MODELS, Database, Log, Registers
 
+pytestmark = pytest.mark.slow
+
 
 class Phantoms(Log):
     def poll(self, node, body):

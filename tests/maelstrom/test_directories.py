@@ -16,6 +16,8 @@ from simulator.programs.runner import run_test, with_directory_chosen
 from simulator.terminal.maelstrom_report import results_document
 from tests.maelstrom.hosting import ECHO, program, script, trial
 
+pytestmark = pytest.mark.slow
+
 COUNTING = """
 if kind == "generate":
     count = len(os.listdir())

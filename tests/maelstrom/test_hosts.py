@@ -15,6 +15,8 @@ from simulator.scenarios import play
 from simulator.terminal.maelstrom_report import results_document
 from tests.maelstrom.hosting import ECHO, GOSSIP, THREE, program, replayed, results, trial
 
+pytestmark = pytest.mark.slow
+
 
 def tables(recorded, name):
     playing = play.prepare(recorded.document, inputs={recorded.recording.key: recorded.recording})

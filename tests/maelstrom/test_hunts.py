@@ -13,6 +13,8 @@ from tests.maelstrom.hunting import SOLUTIONS, planned, planted_words, prepared,
 from tests.maelstrom.in_process import KIT, in_process
 from tests.maelstrom.planted.catalogue import BUGS
 
+pytestmark = pytest.mark.slow
+
 FIRST_FAILING_SEEDS = {
     "figure-8": 29,
     "stale-append-truncates": 25,

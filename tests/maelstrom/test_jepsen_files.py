@@ -18,6 +18,8 @@ from simulator.programs.runner import run_test
 from tests.maelstrom.commands import maelstrom, saved
 from tests.maelstrom.hosting import ECHO, program, replayed, trial
 
+pytestmark = pytest.mark.slow
+
 FLOOD = """
 if kind in ("broadcast", "gossip"):
     seen.append(body["message"])

@@ -22,6 +22,8 @@ from simulator.standalone import codec
 from tests.maelstrom.hosting import ECHO, GOSSIP, THREE, program, trial
 from tests.maelstrom.opened import TIMEOUT_S, opened
 
+pytestmark = pytest.mark.proof
+
 GOSSIP_TEST = ("test", "-w", "broadcast", "--node-count", "3", "--rate", "20", "--latency", "10", "--seed", "1")
 
 
@@ -31,7 +33,6 @@ def messages(segments, before_ns):
     return {row for row in rows if row[-1] < before_ns}
 
 
-@pytest.mark.proof
 def test_follower_shows_the_same_messages_as_the_replay(tmp_path):
     test = trial(program(tmp_path, GOSSIP, "seen = []"), **THREE, time_limit_s=0.6, recovery_s=0.4, network={"latency_ms": 30})
     follower, live, faults = Follower(test.config, test.seed), [], [Action(0, "isolate", "n1")]
@@ -54,7 +55,6 @@ def test_follower_shows_the_same_messages_as_the_replay(tmp_path):
     assert actions[0] == actions[1] and actions[0][0]["kind"] == "isolate"
 
 
-@pytest.mark.proof
 def test_fault_in_a_live_test_is_recorded_and_repeated(tmp_path):
     node = program(tmp_path, GOSSIP, "seen = []")
     with opened(tmp_path, *GOSSIP_TEST, "--bin", str(node), "--time-limit", "3", "--recovery-time", "0.5") as page:
@@ -79,7 +79,6 @@ def test_fault_in_a_live_test_is_recorded_and_repeated(tmp_path):
     assert page.process.returncode == 1 and [json.loads(line)["seed"] for line in out.splitlines()] == [1, 1]
 
 
-@pytest.mark.proof
 def test_deterministic_test_has_branches_and_a_guarded_page(tmp_path):
     node = program(tmp_path, GOSSIP, "seen = []")
     with opened(tmp_path, *GOSSIP_TEST, "--bin", str(node), "--time-limit", "1", "--recovery-time", "1", "--deterministic") as page:
@@ -119,7 +118,6 @@ def test_deterministic_test_has_branches_and_a_guarded_page(tmp_path):
         assert page.process.wait(TIMEOUT_S) == 0
 
 
-@pytest.mark.proof
 def test_failed_setup_has_a_page_whose_server_dies_with_the_command(tmp_path):
     with opened(tmp_path, "test", "-w", "echo", "--node-count", "1", "--bin", str(program(tmp_path, "sys.exit(3)"))) as page:
         assert page.until(1)["view"] == "finished" and page.run(1)["summary"]["breaches"][0]["property"] == "protocol"
@@ -127,7 +125,6 @@ def test_failed_setup_has_a_page_whose_server_dies_with_the_command(tmp_path):
         page.process.communicate(timeout=TIMEOUT_S)  # the viewer holds standard error open
 
 
-@pytest.mark.proof
 def test_branch_keeps_the_original_faults_and_notices_another_program(tmp_path):
     original, later, action = Action(280 * MS, "pause", "n0"), Action(250 * MS, "crash", "n1"), Action(200 * MS, "pause", "n1")
     test = trial(program(tmp_path), actions=[later, original], nodes=("n0", "n1"), deterministic=True)

@@ -14,6 +14,8 @@ from tests.maelstrom.commands import maelstrom
 from tests.maelstrom.hosting import ECHO, program, trial
 from tests.maelstrom.local_file_cases import CASES, CONFIG, OPTIONS, STATE, Case
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def in_project(tmp_path, tmp_path_factory, monkeypatch):

@@ -27,6 +27,8 @@ from simulator.terminal.maelstrom_options import command_of
 from simulator.terminal.maelstrom_report import report_of
 from tests.maelstrom.modules import BUFFER, RESULT, TEXT, hosted, module, printed, wasm_file
 
+pytestmark = pytest.mark.slow
+
 WALL, MONOTONIC = "(call $now (i32.const 0))", "(call $now (i32.const 1))"
 INIT_OK = '{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}\n'
 EMPTY = '(module (memory (export "memory") 1) (func (export "_start")))'

@@ -21,6 +21,8 @@ from simulator.scenarios.mistake import restored
 from simulator.terminal.maelstrom_report import report_of
 from tests.maelstrom.hosting import program, replayed, results
 
+pytestmark = pytest.mark.slow
+
 WORKLOAD = LinKv(Config(time_limit_s=20.0), Stream(1, "workload"))
 WRITE, READ = ("write", 1, None), ("read", None, None)
 COUNTER = "count += 1; reply(**({'id': [me, count]} if kind == 'generate' else {}))", "count = 0"

@@ -13,6 +13,8 @@ from tests.readable import checksum, sections
 from tests.recorded_text import assert_as_recorded
 from tests.terminal.screens import as_json, shown
 
+pytestmark = pytest.mark.slow
+
 FOLDER = Path(__file__).with_name("transcripts")
 
 

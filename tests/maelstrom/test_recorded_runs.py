@@ -18,6 +18,8 @@ from simulator.standalone.histories.verdicts import verdicts_on
 from tests.maelstrom.recorded_runs import VERDICTS, exported, forged, path_of
 from tests.web.html_files import content_of
 
+pytestmark = pytest.mark.slow
+
 
 def command(*words: str) -> str:
     output = StringIO()

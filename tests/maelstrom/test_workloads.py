@@ -19,6 +19,8 @@ from simulator.maelstrom.workloads.topologies import neighbours
 from tests.maelstrom.workload_driver import answers, complaint, drive, records, sentence, workload
 from tests.maelstrom.workload_models import BUGS, MODELS, Log, Registers
 
+pytestmark = pytest.mark.slow
+
 ODD = [
     None,
     True,

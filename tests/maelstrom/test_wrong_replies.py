@@ -12,6 +12,8 @@ from tests.maelstrom.workload_driver import answers, drive, records, sentence, w
 from tests.maelstrom.workload_models import MODELS, Database, Log, Registers
 from tests.terminal.screens import as_json, shown
 
+pytestmark = pytest.mark.slow
+
 WEAK = {"consistency_models": ("read-uncommitted",)}
 
 

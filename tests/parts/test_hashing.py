@@ -8,6 +8,8 @@ import pytest
 from simulator.engine import chance
 from simulator.parts.hashing import bits, crc16, jump_hash, kafka_partition, murmur2, redis_slot
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(("key", "buckets", "expected"), [
     (1, 1, 0), (42, 57, 43), (0xDEAD10CC, 666, 361), (256, 1024, 520), (10863919174838991, 11, 6),

@@ -8,6 +8,8 @@ from simulator.parts.placement import by_jumps, by_score, copied, modulo, on_rin
 from simulator.parts.rendezvous import rendezvous
 from simulator.parts.ring import owner, points_of, positions_of, ring
 
+pytestmark = pytest.mark.slow
+
 KEYS = range(4000)
 
 

@@ -18,6 +18,8 @@ from simulator.parts.jit.wasm.values import UnsupportedError
 from simulator.parts.jit.wasm.wasmtime_host import Instance, compile_module
 from simulator.standalone.kernels import list_kernels
 
+pytestmark = pytest.mark.slow
+
 PRIMES = (2, 3, 5, 7)
 INTEGERS = list(product((-(2**40) - 1, -7, -1, 0, 1, 6, 2**40 + 3), (-3, -1, 1, 2, 64)))
 FLOATS = list(product((-744.5, -7.5, -0.1, 0.0, 1.0, 6.0, 709.5), (-2.5, 1e-9, 0.1, 3.0)))

@@ -17,7 +17,7 @@ from tests.own_folder import opened
 from tests.python_api.experiment_cases import CASES, RING, STRATEGIES, arguments
 from tests.stack import ROOT
 
-pytestmark = pytest.mark.filterwarnings("error::RuntimeWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("error::RuntimeWarning")]
 
 T_975 = {2: 4.302653, 3: 3.182446}
 """Quantiles of Student's t, by degrees of freedom."""

@@ -17,6 +17,8 @@ from tests.own_folder import example, opened
 from tests.python_api.cells import BUGGY, RING, cell  # noqa: F401  (a fixture)
 from tests.web.html_files import content_of
 
+pytestmark = pytest.mark.slow
+
 # ruff: noqa: F811
 
 SLOWER = RING.replace("1000 * MS", "1500 * MS")

@@ -11,6 +11,8 @@ from tests.recorded_text import assert_as_recorded
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
 from tests.scenarios.questions import single
 
+pytestmark = pytest.mark.slow
+
 FOLDER = Path(__file__).with_name("transcripts")
 STRATEGIES = {"strategy.name": ["random", "least_connections"]}
 SHORT = DOCUMENT | {"duration_s": 2.05}  # just above a round length, a run has the fewest samples

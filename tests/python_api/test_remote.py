@@ -16,7 +16,7 @@ from tests.python_api.experiment_cases import CASES, RING, STRATEGIES, arguments
 from tests.stack import Stack, Visitor
 from tests.terminal.screens import as_json, piped
 
-pytestmark = pytest.mark.stack
+pytestmark = [pytest.mark.proof, pytest.mark.stack]
 
 JOB_FIELDS = {"id", "phase", "compiled", "unattended", "seconds", "remaining_s", "error", "created"}
 """The fields of results.json that describe the job on the server, not the experiment."""
@@ -67,7 +67,6 @@ def as_csv_rows(table):
     return [{name: "" if value is None else str(value) for name, value in row.items()} for row in table]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("name", CASES)
 def test_a_server_gives_the_local_results(name, there, owner, ring, tmp_path):
     given, steps = arguments(name, tmp_path), []
@@ -89,7 +88,6 @@ def test_a_server_gives_the_local_results(name, there, owner, ring, tmp_path):
         assert reader.fieldnames == table.columns and list(reader) == as_csv_rows(table)
 
 
-@pytest.mark.proof
 def test_a_log_is_uploaded_once_and_stays_private(there, owner, tmp_path, monkeypatch):
     log, posted, request = queued_log(tmp_path, seed=2), [], remote.Client.request
     monkeypatch.setattr(
@@ -105,7 +103,6 @@ def test_a_log_is_uploaded_once_and_stays_private(there, owner, tmp_path, monkey
     assert owner.json(f"/api/recordings/{log.recording.key}/")["visibility"] == "private"
 
 
-@pytest.mark.proof
 def test_a_log_that_the_server_has_with_another_fit_is_refused(there, tmp_path):
     scenario = distviz.load_scenario(queued_log(tmp_path, seed=3))
     distviz.experiment(scenario, STRATEGIES, seeds=2, **there)
@@ -115,7 +112,6 @@ def test_a_log_that_the_server_has_with_another_fit_is_refused(there, tmp_path):
         distviz.experiment(replace(scenario, inputs=replace(scenario.inputs, recordings={key: refitted})), STRATEGIES, seeds=2, **there)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("given", "violated"),
     [
@@ -130,7 +126,6 @@ def test_a_server_gives_the_local_hunt(given, violated, there, ring):
     assert local.url is None and served.url.startswith(f"{there['server']}/hunts/")
 
 
-@pytest.mark.proof
 def test_commands_give_the_local_output_with_a_server(there, monkeypatch):
     hunt = ("hunt", "paxos-bug", "--seeds", "40")
     experiment = ("experiment", "mapreduce-word-count", "--vary", "network.loss=0,0.01", "--seeds", "2")
@@ -139,12 +134,10 @@ def test_commands_give_the_local_output_with_a_server(there, monkeypatch):
     assert piped(*experiment, "--server", there["server"]) == piped(*experiment, "--jobs", "1")
 
 
-@pytest.mark.proof
 def test_an_open_server_needs_no_token(server):
     assert distviz.experiment(**CASES["metrics"], server=f"{server.url}/").cells == distviz.experiment(**CASES["metrics"], jobs=1).cells
 
 
-@pytest.mark.proof
 def test_a_wrong_or_read_only_token_is_reported_but_not_shown(server, owner):
     for token, message in (("distviz_" + "0" * 64, "rejected the token: Invalid token"), (new_token(owner, "read"), "is read-only")):
         with pytest.raises(distviz.DistvizError, match=message) as raised:
@@ -152,13 +145,11 @@ def test_a_wrong_or_read_only_token_is_reported_but_not_shown(server, owner):
         assert raised.value.field == "token" and token not in repr(raised.value)
 
 
-@pytest.mark.proof
 def test_a_limit_of_the_server_is_reported(server):
     with pytest.raises(distviz.DistvizError, match=r"needs 30,030 replications, but your limit is 20,000\. Use fewer"):
         distviz.experiment("calm", {"arrivals.rate_per_s": range(1, 31)}, seeds=1000, server=server.url)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("call", "kind"),
     [
@@ -176,7 +167,6 @@ def test_ctrl_c_cancels_the_job(call, kind, there, owner):
     assert latest(owner, kind)["state"] == "cancelled"
 
 
-@pytest.mark.proof
 def test_ctrl_c_during_the_creation_cancels_the_experiment(there, owner, monkeypatch):
     request, before = remote.Client.request, owner.json("/api/experiments/")["count"]
 
@@ -193,7 +183,6 @@ def test_ctrl_c_during_the_creation_cancels_the_experiment(there, owner, monkeyp
     assert (owner.json("/api/experiments/")["count"], latest(owner, "experiments")["state"]) == (before + 1, "cancelled")
 
 
-@pytest.mark.proof
 def test_a_job_that_is_cancelled_on_the_server_is_reported(there, owner):
     def cancel(_done, _total):
         owner.post(f"/api/experiments/{latest(owner, 'experiments')['id']}/cancel/", {})
@@ -202,13 +191,11 @@ def test_a_job_that_is_cancelled_on_the_server_is_reported(there, owner):
         distviz.experiment(**LONG, **there, progress=cancel)
 
 
-@pytest.mark.proof
 def test_a_failed_job_is_reported_with_its_reason(there, ring):
     with pytest.raises(distviz.DistvizError, match=r"did not finish: token_ring\.py, line \d+: ZeroDivisionError"):
         distviz.experiment("token_ring", {"work_ms": [20, 0]}, seeds=2, duration_s=0.1, **there)
 
 
-@pytest.mark.proof
 def test_custom_code_that_the_server_lacks_or_has_in_another_version_is_refused(there, owner, ring):
     ring.save("other_ring.py", RING)
     with pytest.raises(distviz.DistvizError, match="does not have the system other_ring"):
@@ -219,7 +206,6 @@ def test_custom_code_that_the_server_lacks_or_has_in_another_version_is_refused(
     assert latest(owner, "hunts")["state"] == "cancelled"
 
 
-@pytest.mark.proof
 def test_another_engine_version_is_refused(there, owner, monkeypatch):
     monkeypatch.setattr(remote, "ENGINE_VERSION", "99")
     with pytest.raises(distviz.DistvizError, match=r"has engine version \d+ and this installation has 99"):
@@ -227,7 +213,6 @@ def test_another_engine_version_is_refused(there, owner, monkeypatch):
     assert latest(owner, "experiments")["state"] == "cancelled"
 
 
-@pytest.mark.proof
 def test_the_generated_script_reads_a_private_experiment_with_a_token(there, owner, tmp_path, monkeypatch):
     found = distviz.experiment(**CASES["metrics"], **there)
     (script := tmp_path / "notebook.py").write_bytes(owner.get(f"{api_path(found)}notebook.py"))

@@ -13,6 +13,8 @@ import distviz
 from simulator.engine import ENGINE_VERSION
 from simulator.python_api import remote, remote_client
 
+pytestmark = pytest.mark.slow
+
 TOKEN = "distviz_" + "5ec7e7" * 10
 SYSTEM = (200, {"key": "paxos"})
 JOB = {

@@ -10,6 +10,8 @@ from simulator.engine.system import registered
 from simulator.scenarios.library import builtin
 from tests.python_api.commands import command_json
 
+pytestmark = pytest.mark.slow
+
 SHORT = {"duration_s": 5, "warm_up_s": 0}
 
 

@@ -4,6 +4,8 @@ import pytest
 
 from tests.fresh_process import python
 
+pytestmark = pytest.mark.proof
+
 WITHOUT_DJANGO = """
 import sys
 
@@ -66,7 +68,6 @@ except SystemExit as exit:
 """
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("key", "target"), [("raft-first-election", "server-0"), ("calm", "server-1"), ("architecture-account-limit", "orders-0")]
 )
@@ -74,6 +75,5 @@ def test_a_stage_needs_only_a_scenario_a_seed_and_a_journal(key, target):
     python(WITHOUT_DJANGO + STAGE, key, target)
 
 
-@pytest.mark.proof
 def test_the_python_api_and_a_failing_command_need_no_django():
     assert python(WITHOUT_DJANGO + API) == "1\n"

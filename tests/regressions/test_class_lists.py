@@ -7,6 +7,8 @@ import pytest
 from simulator.web.accounts.class_list import parse
 from tests.regressions import CASES
 
+pytestmark = pytest.mark.slow
+
 STUDENTS = {
     "class-unknown-head.csv": [("Ada", "Example", "ada@example.org"), ("Pat", "O'Sample", "pat.o'sample@example.org")],
     "class-name-vorname.csv": [("Erika", "Muster", "erika@example.org"), ("Max", "von Test", "max@example.org")],

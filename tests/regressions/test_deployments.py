@@ -7,6 +7,8 @@ import distviz
 from simulator.python_api.tables import flattened
 from tests.regressions import CASES
 
+pytestmark = pytest.mark.slow
+
 SETTINGS = {
     "dropped/httproute-timeout.yaml": {"edge->api.timeout_ms": 10_000},
     "dropped/istio-retries.yaml": {"edge->api.tries": 4, "edge->api.timeout_ms": 2000},

@@ -11,6 +11,8 @@ import distviz
 from simulator.engine.clock import MS, S
 from tests.regressions import CASES
 
+pytestmark = pytest.mark.slow
+
 FAILED_LOAD_TEST = {"requests": 200, "failed": 50, "mean_demand_ms": approx(50, rel=0.05)}
 ENDPOINTS = {
     "dropped/jmeter-no-response.jtl": FAILED_LOAD_TEST,

@@ -10,6 +10,8 @@ from tests.maelstrom.in_process import KIT
 from tests.regressions import CASES
 from tests.regressions.commands import run_command
 
+pytestmark = pytest.mark.slow
+
 PROGRAMS = CASES / "programs"
 KAFKA = "-w kafka --node-count 1 --rate 100 --time-limit 2 --seed 1"
 # Program and its arguments: flags, exit code, excerpts of the report. A wrong reply that Maelstrom accepts is only a warning.

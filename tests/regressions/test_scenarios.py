@@ -11,6 +11,8 @@ from simulator.engine.custom.node_warnings import NodeWarning
 from tests.own_folder import opened
 from tests.regressions import CASES
 
+pytestmark = pytest.mark.slow
+
 FIGURES = {
     "refused-is-not-served.json": {"served": False, "sent": 11_801, "failed": 8899},
     "long-answers-no-queue.json": {"served": True, "stable": True, "utilisation": approx(0.34, abs=0.01)},

@@ -6,6 +6,8 @@ from pytest import approx
 import distviz
 from tests.regressions import CASES
 
+pytestmark = pytest.mark.slow
+
 LATENCIES_MS = {
     "endpoint-asked-from-two-places.json": ("mean", 20),
     "last-call-does-the-work.json": ("p99", 13),

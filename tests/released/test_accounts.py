@@ -7,7 +7,7 @@ from django.contrib.sessions.backends.db import SessionStore
 from tests.released.conftest import WITH_ONE_ARCHIVE, copies
 from tests.released.server import browser
 
-pytestmark = copies(since="fccde2f", quick=WITH_ONE_ARCHIVE)
+pytestmark = [pytest.mark.slow, copies(since="fccde2f", quick=WITH_ONE_ARCHIVE)]
 
 
 def test_the_algorithm_of_every_stored_password_is_supported(server):

@@ -10,7 +10,7 @@ from tests.released.browser_modules import evaluate
 from tests.released.compare import differences
 from tests.released.conftest import copies
 
-pytestmark = copies(since="5c6fa7dc")
+pytestmark = [pytest.mark.slow, copies(since="5c6fa7dc")]
 
 LOAD = {
     "local-storage": "for (const [key, text] of Object.entries(given)) localStorage.setItem(key, text);",

@@ -9,6 +9,8 @@ from tests.released.asking import post
 from tests.released.compare import differences
 from tests.released.conftest import WITH_ONE_ARCHIVE, copies
 
+pytestmark = pytest.mark.slow
+
 FACTS = ("name", "met", "faults", "tries", "late")
 
 

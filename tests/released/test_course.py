@@ -2,6 +2,7 @@
 
 import json
 
+import pytest
 from django.contrib.auth import get_user_model
 
 from tests.lessons.fixture import write_lesson
@@ -12,7 +13,7 @@ from tests.released.release import LOCAL, VISITOR
 from tests.released.server import browser
 from tests.web.small_course import answer
 
-pytestmark = copies(since="6212eb7e")
+pytestmark = [pytest.mark.slow, copies(since="6212eb7e")]
 
 
 def class_table(server, name: str) -> dict[str, list]:

@@ -17,6 +17,8 @@ from simulator.scenarios.document import parse
 from tests.released.custom_systems.corpus import CASES, MUTATED, Case
 from tests.released.custom_systems.results import DIGESTS_OF_ENGINE, MODES, RECORDED, load, result, scenario
 
+pytestmark = pytest.mark.slow
+
 RESULTS = json.loads(RECORDED.read_text(encoding="utf-8"))
 MS = 1_000_000
 

@@ -17,6 +17,8 @@ from tests.released.compare import differences
 from tests.released.conftest import copies
 from tests.released.release import TABLES, rows
 
+pytestmark = pytest.mark.slow
+
 LISTS = ["/", "/runs/", "/hunts/", "/experiments/", "/recordings/", "/judge/", "/compare/new/", "/challenges/", "/learn/", "/classes/"]
 REBUILT = ("django_migrations", "django_content_type", "auth_permission", "sqlite_sequence")
 """Django and SQLite tables that hold no user data."""

@@ -16,6 +16,8 @@ from tests.released.asking import post, upload
 from tests.released.compare import differences
 from tests.released.conftest import WITH_ONE_ARCHIVE, copies
 
+pytestmark = pytest.mark.slow
+
 
 def scenario_of(release, name: str) -> dict:
     """A scenario as REST gave it. Some archives hold only its document, with the key in kept.json."""

@@ -12,7 +12,7 @@ from tests.released.asking import PAGES
 from tests.released.conftest import copies
 from tests.released.release import LOCAL, TABLES
 
-pytestmark = pytest.mark.parametrize("loss", ["expired", "deleted"])
+pytestmark = [pytest.mark.slow, pytest.mark.parametrize("loss", ["expired", "deleted"])]
 
 
 @pytest.fixture

@@ -16,6 +16,8 @@ from tests.released.conftest import WITH_ONE_ARCHIVE, copies
 from tests.released.exports import address_of
 from tests.web.parquet import columns_of
 
+pytestmark = pytest.mark.slow
+
 SIMULATED_AGAIN = re.compile(r"\.(requests|messages|shiviz|chrome-trace)\.")
 """These exports come from the current engine. If it is not the release's, only their structure is compared."""
 

@@ -8,8 +8,9 @@ from simulator.systems.architecture.tracing import call_totals, figures
 from tests.systems.architecture.diagrams import ROUGH, built, fortress, go, shop
 from tests.systems.architecture.observed import watch_calls
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 @pytest.mark.parametrize("diagram", [shop, fortress])
 def test_figures_from_the_call_log_match_those_from_the_kernel(monkeypatch, diagram):
     run, batches, tables = built(diagram() | {"nemesis": ROUGH}, 3, 5), [], figures.LiveFigures.tables

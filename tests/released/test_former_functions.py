@@ -21,6 +21,8 @@ from simulator.terminal.screen import Screen
 from tests.runs.conftest import who  # noqa: F401 (a fixture)
 from tests.scenarios.questions import shop, storm
 
+pytestmark = pytest.mark.slow
+
 SHORT = {"seeds": 2, "duration_s": 20, "warm_up_s": 1, "jobs": 1}
 
 

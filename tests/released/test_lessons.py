@@ -2,11 +2,13 @@
 
 import re
 
+import pytest
+
 from tests.released.asking import download
 from tests.released.conftest import copies
 from tests.released.exit_codes import exit_code
 
-pytestmark = copies(since="5c6fa7dc")
+pytestmark = [pytest.mark.slow, copies(since="5c6fa7dc")]
 
 
 def test_custom_lesson_passes_its_check(release):

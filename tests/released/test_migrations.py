@@ -8,6 +8,8 @@ from simulator.runs.models import Loan, Run
 from tests.released.release import HERE, unpack
 from tests.released.server import data_of
 
+pytestmark = pytest.mark.proof
+
 TABLES = ("runs_run", "runs_segment")
 
 
@@ -25,7 +27,6 @@ def unopened(tmp_path, django_db_blocker):
         yield
 
 
-@pytest.mark.proof
 def test_migrations_copy_no_tables_and_backfill_segment_references(unopened):
     call_command("migrate", "runs", "0005", verbosity=0)
     before = places()

@@ -1,10 +1,12 @@
 """A release's rows of My work, its reports and its repeats are kept."""
 
+import pytest
+
 from tests.released.compare import differences
 from tests.released.conftest import copies
 from tests.released.my_work import read_rows, report_addresses
 
-pytestmark = copies(since="5c6fa7dc")
+pytestmark = [pytest.mark.slow, copies(since="5c6fa7dc")]
 
 
 def test_every_owner_keeps_their_rows_and_titles(server):

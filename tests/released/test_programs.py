@@ -10,6 +10,8 @@ from tests.released.compare import differences
 from tests.released.conftest import copies
 from tests.released.outputs import output_differences, stable_differences
 
+pytestmark = pytest.mark.slow
+
 
 def check_python_program(release, scratch, name: str) -> None:
     before, now = release.document(f"programs/expected/{name}"), user_programs.python_api(release.folder, scratch, name)

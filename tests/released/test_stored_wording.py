@@ -19,6 +19,8 @@ from tests.test_texts import SAME_IN_CHINESE
 from tests.tools.messages import CATALOGUES
 from tests.vocabulary import dialect_in
 
+pytestmark = pytest.mark.slow
+
 CHINESE = re.compile(r"[\u4e00-\u9fff]|^\{\w+\}\uff1b\{\w+\}$")  # a template that joins two texts has only Chinese punctuation
 COLUMNS = {"runs_run": "summary", "runs_hunt": "*", "runs_experiment": "*"}
 

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from packaging.version import Version
 
 import distviz
@@ -10,6 +11,8 @@ from simulator.standalone import codec
 from simulator.web.socket import frames
 from tests.released.conftest import copies
 from tests.released.release import HERE, RELEASES
+
+pytestmark = pytest.mark.slow
 
 ROOT = HERE.parents[1]
 CHANGELOG = (ROOT / "CHANGELOG.md").read_text(encoding="utf-8")

@@ -10,6 +10,8 @@ from tests.released.asking import post
 from tests.released.compare import differences
 from tests.released.conftest import copies
 
+pytestmark = pytest.mark.slow
+
 
 def exported(server, id: str) -> dict:
     return server.client().get(f"/api/runs/{id}/document.json").json()

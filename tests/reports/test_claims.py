@@ -22,6 +22,8 @@ from tests.reports.recorded_branch import Branch, record, record_lanes
 from tests.scenarios.test_library import SHORT
 from tests.scenarios.tiers import mark_rows
 
+pytestmark = pytest.mark.slow
+
 QUICK = {
     "load_balancer": ("one-slow-server", 4),
     "architecture": ("architecture-three-layers", 1),

@@ -20,6 +20,8 @@ from tests.reports.recorded_branch import Branch, Recorder
 from tests.scenarios.beats import find_uneventful_beats
 from tests.web.conftest import client_of, no_broker, visitor  # noqa: F401
 
+pytestmark = pytest.mark.proof
+
 
 def record_workers(monkeypatch) -> list[Recorder]:
     """A list that gets a recorder for each simulation that a worker starts."""
@@ -72,7 +74,6 @@ def check_report(visitor, monkeypatch, tmp_path):  # noqa: F811
     return check
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("key", library.builtin())
 def test_report_and_beats_are_true_and_interfaces_agree(check_report, key):
     document = library.builtin()[key]
@@ -81,7 +82,6 @@ def test_report_and_beats_are_true_and_interfaces_agree(check_report, key):
         assert find_uneventful_beats(document, branch.segments) == []
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("key", library.builtin())
 def test_report_after_random_actions_is_true_and_interfaces_agree(check_report, key):
     document = library.builtin()[key]

@@ -18,6 +18,8 @@ from tests.terminal.screens import as_json, shown
 from tests.web.conftest import client_of, no_broker, visitor, who_of  # noqa: F401
 from tests.web.html_files import content_of
 
+pytestmark = pytest.mark.slow
+
 ROWS = [
     pytest.param("commit-one-transaction", True),
     pytest.param("commit-one-transaction", False, marks=pytest.mark.proof),

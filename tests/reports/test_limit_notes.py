@@ -15,6 +15,8 @@ from tests.reports.claims_trace import Trace
 from tests.reports.recorded_branch import record
 from tests.scenarios.questions import FORMER_CALIBRATION, S, pooled, single
 
+pytestmark = pytest.mark.slow
+
 BOUNDS = {"pool": {"min_pool_size": 7}, "gateway": {"min_threads": 12}}
 """At 15 requests a second, 1.8 calls are in progress."""
 SLOWDOWN = [{"at_ns": at_s * S, "kind": "slower", "target": "db-0", "params": {"factor": factor}} for at_s, factor in ((10, 4), (15, 1))]

@@ -9,7 +9,7 @@ from simulator.runs import service
 from simulator.runs.runs import worker
 from tests.runs.conftest import CRASH, DOCUMENT, PROTOCOL
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.proof, pytest.mark.django_db]
 S = 1_000_000_000
 
 
@@ -20,7 +20,6 @@ def executed(run):
     return run
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("document", "action", "measure"),
     [(DOCUMENT, CRASH, "failed"), (PROTOCOL | {"duration_s": 5}, {"kind": "crash", "target": "acceptor-1"}, "messages.sent")],
@@ -38,14 +37,12 @@ def test_branch_reports_action_effect(who, document, action, measure):
         )
 
 
-@pytest.mark.proof
 def test_action_effect_is_skipped_if_branch_is_too_large_to_rerun(who, monkeypatch):
     monkeypatch.setattr(worker, "MEASURED_AT_MOST", {"traffic": 10})
     branch = executed(service.branch(executed(service.create_run(DOCUMENT, who)), 5 * S, CRASH, who))
     assert service.run_json(branch, who)["change"] is None
 
 
-@pytest.mark.proof
 def test_action_effect_is_skipped_after_deadline(who):
     branch = service.branch(executed(service.create_run(DOCUMENT, who)), 5 * S, CRASH, who)
     played = SimpleNamespace(events=1000)

@@ -26,6 +26,8 @@ from distviz.house import wait_for_port
 from simulator.runs.scheduling import task_queue
 from tests.stack import ROOT
 
+pytestmark = pytest.mark.proof
+
 QUEUE = Queue("work")
 CONTROL = Queue("control", Exchange("control", "fanout"), auto_delete=True)
 """Every worker has a queue like this."""
@@ -52,7 +54,6 @@ def lose(connection: Connection) -> None:
     connection.close()
 
 
-@pytest.mark.proof
 def test_unacked_task_survives_redis_restart(valkey, settings):
     connection, (message,) = busy(settings.REDIS_URL)
     with Connection(settings.REDIS_URL) as other:
@@ -68,7 +69,6 @@ def test_unacked_task_survives_redis_restart(valkey, settings):
         assert redis.hlen("unacked") == 0
 
 
-@pytest.mark.proof
 def test_enqueue_tries_unresponsive_redis_only_once(publishing, run, monkeypatch):
     task_queue.queue(run.pk)
     os.kill(publishing.pid, signal.SIGSTOP)
@@ -85,7 +85,6 @@ def test_enqueue_tries_unresponsive_redis_only_once(publishing, run, monkeypatch
     assert len(tried) == 1
 
 
-@pytest.mark.proof
 def test_visibility_timeout_exceeds_task_time_limit():
     code = "from distviz import settings as s; print(s.CELERY_TASK_TIME_LIMIT, s.CELERY_BROKER_TRANSPORT_OPTIONS['visibility_timeout'])"
     set_to = os.environ | {"DISTVIZ_TASK_S": "5000"}
@@ -125,7 +124,6 @@ def impostor(tmp_path):
         server.shutdown(socket.SHUT_RDWR)
 
 
-@pytest.mark.proof
 def test_nothing_is_sent_to_redis_with_untrusted_certificate(impostor):
     port, certificate, heard = impostor
     url = f"rediss://:secret@127.0.0.1:{port}/0"

@@ -17,7 +17,7 @@ from simulator.runs.owners.retention import delete_expired
 from simulator.runs.runs import worker
 from tests.runs.challenge_actions import FAILS, SOLVES, S
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.proof, pytest.mark.django_db]
 
 
 @pytest.fixture(autouse=True)
@@ -52,7 +52,6 @@ def played(challenge, who, action=SOLVES, assignment=None) -> Run:
     return computed(service.branch(computed(service.start_attempt(challenge, who, None, assignment)), 2 * S, action, who))
 
 
-@pytest.mark.proof
 def test_attempts_count_modified_runs_not_checks(challenge, who, other):
     first = computed(service.start_attempt(challenge, who))
     assert service.check_run(challenge, first, who)["untouched"] and attempt_count(challenge, who) == 0
@@ -66,7 +65,6 @@ def test_attempts_count_modified_runs_not_checks(challenge, who, other):
     assert service.solved(who) == {"commit-in-doubt"}
 
 
-@pytest.mark.proof
 def test_branch_inherits_assignment(challenge, assignment, who):
     begun = service.start_attempt(challenge, who, None, assignment)
     branch = service.branch(service.branch(begun, S, FAILS, who), 2 * S, SOLVES, who)
@@ -75,7 +73,6 @@ def test_branch_inherits_assignment(challenge, assignment, who):
     assert Try.objects.get(run=branch).assignment == assignment
 
 
-@pytest.mark.proof
 def test_server_checks_submission_and_rejects_unfinished_run(challenge, assignment, who):
     with pytest.raises(Mistake, match="after it has finished"):
         service.submit(assignment, challenge, service.start_attempt(challenge, who), who, "Ada")
@@ -83,7 +80,6 @@ def test_server_checks_submission_and_rejects_unfinished_run(challenge, assignme
     assert not missed.met and not missed.late and [finding["met"] for finding in missed.findings] == [False, True]
 
 
-@pytest.mark.proof
 def test_run_is_submitted_once_under_one_name(challenge, assignment, who, other):
     run = played(challenge, who)
     first = service.submit(assignment, challenge, run, who, " Ada  Lovelace ")
@@ -97,7 +93,6 @@ def test_run_is_submitted_once_under_one_name(challenge, assignment, who, other)
     assert HandIn.objects.count() == 1
 
 
-@pytest.mark.proof
 def test_best_submission_counts_despite_later_failure(challenge, assignment, who, other):
     service.submit(assignment, challenge, played(challenge, who, FAILS), who, "Ada")
     solved = service.submit(assignment, challenge, played(challenge, who), who, "Ada")
@@ -106,7 +101,6 @@ def test_best_submission_counts_despite_later_failure(challenge, assignment, who
     assert student.best == {challenge.pk: solved} and solved.tries == 2
 
 
-@pytest.mark.proof
 def test_late_submission_is_flagged_and_ranks_below_on_time_one(challenge, assignment, who, other):
     assignment.due = timezone.now() + timedelta(hours=1)
     early = service.submit(assignment, challenge, played(challenge, who), who, "Ada")
@@ -115,7 +109,6 @@ def test_late_submission_is_flagged_and_ranks_below_on_time_one(challenge, assig
     assert late.late and service.students(assignment, other)[0].best[challenge.pk] == early
 
 
-@pytest.mark.proof
 def test_identical_submissions_are_flagged(challenge, assignment, who, member, other):
     submission = service.submit(assignment, challenge, played(challenge, who), who, "Ada")
     service.submit(assignment, challenge, played(challenge, member), member)
@@ -124,7 +117,6 @@ def test_identical_submissions_are_flagged(challenge, assignment, who, member, o
     assert service.identical_submissions(found)[submission.pk] == ["member"]
 
 
-@pytest.mark.proof
 def test_teacher_sees_only_submitted_runs(challenge, assignment, who, other, member):
     run, private = played(challenge, who), played(challenge, who)
     assert not can_see(other, service.with_teachers(run))
@@ -135,7 +127,6 @@ def test_teacher_sees_only_submitted_runs(challenge, assignment, who, other, mem
         service.students(assignment, who)
 
 
-@pytest.mark.proof
 def test_submitted_run_does_not_expire_but_owner_can_delete_it(challenge, assignment, who, other, settings):
     settings.DISTVIZ_KEEP_DAYS = 30
     run = played(challenge, who)
@@ -149,14 +140,12 @@ def test_submitted_run_does_not_expire_but_owner_can_delete_it(challenge, assign
     assert left.met and left.run is None
 
 
-@pytest.mark.proof
 def test_sign_in_keeps_solved_challenges_and_submissions(challenge, assignment, who, member):
     service.submit(assignment, challenge, played(challenge, who), who, "Ada")
     service.adopt(who.session_key, member.user)
     assert service.solved(member) == {"commit-in-doubt"} and list(service.own_submissions(assignment, member)) == [challenge.pk]
 
 
-@pytest.mark.proof
 def test_challenge_created_from_run_needs_valid_solution(challenge, who):
     run = played(challenge, who)
     draft = service.draft(run, who)
@@ -171,7 +160,6 @@ def test_challenge_created_from_run_needs_valid_solution(challenge, who):
         service.delete_challenge(challenge, who)
 
 
-@pytest.mark.proof
 def test_options_changed_by_run_become_challenge_options(who):
     document = repository.challenges()["slow-server"].played.document()
     scenario = service.save_scenario(document, who)

@@ -13,6 +13,8 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.hunts import search
 from tests.own_folder import opened
 
+pytestmark = pytest.mark.slow
+
 WITH_LIST = """\
 from typing import Any, Literal, NamedTuple
 

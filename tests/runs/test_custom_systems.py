@@ -19,6 +19,8 @@ from simulator.standalone.systems import strategy_titles
 from tests.own_folder import example, opened
 from tests.runs.conftest import DOCUMENT
 
+pytestmark = pytest.mark.slow
+
 RING = example("add-a-system.md")
 STRATEGY = example("add-a-strategy.md")
 SCENARIO = {"format": "distviz-scenario/1", "system": "token_ring", "title": "Ring", "duration_s": 1}

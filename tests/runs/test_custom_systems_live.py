@@ -5,7 +5,7 @@ import pytest
 from tests.own_folder import example
 from tests.stack import Stack, Visitor, wait_until
 
-pytestmark = pytest.mark.stack
+pytestmark = [pytest.mark.proof, pytest.mark.stack]
 RING = example("add-a-system.md")
 SCENARIO = {"format": "distviz-scenario/1", "system": "token_ring", "title": "Ring", "duration_s": 1}
 
@@ -32,7 +32,6 @@ def ended(person: Visitor) -> dict:
     return wait_until(over, what="the run to end")
 
 
-@pytest.mark.proof
 def test_saved_code_is_hot_reloaded(own):
     person, file, before = Visitor(own), own.folder_of_systems / "token_ring.py", own.pids()
     first = ended(person)

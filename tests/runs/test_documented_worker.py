@@ -9,8 +9,9 @@ import pytest
 
 from tests.stack import ROOT
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_the_celery_script_finds_the_application(tmp_path):
     environment = {name: value for name, value in os.environ.items() if name not in ("PYTHONPATH", "DJANGO_SETTINGS_MODULE")}
     command = [Path(sys.executable).with_name("celery"), "--app", "distviz", "report"]

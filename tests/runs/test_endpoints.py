@@ -15,7 +15,7 @@ from simulator.runs.runs import worker as run_worker
 from simulator.scenarios.document import parse
 from tests.runs.conftest import CRASH
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.proof, pytest.mark.django_db]
 PATHS = ("/", "/orders/7", "/secret")
 LOG = "time,work,path\n" + "".join(f"{number / 10},{number % 7 + 1},{PATHS[number % 3]}\n" for number in range(90))
 
@@ -39,14 +39,12 @@ def ended(run: Run) -> Run:
     return run
 
 
-@pytest.mark.proof
 def test_imported_log_reports_results_by_endpoint(recording: Recording, who: Who) -> None:
     assert service.endpoints_of(recording) == ["/", "/orders/{id}", "/secret"]
     run = ended(service.create_run(service.described(recording)["document"], who))
     assert [(row["name"], row["sent"]) for row in run.summary["classes"]] == [("/", 30), ("/orders/{id}", 30), ("/secret", 30)]
 
 
-@pytest.mark.proof
 def test_export_round_trips_and_reveals_only_reported_endpoints(recording: Recording, who: Who, other: Who) -> None:
     document = service.described(recording)["document"]
     document["config"]["classes"] = [{"endpoint": "/orders/{id}", "priority": 1}, {"name": "rest"}]
@@ -60,7 +58,6 @@ def test_export_round_trips_and_reveals_only_reported_endpoints(recording: Recor
     assert again.digest == branch.digest and Recording.objects.filter(key=recording.key).count() == 2
 
 
-@pytest.mark.proof
 def test_export_round_trips_when_recording_key_omits_endpoints(recording: Recording, who: Who, other: Who) -> None:
     document = service.described(recording)["document"]
     loaded = inputs_of(parse(document))[recording.key]

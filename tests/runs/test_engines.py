@@ -17,7 +17,7 @@ from tests.runs.conftest import BUG, CRASH, DOCUMENT, PROTOCOL
 from tests.runs.playing import Playing
 from tests.runs.test_making import stored
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 S = 1_000_000_000
 OLD = "1"
 GRID = {"axes": [{"path": "servers.0.count", "values": [4, 5]}], "seeds": 2}

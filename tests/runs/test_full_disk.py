@@ -24,6 +24,8 @@ from simulator.standalone.told import told
 from tests.runs.conftest import DOCUMENT, PROTOCOL
 from tests.runs.simulated_disk import RESERVE, leave, small_disk  # noqa: F401
 
+pytestmark = pytest.mark.slow
+
 FULL = "database or disk is full"
 
 

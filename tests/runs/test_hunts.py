@@ -17,7 +17,7 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.hunts import search as hunting
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 SEEDS = 40
 
 

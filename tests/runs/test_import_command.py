@@ -10,6 +10,8 @@ from django.core.management.base import CommandError
 from tests.importers.kubernetes.written import SHOP
 from tests.runs.import_inputs import FILES, command
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def files(tmp_path, monkeypatch):

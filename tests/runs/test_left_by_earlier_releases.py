@@ -13,7 +13,7 @@ from simulator.runs.runs import worker
 from tests.runs.stub_runs import DOCUMENT, WHOLE, assert_whole, at_once, quick, work  # noqa: F401
 from tests.runs.test_execute import Killed, kill
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture

@@ -16,7 +16,7 @@ from simulator.runs.scheduling.task_queue import FIRST_SEGMENTS, OTHER_SEGMENTS,
 from simulator.scenarios.library import builtin
 from tests.runs.conftest import CRASH, DOCUMENT
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 SHORT = DOCUMENT | {"duration_s": 0.11}
 AT_NS = 90_000_000

@@ -18,7 +18,7 @@ from tests.runs.test_execute import Killed, after, kill
 
 __all__ = ["at_once", "quick"]
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 MS = 1_000_000
 
 

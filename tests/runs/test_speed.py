@@ -11,7 +11,7 @@ from simulator.runs import tasks
 from simulator.runs.experiments import speed
 from simulator.runs.models import Experiment, State
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 class Kept(dict):

@@ -11,7 +11,7 @@ import pytest
 
 from tests.stack import ROOT, alive, family, wait_until
 
-pytestmark = pytest.mark.stack
+pytestmark = [pytest.mark.proof, pytest.mark.stack]
 
 
 @pytest.fixture
@@ -29,24 +29,20 @@ def page(stack) -> int:
         return 0
 
 
-@pytest.mark.proof
 def test_the_first_page_answers_when_the_address_is_told(own):
     assert page(own) == 200
 
 
-@pytest.mark.proof
 def test_the_administrators_password_is_told_once(own):
     assert sum("with the password" in line for line in [*own.past, *own.lines]) == 1
     assert not any("with the password" in path.read_text(errors="replace")
                    for path in own.var.rglob("*") if path.is_file() and path.suffix in (".log", ".json", ""))
 
 
-@pytest.mark.proof
 def test_secrets_are_readable_by_their_owner_alone(own):
     assert (own.var / "secret_key").stat().st_mode & 0o077 == 0
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("name", [*(pytest.param(name, marks=pytest.mark.proof) for name in ("web", "worker", "valkey")), "reconciler"])
 def test_a_child_that_dies_is_started_again_with_a_line_in_the_log(own, name):
     wait_until(lambda: own.pids().get(name), what=f"{name} to run")
@@ -57,7 +53,6 @@ def test_a_child_that_dies_is_started_again_with_a_line_in_the_log(own, name):
     wait_until(lambda: page(own) == 200, what="the first page")
 
 
-@pytest.mark.proof
 def test_pool_children_die_with_their_worker(own):
     wait_until(lambda: len(own.pool()) == 3, what="three pool children")
     orphans = own.pool()
@@ -66,7 +61,6 @@ def test_pool_children_die_with_their_worker(own):
     wait_until(lambda: len(own.pool()) == 3, what="a new pool for the next test")
 
 
-@pytest.mark.proof
 def test_a_second_one_in_the_same_folder_is_refused(own):
     answer = subprocess.run([sys.executable, "-m", "distviz.supervisor"], cwd=ROOT, env=own.environment,
                             capture_output=True, text=True, timeout=300)
@@ -74,7 +68,6 @@ def test_a_second_one_in_the_same_folder_is_refused(own):
     assert "already running" in answer.stderr and answer.stderr.count("\n") == 1
 
 
-@pytest.mark.proof
 def test_a_port_that_is_taken_is_said_in_one_sentence(tmp_path):
     with socket.socket() as other:
         other.bind(("127.0.0.1", 0))
@@ -87,7 +80,6 @@ def test_a_port_that_is_taken_is_said_in_one_sentence(tmp_path):
     assert f"port {port} is already in use" in answer.stderr and answer.stderr.count("\n") == 1
 
 
-@pytest.mark.proof
 def test_a_second_start_tells_no_password_and_sigkill_leaves_nothing(own):
     own.stop()
     own.start()

@@ -10,6 +10,8 @@ from simulator.runs import Mistake, service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.recordings import storage
 
+pytestmark = pytest.mark.proof
+
 LOG = b"time,work\n" + b"".join(b"%d.5,0.010\n" % second for second in range(2000))
 
 
@@ -21,7 +23,6 @@ def in_a_job():
     web_jobs.places.close()
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("content", [LOG, gzip.compress(LOG, mtime=0)])
 def test_a_job_gives_the_same_preview(in_a_job, who, content):
     here = storage.preview_recording(io.BytesIO(content), "log.csv", None, who)
@@ -29,7 +30,6 @@ def test_a_job_gives_the_same_preview(in_a_job, who, content):
     assert here["rows"] == 2000
 
 
-@pytest.mark.proof
 def test_job_error_keeps_its_fields_and_is_translatable(in_a_job, who):
     with pytest.raises(Mistake) as mistake:
         service.preview_recording(io.BytesIO(b"PK\3\4" + LOG), "log.zip", None, who)

@@ -62,6 +62,8 @@ from tests.samplers.drawing import (
     transaction_gaps,
 )
 
+pytestmark = pytest.mark.slow
+
 NOT_DRAWN = {load.RecordedArrivals, load.RecordedService, balancers.RecordedKeys, Empirical}
 """Their values come from a recording, or from a list (tests/systems/architecture/test_empirical.py)."""
 

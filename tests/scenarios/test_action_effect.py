@@ -14,6 +14,8 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.play import prepare, simulate
 from tests.builtin import builtin, systems
 
+pytestmark = pytest.mark.slow
+
 TRAFFIC = parse(
     {
         "format": "distviz-scenario/1",

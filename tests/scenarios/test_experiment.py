@@ -15,6 +15,8 @@ from simulator.scenarios.mistake import Mistake
 from tests.scenarios.experiments import grid, report_of, sized
 from tests.systems.truth import config, scenario
 
+pytestmark = pytest.mark.slow
+
 SMALL = {"format": "distviz-scenario/1", "system": "load_balancer", "title": "Small", "duration_s": 5,
          "config": {"arrivals": {"law": "poisson", "rate_per_s": 200}, "servers": [{"count": 4}, {"count": 2, "speed": 0.5}]}}
 NAMES = [{"name": "random"}, {"name": "round_robin"}, {"name": "least_connections"}]

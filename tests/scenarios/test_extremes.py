@@ -9,6 +9,8 @@ from simulator.scenarios.library import builtin
 from tests.extremes import SYSTEMS, drawn, one_at_a_time
 from tests.extremes.options import read, schema, settings
 
+pytestmark = pytest.mark.slow
+
 
 def bounded_options(system: str) -> set[tuple[str, str, float]]:
     """(group, option, bound) of every inclusive bound, read from the flat list of the schema's definitions."""

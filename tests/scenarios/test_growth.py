@@ -10,6 +10,8 @@ from simulator.engine.tracing.field_diff import edited
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 
+pytestmark = pytest.mark.slow
+
 LONG_LOG = {"snapshot_after": 1_000_000, "think_ms": 5.0, "write_share": 1.0}
 RUNS = {
     "raft": (4, {}),

@@ -18,6 +18,8 @@ from tests.bench._hunt_cases import cases, scenario_key
 from tests.systems.planted_bugs import setups
 from tests.tools.lease_lock import define
 
+pytestmark = pytest.mark.slow
+
 DEFAULT_FAULTS = ["crash", "pause", "partition", "cut", "delay_link", "lose"]
 UNIFORM = {"nemesis": {"strategy": "uniform"}}
 

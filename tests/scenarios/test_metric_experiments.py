@@ -222,6 +222,7 @@ def test_null_lane_option_stays_null_on_axis():
     assert proposed_axes(document, options(document)) == [{"path": "sites.summary_s", "values": [None, 60]}]
 
 
+@pytest.mark.slow
 @pytest.mark.proof_rows("edge")
 @pytest.mark.parametrize("key", STUDIED)
 def test_default_grid_of_every_builtin_scenario_has_a_compared_axis(key):

@@ -12,6 +12,8 @@ from simulator.scenarios.questions.faults import in_force
 from simulator.scenarios.questions.search import smallest
 from tests.scenarios.questions import S, answer, answers, exponential, report, scenario, service, shop, single, users
 
+pytestmark = pytest.mark.slow
+
 
 def erlang_b(servers: int, load: float) -> float:
     return load**servers / factorial(servers) / sum(load**count / factorial(count) for count in range(servers + 1))

@@ -11,6 +11,8 @@ from tests.readable import checksum, sections
 from tests.recorded_text import assert_as_recorded
 from tests.scenarios.questions import answers, exponential, scenario, service, single, users
 
+pytestmark = pytest.mark.slow
+
 FOLDER = Path(__file__).with_name("transcripts")
 FUNCTION = {"kind": "function", "name": "resize", "keep_alive_s": 0.1, "steps": [{"do": "pause", "time": exponential(20)}]}
 CHAIN = [users(20), service("front", 4, {"do": "call", "part": "back", "times": 3}), service("back", 2)]

@@ -12,6 +12,8 @@ from tests.builtin import builtin, systems
 from tests.readable import checksum, outline, sections
 from tests.recorded_text import assert_as_recorded
 
+pytestmark = pytest.mark.slow
+
 FOLDER = Path(__file__).with_name("transcripts")
 SCENARIOS = """
     crash-with-two-choices one-slow-server bounded-queues closed-or-open a-cache-in-front

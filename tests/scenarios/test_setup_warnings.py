@@ -13,6 +13,8 @@ from simulator.scenarios.library import builtin
 from simulator.scenarios.warnings import IGNORED, setup_warnings
 from simulator.systems.load_balancer.config import ignored
 
+pytestmark = pytest.mark.slow
+
 WEIGHTS = {"servers": [{"count": 1, "weight": 4}, {"count": 2, "weight": 1}]}
 UNWEIGHTED = {
     "random",

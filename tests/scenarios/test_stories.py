@@ -11,6 +11,8 @@ from tests.builtin import builtin
 from tests.scenarios.beats import find_uneventful_beats
 from tests.scenarios.test_library import SHORT
 
+pytestmark = pytest.mark.slow
+
 CHINESE = re.compile("[\u4e00-\u9fff]")
 COSTLY_SYSTEMS = ("architecture", "edge", "federated_learning", "replicated_log", "two_phase_commit")
 CHEAP = [key for key in SHORT if builtin()[key].system not in COSTLY_SYSTEMS]

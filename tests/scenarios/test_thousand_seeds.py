@@ -19,6 +19,8 @@ from tests.quick import played
 from tests.scenarios.expected_violations import expected
 from tests.scenarios.seed_shares import SEEDS, WEIGHTS, schedule
 
+pytestmark = pytest.mark.slow
+
 PROTOCOLS = [key for key in systems() if registered()[key].kernel == "actors"]
 PIECES = [range(first, first + 25) for first in range(1, SEEDS + 1, 25)]
 QUICK = {"architecture", "edge", "map_reduce", "paxos", "sharded_files", "two_phase_commit"}

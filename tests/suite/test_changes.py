@@ -7,6 +7,8 @@ import pytest
 from tests.suite.changes import changes
 from tests.suite.repository import commit, git
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def origin(tmp_path):

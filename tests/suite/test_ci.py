@@ -11,6 +11,8 @@ import yaml
 
 from tests.suite.repository import commit, git
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).resolve().parents[2]
 SHARES = list(range(1, 1 + int(re.search(r"--splits=(\d+)", (ROOT / "Makefile").read_text(encoding="utf-8"))[1])))
 FAKE_MAKE = '#!/bin/sh\necho "make $*"\n[ "$1" != "$FAILING" ]\n'

@@ -17,6 +17,8 @@ from simulator.scenarios.conformance.strict import strictly
 from tests import builtin
 from tests.systems.systems import ACTORS, ROUGH, SYSTEMS, configs, documents, roles, start, subject
 
+pytestmark = pytest.mark.slow
+
 every_system = pytest.mark.parametrize("key", SYSTEMS)
 every_protocol = pytest.mark.parametrize("key", ACTORS)
 every_builtin = pytest.mark.parametrize("key", builtin.systems())

@@ -12,6 +12,8 @@ from simulator.scenarios.conformance.runner import Run
 from simulator.scenarios.mistake import Mistake
 from tests.systems.systems import ACTORS, own_actions, start, subject
 
+pytestmark = pytest.mark.slow
+
 CELLS = [(key, spec.kind) for key, facts in ACTORS.items() for spec in facts.actions]
 
 

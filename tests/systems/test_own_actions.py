@@ -10,6 +10,8 @@ from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MS
 from tests.systems.systems import ACTORS, own_actions, start
 
+pytestmark = pytest.mark.slow
+
 OBSERVED_NS = 200 * MS
 
 

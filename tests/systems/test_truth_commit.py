@@ -7,6 +7,8 @@ import pytest
 
 from tests.systems.two_phase_commit.single import Told, alone, document, numbers
 
+pytestmark = pytest.mark.slow
+
 D_MS = 10.0
 
 

@@ -4,6 +4,8 @@ import pytest
 
 from tests.systems.paxos.trying import constant, numbers
 
+pytestmark = pytest.mark.slow
+
 ALONE = {"stagger_ms": 0, "clients": 1}
 PATIENT = {"retry_ms": 10_000, "ask_ms": 30_000}
 STEADY = {"election_minimum_ms": 500, "election_maximum_ms": 1000, "heartbeat_ms": 100, "client_timeout_ms": 4000, "think_ms": 50}

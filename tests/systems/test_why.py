@@ -10,6 +10,8 @@ from simulator.scenarios.play import prepare
 from tests.systems.planted_bugs import setups
 from tests.systems.witnesses import stored
 
+pytestmark = pytest.mark.slow
+
 TOLD = {key: facts for key, facts in registered().items() if facts.kernel == "actors"}
 EXPLAINED = [
     pytest.param(setup.system, setup, id=setup.name) for setup in setups().values() if not setup.variant and not TOLD[setup.system].compiled

@@ -9,6 +9,8 @@ from django.core.management import CommandError
 import distviz
 from tests.terminal.screens import as_json, flat, piped, row, shown, suggested, value
 
+pytestmark = pytest.mark.slow
+
 SHORT = ("--set", "duration_s=20")
 EXPERIMENT = (
     "experiment",

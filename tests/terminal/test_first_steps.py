@@ -11,6 +11,8 @@ import distviz
 from tests.terminal.processes import ROOT
 from tests.terminal.screens import as_json, piped
 
+pytestmark = pytest.mark.slow
+
 INTERRUPTING = """
 import runpy, signal, sys
 

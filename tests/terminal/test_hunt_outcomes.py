@@ -16,6 +16,8 @@ from simulator.terminal.progress import _count
 from tests.own_folder import example, opened
 from tests.terminal.screens import Terminal, as_json, flat, piped, shown, suggested
 
+pytestmark = pytest.mark.slow
+
 RING = example("add-a-system.md")
 RAISES = RING.replace('waits for the token."""', 'waits for the token."""\n        self.working = 1 // 0')
 

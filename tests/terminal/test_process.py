@@ -13,8 +13,9 @@ import pytest
 
 from tests.terminal.processes import read, run, start
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 def test_a_pipe_needs_no_rich_and_list_needs_no_system():
     piped = run("simulate", "paxos-duel", python=["-X", "importtime"])
     assert piped.out.startswith("metrics.") and " simulator.terminal.screen\n" in piped.err and " rich" not in piped.err
@@ -22,7 +23,6 @@ def test_a_pipe_needs_no_rich_and_list_needs_no_system():
     assert "paxos-duel" in listed.out and not re.search(r" (numpy|pydantic|simulator\.systems\.\w+)\n", listed.err)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("words", "terminal"),
     [
@@ -40,7 +40,6 @@ def test_simulate_without_django_prints_what_the_management_command_prints(words
     assert (direct.code, bar.sub("", re.sub(r"import time:.*\n", "", direct.out))) == (0, bar.sub("", managed.out))
 
 
-@pytest.mark.proof
 def test_an_unknown_key_gets_a_suggestion_and_only_a_pipe_gets_all_keys():
     on_terminal, piped = run("simulate", "paxos-dual", terminal=True), run("simulate", "paxos-dual")
     assert on_terminal.code == piped.code == 1
@@ -49,7 +48,6 @@ def test_an_unknown_key_gets_a_suggestion_and_only_a_pipe_gets_all_keys():
     assert r"a\x1b[2Jb" in run("simulate", "paxos-duel", "--set", "a\x1b[2Jb=1", terminal=True).out
 
 
-@pytest.mark.proof
 def test_ctrl_c_ends_a_hunt_with_its_workers_and_its_progress_bar():
     reading, writing = pty.openpty()
     process = start(["hunt", "paxos-bug", "--seeds", "10000000", "--jobs", "2"], subprocess.PIPE, writing)
@@ -70,7 +68,6 @@ def test_ctrl_c_ends_a_hunt_with_its_workers_and_its_progress_bar():
     assert b"\x1b[?25h" in after, "the cursor is visible again"
 
 
-@pytest.mark.proof
 def test_a_closed_pipe_gives_no_traceback():
     reading, writing = os.pipe()
     os.close(reading)
@@ -79,7 +76,6 @@ def test_a_closed_pipe_gives_no_traceback():
     assert process.communicate()[1] == b"" and process.returncode == 141
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     "words",
     [

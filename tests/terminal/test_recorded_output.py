@@ -15,6 +15,8 @@ from tests.scenarios.questions import shop
 from tests.terminal.screens import ESCAPE, piped, raw
 from tests.web.proxy_files import NGINX
 
+pytestmark = pytest.mark.slow
+
 FOLDER = Path(__file__).with_name("transcripts")
 SHORT = "--set duration_s=12 --set warm_up_s=1"
 CHANGES = "--servers +1 --set strategy.name=least_connections"

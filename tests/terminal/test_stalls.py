@@ -9,6 +9,8 @@ import pytest
 from tests.own_folder import example
 from tests.terminal.processes import run, start
 
+pytestmark = pytest.mark.proof
+
 RING = (
     example("add-a-system.md")
     + """
@@ -42,7 +44,6 @@ def interrupted(folder, source: str, *words) -> tuple[str, str]:
     return warning.decode(), rest.decode()
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     "words", [("simulate", "--seed", 3), ("hunt", "--jobs", 2, "--set", "nemesis.rate_per_s=0")], ids=["simulate", "hunt"]
 )
@@ -54,20 +55,17 @@ def test_an_infinite_loop_is_located(tmp_path, words):
     assert rest.startswith("Interrupted.\nIt was running Member.on_work_timeout on member-0, with seed 3 at ") and rest.endswith(place)
 
 
-@pytest.mark.proof
 def test_a_loop_in_a_worker_that_was_not_forked_is_located(tmp_path):
     source = with_line("while __import__('multiprocessing').parent_process(): pass") + ONLY_SPAWNED
     warning, rest = interrupted(tmp_path, source, "hunt", "--jobs", 2, "--seeds", 10**7)
     assert "parent_process()" in warning and "parent_process()" in rest
 
 
-@pytest.mark.proof
 def test_a_timer_without_delay_is_told_from_a_loop(tmp_path):
     warning, _rest = interrupted(tmp_path, with_line("return self.set_timer('work', 0)"), "simulate")
     assert warning.startswith("Warning: Simulated time has not advanced") and "Member.on_work_timeout on member-0" in warning
 
 
-@pytest.mark.proof
 def test_a_busy_run_gets_no_warning_and_ctrl_c_names_its_handler(tmp_path):
     """The handlers together take longer than the warning's limit, but each returns."""
     (tmp_path / "token_ring.py").write_text(

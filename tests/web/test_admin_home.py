@@ -10,7 +10,7 @@ from simulator.runs.models import Version
 from simulator.scenarios.home import home
 from tests.builtin_rows import load_builtin
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 URL = "/admin/runs/scenario/home/"
 USUAL = [entry.scenario for entry in home().featured]
 WORDS = {"en": "Why?", "zh-hans": "为什么？"}

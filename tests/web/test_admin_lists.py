@@ -11,7 +11,7 @@ from simulator.runs.models import Run, Scenario, State
 from tests.runs.conftest import PROTOCOL
 from tests.web.conftest import DOCUMENT
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 BOTH = {"en": "Nine lives", "zh-hans": "九条命"}
 IDENTITY = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 NAMES = {"distviz", "boss", "API", "EN", "English", "JSON", "ID", "Paxos", "Multi", "Raft", "LINE", "MapReduce", "Kafka", "SLO"}

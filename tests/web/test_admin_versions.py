@@ -10,7 +10,7 @@ from simulator.runs.models import Run, Scenario
 from tests.builtin_rows import load_builtin
 from tests.web.conftest import DOCUMENT
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 def save(client, scenario, document: dict, **more):

@@ -10,7 +10,7 @@ from simulator.runs import service
 from simulator.runs.models import Run, State
 from tests.web.conftest import DOCUMENT, who_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 POSTS = ["/api/scenarios/", "/api/scenarios/check/", "/api/runs/", "/api/runs/import/", "/api/comparisons/"]
 
 

@@ -12,7 +12,7 @@ from tests.importers.compose.diagrams import SHOP
 from tests.importers.traces.written import FORMATS, Piece, numbered, otlp
 from tests.web.architecture_uploads import ARCHITECTURE, upload
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 PIECES = numbered(
     Piece(

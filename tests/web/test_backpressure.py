@@ -13,6 +13,8 @@ from distviz.house import free_port
 from tests.stack import ROOT, resident_mb, wait_for_server
 from tests.web.echo_application import LIMIT, PIECE, PIECES
 
+pytestmark = pytest.mark.slow
+
 APPLICATION = "tests.web.echo_application:application"
 SERVERS = {
     "our command": ["simulator.web.daphne_guard", "--bind", "127.0.0.1", "--verbosity", "0"],

@@ -12,6 +12,8 @@ from simulator.standalone.stage.browser_modules import with_imports
 from tests.tools.modules_js import loaded, opened
 from tests.web.conftest import who_of
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[2] / "static"
 MAIN = ROOT / "distviz" / "main.js"
 PAGES = dict(re.findall(r'(\w+): \(\) => import\("\./([^"]+)"\)', MAIN.read_text(encoding="utf-8")))

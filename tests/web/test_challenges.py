@@ -12,7 +12,7 @@ from simulator.runs.models import Assignment, Challenge, HandIn, Run, Try
 from simulator.runs.runs import worker
 from tests.runs.challenge_actions import SOLVES, S
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture(autouse=True)

@@ -14,7 +14,7 @@ from tests.builtin_rows import load_builtin
 from tests.runs.conftest import PROTOCOL
 from tests.web.conftest import DOCUMENT, who_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 ABLE = {
     "/compare/new/": lambda system: True,
     "/hunts/new/": lambda system: system != "load_balancer",

@@ -19,7 +19,7 @@ from tests.web.classroom import teacher as teacher
 from tests.web.conftest import who_of
 from tests.web.small_course import answer, attempt, course_of, small_course  # noqa: F401  (a fixture)
 
-pytestmark = pytest.mark.usefixtures("db", "small_course")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("db", "small_course")]
 
 
 def test_opening_the_link_informs_but_does_not_join(teacher, visitor):

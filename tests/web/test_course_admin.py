@@ -11,7 +11,7 @@ from simulator.runs.models import Course
 from tests.web.course_forms import ADD, checked_boxes
 from tests.web.small_course import course_of, small_course  # noqa: F401  (a fixture)
 
-pytestmark = pytest.mark.usefixtures("db", "small_course")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("db", "small_course")]
 
 TRIMMED = {
     "title": "Short",

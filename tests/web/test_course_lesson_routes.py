@@ -15,7 +15,7 @@ from tests.lessons.counted_builds import builds as builds
 from tests.lessons.fixture import CHAPTER, TEXT
 from tests.web.small_course import course_of
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("custom_lesson")]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db, pytest.mark.usefixtures("custom_lesson")]
 
 PAGE = f"/learn/lessons/{CHAPTER}/"
 BROWSER = {"Accept": "text/html,*/*;q=0.8"}

@@ -13,7 +13,7 @@ from tests.web.classroom import exported, table
 from tests.web.conftest import who_of
 from tests.web.small_course import answer, attempt, course_of
 
-pytestmark = pytest.mark.usefixtures("db", "custom_lesson")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("db", "custom_lesson")]
 
 PLAIN, ASKED = f"{CHAPTER}/one-server", f"{CHAPTER}/overload"
 LESSON = f"/learn/lessons/{CHAPTER}/"

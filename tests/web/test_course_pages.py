@@ -19,7 +19,7 @@ from simulator.standalone import codec
 from simulator.standalone.single_flight import SingleFlight
 from tests.builtin_rows import load_builtin
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 def data_of(response):

@@ -11,7 +11,7 @@ from tests.builtin_rows import load_builtin
 from tests.web.conftest import who_of
 from tests.web.small_course import answer, attempt, small_course  # noqa: F401  (a fixture)
 
-pytestmark = pytest.mark.usefixtures("db", "small_course")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("db", "small_course")]
 
 PROGRESS = "/api/course/progress/"
 NOTHING = {"answers": {}, "scenarios": [], "challenges": []}

@@ -14,7 +14,7 @@ from simulator.standalone.custom_systems import folder
 from tests.own_folder import example, opened
 from tests.web.conftest import DOCUMENT, who_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.proof, pytest.mark.django_db]
 RING = example("add-a-system.md")
 SCENARIO = {"format": "distviz-scenario/1", "system": "token_ring", "title": "Ring", "duration_s": 1}
 
@@ -36,7 +36,6 @@ def reader(own):
     return client
 
 
-@pytest.mark.proof
 def test_home_page_lists_custom_systems(reader, own):
     text = reader.get("/").content.decode()
     assert "Custom systems" in text and str(own.path) in text and ">Token ring</button>" in text
@@ -44,13 +43,11 @@ def test_home_page_lists_custom_systems(reader, own):
     assert answer.status_code == 302 and answer["Location"].startswith("/runs/")
 
 
-@pytest.mark.proof
 def test_system_page_shows_its_file_path(reader, own):
     assert f"{own.path}/token_ring.py" in reader.get("/systems/token_ring/").content.decode()
     assert str(own.path) not in reader.get("/systems/raft/").content.decode()
 
 
-@pytest.mark.proof
 def test_syntax_error_is_shown_with_its_line_until_fixed(reader, own):
     (own.path / "token_ring.py").write_text(RING.replace("def begin(self) -> None:", "def begin(self) -> None"))
     for page in ("/", "/runs/", "/systems/raft/", "/systems/token_ring/", "/scenarios/token-ring/"):
@@ -64,13 +61,11 @@ def test_syntax_error_is_shown_with_its_line_until_fixed(reader, own):
     assert "token_ring.py, line" not in reader.get("/").content.decode()
 
 
-@pytest.mark.proof
 def test_error_is_shown_in_chinese(reader, own):
     (own.path / "token_ring.py").write_text("while\n")
     assert "token_ring.py 第 1 行" in reader.get("/", headers={"accept-language": "zh-hans"}).content.decode()
 
 
-@pytest.mark.proof
 def test_exception_in_custom_code_is_reported_with_its_line(reader, own):
     picky = RING.replace("return {f", "if config.nodes == 7:\n        raise KeyError(config.nodes)\n    return {f")
     (own.path / "token_ring.py").write_text(picky)
@@ -78,7 +73,6 @@ def test_exception_in_custom_code_is_reported_with_its_line(reader, own):
     assert refused.status_code == 409 and "token_ring.py, line 77: KeyError: 7" in refused.json()["error"]
 
 
-@pytest.mark.proof
 def test_pages_still_open_after_custom_system_is_removed(reader, own):
     reader.get("/")
     run = service.create_run(SCENARIO, who_of(reader))
@@ -95,7 +89,6 @@ def test_pages_still_open_after_custom_system_is_removed(reader, own):
     assert run.state == State.DONE
 
 
-@pytest.mark.proof
 def test_removing_a_file_removes_only_its_scenarios(reader, own):
     reader.get("/")
     before = set(Scenario.objects.values_list("key", flat=True))
@@ -104,7 +97,6 @@ def test_removing_a_file_removes_only_its_scenarios(reader, own):
     assert before - set(Scenario.objects.values_list("key", flat=True)) == {"token-ring"}
 
 
-@pytest.mark.proof
 def test_deployed_mode_ignores_folder(tmp_path):
     environment = os.environ | {"DISTVIZ_OPEN": "0", "DISTVIZ_SYSTEMS": str(tmp_path), "SECRET_KEY": "x" * 50}
     command = [sys.executable, "-c", "from distviz import settings; print(repr(settings.DISTVIZ_SYSTEMS))"]

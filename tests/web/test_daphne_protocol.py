@@ -13,6 +13,8 @@ from distviz.house import free_port
 from tests.bench.sockets import Client
 from tests.stack import ROOT, wait_for_server
 
+pytestmark = pytest.mark.slow
+
 ECHO = """
 import sys
 from simulator.web.backpressure import QuickProtocol, StreamingServer, install

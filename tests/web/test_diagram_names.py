@@ -13,8 +13,9 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from tests.systems.architecture.unusual_names import NAMES, scenario
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 @pytest.mark.django_db
 def test_run_with_faults_is_exported_with_its_names(visitor):
     made = visitor.post("/api/runs/", {"document": scenario()}, content_type="application/json").json()

@@ -9,7 +9,7 @@ from simulator.runs.models import State
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.test_pages import data_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 NOBODY = "00000000-0000-4000-8000-000000000000"
 
 

@@ -21,7 +21,7 @@ from simulator.scenarios.document import parse
 from tests.web.conftest import DOCUMENT
 from tests.web.parquet import columns_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 AXES = [{"path": "strategy", "values": [{"name": "random"}, {"name": "least_connections"}]},
         {"path": "arrivals.rate_per_s", "values": [100, 200, 900]}]
 WANTED = {"axes": AXES, "seeds": 3, "duration_s": 4}

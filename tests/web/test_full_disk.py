@@ -22,7 +22,7 @@ from tests.runs.conftest import valkey  # noqa: F401
 from tests.runs.simulated_disk import leave  # noqa: F401
 from tests.web.conftest import DOCUMENT
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 REFUSAL = {"error": space.FULL, "field": ""}
 FAILURE = {"error": space.UNWRITABLE, "field": ""}

@@ -13,7 +13,7 @@ from simulator.scenarios.library import builtin
 from tests.builtin_rows import load_builtin
 from tests.web.conftest import who_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 BYTES_AT_MOST = 62_000
 
 

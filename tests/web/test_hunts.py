@@ -19,7 +19,7 @@ from simulator.web.templatetags.moments import seconds
 from tests.runs.conftest import BUG, PROTOCOL
 from tests.web.conftest import DOCUMENT, who_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 SEEDS = 25
 
 

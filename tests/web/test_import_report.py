@@ -14,7 +14,7 @@ from tests.scenarios.questions import report, single
 from tests.web.architecture_uploads import upload
 from tests.web.test_experiments import post
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 RULE = manifest("DestinationRule", "orders", spec={"host": "orders", "trafficPolicy": {"outlierDetection": {"interval": "1s"}}})
 WARNING = "could change the result: trafficPolicy.outlierDetection (DestinationRule orders)."

@@ -19,7 +19,7 @@ from tests.runs.conftest import PROTOCOL
 from tests.web.conftest import who_of
 from tests.web.test_bodies import talk
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 STALE = '{:type :invoke :f :write :value 1 :process 0}\n{:type :ok :f :write :process 0}\n{:type :invoke :f :read :process 1}\n{:type :ok :f :read :value nil :process 1}'
 
 

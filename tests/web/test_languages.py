@@ -12,7 +12,7 @@ from simulator.standalone import told
 from tests import builtin
 from tests.tools.texts_templates import SILENT, VISIBLE_ATTRIBUTES
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 SAME_IN_CHINESE = {"distviz", "api", "csv", "json", "lines", "apache", "nginx", "haproxy", "envoy", "caddy", "traefik", "gz", "english", "en", "runs",
                    "multi", "paxos", "raft", "kafka", "pc", "cookie", "url"}

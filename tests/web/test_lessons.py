@@ -16,7 +16,7 @@ from tests.stack import wait_until
 from tests.web.browser import PATIENCE_S, Browser, opened
 from tests.web.lessons import SHOWN, Teacher
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("valkey")]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("valkey")]
 
 
 def class_of(*clients):

@@ -14,7 +14,7 @@ from tests.bench.sockets import Client
 from tests.runs.conftest import PROTOCOL
 from tests.stack import Visitor, procfs, resident_mb, uvicorn, wait_until
 
-pytestmark = pytest.mark.stack
+pytestmark = [pytest.mark.proof, pytest.mark.stack]
 DOCUMENT = {"format": "distviz-scenario/1", "system": "load_balancer", "title": "Over the wire", "duration_s": 20, "seed": 3,
             "config": {"arrivals": {"law": "poisson", "rate_per_s": 200}, "servers": [{"count": 4}]},
             "actions": [{"at_ns": 5_000_000_000, "kind": "crash", "target": "server-1", "params": {}}]}
@@ -42,7 +42,6 @@ def run(visitor):
     return finished(visitor, visitor.post("/api/runs/", {"document": DOCUMENT}))
 
 
-@pytest.mark.proof
 def test_exported_requests_are_all_there_and_agree_with_the_summary(visitor, run):
     rows = list(csv.DictReader(io.StringIO(visitor.get(f"/api/runs/{run['id']}/requests.csv").decode())))
     objects = visitor.json(f"/api/runs/{run['id']}/requests.json")
@@ -56,20 +55,17 @@ def test_exported_requests_are_all_there_and_agree_with_the_summary(visitor, run
     assert caught.value.code == 404
 
 
-@pytest.mark.proof
 def test_exported_series_cover_the_whole_run(visitor, run):
     rows = visitor.json(f"/api/runs/{run['id']}/series.json")
     assert rows[-1]["at_ns"] == run["duration_ns"] and sum(row["sent"] for row in rows) == run["summary"]["sent"]
 
 
-@pytest.mark.proof
 def test_the_document_posted_back_gives_the_same_digest(visitor, run):
     document = visitor.json(f"/api/runs/{run['id']}/document.json")
     again = finished(visitor, visitor.post("/api/runs/import/", document))
     assert again["digest"] == run["digest"] and again["id"] != run["id"]
 
 
-@pytest.mark.proof
 def test_a_branch_over_rest_differs_from_its_parent(visitor, run):
     action = {"kind": "restart", "target": "server-1", "params": {}}
     branch = finished(visitor, visitor.post(f"/api/runs/{run['id']}/branch/", {"at_ns": 8_000_000_000, "action": action}))
@@ -78,7 +74,6 @@ def test_a_branch_over_rest_differs_from_its_parent(visitor, run):
     assert mine == theirs
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("path", "asked", "done"), [
     ("/api/hunts/", {"document": PROTOCOL, "seeds": 20}, 20),
     ("/api/experiments/", {"document": DOCUMENT, "axes": [{"path": "strategy", "values": [{"name": "random"}, {"name": "power_of_two"}]}], "seeds": 3}, 6)])
@@ -100,14 +95,12 @@ def received(port: int, visitor: Visitor, run: dict) -> list[int]:
     return asyncio.run(watch())
 
 
-@pytest.mark.proof
 def test_a_socket_gets_every_segment_of_a_run_as_it_is_computed(stack, visitor):
     run = visitor.post("/api/runs/", {"document": {**DOCUMENT, "seed": 4}})
     numbers = received(stack.port, visitor, run)
     assert numbers == list(range(len(numbers)))
 
 
-@pytest.mark.proof
 def test_a_stranger_s_socket_is_turned_away(stack, run):
     async def refused():
         client = Client(stack.port, run["id"], origin="http://evil.example")
@@ -118,7 +111,6 @@ def test_a_stranger_s_socket_is_turned_away(stack, run):
     asyncio.run(refused())
 
 
-@pytest.mark.proof
 def test_uvicorn_serves_the_same(stack, run):
     with uvicorn(stack) as other:
         visitor = Visitor(other)
@@ -128,7 +120,6 @@ def test_uvicorn_serves_the_same(stack, run):
         assert len(visitor.json(f"/api/runs/{again['id']}/requests.json")) == run["summary"]["sent"]
 
 
-@pytest.mark.proof
 def test_no_answer_leaves_a_connection_to_the_database_behind(stack, run):
     """Each connection of SQLite is an open file; one of PostgreSQL would fail after a restart of the database."""
     def connections():
@@ -144,7 +135,6 @@ def test_no_answer_leaves_a_connection_to_the_database_behind(stack, run):
     wait_until(lambda: not connections(), 60, "the end of all connections")
 
 
-@pytest.mark.proof
 def test_an_upload_of_two_gigabytes_is_refused_at_once_and_costs_nothing(stack, visitor):
     web = stack.pids()["web"]
     before = resident_mb(web)

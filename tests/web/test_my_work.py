@@ -22,6 +22,8 @@ from tests.web.conftest import DOCUMENT, who_of
 from tests.web.my_work import expanded, rows
 from tests.web.work_samples import LANES, PAXOS
 
+pytestmark = pytest.mark.slow
+
 JSON = "application/json"
 
 

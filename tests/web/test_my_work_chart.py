@@ -14,7 +14,7 @@ from tests.web.repeats import repeated
 from tests.web.test_experiments import AXES, SIZING, WANTED, finish, post, steps  # noqa: F401 (a fixture)
 from tests.web.work_samples import LANES, PAXOS
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 STRATEGY_COLOURS = [colour[2:] for colour in series_colours(["random", "least_connections"])]
 
 

@@ -18,7 +18,7 @@ from simulator.web import single_user
 from tests.web.browser import Browser, opened
 from tests.web.conftest import DOCUMENT
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 HOST = "127.0.0.1:8000"
 OLD_KEY = "a1" * 16
 """The session key of an earlier release."""

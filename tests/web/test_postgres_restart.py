@@ -7,7 +7,7 @@ import pytest
 from tests.stack import Stack, Visitor
 from tests.web.test_live import DOCUMENT, finished
 
-pytestmark = pytest.mark.stack
+pytestmark = [pytest.mark.proof, pytest.mark.stack]
 PATHS = ("/", "/runs/", "/nowhere/", "/api/runs/")
 
 
@@ -29,7 +29,6 @@ def status(visitor: Visitor, path: str) -> int:
     return 200
 
 
-@pytest.mark.proof
 def test_pages_return_503_during_database_outage_and_recover(own, postgres):
     person = Visitor(own).become_administrator()
     run = finished(person, person.post("/api/runs/", {"document": DOCUMENT}))

@@ -27,7 +27,7 @@ from tests.web import every_route
 from tests.web.conftest import who_of
 from tests.web.program_runs import imported, post  # noqa: F401  (a fixture)
 
-pytestmark = pytest.mark.usefixtures("db")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("db")]
 
 GOOD = exported("lost_element")
 ((KEY, RECORDING),) = GOOD["recordings"].items()

@@ -18,7 +18,7 @@ from tests.web.conftest import who_of
 from tests.web.program_runs import imported, post  # noqa: F401  (a fixture)
 from tests.web.small_course import small_course  # noqa: F401  (a fixture)
 
-pytestmark = pytest.mark.usefixtures("db", "small_course")
+pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("db", "small_course")]
 
 
 def submit(learner, teacher, run):
@@ -29,7 +29,6 @@ def rows(teacher) -> list[dict[str, str]]:
     return list(csv.DictReader(io.StringIO(teacher.get(f"/api{teacher.link}programs.csv").content.decode("utf-8-sig"), newline="")))
 
 
-@pytest.mark.proof
 def test_the_teacher_sees_each_run_with_its_options_and_verdict_as_unverified(teacher, join, imported, person):
     ada, bo = join("Ada"), join(user=person("bo"))
     valid, invalid = imported(ada, "real_time"), imported(bo, forged("lost_element", program="=<b>1"))
@@ -66,7 +65,6 @@ def test_the_teacher_sees_each_run_with_its_options_and_verdict_as_unverified(te
     assert bo.get(f"/api{teacher.link}programs.csv").status_code == 403
 
 
-@pytest.mark.proof
 def test_only_a_members_own_finished_recording_can_be_submitted(teacher, join, imported, visitor, run_of):
     ada = join("Ada")
     outsiders = imported(visitor)
@@ -79,7 +77,6 @@ def test_only_a_members_own_finished_recording_can_be_submitted(teacher, join, i
     assert not ProgramSubmission.objects.exists()
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("how", ["withdraw", "leave", "remove", "delete"])
 def test_the_teacher_loses_access_when_the_submission_ends(how, teacher, join, imported):
     ada, bo = join("Ada"), join("Bo")
@@ -98,7 +95,6 @@ def test_the_teacher_loses_access_when_the_submission_ends(how, teacher, join, i
     assert [row["name"] for row in rows(teacher)] == ["Bo"] and teacher.get(f"/runs/{run.pk}/").status_code == 404
 
 
-@pytest.mark.proof
 def test_a_submission_survives_retention_joining_again_and_signing_in(teacher, join, imported, person, settings):
     ada = join("Ada")
     submit(ada, teacher, imported(ada))
@@ -110,7 +106,6 @@ def test_a_submission_survives_retention_joining_again_and_signing_in(teacher, j
     assert [(row["name"], row["account"]) for row in rows(teacher)] == [("Ada L", "ada")]
 
 
-@pytest.mark.proof
 def test_the_submissions_of_a_learner_are_limited(teacher, join, imported, monkeypatch):
     monkeypatch.setattr(program_submissions, "MAX_SUBMISSIONS", 1)
     ada = join("Ada")

@@ -16,7 +16,7 @@ from tests.web.proxy_files import ENVOY, HAPROXY, NGINX, NGINX_DUMP, SECRET, TWO
 from tests.web.proxy_uploads import CONFIG, LOG, LOG_PREVIEW, PREVIEW, created, experiment, file, with_log
 from tests.web.test_experiments import finish, post, steps  # noqa: F401  an autouse fixture
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 FILES = {"nginx.conf": NGINX, "dump.txt": NGINX_DUMP, "haproxy.cfg": HAPROXY, "envoy.yaml": ENVOY}
 LANES = [{"title": "Today", "config": {}}, {"title": "Fewest", "config": {"strategy": {"name": "weighted_least_connections"}}}]

@@ -14,7 +14,7 @@ from tests.web.proxy_files import ENVOY, HAPROXY, NGINX
 from tests.web.proxy_uploads import CONFIG, created, experiment, file, with_log
 from tests.web.test_experiments import steps  # noqa: F401  an autouse fixture
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 WEIGHTED = NGINX.replace("10.0.0.1:80;", "10.0.0.1:80 weight=2;").replace("keepalive 16;", "server 10.0.0.9:80 backup;")
 CURRENT, LEAST, RANDOM, IDEAL = (

@@ -14,7 +14,7 @@ from tests.web.conftest import DOCUMENT
 from tests.web.my_work import expanded
 from tests.web.test_experiments import finish, post, steps  # noqa: F401 (a fixture)
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 def asked(client, document: dict, question: str, **more) -> dict:

@@ -19,6 +19,8 @@ from tests.web.proxy_files import NGINX, access_log
 from tests.web.small_course import small_course  # noqa: F401 (a fixture)
 from tests.web.visit import Visit
 
+pytestmark = pytest.mark.slow
+
 FOLDER = Path(__file__).with_name("transcripts")
 SHORT = DOCUMENT | {"duration_s": 2.05}  # just above a round length, a run has the fewest samples
 LANES = [{"title": "Today", "config": {}}, {"title": "Fewest", "config": {"strategy": {"name": "weighted_least_connections"}}}]

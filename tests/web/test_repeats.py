@@ -14,7 +14,7 @@ from tests.web.my_work import expanded
 from tests.web.repeats import finished, repeated
 from tests.web.test_experiments import finish, post, steps  # noqa: F401 (a fixture)
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 S, T_975_OF_9 = 10**9, 2.2621571628
 SLOW_SERVER = DOCUMENT | {"config": builtin_scenario("one-slow-server").config, "duration_s": 20}
 LANES = {"Round robin": {"strategy": {"name": "round_robin"}}, "Peak EWMA": {"strategy": {"name": "peak_ewma"}}}

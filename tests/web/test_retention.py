@@ -2,9 +2,13 @@
 
 import re
 
+import pytest
+
 from simulator.runs.models import Run
 from tests.web.conftest import DOCUMENT
 from tests.web.my_work import expanded
+
+pytestmark = pytest.mark.slow
 
 
 def test_my_runs_shows_expiry_until_run_is_kept(visitor, settings):

@@ -22,7 +22,7 @@ from tests.runs.conftest import PROTOCOL
 from tests.scenarios.questions import single
 from tests.web.conftest import DOCUMENT, who_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 checks.load_all_checks()
 CHECKS = checks.CHECKS.get_by_names(
     ["not_a_server_error", "status_code_conformance", "content_type_conformance", "response_schema_conformance"])

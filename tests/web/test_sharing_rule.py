@@ -18,6 +18,8 @@ from tests.web.conftest import DOCUMENT, who_of
 from tests.web.every_route import addresses, read
 from tests.web.test_experiments import finish
 
+pytestmark = pytest.mark.slow
+
 NAME, ENDPOINTS = "Payments of ACME", ("/basket", "/refunds")
 SECRETS = (NAME, "payments-of-acme", "hush-hush", *ENDPOINTS)
 LOG = "".join(f'10.0.0.1 - - [10/Oct/2020:13:55:{n // 8:02d} +0000] "GET {ENDPOINTS[n % 2]} HTTP/1.1" 200 5 "-" "-"\n' for n in range(40))

@@ -17,7 +17,7 @@ from simulator.web.socket.messages import Message
 from tests.web.browser import PATIENCE_S, Browser, announced, opened, story
 from tests.web.conftest import DOCUMENT, who_of
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 SHORT = DOCUMENT | {"duration_s": 0.008}
 CRASH = {"kind": "crash", "target": "server-1"}

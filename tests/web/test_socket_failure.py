@@ -14,6 +14,8 @@ from tests.conftest import PATIENCE_MS
 from tests.front.site import serving
 from tests.stack import ROOT, wait_for_server
 
+pytestmark = pytest.mark.slow
+
 SERVER = """
 import asyncio, contextlib, sys
 import django

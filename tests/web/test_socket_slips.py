@@ -13,7 +13,7 @@ from simulator.web.socket import consumer, subscription
 from tests.web.browser import opened, story
 from tests.web.conftest import who_of
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 MALFORMED = [
     "null", "[]", "3", '"watch"', "{", "nonsense", "{}", '{"do": null}', '{"do": 3}', '{"do": "explode"}',

@@ -9,7 +9,7 @@ from simulator.runs.access import BUDGETS
 from tests.bench import sockets
 from tests.stack import Visitor, forget_peak, peak_mb
 
-pytestmark = pytest.mark.stack
+pytestmark = [pytest.mark.proof, pytest.mark.stack]
 
 UPLOADS = 10
 MOST_MB = 400
@@ -34,7 +34,6 @@ def log(number: int):
     yield TAIL
 
 
-@pytest.mark.proof
 def test_ten_max_size_uploads_with_200_websockets_use_under_400_mb(stack):
     administrator = Visitor(stack).become_administrator()
     run = administrator.post("/api/runs/", {"document": sockets.DOCUMENT})

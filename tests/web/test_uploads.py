@@ -12,7 +12,7 @@ from simulator.runs import access
 from simulator.runs.models import Recording
 from simulator.importers.logs import lines
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 def upload(client, content: bytes, name: str = "log.csv", url: str = "/api/recordings/", **more):

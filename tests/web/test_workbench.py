@@ -6,7 +6,7 @@ from simulator.runs.models import Run
 from simulator.runs.runs import ahead, worker
 from tests.systems.architecture.unusual_names import NAMES, scenario
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 WORKBENCH = "systems/architecture/workbench"
 

@@ -13,6 +13,8 @@ from tests.importers.compose.diagrams import SHOP
 from tests.importers.logs.reading import shared
 from tests.importers.traces.mutated import mutated
 
+pytestmark = pytest.mark.slow
+
 
 def read(text: str | bytes, **variables: str):
     return read_compose(BytesIO(text.encode() if isinstance(text, str) else text), variables)

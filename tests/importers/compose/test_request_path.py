@@ -182,6 +182,7 @@ DEMANDING = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.proof_rows("layers", "opentelemetry-demo-shop.yaml")
 @pytest.mark.parametrize(
     "case", [*DEMANDING, "hotel-reservation.yml", "opentelemetry-demo-shop.yaml", "social-network.yml", "voting-app.yml"]

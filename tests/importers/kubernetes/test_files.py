@@ -14,6 +14,8 @@ from tests.importers.importing import imported, outcome
 from tests.importers.kubernetes.written import SHOP, manifest, workload
 from tests.importers.traces.mutated import mutated
 
+pytestmark = pytest.mark.slow
+
 TEXT = yaml.safe_dump_all(SHOP)
 FILES = {f"k8s/{at}.yaml": yaml.safe_dump(made) for at, made in enumerate(SHOP)} | {
     "README.md": "#",

@@ -8,6 +8,8 @@ import pytest
 from tests.importers.compose.diagrams import calls
 from tests.importers.kubernetes.written import SHOP, cluster, manifest, service, workload
 
+pytestmark = pytest.mark.slow
+
 WEB, API = [workload("web"), service("web")], [workload("api"), service("api")]
 
 

@@ -8,6 +8,8 @@ import pytest
 from tests.importers.compose.diagrams import calls
 from tests.importers.kubernetes.written import cluster, manifest, service, workload
 
+pytestmark = pytest.mark.slow
+
 NAMES = ("v1", "v2", "v3")
 VERSIONS = [workload(name, labels={"app": "api", "version": name}, spec={"replicas": count}) for count, name in enumerate(NAMES, 1)]
 API = [*VERSIONS, service("api"), *(service(name, selector={"app": "api", "version": name}) for name in NAMES)]

@@ -13,6 +13,8 @@ from tests.importers.logs.applications import MISLEADING, SEVERAL_LINES, js, quo
 from tests.importers.logs.reading import read, read_case
 from tests.importers.logs.written import KINDS, Asked, alb, asked, at, combined, envoy, iso
 
+pytestmark = pytest.mark.slow
+
 MS = 1_000_000
 SHAPES = SEVERAL_LINES | MISLEADING
 

@@ -15,6 +15,8 @@ from tests.importers.logs.failure_logs import FORMATS, JMETER, MS, XML, generic,
 from tests.importers.logs.request_lines import BEGIN_MS, envoy, iso, s
 from tests.importers.logs.written import Asked
 
+pytestmark = pytest.mark.slow
+
 
 def failed(recording: logs.Recording) -> object:
     return logs.provenance(recording)["failed"]

@@ -21,6 +21,8 @@ from simulator.scenarios.experiments import cell, verdicts
 from simulator.scenarios.experiments.replication import record
 from simulator.scenarios.replayed import resampled
 
+pytestmark = pytest.mark.slow
+
 MAPPING = {"format": "csv", "header": True, "delimiter": ",", "time": "arrival_s", "time_unit": "s", "demand": "work_s", "demand_factor": 1}
 OVER_TIME = ("throughput_per_s", "utilisation", "fairness", "span_s", "little", "stable", "stability")
 

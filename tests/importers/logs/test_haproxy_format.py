@@ -16,6 +16,8 @@ from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.requests import Requests
 from tests.importers.logs.proxy_logs import Setup, haproxy_log, nginx_log, serve, traffic
 
+pytestmark = pytest.mark.slow
+
 REAL = json.loads(Path(__file__).with_name("haproxy_formats.json").read_text())
 HTTP = REAL["http"]["format"]
 SYSLOG = "Dec 27 10:38:28 lb1 haproxy[7]: "

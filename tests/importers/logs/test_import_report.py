@@ -22,6 +22,8 @@ from tests.importers.logs.failure_logs import FORMATS, imported, written
 from tests.importers.logs.reading import read
 from tests.importers.logs.written import KINDS, asked, combined, iso
 
+pytestmark = pytest.mark.slow
+
 CORPUS = {name: shape.text(asked(3, 12)) for name, shape in (KINDS | SEVERAL_LINES | MISLEADING).items()} | {
     f"failures: {name}": written(*FORMATS[name], count=12) for name in FORMATS
 }

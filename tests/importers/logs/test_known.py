@@ -10,6 +10,8 @@ from simulator.importers.logs.mapping import Format
 from tests.importers.logs.reading import read
 from tests.importers.logs.written import BEGIN_MS, KINDS, Written, asked
 
+pytestmark = pytest.mark.slow
+
 MS = 1_000_000
 
 

@@ -12,6 +12,8 @@ from simulator.scenarios.recordings.concurrency import in_flight
 from tests.importers.logs.reading import read
 from tests.importers.logs.written import KINDS, asked
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def small_parts(monkeypatch):

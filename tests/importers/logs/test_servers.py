@@ -14,6 +14,8 @@ from tests.importers.logs.applications import MISLEADING, js, quoted, server
 from tests.importers.logs.reading import read, shared
 from tests.importers.logs.written import KINDS, alb, asked, combined, elb, envoy, haproxy, iso, s, text_of
 
+pytestmark = pytest.mark.slow
+
 MS = 1_000_000
 WRITERS = {
     "NGINX": lambda r, n: f'{combined(r.end, r)} rt={s(r.took)} ua="{server(n)}" urt="{s(r.took)}"',

@@ -9,6 +9,8 @@ from tests.importers.logs.applications import js
 from tests.importers.logs.reading import read
 from tests.importers.logs.written import BEGIN_MS, clf, iso
 
+pytestmark = pytest.mark.slow
+
 FORMS = {
     "seconds": lambda ms: round(ms / 1000, 6),
     "milliseconds": round,

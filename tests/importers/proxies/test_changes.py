@@ -10,6 +10,8 @@ from simulator.scenarios.document import merged, parse
 from tests.importers.proxies.reading import applied, edited, edited_yaml, read, scenario, servers
 from tests.importers.proxies.wanted_changes import CLIENTS, FILES, WISHES, group, strategy, wanted_by
 
+pytestmark = pytest.mark.slow
+
 CASES = [pytest.param(name, wish, id=f"{name}-{index}") for name, wishes in WISHES.items() for index, wish in enumerate(wishes)]
 SETTINGS = ("weight", "backup", "disabled", "max_connections", "unchecked")
 

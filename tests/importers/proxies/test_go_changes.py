@@ -19,6 +19,8 @@ from tests.importers.proxies.go_samples import FILES, TRAEFIK_COMPOSED
 from tests.importers.proxies.reading import applied, edited, read, scenario
 from tests.validation.rig import programs, proxy
 
+pytestmark = pytest.mark.slow
+
 CLIENTS = scenario(sources={"population": 100})
 EQUAL = {"count": 3}
 WEIGHTED = [{"count": 1, "weight": 5}, {"count": 2, "weight": 2}]

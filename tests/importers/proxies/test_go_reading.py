@@ -14,6 +14,8 @@ from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.go_samples import CADDY, FILES, TRAEFIK, TRAEFIK_COMPOSED, TRAEFIK_TOML
 from tests.importers.proxies.reading import applied, option, read, scenario, servers, statuses
 
+pytestmark = pytest.mark.slow
+
 
 def site(*lines, to="a:1 b:1"):
     return "\n".join([":80 {", f"reverse_proxy {to} {{", *lines, "}", "}"])

@@ -11,6 +11,8 @@ import pytest
 from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.reading import read, statuses
 
+pytestmark = pytest.mark.slow
+
 CORPUS = {path.name: path.read_text(encoding="utf-8").splitlines() for path in sorted(Path(__file__).with_name("corpus").iterdir())}
 HARMLESS = re.compile(
     r"user|sendfile|gzip|access_log|server_name|listen 5432|keepalive_timeout 65|proxy_set_header Host|proxy_buffering|"

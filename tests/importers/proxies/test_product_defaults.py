@@ -8,6 +8,8 @@ from simulator.scenarios.document import merged
 from tests.importers.proxies.reading import applied, option, read, scenario
 from tests.systems.load_balancer.twins import balancer, do
 
+pytestmark = pytest.mark.slow
+
 CLUSTER = "clusters:\n- name: pool\n  lb_policy: ROUND_ROBIN\n  %s\n"
 CHECKS = CLUSTER % "health_checks: [{interval: 10s, timeout: 0.5s, healthy_threshold: 3, unhealthy_threshold: 3, %s}]"
 BACKEND = "%s\nbackend pool\n  mode http\n  %s\n  server a 192.0.2.1:80 maxconn 5\n  server b 192.0.2.2:80\n"

@@ -11,6 +11,8 @@ from simulator.scenarios.document import merged, parse
 from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.reading import applied, read, servers
 
+pytestmark = pytest.mark.proof
+
 SHARED = Path(__file__).resolve().parents[4] / "shared"
 
 
@@ -21,7 +23,6 @@ def files(*patterns):
     return found
 
 
-@pytest.mark.proof
 def test_configurations_of_real_runs_combine_with_their_scenarios():
     for path in files("real/data/*/nginx.conf", "real/data/*/haproxy.cfg"):
         base = parse(json.loads((path.parent / "scenario.json").read_text(encoding="utf-8")))
@@ -31,7 +32,6 @@ def test_configurations_of_real_runs_combine_with_their_scenarios():
         assert proxies.warnings_of(document) == [], path
 
 
-@pytest.mark.proof
 def test_public_configurations_are_read_or_refused_with_a_message():
     paths, refused = files("samples/proxies/*__*"), []
     for path in paths:

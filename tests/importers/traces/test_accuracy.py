@@ -13,6 +13,8 @@ from tests.importers.traces.public_samples import SAMPLES
 from tests.importers.traces.workloads import call, requests, root
 from tests.importers.traces.written import Piece, graph, numbered, otlp, read
 
+pytestmark = pytest.mark.slow
+
 
 def last_call_does_the_work(at, draw):
     lengths = [draw(9000) if number == 5 else 400 for number in range(6)]

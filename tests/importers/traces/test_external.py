@@ -10,6 +10,8 @@ from tests.importers.traces.documents import edited, numbers, parts
 from tests.importers.traces.workloads import requests, root
 from tests.importers.traces.written import Piece, jaeger, numbered, otlp, read, zipkin
 
+pytestmark = pytest.mark.slow
+
 PATH = "/services/T0AAA/B0BBB/opensesame"
 URL = f"https://hooks.example.com{PATH}"
 

@@ -8,6 +8,8 @@ from simulator.importers.traces.gaps import gaps_between
 from tests.importers.traces.documents import rate
 from tests.importers.traces.written import Piece, graph
 
+pytestmark = pytest.mark.slow
+
 HOUR, DAY = 3600, 86_400
 
 

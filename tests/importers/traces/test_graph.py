@@ -218,6 +218,7 @@ def test_parent_cycle_is_broken():
     assert [node.span.operation for node in roots] == ["GET /orders", "a"]
 
 
+@pytest.mark.slow
 @pytest.mark.proof_rows("producer")
 @pytest.mark.parametrize("kind", ["internal", "client", "producer"])
 def test_a_very_deep_tree_is_read_like_any_other(kind):

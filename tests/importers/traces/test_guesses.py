@@ -15,6 +15,8 @@ from tests.importers.traces.documents import edited, numbers, parts, rate
 from tests.importers.traces.workloads import call, root, steady
 from tests.importers.traces.written import Piece, graph, jaeger, numbered, otlp, read, zipkin
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("load", [(14_000, 148), (80_000, 200), (10_000, 10)])
 def test_a_system_without_queueing_does_not_tip_over_at_twice_the_service_time(load):

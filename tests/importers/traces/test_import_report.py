@@ -12,6 +12,8 @@ from simulator.importers.traces.import_report import import_report
 from simulator.importers.traces.unread import HARMLESS, SPAN_FIELDS
 from tests.importers.traces.written import FORMATS, Piece, jaeger, numbered, otlp, read, zipkin
 
+pytestmark = pytest.mark.slow
+
 Json = dict[str, object]
 EXTRA = {"app.tenant": "a", "http.method": "GET", "telemetry.sdk.name": "x", "http.route": "/cart", "peer.service": "stock"}
 

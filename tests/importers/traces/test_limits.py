@@ -16,6 +16,8 @@ from tests.importers.traces.documents import edited, numbers, parts
 from tests.importers.traces.traced_system import Setup, System
 from tests.importers.traces.written import Piece, jaeger, numbered, otlp, read, zipkin
 
+pytestmark = pytest.mark.slow
+
 LIMITED = {
     "threads": (Setup(threads=2), {"api.threads": 2}),
     "threads of each instance": (Setup(rate=40, instances=2, threads=2), {"api.instances": 2, "api.threads": 2}),

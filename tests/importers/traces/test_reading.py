@@ -44,6 +44,7 @@ SAVED = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("write", FORMATS)
 @pytest.mark.parametrize("saved", SAVED)
 def test_encoding_and_formatting_do_not_matter(write, saved):
@@ -140,6 +141,7 @@ def test_file_over_limits_is_rejected():
     assert refused.value.status == 413
 
 
+@pytest.mark.slow
 @pytest.mark.proof_rows("jaeger", "zipkin_1")
 @pytest.mark.parametrize("write", FORMATS)
 def test_unexpected_value_is_ignored_or_rejected(write):

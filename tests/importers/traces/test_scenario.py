@@ -69,6 +69,7 @@ def test_queueing_delay_is_not_counted_as_service_time():
     assert simulated["p50"] == pytest.approx(measured["p50"], rel=0.25)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SAMPLES)
 def test_each_sample_becomes_a_scenario_that_runs(name):
     found = call_graph(read_traces(BytesIO(shared(f"samples/traces/{name}"))).spans)

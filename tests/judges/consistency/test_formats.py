@@ -83,6 +83,7 @@ def seen(history):
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.proof_rows("history.edn")
 @pytest.mark.parametrize("name", FORMATS)
 @TRIED
@@ -96,6 +97,7 @@ def test_round_trip_preserves_history_and_verdict(name, seed, kind):
     assert (again.verdict, again.conflict, again.witness) == (known.verdict, known.conflict, known.witness)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("typed", TYPED)
 @pytest.mark.parametrize("name", FORMATS)
 def test_line_endings_and_blank_lines_are_ignored(name, typed):

@@ -32,6 +32,7 @@ def test_a_right_register_is_never_condemned():
         assert verdict("linearizable", made).verdict == "yes", seed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("broken", [Stale, Loses, Careless, Repeats])
 def test_a_broken_register_is_caught(broken):
     found = [verdict("linearizable", history(seed, store=broken, lost=0)) for seed in range(FEW)]

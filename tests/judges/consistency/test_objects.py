@@ -11,6 +11,8 @@ from tests.judges.consistency import objects
 from tests.judges.consistency.objects import explained, history
 from tests.proof import seeds
 
+pytestmark = pytest.mark.slow
+
 RIGHT = [objects.Lock, objects.Set, objects.Counter, objects.Text, objects.Queue, objects.SeenEmpty]
 BROKEN = [
     objects.LockHeldTwice,

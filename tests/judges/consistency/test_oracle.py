@@ -11,6 +11,8 @@ from tests.judges.consistency import oracle
 from tests.judges.consistency.stores import small
 from tests.proof import seeds
 
+pytestmark = pytest.mark.slow
+
 tried = pytest.mark.parametrize("tried", seeds(60, 500, first=0))
 YES = {True: "yes", False: "no"}
 

@@ -11,6 +11,8 @@ from simulator.judges.consistency.reading import read
 from simulator.judges.telling import jepsen
 from tests.judges.consistency.stores import Stale, history, replicated
 
+pytestmark = pytest.mark.slow
+
 EDN = """
 {:type :invoke, :f :read, :value nil, :process 0, :time 10, :index 0} ; a comment
 {:type :invoke, :f :cas, :value [0 1], :process 1, :time 11}

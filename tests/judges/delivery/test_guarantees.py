@@ -31,6 +31,7 @@ def test_correct_log_meets_all_guarantees(tried):
     assert [seed for seed in tried if any(verdict.verdict != "yes" for verdict in judge(logs.Log(seed).history()))] == []
 
 
+@pytest.mark.slow
 @tried
 @pytest.mark.parametrize("broken", BROKEN)
 def test_planted_bug_reports_expected_anomaly(broken, tried):
@@ -73,6 +74,7 @@ def test_verdict_is_unknown_without_consumer():
     assert {verdict.verdict for verdict in judge(logs.of_rows(log.rows))} == {"unknown"}
 
 
+@pytest.mark.slow
 @pytest.mark.proof_rows(
     "Log-<lambda>0",
     "Loses-<lambda>0",

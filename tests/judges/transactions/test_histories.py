@@ -125,6 +125,7 @@ def test_exhausted_search_reports_unknown():
 ODD = [None, True, -1, 2.5, "r", "x", "", [], {}, [None], ["r"], ["append", "x", 1], [["w", "x", 1]], {"f": "txn"}, 2**70, "txn", "invoke"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(300))
 def test_corrupt_history_is_checked_or_raises_with_line_number(seed):
     chance = Random(seed)

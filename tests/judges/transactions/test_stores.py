@@ -7,6 +7,8 @@ from simulator.judges.transactions.judging import judge
 from tests.judges.transactions import stores
 from tests.proof import seeds
 
+pytestmark = pytest.mark.slow
+
 LEVELS = {
     "strict-serializable": stores.Store,
     "serializable": stores.Stale,

@@ -16,6 +16,8 @@ from tests.own_folder import opened
 from tests.systems.architecture.diagrams import at_rate, built, chain, clients, go, service
 from tests.systems.load_balancer.twins import balancer
 
+pytestmark = pytest.mark.slow
+
 SOURCE = """
 import math
 from typing import Literal

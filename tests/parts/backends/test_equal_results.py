@@ -19,6 +19,8 @@ from tests.scenarios import digests
 from tests.systems.architecture.diagrams import ROUGH, at_rate, built, chain, clients, go, service
 from tests.systems.load_balancer.twins import STRATEGIES, balancer, drawn_actions, drawn_options
 
+pytestmark = pytest.mark.slow
+
 SCENARIOS = [key for key, document in builtin().items() if document.system in ("load_balancer", "architecture")]
 
 

@@ -17,6 +17,8 @@ from simulator.parts.jit.wasm.encoding import WASMTIME
 from simulator.parts.jit.wasm.values import UnsupportedError
 from simulator.parts.jit.wasm.wasmtime_host import Instance, compile_module
 
+pytestmark = pytest.mark.proof
+
 numba = pytest.importorskip("numba")
 
 OPERANDS = {"int": "s.signed[{}]", "uint": "s.unsigned[{}]", "float": "s.floats[{}]", "bool": "(s.signed[{}] > 1)"}
@@ -68,7 +70,6 @@ def fill_in(expression, first, second):
     return re.sub(r"\b[ABF]\b", lambda match: words[match[0]], expression)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("expression", EXPRESSIONS)
 def test_an_accepted_expression_has_the_value_that_numba_computes(tmp_path, expression):
     texts = dict.fromkeys(fill_in(expression, *operands) for operands in product(OPERANDS.values(), repeat=2))

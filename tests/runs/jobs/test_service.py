@@ -15,7 +15,7 @@ from simulator.runs.runs import long_runs
 from tests.runs.jobs.watching import WEB_MB, Peaks, ended, impatient, response, small_run_finishes
 from tests.stack import Stack, Visitor, alive, children, wait_until
 
-pytestmark = pytest.mark.stack
+pytestmark = [pytest.mark.proof, pytest.mark.stack]
 
 MEMORY_MB, TASK_S, LEASE_S = 700, 20, 3
 LOGS, HEALTHY, GROWS, HANGS = 3, 4, 5, 10
@@ -82,7 +82,6 @@ def segments_before_the_fault(run, clients):
     return (100 // clients - 1) * 50_000_000 // run["window_ns"]
 
 
-@pytest.mark.proof
 def test_out_of_memory_run_reports_error_and_keeps_segments(own):
     visitor = Visitor(own)
     with Peaks(own) as peaks:
@@ -96,7 +95,6 @@ def test_out_of_memory_run_reports_error_and_keeps_segments(own):
     assert small_run_finishes(visitor)
 
 
-@pytest.mark.proof
 def test_hung_run_keeps_lease_and_one_process_until_time_limit(own):
     visitor, holders = Visitor(own), set()
     path = start(visitor, HANGS)
@@ -106,7 +104,6 @@ def test_hung_run_keeps_lease_and_one_process_until_time_limit(own):
     assert len(holders) == 1 and not alive(holders.pop()) and not own.said(f"run {run['id']} was running with an expired lease")
 
 
-@pytest.mark.proof
 def test_long_runs_queue_without_blocking_short_run(own):
     greedy, other = Visitor(own), Visitor(own)
     first = start(greedy, HANGS)
@@ -125,7 +122,6 @@ def test_long_runs_queue_without_blocking_short_run(own):
     wait_until(lambda: not blocked(own.jobs()))
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("clients", "message"), [(GROWS, "Memory limit reached"), (HANGS, None)], ids=["grows", "hangs"])
 def test_a_hunt_is_bounded_and_can_be_cancelled(own, clients, message):
     visitor = Visitor(own)
@@ -140,7 +136,6 @@ def test_a_hunt_is_bounded_and_can_be_cancelled(own, clients, message):
         assert hunt["state"] == "budget" and hunt["error"].startswith(message)
 
 
-@pytest.mark.proof
 def test_job_logs_appear_in_server_output(own):
     visitor = Visitor(own)
     run = ended(visitor, start(visitor, LOGS))
@@ -148,7 +143,6 @@ def test_job_logs_appear_in_server_output(own):
     wait_until(lambda: own.said("a line from the job"))
 
 
-@pytest.mark.proof
 def test_externally_killed_job_is_restarted(own):
     visitor = Visitor(own)
     path = start(visitor, HANGS)
@@ -159,7 +153,6 @@ def test_externally_killed_job_is_restarted(own):
     wait_until(lambda: not blocked(own.jobs()), TASK_S / 2)
 
 
-@pytest.mark.proof
 def test_request_job_ends_on_disconnect_and_does_not_block_others(own):
     visitor, web = Visitor(own), own.pids()["web"]
     path = start(visitor, HANGS)
@@ -172,7 +165,6 @@ def test_request_job_ends_on_disconnect_and_does_not_block_others(own):
     wait_until(lambda: not blocked(own.jobs()))
 
 
-@pytest.mark.proof
 def test_challenge_with_out_of_memory_solution_is_rejected(own):
     challenge = {
         "format": "distviz-challenge/1",
@@ -186,7 +178,6 @@ def test_challenge_with_out_of_memory_solution_is_rejected(own):
     assert status == 413 and body["error"].startswith("Memory limit reached"), body
 
 
-@pytest.mark.proof
 def test_exports_work_through_jobs_and_document_reimports(own):
     visitor = Visitor(own)
     run = ended(visitor, path := start(visitor, HEALTHY))

@@ -21,6 +21,8 @@ from tests.own_folder import example
 from tests.scenarios.conformance.lease_lock import CORRECT, SCENARIO, UNCHECKED, changed, checked, in_begin, on_write
 from tests.terminal.screens import as_json, piped
 
+pytestmark = pytest.mark.slow
+
 COMMANDS = {"simulate": ["simulate"], "hunt": ["hunt", "--seeds", "12", "--set", "faulty=no_fencing"]}
 both_commands = pytest.mark.parametrize("command", COMMANDS)
 MISUSE = {

@@ -23,6 +23,8 @@ from tests.scenarios.conformance.lease_lock import (
     on_write,
 )
 
+pytestmark = pytest.mark.slow
+
 FAILURE, WARNING = "failure", "warning"
 INVARIANT, COVERAGE = 'watch=("highest",))', 'watch=("token",))'
 ON_WRITE = "def on_write(self, m: Write, src: str) -> None:"

@@ -10,6 +10,8 @@ from simulator.scenarios.conformance.strategies import check_picks, check_texts
 from tests.own_folder import example
 from tests.scenarios.conformance.lease_lock import MARK, changed
 
+pytestmark = pytest.mark.slow
+
 NAME = "shortest_expected_delay"
 DECORATOR = {'ip_vs_sed",\n': f'ip_vs_sed",  {MARK}\n'}
 MISTAKES = {

@@ -7,6 +7,8 @@ from simulator.scenarios.document import with_config
 from simulator.scenarios.play import prepare
 from tests.builtin import builtin
 
+pytestmark = pytest.mark.slow
+
 
 class Moment:
     """A scenario at the time of a beat; `lately` gives a field's increase over the preceding interval."""

@@ -10,6 +10,8 @@ from simulator.systems.architecture.presets import PRESETS
 from tests.systems.architecture.deterministic import app, call, db, pause, users
 from tests.systems.architecture.diagrams import built, constant, go, link
 
+pytestmark = pytest.mark.slow
+
 HOUR_MS = 3_600_000
 
 

@@ -14,6 +14,8 @@ from simulator.systems.architecture.tracing import segment_writer
 from tests.builtin import builtin
 from tests.systems.architecture.diagrams import ROUGH, built, chain, clients, go, service, shop
 
+pytestmark = pytest.mark.slow
+
 SMALL = {"parts": [clients(50), service("app")], "links": chain(["clients", "app"])}
 
 

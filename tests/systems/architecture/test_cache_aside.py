@@ -7,6 +7,8 @@ from tests.systems.architecture.cache_aside import lookups, shop
 from tests.systems.architecture.diagrams import answered, built, constant, go
 from tests.systems.architecture.observed import is_binomial
 
+pytestmark = pytest.mark.slow
+
 
 def drained(config, seconds, *actions):
     """A run whose load has stopped, so that no request is half done."""

@@ -13,6 +13,8 @@ from tests.systems.architecture.diagrams import answered, built, clients, consta
 from tests.systems.architecture.empirical import service, summary, times
 from tests.systems.architecture.observed import observed
 
+pytestmark = pytest.mark.slow
+
 both_patterns = pytest.mark.parametrize("aside", [False, True], ids=["read-through", "cache-aside"])
 
 

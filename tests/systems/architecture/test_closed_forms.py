@@ -13,6 +13,8 @@ from tests.fixed_seeds import single_seeds
 from tests.systems.architecture.diagrams import at_rate, chain, clients, constant, link, service
 from tests.systems.architecture.differential import figures
 
+pytestmark = pytest.mark.proof
+
 RATE, RUNS, SECONDS = 100, 12, 100
 STANDARD_ERRORS = 7  # Student's t with 11 degrees of freedom exceeds this once in 44,000 comparisons
 BIAS = 0.005  # allowed for the empty start, calls in flight at the end, and Che's approximation
@@ -258,7 +260,6 @@ FAMILIES = (
 )
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("seed", single_seeds(1, soak=4))
 @pytest.mark.parametrize("family", FAMILIES)
 def test_a_diagram_agrees_with_its_closed_form(family, seed):

@@ -16,6 +16,8 @@ from tests.systems.architecture.minimal import STORE, read
 from tests.systems.architecture.observed import observed
 from tests.systems.architecture.random_diagrams import diagram_with_limits
 
+pytestmark = pytest.mark.slow
+
 
 def parallel(count):
     return {"do": "together", "branches": [[READ]] * count}

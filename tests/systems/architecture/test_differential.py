@@ -15,6 +15,8 @@ from tests.systems.architecture.random_diagrams import diagram, diagram_with_lim
 from tests.systems.architecture.simpy_limits import LimitsModel
 from tests.systems.architecture.simpy_model import HIT, Model
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("some", [*proof_seeds(50), *fixed_soak_seeds(200, pieces=4)])
 def test_deterministic_diagram_matches_simpy_exactly(some):

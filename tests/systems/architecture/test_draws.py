@@ -10,6 +10,8 @@ from simulator.systems.architecture.kernel.enums import Outcome
 from tests.systems.architecture.diagrams import at_rate, built, chain, clients, constant, go, link, service
 from tests.systems.architecture.observed import watch_calls
 
+pytestmark = pytest.mark.slow
+
 
 def assert_fails_with(probability, config, seconds=200):
     """Within four standard deviations of the binomial distribution."""

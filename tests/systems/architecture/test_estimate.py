@@ -10,6 +10,8 @@ from simulator.scenarios.size import expected_work
 from simulator.systems.architecture.estimates.costs import EVENTS_PER_CALL
 from tests.extremes.diagrams import call, chain, clients, every_kind, fan_out, loop, service, together
 
+pytestmark = pytest.mark.slow
+
 REQUESTS = 10
 WORK = {"do": "work", "time": {"law": "deterministic", "mean_ms": 10}}
 RETRIES = {"tries": 3, "backoff_ms": 1}

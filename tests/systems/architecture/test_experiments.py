@@ -13,6 +13,8 @@ from tests.builtin import builtin
 from tests.scenarios.experiments import grid, report_of, sized
 from tests.systems.architecture.diagrams import at_rate, chain, clients, constant, link, service
 
+pytestmark = pytest.mark.slow
+
 LOAD, TILLS = "parts.0.arrivals.rate_per_s", "parts.1.instances"
 
 

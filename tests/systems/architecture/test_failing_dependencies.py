@@ -12,6 +12,8 @@ from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, 
 from tests.systems.architecture.overloads import function, queue, summary, waits
 from tests.systems.architecture.random_trees import diagram
 
+pytestmark = pytest.mark.slow
+
 
 def external(ms, **more):
     return {"kind": "service", "name": "ext", "endpoints": [{"steps": [waits(ms)], **more}]}

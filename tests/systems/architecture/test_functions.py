@@ -5,6 +5,8 @@ import pytest
 from simulator.systems.architecture.bottlenecks.usage import billed
 from tests.systems.architecture.diagrams import built, chain, clients, constant, go
 
+pytestmark = pytest.mark.slow
+
 
 def function(rate_per_s, arrivals="poisson", **more):
     drawn = clients(rate_per_s)

@@ -4,6 +4,8 @@ import pytest
 
 from tests.systems.architecture.diagrams import answered, at_rate, built, chain, clients, constant, go, link, service
 
+pytestmark = pytest.mark.slow
+
 
 def attacked(good_per_s, bad_per_s, hold_s, **gateway):
     parts = [

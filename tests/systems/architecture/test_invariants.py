@@ -6,6 +6,8 @@ from tests.proof import proof_seeds, soak_seeds
 from tests.systems.architecture.bug_diagrams import OF_FUNCTIONS, RESTING, two_functions
 from tests.systems.architecture.diagrams import ROUGH, answered, built, clients, go, link, shop
 
+pytestmark = pytest.mark.slow
+
 
 def breaches(faulty, seed):
     run = go(built(shop(faulty, nemesis=ROUGH), seed, 30, keep=False), 30)

@@ -11,12 +11,13 @@ from simulator.systems.architecture.tracing.segment_writer import CALL, RESPONSE
 from tests.systems.architecture.diagrams import ROUGH, built, chain, clients, go, service, shop
 from tests.systems.load_balancer.twins import balancer, requests
 
+pytestmark = pytest.mark.proof
+
 RATE, SERVERS, WORK = 400.0, 5, {"law": "exponential", "mean_ms": 10.0}
 FEW = ("least_connections", "maglev", "power_of_two", "prequal")
 MICROSECOND = {"law": "deterministic", "mean_ms": 0.001}
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("strategy", [name if name in FEW else pytest.param(name, marks=pytest.mark.proof) for name in strategies()])
 def test_balancer_component_matches_the_load_balancer_system(strategy):
     """Each request reaches the same instance at the same time, and leaves it at the same time."""
@@ -61,7 +62,6 @@ def served_by(run, first):
     return found
 
 
-@pytest.mark.proof
 def test_every_delivered_call_is_completed_or_in_progress():
     """Under any faults. Requests of clients and deliveries of queues have no incoming message, so these components are excluded."""
     run, came = built(shop(nemesis=ROUGH), 3, 30), 0
@@ -77,7 +77,6 @@ def test_every_delivered_call_is_completed_or_in_progress():
     assert came[others].sum() > 3000
 
 
-@pytest.mark.proof
 def test_in_flight_equals_sent_minus_delivered():
     """At 100/s, a call and its response take 50 ms each: 10 messages are in flight."""
     config = {
@@ -91,7 +90,6 @@ def test_in_flight_equals_sent_minus_delivered():
     assert samples["in_flight"].mean() == pytest.approx(10, rel=0.1)
 
 
-@pytest.mark.proof
 def test_totals_count_delivered_and_dropped_messages():
     run = built(shop(nemesis=ROUGH | {"faults": ["lose", "isolate"], "rate_per_s": 10}), 1, 20)
     run.recording.at_most = None

@@ -5,6 +5,8 @@ import pytest
 from tests.systems.architecture.diagrams import ROUGH, at_rate, built, chain, clients, fortress, go, pooled, service, shop
 from tests.systems.load_balancer.twins import STRATEGIES
 
+pytestmark = pytest.mark.proof
+
 
 def both_ways(monkeypatch, config, seconds):
     """The summaries, each with its digest, of the interpreted and of the compiled kernel."""
@@ -15,14 +17,12 @@ def both_ways(monkeypatch, config, seconds):
         yield run.summary()
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("drawing", [shop, fortress, pooled])
 def test_faults_have_the_same_effect(monkeypatch, drawing):
     plain, compiled = both_ways(monkeypatch, drawing(), 10)
     assert plain == compiled
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: strategy["name"])
 def test_strategies_match_when_interpreted(monkeypatch, strategy):
     parts = [clients(50, people=20), {"kind": "balancer", "target": "app", "strategy": strategy}, service("app", at_rate(20), instances=4)]

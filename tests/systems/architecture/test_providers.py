@@ -7,6 +7,8 @@ from simulator.systems.architecture.options.diagram import FunctionPart
 from simulator.systems.architecture.presets import PRESETS
 from tests.systems.architecture.diagrams import built, clients, constant, go, link
 
+pytestmark = pytest.mark.slow
+
 COVERED = {
     "concurrency",
     "keep_alive_s",

@@ -5,6 +5,8 @@ import pytest
 from tests.systems.architecture.diagrams import answered, at_rate, built, clients, constant, go, link, service
 from tests.systems.architecture.observed import is_binomial
 
+pytestmark = pytest.mark.slow
+
 
 def proxy(kind, *routes, **more):
     return {"kind": kind, "name": "front", "routes": list(routes), **more}

@@ -58,6 +58,7 @@ def test_the_branches_of_a_quorum_read_return_their_connections():
     assert (pool.acquired, pool.busy) == (9, 0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 2, 3])
 def test_no_connection_leaks_under_faults(seed):
     work = {"do": "work", "time": {"law": "exponential", "mean_ms": 40}}

@@ -8,6 +8,8 @@ from simulator.systems.architecture.facts import ARCHITECTURE
 from tests.systems.architecture.diagrams import built, go
 from tests.systems.architecture.minimal import CACHE, CLIENTS, STORE, read
 
+pytestmark = pytest.mark.slow
+
 
 def doing(name, *steps):
     return {"kind": "service", "name": name, "endpoints": [{"steps": list(steps)}]}

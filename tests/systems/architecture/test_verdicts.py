@@ -21,6 +21,8 @@ from tests.systems.architecture.overloads import (
     waits,
 )
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.proof_rows("throttled events", "delayed at a rate limit", "single flight that times out", "single flight that never ends")
 @pytest.mark.parametrize("case", OVERLOADS)

@@ -6,6 +6,8 @@ from simulator.scenarios import play
 from tests.builtin import builtin
 from tests.systems.consensus.beat_claims import CLAIMS, State
 
+pytestmark = pytest.mark.slow
+
 ROWS = [(system, key) for system, scenarios in CLAIMS.items() for key in scenarios]
 
 

@@ -10,6 +10,8 @@ from simulator.systems.two_phase_commit.master import Master
 from simulator.systems.two_phase_commit.messages import Outcome
 from tests.systems.consensus.traces import Rows, scenario
 
+pytestmark = pytest.mark.slow
+
 STEADY = {"delay": {"law": "constant", "delay_ms": 10}}
 LEADS = (0.02, "stand", "server-0")
 

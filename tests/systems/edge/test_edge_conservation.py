@@ -15,6 +15,8 @@ from tests.fixed_seeds import fixed_soak_seeds
 from tests.proof import proof_seeds
 from tests.systems.edge.running import UPDATE, document, drawn, laid, numbers
 
+pytestmark = pytest.mark.slow
+
 
 def varied(seed):
     """Small queues, every QoS on every hop, and faults in the first 10 s."""

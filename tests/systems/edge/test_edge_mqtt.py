@@ -5,6 +5,8 @@ import pytest
 from simulator.scenarios.mistake import Mistake
 from tests.systems.edge.running import AT_ONCE, ONE, document, laid, outage, packets, played, summary
 
+pytestmark = pytest.mark.slow
+
 QUICK = laid(ONE, AT_ONCE, {"readings": {"every_s": 1}, "mqtt": {"keep_alive_s": 2}, "reconnect": {"give_up_s": 0.5}})
 WATCHED = laid(QUICK, {"cloud": {"readings": True}})
 AWAY = [(5, "crash", "cloud-0"), (25, "restart", "cloud-0")]

@@ -6,6 +6,8 @@ import pytest
 
 from tests.systems.edge.running import AT_ONCE, ONE, laid, outage, packets, summary
 
+pytestmark = pytest.mark.slow
+
 proof = pytest.mark.proof
 
 # One packet is lost, and the connection breaks

@@ -10,6 +10,8 @@ from simulator.systems.edge.outcomes import DROP_CAUSES
 from simulator.systems.edge.payloads import Message
 from tests.systems.edge.running import AT_ONCE, ONE, document, laid, outage, packets, played, summary
 
+pytestmark = pytest.mark.slow
+
 THIRTY = laid(
     ONE, AT_ONCE, {"readings": {"every_s": 1, "at_most": 30}, "mqtt": {"keep_alive_s": 2, "wills": False}, "reconnect": {"give_up_s": 0.5}}
 )

@@ -8,6 +8,8 @@ from simulator.scenarios.play import prepare
 from simulator.systems.edge import rollout
 from tests.systems.edge.running import AT_ONCE, document, laid, outage, played, summary
 
+pytestmark = pytest.mark.slow
+
 QUICK = laid(AT_ONCE, {"devices": {"count": 2}, "sites": {"count": 2}, "mqtt": {"keep_alive_s": 2}, "reconnect": {"give_up_s": 0.5}})
 
 

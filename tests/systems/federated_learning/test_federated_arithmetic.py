@@ -63,6 +63,7 @@ def test_only_stragglers_hold_the_late_label():
     assert not held[:17].any() and held[17:].all()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("alpha", [0.1, 0.5, 5.0])
 def test_label_share_variance_matches_dirichlet_distribution(alpha):
     held = np.hstack([counts(partition_rows(seed, Data(split="dirichlet", alpha=alpha), 5, 0)) for seed in range(30)])

@@ -11,6 +11,8 @@ import pytest
 
 from tests.systems.federated_learning.learning import summary
 
+pytestmark = pytest.mark.proof
+
 SHARDS = {"data": {"split": "shards"}}
 ROUNDS = (1, 5, 20, 50)
 CURVES = {
@@ -49,19 +51,16 @@ def holds(name: str, rounds: int) -> None:
             assert fmean(run[f"accuracy_{number}"] for run in runs) == pytest.approx(mean, abs=3 * deviation / 10**0.5), number
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("name", [name for name in CURVES if name not in ONE_PER_ALGORITHM])
 def test_five_rounds_match_reference(name):
     holds(name, 5)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("name", [name if name in ONE_PER_ALGORITHM else pytest.param(name, marks=pytest.mark.soak) for name in CURVES])
 def test_fifty_rounds_match_reference(name):
     holds(name, 50)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("attackers", "aggregator", "wanted"), ATTACKED)
 def test_ten_rounds_with_poisoning_match_reference(attackers, aggregator, wanted):
     config = {"rounds": 10, "aggregator": aggregator, "malicious": attackers, "attack": {"attackers": attackers}}

@@ -14,6 +14,7 @@ POISONED = SMALL | {"clients": 10, "attack": {"attackers": 2}}
 DEAD_CLIENT = [(0.1, "crash", "client-0")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("defence", "learns"),
     [

@@ -11,6 +11,8 @@ from simulator.systems.federated_learning import masking, privacy
 from simulator.systems.federated_learning.messages import Reveal, Survivors, numbers
 from tests.systems.federated_learning.learning import SMALL, S, document, server, summary
 
+pytestmark = pytest.mark.slow
+
 MASKED = SMALL | {
     "clients": 6,
     "rounds": 2,

@@ -11,6 +11,8 @@ from simulator.systems.federated_learning.directions import projected
 from tests.systems.federated_learning import textbook
 from tests.systems.federated_learning.learning import SMALL, document, played, server, summary
 
+pytestmark = pytest.mark.slow
+
 SPLITS = [{"split": "equal"}, {"split": "shards"}, {"split": "dirichlet", "alpha": 0.05}, {"split": "late_label"}]
 ONE_STEP = [
     {"algorithm": "fedsgd", "training": {"learning_rate": 1.0}},

@@ -10,6 +10,8 @@ from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from tests.systems.federated_learning.learning import server
 
+pytestmark = pytest.mark.proof
+
 
 class Played:
     """The state of a Scenario at its end or at one of its beats."""
@@ -140,7 +142,6 @@ CHECKS = {
 }
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     "key", [key.removeprefix("federated-") for key, scenario in builtin().items() if scenario.system == "federated_learning"]
 )

@@ -162,6 +162,7 @@ def test_a_request_given_up_before_the_balancer_has_it_goes_no_further():
 STATES_BY = {"up": [], "down": ["crash"], "paused": ["pause"], "draining": ["drain"], "removed": ["remove"]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("state", STATES_BY)
 def test_what_would_change_nothing_is_refused_with_a_sentence(state):
     for spec in (spec for spec in ACTIONS if spec.role):

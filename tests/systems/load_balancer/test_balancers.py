@@ -13,6 +13,8 @@ from simulator.systems.load_balancer.kernel.balancer_arrays import popularity
 from simulator.systems.load_balancer.layout import LOST
 from tests.systems.load_balancer.twins import Recording, balancer, do, requests
 
+pytestmark = pytest.mark.slow
+
 TRACES = Path(__file__).resolve().parents[4] / "shared" / "traces"
 EVENLY = {"arrivals": {"law": "deterministic", "rate_per_s": 100}, "service": {"law": "deterministic", "mean_ms": 1}}
 

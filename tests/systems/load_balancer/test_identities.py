@@ -9,6 +9,8 @@ from simulator.engine.clock import S
 from simulator.parts.load import laws
 from tests.systems.load_balancer.twins import balancer, do, requests
 
+pytestmark = pytest.mark.slow
+
 HYPEREXPONENTIAL = {"law": "hyperexponential", "mean_ms": 10, "scv": 4}
 
 

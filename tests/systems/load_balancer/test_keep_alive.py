@@ -15,6 +15,8 @@ from tests.proof import seeds
 from tests.systems.load_balancer.drawn import drawn_proxy
 from tests.systems.load_balancer.twins import STRATEGIES, Recording, balancer, compare, do, drawn_actions, drawn_options
 
+pytestmark = pytest.mark.slow
+
 RECORDING = "0" * 16
 NGINX_RETRIES = {"retries": 10, "target": "untried", "backoff_ms": 0, "retry_on": ["timeout", "crashed", "refused"]}
 

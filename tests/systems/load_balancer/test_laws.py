@@ -74,6 +74,7 @@ SERVICES = {  # law -> (options, mean in ms, squared coefficient of variation)
 }
 
 
+@pytest.mark.slow
 @pytest.mark.proof_rows("exponential")
 @pytest.mark.parametrize("law", SERVICES)
 def test_service_laws_have_their_mean_and_variability(law):
@@ -105,6 +106,7 @@ ARRIVALS = {  # law -> (options, rate per s, range of the squared coefficient of
 }
 
 
+@pytest.mark.slow
 @pytest.mark.proof_rows("bursty")
 @pytest.mark.parametrize("law", ARRIVALS)
 def test_arrival_laws_have_their_rate_and_burstiness(law):

@@ -8,6 +8,8 @@ from simulator.systems.load_balancer.layout import OUTCOMES
 from tests.systems.load_balancer.steady import STEADY, chosen, ended
 from tests.systems.load_balancer.twins import balancer, do, requests
 
+pytestmark = pytest.mark.slow
+
 
 # Breakers, limits, budgets
 

@@ -9,6 +9,8 @@ from simulator.engine.clock import MS, S
 from simulator.scenarios.play import prepare
 from tests.builtin import builtin
 
+pytestmark = pytest.mark.slow
+
 WINDOW_NS = 500 * MS
 
 CLAIMS = {

@@ -6,6 +6,8 @@ import pytest
 
 from tests.systems.load_balancer.faulty_runs import SEEDS, faulty_run
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.proof
 @pytest.mark.parametrize("some", SEEDS)

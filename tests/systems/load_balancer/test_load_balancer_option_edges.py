@@ -15,6 +15,8 @@ from simulator.systems.load_balancer.oracle import Oracle
 from tests.systems.load_balancer.steady import STEADY, chosen
 from tests.systems.load_balancer.twins import balancer, compare, do, requests
 
+pytestmark = pytest.mark.slow
+
 TEN = STEADY | {"servers": [{"count": 10}], "detection_ms": 3_600_000}
 """100 requests/s of 1 ms each, round robin over ten servers. Only the feature under test detects a crash."""
 ONE = STEADY | {"arrivals": {"law": "deterministic", "rate_per_s": 1}, "service": {"law": "deterministic", "mean_ms": 100}}

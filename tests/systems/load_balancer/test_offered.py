@@ -12,6 +12,8 @@ from tests.scenarios.experiments import grid
 from tests.systems.load_balancer.twins import balancer
 from tests.systems.truth import config, scenario
 
+pytestmark = pytest.mark.slow
+
 SHORT_S = 20
 TEN = [{"count": 10}]
 ONE_SLOW = [{"count": 9}, {"count": 1, "speed": 0.2}]

@@ -12,6 +12,8 @@ from simulator.systems.load_balancer.config.ignored import IDLE_ZONES, ignored_s
 from simulator.systems.load_balancer.config.presets import COVERED, PRESETS
 from tests.systems.load_balancer.twins import balancer
 
+pytestmark = pytest.mark.slow
+
 BY_KEY = {preset.key: preset for preset in PRESETS}
 AN_HOUR = 3_600_000.0  # what is not there by default never notices
 

@@ -11,6 +11,8 @@ import pytest
 from simulator.engine.clock import S
 from tests.systems.load_balancer.twins import balancer, do
 
+pytestmark = pytest.mark.proof
+
 ROOT = Path(__file__).resolve().parents[3]
 OPTIONS = {"strategy": {"name": "peak_ewma"}, "service": {"law": "bounded_pareto"}, "arrivals": {"law": "bursty"},
            "client_delay": {"law": "exponential"}, "timeout_ms": 80, "servers": [{"count": 8}]}
@@ -32,7 +34,6 @@ def story() -> str:
     return run.summary()["digest"]
 
 
-@pytest.mark.proof
 def test_processes_agree_under_every_hash_seed_and_compile_nothing_again():
     here = story()
     subprocess.run([sys.executable, "-c", "from tests.systems.load_balancer.test_processes import story; story()"], cwd=ROOT, check=True)
@@ -43,7 +44,6 @@ def test_processes_agree_under_every_hash_seed_and_compile_nothing_again():
         assert found["digest"] == here
 
 
-@pytest.mark.proof
 def test_importing_the_systems_wakes_no_compiler():
     code = "import sys, simulator.systems; sys.exit('numba' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", code], cwd=ROOT, check=False).returncode == 0

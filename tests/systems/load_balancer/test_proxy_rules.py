@@ -12,6 +12,8 @@ from simulator.systems.load_balancer.config.presets import PRESETS
 from simulator.systems.load_balancer.layout import OK, OVERFLOW, REFUSED
 from tests.systems.load_balancer.twins import balancer, do, live, requests
 
+pytestmark = pytest.mark.slow
+
 PRESET = {preset.key: preset.config for preset in PRESETS}
 STEADY = {
     "arrivals": {"law": "deterministic", "rate_per_s": 50},

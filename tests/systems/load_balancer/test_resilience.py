@@ -10,6 +10,8 @@ from simulator.systems.load_balancer.layout import OUTCOMES
 from tests.systems.load_balancer.steady import STEADY, chosen, ended
 from tests.systems.load_balancer.twins import balancer, do, requests
 
+pytestmark = pytest.mark.slow
+
 CHECKS = {"on": True, "interval_ms": 100, "timeout_ms": 50, "rise": 2, "fall": 3}
 OUTLIERS = {"on": True, "success_rate": False, "max_ejection_share": 0.2}
 

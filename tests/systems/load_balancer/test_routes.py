@@ -12,6 +12,8 @@ from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.simulation import LoadBalancer
 from tests.systems.load_balancer.twins import balancer, requests
 
+pytestmark = pytest.mark.slow
+
 CASES = Path(__file__).resolve().parents[2] / "cases"
 LIGHT = {"arrivals": {"law": "poisson", "rate_per_s": 200}, "service": {"law": "deterministic", "mean_ms": 0.01}}
 """No request is ever queued, so the rotation alone determines routing."""

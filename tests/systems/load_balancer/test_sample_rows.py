@@ -14,6 +14,8 @@ from simulator.systems.load_balancer.simulation import LoadBalancer
 from tests.builtin import builtin
 from tests.systems.load_balancer.twins import STRATEGIES, drawn_options
 
+pytestmark = pytest.mark.slow
+
 
 def branch(document, kind, target):
     """The segments, summary, timeline and effect, as a worker computes them."""

@@ -6,6 +6,8 @@ import pytest
 from simulator.engine.clock import MS, S
 from tests.systems.load_balancer.twins import Recording, balancer, do, live, requests
 
+pytestmark = pytest.mark.slow
+
 RECORDED = {"arrivals": {"law": "recorded", "recording": "0" * 16}, "service": {"law": "recorded"}}
 CONSTANT_STOPS = {"every_s": 1.0, "length": {"law": "deterministic", "mean_ms": 100}}
 

@@ -236,6 +236,7 @@ def test_a_server_says_the_median_latency_of_requests_that_met_as_many():
 # By the source
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["source_hash", "ring_hash", "bounded_ring_hash", "rendezvous", "maglev"])
 def test_a_source_meets_the_same_server_and_all_servers_get_sources(name):
     pick = Picker(name, 8)
@@ -246,6 +247,7 @@ def test_a_source_meets_the_same_server_and_all_servers_get_sources(name):
     assert min(Counter(places).values()) > 150 and len(set(places)) == 8
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "share"), [("source_hash", 1.0), ("ring_hash", 0.0), ("rendezvous", 0.0), ("maglev", 0.06)])
 def test_how_many_sources_move_between_servers_that_stay(name, share):
     """modulo 9 to 8: a source stays with a probability of 1/9, as of all sources .889 move; ring and rendezvous: none."""

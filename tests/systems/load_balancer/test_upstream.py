@@ -7,6 +7,8 @@ from simulator.systems.load_balancer.layout import LOST, OK, OVERFLOW
 from tests.systems.load_balancer.steady import ended
 from tests.systems.load_balancer.twins import balancer, do, requests
 
+pytestmark = pytest.mark.slow
+
 EVENLY = {"arrivals": {"law": "deterministic", "rate_per_s": 100}, "service": {"law": "deterministic", "mean_ms": 1}}
 CRASH_NS, RESTART_NS = 1000 * MS, 4000 * MS
 

@@ -10,6 +10,8 @@ from simulator.scenarios.experiments.replication import record
 from simulator.scenarios.library import builtin
 from tests.stack import ROOT
 
+pytestmark = pytest.mark.proof
+
 PROGRAM = """
 import json, sys
 sys.modules["numba"] = None  # as if it were not there
@@ -21,7 +23,6 @@ print(json.dumps([play.simulate(document, 1)["digest"], record(document, 2, 0, {
 """
 
 
-@pytest.mark.proof
 def test_runs_and_experiments_give_the_same_numbers():
     said = subprocess.run([sys.executable, "-c", PROGRAM], cwd=ROOT, capture_output=True, text=True, check=True)
     digest, replication = json.loads(said.stdout)

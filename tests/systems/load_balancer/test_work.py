@@ -14,6 +14,8 @@ from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.layout import FIRST_ATTACK, OK
 from tests.systems.load_balancer.twins import ARRIVALS, ATTEMPTS, WORK, Recording, balancer, compare, do, drawn_actions, live, requests
 
+pytestmark = pytest.mark.slow
+
 DAY = {"law": "curve", "points": [[0, 100], [3, 700], [4, 0], [5, 0], [7, 300]], "repeat_s": 8}
 STEPS = {"law": "curve", "points": [[0, 100], [2, 900], [3, 250]], "shape": "steps"}
 

@@ -4,6 +4,8 @@ import pytest
 
 from tests.systems.trace_replay import S, replay, replay_turn
 
+pytestmark = pytest.mark.slow
+
 
 def moment(name: str, beat: int):
     run = replay(f"mapreduce-{name}")

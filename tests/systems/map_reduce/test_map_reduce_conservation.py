@@ -13,6 +13,8 @@ from simulator.systems.map_reduce.texts import GETTYSBURG
 from tests.proof import seeds
 from tests.systems.map_reduce.running import document, output, rough
 
+pytestmark = pytest.mark.slow
+
 SCENARIOS = [key for key, scenario in builtin().items() if scenario.system == "map_reduce" and scenario.options.faulty == "none"]
 OUTCOMES = ("succeeded", "killed", "failed", "lost", "abandoned", "unfinished")
 LINES = [len(re.findall(r"[A-Za-z]+", line)) for line in GETTYSBURG.splitlines()]

@@ -17,6 +17,8 @@ from tests.fixed_seeds import fixed_soak_seeds
 from tests.proof import proof_seeds, seeds
 from tests.systems.map_reduce.running import AT_ONCE, QUICK, S, document, rough
 
+pytestmark = pytest.mark.slow
+
 SCENARIOS = [key for key, scenario in builtin().items() if scenario.system == "map_reduce"]
 FAULTS = (
     (0.7, "ail", "worker-1", {"how": "hang"}),

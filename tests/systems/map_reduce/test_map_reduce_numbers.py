@@ -4,6 +4,8 @@ import pytest
 
 from tests.systems.map_reduce.running import equal_tasks, summary
 
+pytestmark = pytest.mark.slow
+
 UNIT_S = 100
 NEVER = {"on": False}
 AT_ONCE = {"report_s": 0, "every_s": 0, "pause_s": 0}

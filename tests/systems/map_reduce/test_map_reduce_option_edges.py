@@ -9,6 +9,8 @@ from simulator.systems.map_reduce.state import Host, Job
 from tests.systems.map_reduce.running import S, document, equal_tasks, summary
 from tests.systems.trace_replay import Replay
 
+pytestmark = pytest.mark.slow
+
 NO_BACKUPS = {"backups": {"on": False}}
 NEVER_S = 86_400
 

@@ -10,6 +10,8 @@ from simulator.standalone.codec import pack
 from simulator.systems.map_reduce.texts import GETTYSBURG
 from tests.systems.map_reduce.running import S, document, summary
 
+pytestmark = pytest.mark.slow
+
 LINES = GETTYSBURG.splitlines()
 
 

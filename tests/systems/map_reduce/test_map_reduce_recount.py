@@ -12,6 +12,8 @@ from tests.proof import seeds
 from tests.systems.map_reduce.running import QUICK, document, rough
 from tests.systems.trace_replay import Replay, S, replay
 
+pytestmark = pytest.mark.slow
+
 SCENARIOS = [key for key, scenario in builtin().items() if scenario.system == "map_reduce"]
 FAULTS = tuple(fault for fault in PALETTE if fault != "slow_disk")
 """A message that is blocked on a slow disk is missing from the trace if its sender crashes first."""

@@ -9,6 +9,8 @@ from simulator.scenarios.library import builtin
 from tests.systems.paxos.test_paxos_scenarios import told
 from tests.systems.paxos.trying import searched
 
+pytestmark = pytest.mark.slow
+
 
 class Watched:
     """A built-in Scenario, gone through step by step."""

@@ -10,6 +10,8 @@ from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.play import prepare
 from tests.quick import outcome
 
+pytestmark = pytest.mark.slow
+
 FOLDER = Path(__file__).parents[3] / "simulator" / "scenarios" / "builtin" / "raft"
 DOCUMENTS = {file.stem.removeprefix("raft-"): parse(file.read_bytes()) for file in sorted(FOLDER.glob("*.json"))}
 BREACHES = {

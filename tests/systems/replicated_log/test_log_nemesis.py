@@ -5,8 +5,9 @@ import pytest
 from tests.systems.replicated_log.logs import RESTLESS, TRANSACTIONS, changed, metrics, played
 from tests.systems.replicated_log.recounting import assert_conserved
 
+pytestmark = pytest.mark.proof
 
-@pytest.mark.proof
+
 @pytest.mark.parametrize(
     "more",
     [{}, TRANSACTIONS, {"brokers": {"power_cut": True}}, {"producers": {"acks": "1"}}],

@@ -12,6 +12,8 @@ from tests.fixed_seeds import fixed_soak_seeds
 from tests.proof import seeds
 from tests.systems.replicated_log.logs import RESTLESS, SAFE, TRANSACTIONS, changed, scenario
 
+pytestmark = pytest.mark.slow
+
 CONSTANT = {"network": {"delay": {"law": "constant", "delay_ms": 7.3}}}
 SPARSE = changed(
     RESTLESS,

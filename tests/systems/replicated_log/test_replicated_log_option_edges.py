@@ -9,6 +9,8 @@ from simulator.systems.replicated_log.broker import fetch_sessions, replica_fetc
 from simulator.systems.replicated_log.controller.quorum import become_follower
 from tests.systems.replicated_log.logs import SAFE, changed, metrics, partition, played, scenario, world
 
+pytestmark = pytest.mark.slow
+
 
 def every(delay_ms):
     return {"between": {"law": "constant", "delay_ms": delay_ms}}

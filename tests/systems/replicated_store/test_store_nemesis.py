@@ -12,6 +12,8 @@ from tests.fixed_seeds import fixed_soak_seeds
 from tests.proof import proof_seeds, seeds
 from tests.systems.replicated_store.stores import DESIGNS, FACTS, ONE_ANSWER, ROUGH, STRONG, breaches, built, ran, rough, verdicts
 
+pytestmark = pytest.mark.slow
+
 SPAN_NS = 600 * MS
 
 

@@ -12,6 +12,8 @@ from simulator.scenarios.document import with_config
 from simulator.scenarios.library import builtin
 from tests.quick import played
 
+pytestmark = pytest.mark.slow
+
 KEYS = [key for key, document in builtin().items() if document.system == "replicated_store"]
 CUT_S, HEALED_S, PERIOD_S = 10, 70, 2
 

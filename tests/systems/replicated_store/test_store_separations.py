@@ -7,6 +7,8 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.hunts import minimization, search as hunt
 from tests.systems.replicated_store.stores import DESIGNS, NETWORK, ROUGH, ran, verdicts
 
+pytestmark = pytest.mark.proof
+
 SEEDS = range(1, 21)
 DURATION_S = 0.6
 STICKY = {"sessions": "sticky", "think_ms": 10, "client_timeout_ms": 150, "network": {"delay": NETWORK["delay"]}, "replicas": 3}
@@ -23,7 +25,6 @@ SEPARATIONS = {
 """(what the history is, what it is not) -> a Config."""
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("kept", "broken"), SEPARATIONS)
 def test_a_hunt_finds_a_history_that_the_weaker_model_explains_and_the_stronger_rejects(kept, broken):
     config = SEPARATIONS[kept, broken]
@@ -39,7 +40,6 @@ def test_a_hunt_finds_a_history_that_the_weaker_model_explains_and_the_stronger_
     assert verdicts(protocol, broken, kept) == {broken: "no", kept: "yes"}
 
 
-@pytest.mark.proof
 def test_the_schedule_of_a_rejected_history_is_made_smaller_until_every_action_is_needed():
     config = SEPARATIONS["sequential", "linearizable"] | {"network": {"delay": {"law": "constant", "delay_ms": 1}}}
     document = hunt.hunted(parse({"format": "distviz-scenario/1", "system": "replicated_store", "duration_s": DURATION_S, "config": config}))
@@ -53,7 +53,6 @@ def test_the_schedule_of_a_rejected_history_is_made_smaller_until_every_action_i
         assert minimization.attempt(document, found["seed"], actions[:left] + actions[left + 1:], "linearizable") is None
 
 
-@pytest.mark.proof
 def test_hunting_for_a_model_that_the_design_promises_finds_nothing():
     config = SEPARATIONS["sequential", "linearizable"]
     document = hunt.hunted(parse({"format": "distviz-scenario/1", "system": "replicated_store", "duration_s": DURATION_S, "config": config}))

@@ -18,6 +18,8 @@ from tests.systems.replicated_store.store_bugs import OF_TRANSACTIONS
 from tests.systems.replicated_store.stores import DESIGNS, breaches, built, history, outcomes, ran, rough, transactional
 from tests.systems.witnesses import stored
 
+pytestmark = pytest.mark.slow
+
 LEVELS = {"serializable": "strict-serializable", "snapshot": "snapshot-isolation", "read_committed": "read-committed"}
 """The history checker's name for each isolation level."""
 SPAN_NS = 600 * MS

@@ -9,6 +9,8 @@ from simulator.engine.simulation import plan
 from simulator.systems.sharded_files.hdfs import name_node, quiet
 from tests.systems.sharded_files.short_runs import EVERYTHING, FACTS, Action, metrics, options, run
 
+pytestmark = pytest.mark.slow
+
 SPAN_S = 2000
 QUIET = {"racks": 4, "nodes_per_rack": 3, "files": 30, "clients": 2, "think_ms": 60_000, "network": {"delay": {"law": "constant", "delay_ms": 2}}}
 FAULTS = (

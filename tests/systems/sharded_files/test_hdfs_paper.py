@@ -10,6 +10,8 @@ from simulator.systems.sharded_files.files import home, rack_of
 from simulator.systems.sharded_files.hdfs import repairing
 from tests.systems.sharded_files.short_runs import FACTS, Action, metrics, options, run
 
+pytestmark = pytest.mark.slow
+
 STILL = {"racks": 3, "nodes_per_rack": 3, "files": 0, "size": {"law": "constant", "mb": 200}, "clients": 2, "think_ms": None, "stagger_ms": 0,
          "network": {"delay": {"law": "constant", "delay_ms": 1}}}
 

@@ -6,6 +6,8 @@ from tests.fixed_seeds import fixed_soak_seeds
 from tests.proof import proof_seeds, soak_seeds
 from tests.systems.sharded_files.short_runs import hunt, options
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("tried", [*proof_seeds(150), *soak_seeds(750)])
 def test_one_name_node_keeps_every_promise_whatever_breaks(tried):

@@ -6,6 +6,8 @@ import pytest
 
 from tests.systems.trace_replay import S, replay
 
+pytestmark = pytest.mark.slow
+
 
 def moment(key: str, beat: int):
     run = replay(key)

@@ -9,6 +9,8 @@ from tests.fixed_seeds import single_seeds
 from tests.systems.sharded_files.faulty_runs import DESIGNS, NEMESIS, READS_ONLY, S, document
 from tests.systems.trace_replay import Replay
 
+pytestmark = pytest.mark.slow
+
 
 def assert_operations_end(run, seed: int) -> None:
     outcomes = Counter(op["outcome"] or "open" for op in run.operations)

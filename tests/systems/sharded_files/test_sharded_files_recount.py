@@ -10,6 +10,8 @@ from simulator.systems.sharded_files.hdfs.block_map import BlockMap
 from tests.systems.sharded_files.faulty_runs import DESIGNS, NEMESIS, S, document
 from tests.systems.trace_replay import Replay
 
+pytestmark = pytest.mark.slow
+
 COUNTERS = {
     "hdfs": {"recoveries": "client", "turns": "client", "trimmed": "name_node"},
     "gfs": {"retried": "client", "cloned": "chunkserver", "collected": "chunkserver"},

@@ -7,6 +7,8 @@ from tests.proof import seeds
 from tests.systems.two_phase_commit.hunting import CRASHES, EVERYTHING, PROTOCOLS, hunt
 from tests.systems.two_phase_commit.single import Told, document
 
+pytestmark = pytest.mark.slow
+
 FACTS = registered()["two_phase_commit"]
 SOMETIMES = {one.key for one in FACTS.properties if not one.always}
 many_seeds = pytest.mark.parametrize("tried", seeds(20, 150, soak=1000))

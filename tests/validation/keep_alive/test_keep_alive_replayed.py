@@ -6,6 +6,8 @@ from tests.validation.keep_alive import compare
 from tests.validation.keep_alive.cases import CASES
 from tests.validation.report import PAGE
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("name", CASES)
 def test_the_published_row_is_current(name):

@@ -12,6 +12,8 @@ from tests.validation.services.rig.run import LATE_MS
 from tests.validation.services.scoring import Result, evaluate, highest_load_per_s, measured
 from tests.validation.services.systems import SYSTEMS
 
+pytestmark = pytest.mark.slow
+
 NAMES = [system.name for system in report.measured_systems()]
 PAGE = report.PAGE.read_text(encoding="utf-8").partition(report.HEADING)[2]
 REACHED_SHARE = 0.79

@@ -11,7 +11,7 @@ from django.core.files.base import ContentFile
 from simulator.runs import Mistake
 from simulator.web.accounts.class_list import read
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 ADA, JOSE = ["ada", "ada@example.org", "Ada", "Lovelace"], ["jose", "jose@example.org", "José", "Núñez"]
 ROWS = [["Username", "E-Mail", "First name", "Last name"], ADA, JOSE]
 

@@ -12,6 +12,8 @@ from hypothesis import strategies as st
 from simulator.web.accounts.class_list import parse
 from tests.fuzz import class_lists
 
+pytestmark = pytest.mark.slow
+
 EXAMPLES = [15, pytest.param(1000, marks=pytest.mark.proof)]
 HEADERS = [
     ("Username", "Email address", "First name", "Last name"),

@@ -11,7 +11,7 @@ from distviz import openid as environment
 from simulator.web.accounts import openid
 from tests.web.accounts.provider import Provider
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 ADA = {
     "sub": "1815",
     "email": "ada@example.org",

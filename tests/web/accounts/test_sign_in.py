@@ -14,7 +14,7 @@ from simulator.web.accounts import failures
 from simulator.web.accounts.links import link_for
 from tests.runs.conftest import valkey  # noqa: F401  a fixture
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 SEVERAL, CLASS = 3, 40
 
 

@@ -19,6 +19,8 @@ from simulator.systems.replicated_log.groups.assignors import (
     uniform,
 )
 
+pytestmark = pytest.mark.slow
+
 EVERY = {f"classic {name}": rule for name, rule in CLASSIC.items()} | {f"new {name}": rule for name, rule in NEW.items()}
 EVEN = {"round_robin": round_robin, "sticky": sticky, "uniform": uniform}
 STICKY = {"sticky": sticky, "uniform": uniform, "sticky_range": sticky_range}

@@ -17,6 +17,8 @@ from tests.systems.replicated_log.groups.faults import BUSY, ROUGH, is_at_rest
 from tests.systems.replicated_log.groups.running import NEW, PROTOCOLS, built, config, constant, consumers, go, group, measured
 from tests.systems.replicated_log.recounting import assert_conserved
 
+pytestmark = pytest.mark.slow
+
 SESSION_S, HEARTBEAT_S, STOP_S, SLACK_S = 6, 0.5, 4.2, 0.1
 STATIC = {"static_membership": True}
 every_protocol = pytest.mark.parametrize("protocol", PROTOCOLS)
