@@ -229,7 +229,7 @@ def test_a_crash_during_a_forced_write_loses_the_write_and_what_waited_for_it(ru
 def test_a_write_that_ends_together_with_an_older_one_is_not_undone_by_it(run, monkeypatch):
     """The disk becomes quick again, and in the very nanosecond in which the slow write ends comes another one."""
     monkeypatch.setattr(Peer, "on_ring_timeout", lambda node: node.do_keep(2))
-    run.cluster.nodes["peer-1"].kinds.timers.clear()  # it has looked up the other one
+    monkeypatch.setattr(run.cluster.nodes["peer-1"].kinds, "timers", {})  # handlers are cached across runs
     act(run, "slow_disk", "peer-1", fsync_ms=1)
     do(run, "peer-1", "remind", after_ms=1)
     do(run, "peer-1", "keep", value=1)
