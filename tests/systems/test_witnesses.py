@@ -47,6 +47,7 @@ def test_the_witness_violates_its_invariant_only_with_the_bug(system, setup):
 
 
 @every_witness
+@pytest.mark.slow
 def test_hunt_reports_witness_and_full_run_without_bug_has_no_violation(system, setup):
     seed = stored()[setup.name]["seed"]
     found = hunt(setup.scenario(setup.bug, seed), [seed], model=setup.invariant if setup.in_history else "")

@@ -1,0 +1,27 @@
+"""Where tests and their shared fixtures are."""
+
+import re
+
+import pytest
+
+from tests.test_tidy import ROOT, exempt
+
+pytestmark = pytest.mark.lint
+
+NOT_QUICK = re.compile(r"^pytestmark = .*mark\.(slow|proof|lint)", re.MULTILINE)
+TEST_IMPORT = re.compile(r"^ *from (tests[\w.]*?)(?:\.| import )(test_\w+)", re.MULTILINE)
+
+
+def test_every_package_and_system_has_a_file_of_quick_tests():
+    folders = [*ROOT.glob("tests/*/"), *ROOT.glob("tests/systems/*/")]
+    for folder in folders:
+        sources = [file.read_text(encoding="utf-8") for file in folder.rglob("test_*.py")]
+        assert not sources or not all(map(NOT_QUICK.search, sources)), folder
+
+
+def test_only_test_modules_of_the_first_release_are_imported():
+    imported = set()
+    for file in ROOT.glob("tests/**/*.py"):
+        for package, module in TEST_IMPORT.findall(file.read_text(encoding="utf-8")):
+            imported.add(f"{package.replace('.', '/')}/{module}.py")
+    assert imported - set(exempt()) == set()
