@@ -321,7 +321,8 @@ CALLED = {"djangorestframework": "rest_framework", "drf-spectacular": "drf_spect
           "import-linter": "importlinter", "python-json-logger": "pythonjsonlogger", "markdown-it-py": "markdown_it"}
 # Used without being named: redis-py takes hiredis up by itself; Django takes psycopg by DATABASE_URL.
 # Plugins of the tests act by being there. cryptography is listed only for its upper bound on Intel Macs.
-UNNAMED = {"hiredis", "psycopg", "pytest-django", "pytest-playwright", "pytest-xdist", "cryptography"}
+UNNAMED = {"pytest-split", "pytest-random-order",
+           "hiredis", "psycopg", "pytest-django", "pytest-playwright", "pytest-xdist", "cryptography"}
 
 
 @pytest.mark.parametrize(("listed", "under"), [("requirements.txt", ("simulator/", "distviz/")),
