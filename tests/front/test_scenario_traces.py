@@ -66,7 +66,7 @@ def check_legend(page, times_ns: list[int]) -> None:
 def check_log_legend(page, times_ns: list[int]) -> None:
     """On a desktop, the legend is one short line."""
     for at_ns in times_ns:
-        legend = log_picture.draw_log(page, at_ns / S)["legend"]
+        legend = log_picture.draw_log(page, at_ns / S, actor_picture.DESK)["legend"]
         assert 0 < len(legend) <= LONGEST_LEGEND and legend[-1]["top"] < legend[0]["bottom"], [item["text"] for item in legend]
 
 
