@@ -1,5 +1,6 @@
 """The limits of a job, how the operating system enforces them, and the messages that report them."""
 
+import os
 import resource
 import subprocess
 import sys
@@ -63,7 +64,9 @@ def limit_memory(memory_mb: int, start: Usage) -> None:
     """
     if sys.platform != "linux":
         return
-    limit = start.mapped + max(memory_mb * MB - start.resident, LEAST_HEADROOM)
+    now = usage(os.getpid())
+    libraries = now.resident - now.private  # an earlier job may have loaded more, and RLIMIT_DATA does not count their code
+    limit = start.mapped + max(memory_mb * MB - start.private - libraries, LEAST_HEADROOM)
     _soft, hard = resource.getrlimit(resource.RLIMIT_DATA)
     resource.setrlimit(resource.RLIMIT_DATA, (limit if hard == resource.RLIM_INFINITY else min(limit, hard), hard))
 

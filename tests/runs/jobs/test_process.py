@@ -82,6 +82,16 @@ def test_kernel_enforces_memory_limit_on_small_allocations(started, monkeypatch)
 
 
 @pytest.mark.proof
+def test_libraries_of_earlier_jobs_count_against_the_memory_limit(started, tmp_path):
+    (tmp_path / "library").write_bytes(bytes(150 * limits.MB))
+    run(started, work.allocate, 1)
+    within = Limits(limits.usage(started.pid).resident // limits.MB + 300, 60)
+    run(started, work.map_file, tmp_path / "library", within=within)
+    with pytest.raises(OutOfMemory):
+        run(started, work.allocate, 200, within=within)
+
+
+@pytest.mark.proof
 def test_the_parent_enforces_the_memory_limit_where_the_kernel_does_not(started):
     with pytest.raises(OutOfMemory):
         run(started, work.grow_without_rlimit, within=Limits(300, 60))

@@ -1,6 +1,7 @@
 """Functions for job processes to run."""
 
 import ctypes
+import mmap
 import os
 import signal
 from itertools import count
@@ -18,6 +19,12 @@ def allocate(mb):
     """Allocate and keep `mb` MB of resident memory."""
     KEPT.append(np.ones(mb * MB, np.uint8))
     return os.getpid()
+
+
+def map_file(path):
+    """Keep a file resident, like the code of a library."""
+    with open(path, "rb") as file:
+        KEPT.append(mmap.mmap(file.fileno(), 0, mmap.MAP_SHARED | mmap.MAP_POPULATE, mmap.PROT_READ))
 
 
 def grow():
