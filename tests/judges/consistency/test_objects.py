@@ -38,9 +38,6 @@ def test_verdict_matches_brute_force_oracle(kind, tried):
         assert verdict(made).verdict == YES[explained(made)], seed
 
 
-@pytest.mark.proof_rows(
-    "Queue-seeds 0-1499", "QueueThatRepeats-seeds 0-1499", "OvertakingSeenEmpty-seeds 0-1499", "OvertakingValues-seeds 0-1499"
-)
 @tried
 @pytest.mark.parametrize("kind", [objects.Queue, objects.QueueThatRepeats, objects.OvertakingSeenEmpty, objects.OvertakingValues])
 def test_unordered_queue_verdict_matches_oracle(kind, tried):
