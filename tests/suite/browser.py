@@ -1,6 +1,7 @@
 """A pytest plugin that launches the machine's Chromium, and keeps Playwright from disturbing other tests."""
 
 import asyncio
+import os
 from functools import partial
 
 import pytest
@@ -37,6 +38,13 @@ def browser(launch_browser):
         give_up(chromium.SENTENCE)
     yield launched
     launched.close()
+
+
+@pytest.fixture(scope="session")
+def django_db_setup(django_db_setup):
+    """Let the test database be dropped while Playwright's event loop is still registered."""
+    yield
+    os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"] = "1"
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
