@@ -7,6 +7,8 @@ from simulator.engine.clock import MS
 from simulator.engine.rows import CANCELLED, DELIVERED, DOWN, IN_FLIGHT
 from tests.tools.toys import Peer, act, after, do, fates, heard_by, start, tell, told
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def run():

@@ -2,6 +2,8 @@
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 SEGMENT = """
 (number, latencies_ms, {slots = [1, 1], busy = [1, 0], state = "up"} = {}) => {
   const from_ns = number * 1e9;

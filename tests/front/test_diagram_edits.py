@@ -9,6 +9,8 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.play import prepare
 from simulator.systems.architecture.options.threats import Threats
 
+pytestmark = pytest.mark.slow
+
 SMALL = {
     "parts": [
         {"kind": "clients", "name": "people", "asks": [{"part": "door", "endpoint": "buy"}]},

@@ -10,6 +10,8 @@ from tests.front import experiments as made
 from tests.front import pages
 from tests.front.site import Answer, told
 
+pytestmark = pytest.mark.slow
+
 URL = f"/api/experiments/{made.ID}/"
 PROPOSAL = {"axes": [], "sizing_axes": [], "pace": {"start_s": 1, "replication_s": 0.01, "request_s": 1e-6}, "seeds": 10, "first_seed": 1, "duration_s": 60, "sizing": None, "budget": {"cells": 1000, "replications": 2000, "requests": 100_000_000}}
 

@@ -13,6 +13,8 @@ from tests.released.exit_codes import exit_code
 from tests.released.help_texts import command_of, help_text, listed_commands, lost_arguments
 from tests.released.release import HERE
 
+pytestmark = pytest.mark.slow
+
 LINES = [
     "hunt store-sequential --seeds 20 --model linearizable",
     "judge history.edn",

@@ -11,6 +11,8 @@ from tests.released.conftest import WITH_ONE_ARCHIVE, copies
 from tests.released.fields import lost
 from tests.released.offered_names import OFFERED
 
+pytestmark = pytest.mark.slow
+
 ADDED_IN_FCCDE2F = {
     "simulator.engine.log": "Log",
     "simulator.parts.balancing.distinct": "another",

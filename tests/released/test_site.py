@@ -3,8 +3,12 @@
 import json
 import shutil
 
+import pytest
+
 from simulator.web.course.site import Site
 from tests.released.conftest import copies
+
+pytestmark = pytest.mark.slow
 
 
 @copies(since="6212eb7e", large=False)

@@ -20,6 +20,8 @@ from tests.web.conftest import client_of, no_broker, visitor, who_of  # noqa: F4
 from tests.web.program_runs import imported, post  # noqa: F401
 from tests.web.test_hunts import finish, steps  # noqa: F401
 
+pytestmark = pytest.mark.slow
+
 KINDS = {
     "register": [("write", 1), ("read", None), ("cas", [1, 2])],
     "text": [("write", "a"), ("append", "b")],

@@ -18,6 +18,8 @@ from simulator.runs.runs import worker as run_worker
 from tests.runs.conftest import CRASH
 from tests.runs.playing import Playing
 
+pytestmark = pytest.mark.slow
+
 S = 1_000_000_000
 RESTART = {"kind": "restart", "target": "server-1"}
 

@@ -16,7 +16,7 @@ from simulator.scenarios.experiments import replication
 from simulator.scenarios.play import simulate
 from tests.scenarios.experiments import grid, sized
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 DOCUMENT = {
     "format": "distviz-scenario/1", "system": "load_balancer", "title": "Four servers", "duration_s": 5, "seed": 7,
     "config": {"arrivals": {"law": "poisson", "rate_per_s": 300}, "service": {"law": "exponential", "mean_ms": 10}, "servers": [{"count": 4}]},

@@ -12,6 +12,8 @@ from simulator.runs.runs import worker as run_worker
 from tests.runs.conftest import CRASH, DOCUMENT
 from tests.runs.playing import Playing
 
+pytestmark = pytest.mark.slow
+
 S = 1_000_000_000
 MAPPING = {"format": "csv", "time": "time", "demand": "work", "demand_factor": 0.02}
 LOG = b"time,work\n0.0,1\n1.5,2\n2.0,3\n"

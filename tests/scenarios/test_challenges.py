@@ -21,6 +21,8 @@ from simulator.scenarios.document import parse as parse_scenario
 from simulator.scenarios.mistake import Mistake
 from tests.builtin import systems
 
+pytestmark = pytest.mark.slow
+
 S = 10**9
 RAFT = {"format": "distviz-scenario/1", "system": "raft", "duration_s": 6, "config": {"faulty": "reads_without_asking"}}
 TRAFFIC = {"format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 6, "config": {"servers": [{"count": 4}]}}

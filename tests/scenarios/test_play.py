@@ -13,6 +13,8 @@ from simulator.scenarios.play import act, prepare, simulate
 from tests.builtin import builtin, systems
 from tests.quick import outcome
 
+pytestmark = pytest.mark.slow
+
 S = 1_000_000_000
 BASE = {"format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 2,
         "config": {"arrivals": {"law": "poisson", "rate_per_s": 200}, "servers": [{"count": 4}]}}

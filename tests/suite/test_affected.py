@@ -9,6 +9,8 @@ from tests.suite.affected import EVERYTHING, RULES, affected, matches
 from tests.suite.changes import Changes
 from tests.suite.importers import Importers
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).resolve().parents[2]
 importers = cache(Importers)
 

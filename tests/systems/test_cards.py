@@ -7,6 +7,8 @@ from simulator.engine.plain import plain
 from simulator.standalone.systems import systems
 from tests.systems.systems import ACTORS, configs, start
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("key", ACTORS)
 def test_declared_fields_are_serialized_and_exist(key):

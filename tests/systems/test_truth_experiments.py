@@ -16,6 +16,8 @@ from simulator.scenarios.experiments.replication import least_warm_up, pilot, re
 from tests.scenarios.experiments import grid, measured
 from tests.systems.truth import Truth, config, mm1_quantile, passes, scenario
 
+pytestmark = pytest.mark.slow
+
 TEN = 10
 TWO_DIFFERENT = {"name": "power_of_two", "choices": 2, "replacement": False}
 ORDER = ({"name": "least_work_left"}, {"name": "least_connections", "tie": "random"}, {"name": "join_idle_queue"}, TWO_DIFFERENT,

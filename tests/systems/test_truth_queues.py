@@ -16,6 +16,8 @@ from tests.systems.truth import (
     passes, pollaczek_khinchine, rejected, replications, scenario, warm_up,
 )
 
+pytestmark = pytest.mark.slow
+
 MEAN, P50, P99 = latency("mean"), latency("p50"), latency("p99")
 ONE = [{"count": 1}]
 DETERMINISTIC = {"law": "deterministic", "mean_ms": 1000}

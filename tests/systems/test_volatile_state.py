@@ -7,6 +7,8 @@ from simulator.systems.replicated_log.broker.state import BrokerState
 from tests.systems.systems import ACTORS, configs, roles, start
 from tests.tools.volatile import own_slots, surviving_slots
 
+pytestmark = pytest.mark.slow
+
 KEPT = {
     "edge": {
         "MqttEndpoint": {

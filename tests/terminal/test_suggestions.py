@@ -10,6 +10,8 @@ from simulator.scenarios.files import builtin_files
 from simulator.scenarios.spelling import similar
 from tests.terminal.screens import piped
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     ("scenario", "key", "value", "meant"),

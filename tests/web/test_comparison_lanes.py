@@ -5,7 +5,7 @@ from django.test import Client
 
 from simulator.runs.models import Comparison
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 DOCUMENT = {
     "format": "distviz-scenario/1",

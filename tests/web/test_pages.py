@@ -11,7 +11,7 @@ from simulator.runs import service
 from simulator.runs.models import Run, State
 from tests.web.conftest import DOCUMENT, who_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 def data_of(answer) -> dict:

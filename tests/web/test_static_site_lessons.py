@@ -11,6 +11,8 @@ from simulator.standalone.lessons import library
 from simulator.web.course.site import Site
 from tests.lessons.fixture import CHAPTER, CHINESE, TEXT, write_lesson
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.proof
 def test_a_lesson_has_its_runs_and_stages_in_both_languages(custom_lesson, tmp_path):

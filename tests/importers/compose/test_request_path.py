@@ -5,6 +5,8 @@ import pytest
 from tests.importers.compose.diagrams import Imported, calls, compose
 from tests.importers.logs.reading import shared
 
+pytestmark = pytest.mark.slow
+
 DB = "db: {image: postgres}"
 SHOP = "shop: {image: shop, ports: ['80:80'], depends_on: [db]}"
 
@@ -182,7 +184,6 @@ DEMANDING = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.proof_rows("layers", "opentelemetry-demo-shop.yaml")
 @pytest.mark.parametrize(
     "case", [*DEMANDING, "hotel-reservation.yml", "opentelemetry-demo-shop.yaml", "social-network.yml", "voting-app.yml"]

@@ -10,6 +10,8 @@ from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.requests import Requests
 from tests.importers.logs.reading import read, read_case, shared
 
+pytestmark = pytest.mark.slow
+
 SAMPLES = {
     "apache-combined.log": "combined",
     "apache-fullcombined-microseconds.log": "apache",

@@ -6,6 +6,8 @@ import pytest
 
 from simulator.importers import logs, proxies
 
+pytestmark = pytest.mark.slow
+
 NGINX = """http { upstream api { server 10.0.1.1; server 10.0.1.2:80; } upstream img { server 10.0.2.1; server 10.0.2.9:81 backup; }
 server { location / { proxy_pass http://api; } location /img { proxy_pass http://img; } } }"""
 HAPROXY = "backend api\n  server s1 10.0.1.1:80\n  server s2 10.0.1.2:80\nbackend img\n  server s1 10.0.2.1:80\n"

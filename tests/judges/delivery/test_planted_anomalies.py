@@ -6,6 +6,8 @@ from simulator.judges.delivery.judging import affected_sends, judge
 from tests.judges.delivery import kafka
 from tests.proof import seeds
 
+pytestmark = pytest.mark.slow
+
 LOST = {"exactly_once": "lost-write", "at_least_once": "lost-write"}
 EXPECTED = {
     kafka.overwritten: LOST | {"one_log": "inconsistent-offsets"},

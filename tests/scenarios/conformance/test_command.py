@@ -12,6 +12,8 @@ from tests.scenarios.conformance.lease_lock import CORRECT, SCENARIO, at_top, ch
 from tests.terminal import processes
 from tests.terminal.screens import ESCAPE, Terminal, flat, piped
 
+pytestmark = pytest.mark.slow
+
 RANDOM = changed(at_top("import random") | on_write("random.random()"))
 RANDOM_LINE = RANDOM.splitlines().index("        random.random()") + 1
 UNFENCED = changed({"m.token < self.highest and": "False and"})

@@ -4,6 +4,8 @@ import pytest
 
 from tests.systems.architecture.diagrams import at_rate, built, chain, clients, constant, go, service
 
+pytestmark = pytest.mark.slow
+
 LONG = constant(500)
 BACKENDS = {
     "service": service("back", LONG),

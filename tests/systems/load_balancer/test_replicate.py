@@ -14,6 +14,8 @@ from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.replicate import replicate
 from simulator.systems.load_balancer.simulation import LoadBalancer
 
+pytestmark = pytest.mark.slow
+
 CONFIGS = {
     "plain": {},
     "pool and heap must grow": {"arrivals": {"law": "poisson", "rate_per_s": 4000}, "retries": {"retries": 2, "try_timeout_ms": 20}},

@@ -18,6 +18,8 @@ from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.layout import empty_strategy_memory
 from tests.systems.load_balancer.twins import balancer, do, requests
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).resolve().parents[3]
 
 

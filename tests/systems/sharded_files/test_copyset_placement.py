@@ -9,6 +9,8 @@ import pytest
 from simulator.systems.sharded_files.hdfs.preload import Preload
 from tests.systems.sharded_files.running import breaches, built, played
 
+pytestmark = pytest.mark.slow
+
 NODES, R, BLOCKS = 30, 3, 3000
 TRIPLES = np.array(list(combinations(range(NODES), R)))
 

@@ -7,6 +7,8 @@ from simulator.engine.simulation import plan
 from simulator.scenarios.library import builtin
 from tests.systems.sharded_files.running import FACTS, breaches, built, metrics
 
+pytestmark = pytest.mark.slow
+
 
 class Story:
     """A built-in scenario on its way, with something else in its Config."""
