@@ -28,6 +28,16 @@ def soak_seeds(count: int, pieces: int = 1) -> list:
     return _split(count, SOAK_SEED, pieces, "fresh seeds", pytest.mark.soak)
 
 
+def fixed_soak_seeds(count: int, first: int = 1, pieces: int = 1) -> list:
+    """The same with fixed seeds, for assertions that a rare seed may fail: a tolerance, a deadline or a coverage check."""
+    return _split(count, first, pieces, "fixed seeds", pytest.mark.soak)
+
+
+def single_seeds(count: int, soak: int) -> list:
+    """Parameter values: each seed from 1 to `count`, and the further ones up to `soak` marked for the soak."""
+    return [pytest.param(seed, marks=pytest.mark.soak if seed > count else ()) for seed in range(1, soak + 1)]
+
+
 def _split(count: int, first: int, pieces: int, label: str, mark: pytest.MarkDecorator) -> list:
     bounds = [first + count * piece // pieces for piece in range(pieces + 1)]
     parts = [range(start, stop) for start, stop in pairwise(bounds)]

@@ -30,7 +30,7 @@ def quick(monkeypatch):
 @pytest.fixture(autouse=True)
 def at_once(monkeypatch):
     """Run on_commit callbacks immediately, because each test is a single transaction."""
-    monkeypatch.setattr(transaction, "on_commit", lambda deed: deed())
+    monkeypatch.setattr(transaction, "on_commit", lambda callback: callback())
 
 
 def work(queued: list) -> None:

@@ -50,8 +50,8 @@ def _playwrights() -> str | None:
 def get(system: bool) -> str | None:
     """Download Playwright's Chromium into the user's cache; its path, or None. system: root may fall back to apt-get."""
     print("Downloading Chromium for the browser tests ...", flush=True)
-    if _succeeds(sys.executable, "-m", "playwright", "install", "--no-shell", "chromium") and find():
-        return find()
+    if _succeeds(sys.executable, "-m", "playwright", "install", "--no-shell", "chromium") and (path := find()):
+        return path
     if system and os.geteuid() == 0 and shutil.which("apt-get"):
         print("Playwright could not install Chromium; trying apt-get ...", flush=True)
         subprocess.run(["apt-get", "update", "-qq"])

@@ -7,9 +7,8 @@ import pytest
 
 from simulator.importers.logs.work import work_of
 from simulator.scenarios.recordings.demand import Shape
-from tests.fixed_seeds import fixed_soak_seeds
 from tests.importers.logs.played import MS, played
-from tests.proof import proof_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds
 
 
 def dealt(truth, seed=1):

@@ -6,10 +6,9 @@ import pytest
 
 from simulator.judges.consistency.history import History, Operation
 from simulator.judges.consistency.judging import judge
-from tests.fixed_seeds import fixed_soak_seeds
 from tests.judges.consistency import objects
 from tests.judges.consistency.objects import explained, history
-from tests.proof import seeds
+from tests.proof import fixed_soak_seeds, seeds
 
 pytestmark = pytest.mark.slow
 

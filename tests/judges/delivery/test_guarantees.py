@@ -7,9 +7,8 @@ import pytest
 from simulator.judges.consistency.reading import read
 from simulator.judges.delivery.judging import GUARANTEES, judge, lost
 from simulator.judges.telling import jepsen
-from tests.fixed_seeds import fixed_soak_seeds
 from tests.judges.delivery import logs
-from tests.proof import seeds
+from tests.proof import fixed_soak_seeds, seeds
 
 BROKEN = {
     logs.Loses: ("one_log", {"inconsistent-offsets"}),

@@ -4,8 +4,7 @@ anything else.
 
 import pytest
 
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.architecture.diagrams import built, go
 from tests.systems.architecture.random_trees import RATE, SECONDS, diagram
 

@@ -9,7 +9,7 @@ from statistics import fmean, stdev
 
 import pytest
 
-from tests.fixed_seeds import single_seeds
+from tests.proof import single_seeds
 from tests.systems.architecture.diagrams import at_rate, chain, clients, constant, link, service
 from tests.systems.architecture.differential import figures
 

@@ -7,8 +7,7 @@ import pytest
 from simulator.engine.clock import S
 from simulator.scenarios.mistake import Mistake
 from simulator.systems.architecture.kernel.enums import NodeState, Stage
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import seeds, soak_seeds
+from tests.proof import fixed_soak_seeds, seeds, soak_seeds
 from tests.systems.architecture.connection_pools import READ, shop
 from tests.systems.architecture.deterministic import app, call, db, pause
 from tests.systems.architecture.diagrams import ROUGH, built, go, pooled

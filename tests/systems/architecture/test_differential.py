@@ -8,8 +8,7 @@ from math import inf
 
 import pytest
 
-from tests.fixed_seeds import fixed_soak_seeds, single_seeds
-from tests.proof import proof_seeds, seeds
+from tests.proof import fixed_soak_seeds, proof_seeds, seeds, single_seeds
 from tests.systems.architecture.differential import exact_differences, statistical_differences
 from tests.systems.architecture.random_diagrams import diagram, diagram_with_limits
 from tests.systems.architecture.simpy_limits import LimitsModel

@@ -6,8 +6,7 @@ import re
 import pytest
 
 from simulator.systems.architecture.bottlenecks.bottleneck import RESOURCES
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds, seeds
+from tests.proof import fixed_soak_seeds, proof_seeds, seeds
 from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, constant, go, link, service, shop
 from tests.systems.architecture.overloads import function, queue, summary, waits
 from tests.systems.architecture.random_trees import diagram

@@ -9,8 +9,7 @@ from simulator.engine.clock import S
 from simulator.engine.replication import Order
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.probe import Probe
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link
 
 RATE, SECONDS = 100, 60

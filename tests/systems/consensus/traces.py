@@ -10,8 +10,7 @@ from simulator.engine.rows import FATES
 from simulator.engine.tracing.field_diff import whole_changes
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds
 
 FAULTS = ["crash", "pause", "partition", "cut", "delay_link", "lose", "duplicate_link", "skew", "slow_disk"]
 NEMESIS = {"rate_per_s": 6, "mean_duration_ms": 300, "until_share": 0.9713, "spare": "nobody", "faults": FAULTS}

@@ -11,8 +11,7 @@ from simulator.scenarios.play import prepare
 from simulator.systems.edge import losses
 from simulator.systems.edge.observer import Observer
 from simulator.systems.edge.outcomes import DROP_CAUSES, Leg
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.edge.running import UPDATE, document, drawn, laid, numbers
 
 pytestmark = pytest.mark.slow

@@ -13,8 +13,7 @@ from simulator.engine.nemesis import PALETTE
 from simulator.engine.rows import WAITING
 from simulator.scenarios.play import prepare
 from simulator.systems.edge.mqtt import elision, pings
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.edge.running import document, laid
 
 FAULTS = [fault for fault in PALETTE if fault != "crash_at"]

@@ -9,8 +9,7 @@ from simulator.engine.chronicle import Chronicle
 from simulator.engine.clock import MS, S
 from simulator.scenarios.play import prepare
 from simulator.systems.edge import observer, outcomes
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.edge.running import document, laid, numbers, rough
 
 DEVICES, EACH, DURATION_S = 4, 12, 20

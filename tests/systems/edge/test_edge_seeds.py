@@ -4,8 +4,7 @@ import pytest
 
 from simulator.engine.nemesis import PALETTE
 from simulator.scenarios.play import prepare
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds, seeds
+from tests.proof import fixed_soak_seeds, proof_seeds, seeds
 from tests.systems.edge.running import UPDATE, document, drawn, laid, numbers, rough
 
 

@@ -8,8 +8,7 @@ from simulator.engine.chronicle import Chronicle
 from simulator.engine.clock import S
 from simulator.scenarios.play import prepare
 from simulator.systems.federated_learning import measures, privacy
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.federated_learning.learning import SMALL, document
 
 ROUGH = SMALL | {

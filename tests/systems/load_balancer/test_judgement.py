@@ -9,8 +9,7 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.play import prepare
 from simulator.scenarios.recordings.recording import Recording
 from simulator.systems.load_balancer import queues, sample_rows
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds, seeds
+from tests.proof import fixed_soak_seeds, proof_seeds, seeds
 from tests.quick import outcome
 from tests.systems.truth import config, scenario
 

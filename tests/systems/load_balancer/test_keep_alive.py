@@ -10,8 +10,7 @@ from simulator.engine.clock import MS, S
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.ignored import KEEP_ALIVE, ignored_settings
 from simulator.systems.load_balancer.layout import RESET, ROW
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import seeds
+from tests.proof import fixed_soak_seeds, seeds
 from tests.systems.load_balancer.drawn import drawn_proxy
 from tests.systems.load_balancer.twins import STRATEGIES, Recording, balancer, compare, do, drawn_actions, drawn_options
 

@@ -7,8 +7,7 @@ import pytest
 
 from simulator.engine.action import Action
 from simulator.engine.clock import MS, S
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds, soak_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds, soak_seeds
 from tests.systems.load_balancer.twins import (
     ARRIVALS, CACHES, DELAYS, FRONTS, Recording, SERVICES, STRATEGIES, balancer, compare, do, drawn_actions, drawn_options,
 )

@@ -13,8 +13,7 @@ from simulator.scenarios.hunts.search import with_nemesis
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from simulator.systems.map_reduce import batched_shuffle, elision, heartbeats
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds, seeds
+from tests.proof import fixed_soak_seeds, proof_seeds, seeds
 from tests.systems.map_reduce.running import AT_ONCE, QUICK, S, document, rough
 
 pytestmark = pytest.mark.slow

@@ -3,8 +3,7 @@
 import pytest
 
 from simulator.engine.system import registered
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds, seeds
+from tests.proof import fixed_soak_seeds, proof_seeds, seeds
 from tests.systems.paxos.test_paxos_nemesis import EVERYTHING
 from tests.systems.paxos.trying import hunt
 

@@ -3,8 +3,7 @@
 import pytest
 
 from simulator.engine.system import registered
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.paxos.trying import hunt
 
 RESTLESS = {"proposers": 3, "clients": 3, "client_gap_ms": 20, "retry_ms": 60, "backoff_ms": 40, "ask_ms": 200}

@@ -4,8 +4,7 @@ import pytest
 
 from simulator.engine.clock import S
 from simulator.engine.system import registered
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds, soak_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds, soak_seeds
 from tests.systems.raft.bench import built
 from tests.systems.raft.hunting import RIGHT, TWINS
 

@@ -8,8 +8,7 @@ from simulator.scenarios.document import with_config
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from simulator.systems.replicated_log import elision
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import seeds
+from tests.proof import fixed_soak_seeds, seeds
 from tests.systems.replicated_log.logs import RESTLESS, SAFE, TRANSACTIONS, changed, scenario
 
 pytestmark = pytest.mark.slow

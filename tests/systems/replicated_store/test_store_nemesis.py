@@ -8,8 +8,7 @@ from simulator.engine.clock import MS, S
 from simulator.engine.totals import totals
 from simulator.judges.consistency.verdict import MODELS
 from simulator.systems.replicated_store.history import divergent
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds, seeds
+from tests.proof import fixed_soak_seeds, proof_seeds, seeds
 from tests.systems.replicated_store.stores import DESIGNS, FACTS, ONE_ANSWER, ROUGH, STRONG, breaches, built, ran, rough, verdicts
 
 pytestmark = pytest.mark.slow

@@ -11,8 +11,7 @@ from simulator.systems.sharded_files.gfs.measures import master, replicas, state
 from simulator.systems.sharded_files.gfs.messages import Chunk, FindChunks, Piece
 from simulator.systems.sharded_files.gfs.regions import DEFINED, INCONSISTENT, PADDING, UNDEFINED, mingled_writes, regions
 from simulator.systems.sharded_files.gfs.space import Entry, Space, applied, replayed
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.quick import outcome
 from tests.systems.sharded_files.running import breaches, built, metrics, played
 

@@ -2,8 +2,7 @@
 
 import pytest
 
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds, soak_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds, soak_seeds
 from tests.systems.sharded_files.short_runs import hunt, options
 
 pytestmark = pytest.mark.slow

@@ -5,7 +5,7 @@ from collections import Counter
 import pytest
 
 from simulator.systems.sharded_files.hdfs.client import HdfsClient
-from tests.fixed_seeds import single_seeds
+from tests.proof import single_seeds
 from tests.systems.sharded_files.faulty_runs import DESIGNS, NEMESIS, READS_ONLY, S, document
 from tests.systems.trace_replay import Replay
 

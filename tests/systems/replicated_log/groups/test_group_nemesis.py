@@ -2,8 +2,7 @@
 
 import pytest
 
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.replicated_log.groups.faults import BUSY, ROUGH, is_at_rest
 from tests.systems.replicated_log.groups.running import PROTOCOLS, built, config, go
 from tests.systems.replicated_log.recounting import assert_conserved

@@ -11,8 +11,7 @@ from simulator.systems.replicated_log.groups import classic_protocol, static_mem
 from simulator.systems.replicated_log.groups import messages as api
 from simulator.systems.replicated_log.groups.assignors import Subscription
 from simulator.systems.replicated_log.groups.coordination import Settings
-from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import proof_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.replicated_log.groups.faults import BUSY, ROUGH, is_at_rest
 from tests.systems.replicated_log.groups.running import NEW, PROTOCOLS, built, config, constant, consumers, go, group, measured
 from tests.systems.replicated_log.recounting import assert_conserved
