@@ -53,7 +53,17 @@ EXPECTED: dict[str, tuple[set[str], str]] = {
 }
 """Scenario -> (invariants, reason)."""
 
+POSSIBLE: dict[str, tuple[set[str], str]] = {
+    "paxos-lost-disk": ({"promise_kept"}, "The acceptor also loses its promises, so it may accept a lower ballot."),
+}
+"""The same for further violations that need another seed or more faults."""
+
 
 def expected(key: str) -> set[str]:
     """The invariants that this scenario is meant to violate."""
     return EXPECTED[key][0] if key in EXPECTED else set()
+
+
+def list_possible(key: str) -> set[str]:
+    """The invariants that this scenario may violate under any seed, also with a nemesis."""
+    return expected(key) | (POSSIBLE[key][0] if key in POSSIBLE else set())

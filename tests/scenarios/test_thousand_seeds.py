@@ -12,11 +12,12 @@ from functools import cache
 import pytest
 
 from simulator.engine.system import registered
+from simulator.scenarios.document import parse
 from simulator.scenarios.hunts.search import expected_events, with_nemesis
 from tests.builtin import builtin, systems
 from tests.proof import soak_seeds
 from tests.quick import played
-from tests.scenarios.expected_violations import expected
+from tests.scenarios.expected_violations import list_possible
 from tests.scenarios.seed_shares import SEEDS, WEIGHTS, schedule
 
 pytestmark = pytest.mark.slow
@@ -49,7 +50,7 @@ def check(key: str, seed: int, nemesis: bool = False) -> None:
     document = builtin()[key]
     playing = played(with_nemesis(document) if nemesis else document, seed)
     if document.system in PROTOCOLS:
-        assert set(playing.breaches) <= expected(key), (key, seed)
+        assert set(playing.breaches) <= list_possible(key), (key, seed)
     else:
         summary, in_flight = playing.summary(), int(playing._simulation.cells["in_system"])
         unfinished = summary["sent"] - summary["ok"] - summary["failed"]
@@ -96,6 +97,15 @@ def test_a_short_hunt_finds_only_what_is_declared(system):
     for key in correct(system)[:2]:
         for seed in range(1, 6 if system in QUICK else 3):
             check(key, seed, nemesis=True)
+
+
+@pytest.mark.parametrize("seed", [751364770, 751364887, 751365293, 751365383])
+def test_a_promise_is_broken_only_because_the_disk_is_lost(seed):
+    wiped = with_nemesis(builtin()["paxos-lost-disk"])
+    intact = wiped.document()
+    intact["actions"] = [action | {"kind": action["kind"].removesuffix("_wiped")} for action in intact["actions"]]
+    assert "promise_kept" in played(wiped, seed).breaches
+    assert not played(parse(intact), seed).breaches
 
 
 @pytest.mark.parametrize("system", systems())
