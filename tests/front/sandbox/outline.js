@@ -5,7 +5,7 @@ import { checkText, clip, round, stable } from "./text.js";
 const REGIONS = "dialog, aside, [role=tabpanel], .stage-head, .verdict-strip, .transport, .menu, .toasts";
 const UNSEEN = "script, noscript, link, canvas, input, textarea, [hidden]";
 const CONTROLS = new Set(["a", "button", "summary", "select"]);
-const STATES = /^(aria-(?!hidden|controls|describedby|labelledby|live|relevant|haspopup|keyshortcuts)|(title|href|disabled|open|inert|readonly|required|placeholder|min|max)$)/;
+const STATES = /^(aria-(?!hidden|controls|describedby|labelledby|relevant|haspopup|keyshortcuts)|(role|tabindex|title|href|disabled|open|inert|readonly|required|placeholder|min|max)$)/;
 const COORDINATES = /^([cr]?[xy][12]?|r|width|height|d|points)$/;
 const ICONS = "svg.icon, :is(a, button, label, th) svg";
 const PLAIN_CLASSES = /^(small|quiet|icon|stack|view-.*)$/;

@@ -37,13 +37,13 @@ export function seek(t_s) {
   return step(`seek ${t_s} s`, () => desk.seek(t_s * 1e9));
 }
 
-/** Looks at `count` moments of the whole run, then returns. */
+/** Looks at `count` moments of the whole run, at a late one in full, then returns. */
 export async function scan(count) {
   const before_ns = desk.cursor.peek();
   for (let index = 0; index <= count; index += 1) {
     desk.seek(desk.duration_ns * (index / count) ** 1.3);
     await pass(1, 16);
-    look(`${round(desk.cursor.peek() / 1e9, 2)} s`);
+    look(`${round(desk.cursor.peek() / 1e9, 2)} s`, index === count - 2);
   }
   await step(`scan ${count} moments`, () => desk.seek(before_ns));
 }

@@ -31,14 +31,14 @@ export function isNovel(text) {
   return addNew(`like ${patternOf(text)}`);
 }
 
-/** Takes in the present state of the page. A step may look several times, and names each `moment`. */
-export function look(moment) {
+/** Takes in the present state of the page. A step may look several times, and names each `moment`. `whole`: with all marks and new numbers. */
+export function look(moment, whole = false) {
   const start = step.length;
   const now = outlinePage();
-  for (const [name, outline] of now) include(name, describeChange(regions.get(name) ?? [], outline, moment === END));
+  for (const [name, outline] of now) include(name, describeChange(regions.get(name) ?? [], outline, moment === END, whole));
   include("closed", [...regions.keys()].filter((name) => !now.has(name)));
   regions = now;
-  for (const context of drawnOn) includeCanvas(context);
+  for (const context of drawnOn) includeCanvas(context, whole);
   drawnOn.clear();
   const needsName = moment !== END || step.some((line) => line.startsWith("  @"));
   if (needsName && step.length > start) step.splice(start, 0, `  @ ${moment}`);
@@ -66,10 +66,10 @@ function addNew(key) {
 }
 
 /** Novel lines in full, and lines with new numbers in brief. At the end of a step also those that are back or gone. */
-function describeChange(before, after, isEnd) {
+function describeChange(before, after, isEnd, whole) {
   const added = subtract(after, before);
   const unseen = added.filter(addNew);
-  const novel = unseen.filter(isNovel);
+  const novel = unseen.filter((line) => isNovel(line) || whole);
   const renumbered = subtract(unseen, novel);
   const change = novel.map((line) => `+ ${line}`);
   if (renumbered.length) change.push(`~ ${listFirst(renumbered, isEnd ? 4 : 2, 70)}`);
@@ -93,11 +93,11 @@ function subtract(texts, others) {
 }
 
 /** The whole frame when a canvas first has a size, and later the groups of marks that show something new. */
-function includeCanvas({ canvas, marks }) {
+function includeCanvas({ canvas, marks }, whole) {
   const name = (canvas.closest("[class]:not(canvas)")?.classList[0] ?? "gone").replace("-canvas", "");
   const size = `${canvas.width / devicePixelRatio}x${canvas.height / devicePixelRatio}`;
   const sizes = canvasSizes.get(canvas) ?? new Set();
-  const groups = describeMarks(marks, (key) => addNew(`${name} ${key}`) || !sizes.has(size));
+  const groups = describeMarks(marks, (key) => addNew(`${name} ${key}`) || whole || !sizes.has(size));
   const textChange = describeTextChange(canvas, marks);
   if (marks.length) canvasSizes.set(canvas, sizes.add(size));
   include(`canvas ${name} ${size}`, [...groups, ...textChange]);
