@@ -43,7 +43,7 @@ def test_secrets_are_readable_by_their_owner_alone(own):
     assert (own.var / "secret_key").stat().st_mode & 0o077 == 0
 
 
-@pytest.mark.parametrize("name", [*(pytest.param(name, marks=pytest.mark.proof) for name in ("web", "worker", "valkey")), "reconciler"])
+@pytest.mark.parametrize("name", ["web", "worker", "valkey", "reconciler"])
 def test_a_child_that_dies_is_started_again_with_a_line_in_the_log(own, name):
     wait_until(lambda: own.pids().get(name), what=f"{name} to run")
     before = own.pids()[name]

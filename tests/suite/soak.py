@@ -25,7 +25,7 @@ def pytest_report_header() -> list[str]:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo) -> Generator[None, pytest.TestReport, pytest.TestReport]:
-    """Note the seed at which a test failed: the outermost variable of that name."""
+    """Note the seed that a test had reached: the outermost variable of that name. After a loop, that is its last one."""
     report = yield
     if call.excinfo and item.get_closest_marker("soak"):
         values = (frame.f_locals.get("seed") for frame, _line in traceback.walk_tb(call.excinfo.tb))
@@ -39,5 +39,5 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
         if "soak" not in getattr(report, "keywords", ()):
             continue
         seed = dict(report.user_properties).get("seed")
-        what = "Failed" if seed is None else f"Seed {seed} failed"
+        what = "Failed" if seed is None else f"Failed at seed {seed}"
         terminalreporter.line(f"{what}; repeat with: SOAK_SEED={SOAK_SEED} .venv/bin/python -m pytest {shlex.quote(report.nodeid)}")

@@ -99,7 +99,7 @@ def test_the_soak_runs_only_with_a_seed_and_names_the_one_that_failed(run, monke
     assert list_passed(run({"a": SEEDS})) == ["test_seeds[2 seeds]", "test_seeds[seeds 1-5]"]
     monkeypatch.setenv("SOAK_SEED", "500")
     command = "SOAK_SEED=500 .venv/bin/python -m pytest 'tests/test_a.py::test_seeds[fresh seeds 500-509]'"
-    assert f"Seed 507 failed; repeat with: {command}" in run({}, "-pxdist", "--numprocesses=1", "-msoak")
+    assert f"Failed at seed 507; repeat with: {command}" in run({}, "-pxdist", "--numprocesses=1", "-msoak")
 
 
 def test_a_browser_that_does_not_start_is_reported_in_one_line(run, monkeypatch):

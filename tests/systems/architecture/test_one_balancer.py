@@ -14,11 +14,10 @@ from tests.systems.load_balancer.twins import balancer, requests
 pytestmark = pytest.mark.proof
 
 RATE, SERVERS, WORK = 400.0, 5, {"law": "exponential", "mean_ms": 10.0}
-FEW = ("least_connections", "maglev", "power_of_two", "prequal")
 MICROSECOND = {"law": "deterministic", "mean_ms": 0.001}
 
 
-@pytest.mark.parametrize("strategy", [name if name in FEW else pytest.param(name, marks=pytest.mark.proof) for name in strategies()])
+@pytest.mark.parametrize("strategy", strategies())
 def test_balancer_component_matches_the_load_balancer_system(strategy):
     """Each request reaches the same instance at the same time, and leaves it at the same time."""
     delay = {"law": "constant", "delay_ms": 0.001}
