@@ -121,11 +121,11 @@ def test_an_answer_counts_only_once_it_is_saved_and_can_be_sent_again(page):
 def test_progress_kept_by_the_browser_moves_to_the_server(page):
     question, scenario = library.page(CONCEPT).question, library.page(CONCEPT).scenarios[0]
     kept = {"answers": {"removed-concept": "a", CONCEPT: question.answer}, "scenarios": [scenario]}
-    page.goto("/learn/")
+    page.goto("/jsi18n/")  # a course page that is still loading would start the transfer early
     page.evaluate("(kept) => localStorage.setItem('distviz.course', JSON.stringify(kept))", kept)
     page.route("**/api/course/scenarios/", lambda route: route.fulfill(status=503), times=1)
     with page.expect_response("**/api/course/scenarios/"):
-        page.reload()
+        page.goto("/learn/")
     expect(page.locator("[data-done]")).to_have_text(re.compile("^1 of "))
     assert page.request.get("/api/course/progress/").json()["scenarios"] == []
     page.reload()
