@@ -61,6 +61,7 @@ class Recorder:
         return report
 
     def pytest_sessionfinish(self) -> None:
+        sys.monitoring.set_events(sys.monitoring.COVERAGE_ID, sys.monitoring.events.NO_EVENTS)
         FOLDER.mkdir(parents=True, exist_ok=True)
         (FOLDER / f"{os.getpid()}.pickle").write_bytes(pickle.dumps(self.tests))
 
