@@ -105,5 +105,14 @@ def test_contended_lock_conflict_names_the_two_holders():
     )
 
 
+@pytest.mark.parametrize(("added", "read", "expected"), [(1, 1, "yes"), (1, "1", "no"), ({"a": 1, "b": 2}, {"b": 2, "a": 1}, "yes")])
+def test_set_elements_are_compared_as_json_values(added, read, expected):
+    operations = (
+        Operation(0, "c0", "add", None, added, None, 0, 1, "ok", 0, 1),
+        Operation(1, "c0", "read", None, None, [read], 2, 3, "ok", 2, 3),
+    )
+    assert verdict(History(operations, kind="set")).verdict == expected
+
+
 def operation(number, client, f, begins, ends):
     return Operation(number, client, f, None, None, None, begins, ends, "info" if ends is None else "ok", begins, ends)

@@ -67,6 +67,11 @@ def test_registers_can_have_initial_value():
     assert names(judged("r x 0, w x 1", "r x 1")) == ["thin-air-read"]
 
 
+def test_two_updates_of_the_initial_value_are_a_lost_update_unless_it_was_written_again():
+    assert "lost-update" in names(judged("r x 0, w x 1", "r x 0, w x 2", initial=0))
+    assert set(verdicts(judged("r x 0, w x 1", "r x 1, w x 0", "r x 0, w x 2", initial=0)).values()) == {"yes"}
+
+
 def test_duplicate_writes_are_checked_where_decidable():
     found = judged("w x 1", "w x 1", "r x 1")
     assert set(verdicts(found).values()) == {"yes"}, "some order explains it, whoever was read"
