@@ -83,6 +83,11 @@ def test_traefik_routes_to_labelled_services(labels, routed):
     assert links_of(text) == ({("edge", "shop")} if routed else set())
 
 
+def test_a_traefik_label_without_a_proxy_or_a_rule_is_reported_as_not_imported():
+    document, _remarks = imported("services:\n  shop: {image: shop, labels: [traefik.enable=true]}\n", "compose.yaml")
+    assert [entry["reason"] for entry in document["import_report"] if "traefik" in entry.get("field", "")] == ["other_file"]
+
+
 def test_a_span_names_its_peer_by_the_current_attribute():
     tags = {"service.peer.name": "orders-db", "db.system": "postgresql"}
     assert tags.keys() <= READ and parse_attributes(tags, "client").peer.name == "orders-db"

@@ -43,3 +43,10 @@ def test_the_right_servers_change(change, removed, added):
 def test_balance_first_comes_with_a_limit_for_each_server():
     changes = changes_for(lambda groups: {"strategy": {"name": "first"}})
     assert changes.text().count("maxconn 2") == 7 and "+ balance first" in changes.text() and "needs maxconn" in changes.text()
+
+
+def test_without_the_file_example_addresses_number_the_servers_in_order():
+    document = applied("upstream app {\n least_conn;\n server 10.0.0.7;\n server 10.0.0.8;\n server 10.0.0.9;\n}")
+    wanted = with_config(document, {"servers": [document.config["servers"][0] | {"count": 1}]})
+    changes = proxies.lines_to_change(wanted, wanted.config)
+    assert [edit.remove for edit in changes.edits] == ["server 192.0.2.2:8080;", "server 192.0.2.3:8080;"]

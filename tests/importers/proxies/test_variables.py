@@ -62,6 +62,13 @@ def test_an_unknown_variable_claims_no_block_and_is_warned_of():
     assert any(warning.startswith("Line 4, proxy_pass") and "unknown" in warning for warning in read(text, "reports").warnings)
 
 
+def test_a_direct_target_is_warned_of_only_its_own_unknown_variable():
+    text = "server {\n location / { proxy_pass http://192.0.2.1:8080; }\n location /a { proxy_pass http://$t; }\n}"
+    fixed, variable = proxies.upstreams(io.BytesIO(text.encode()), "")
+    assert "unknown_target" not in reasons(text, fixed)
+    assert "unknown_target" in reasons(text, variable)
+
+
 def test_a_variable_with_a_port_is_a_host_and_not_the_upstream():
     text = POOLS + f"server {{ set $t reports; set $p 8080; location / {{ proxy_pass http://$t:$p; {SLOW} }} }}"
     assert proxies.upstreams(io.BytesIO(text.encode()), "") == ["app", "reports", "reports:8080"]
