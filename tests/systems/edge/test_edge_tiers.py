@@ -75,6 +75,16 @@ def test_version_vectors_keep_siblings_until_superseded():
     assert values(played(config, duration_s, [*actions, (45, "set_value", "cloud-0", {"value": 21})])) == {(21,)}
 
 
+def test_with_summed_vectors_two_writes_beat_a_later_concurrent_one():
+    writes = [
+        (at_s, "set_value", site, {"value": value}) for at_s, site, value in ((2, "site-1", 17), (3, "site-1", 18), (4, "site-0", 24))
+    ]
+    config = laid(QUICK, {"value": {"winner": "version_vector"}, "faulty": "vectors_are_summed"})
+    playing = prepare(document(config, 15, [(1, "isolate", "region-0"), *writes, (5, "heal", "")]), keep=False)
+    playing.rush()
+    assert values(playing._simulation.cluster.nodes) == {(18,)}
+
+
 def test_the_cloud_wins_even_against_a_later_change():
     assert values(played(*apart("cloud", first="cloud-0"))) == {(18,)}
 

@@ -4,7 +4,7 @@ import pytest
 
 from simulator.systems.map_reduce.jobs import JOBS, Partitioner, Record, run_sequentially, split_points, words
 from simulator.systems.map_reduce.texts import GETTYSBURG
-from tests.systems.map_reduce.running import output, played
+from tests.systems.map_reduce.running import equal_tasks, output, played
 
 LINES = [Record(number, line) for number, line in enumerate(GETTYSBURG.splitlines(), 1)]
 
@@ -47,3 +47,10 @@ def test_split_points_cover_all_keys():
 
 def test_job_with_more_splits_than_lines():
     assert output(played({"splits": 40}, 90))["the"] == 11
+
+
+def test_a_client_that_missed_the_end_of_its_job_gets_the_outcome_without_a_failover():
+    actions = ((0.5, "isolate", "client-0"), (3, "crash", "master-0"), (3.5, "restart", "master-0"), (4, "heal", ""))
+    cluster = played(equal_tasks(1, 1, 1, reduce_work={"law": "constant", "delay_ms": 100}, failures={"lost_master_s": 5}), 12, actions)
+    assert cluster.of("client")[0].outcome == "done"
+    assert {master.epoch for master in cluster.of("master")} == {1}

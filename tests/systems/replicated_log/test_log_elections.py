@@ -2,8 +2,9 @@
 
 import pytest
 
+from simulator.systems.replicated_log.groups.lag_metrics import age_s
 from simulator.systems.replicated_log.metadata import Partition, Rules, complete_reassignment, update_partition
-from tests.systems.replicated_log.logs import metrics, partition, played
+from tests.systems.replicated_log.logs import metrics, partition, played, world
 
 QUIET = {"brokers": {"count": 4}, "producers": {"between": None}, "consumers": {"count": 0}}
 DOWN, UP = "shut_down", "restart"
@@ -62,6 +63,18 @@ def test_unclean_election_picks_any_live_replica():
         after = update_partition(before, Rules(1, True, unclean), lambda number: number != 0, ())
         assert after.leader == leader
     assert after.recovering and after.isr == (1,) and after.elr == ()
+
+
+def test_unread_records_keep_their_age_after_an_election_that_may_lose_data():
+    """The consumer stops at 5 s, so at 8 s its oldest unread record is 3 s old."""
+    config = {
+        "topics": {"partitions": 1, "replication_factor": 3, "placement": "0,1,2", "unclean_election": True},
+        "producers": {"count": 1, "between": {"law": "constant", "delay_ms": 100}},
+        "consumers": {"count": 1},
+    }
+    run = played(config, 8, [(5, "pause", "consumer-0"), (6, "pause", "producer-0"), (7, DOWN, "broker-0")])
+    assert partition(run).leader == 1
+    assert age_s(world(run)) == pytest.approx(3, abs=0.15)
 
 
 def test_healthy_partition_update_is_no_op():

@@ -5,6 +5,7 @@ import pytest
 from simulator.scenarios.document import with_config
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
+from simulator.systems.replicated_log.messages import FENCED, NOT_COORDINATOR, EndTxn
 from tests.systems.replicated_log.logs import SAFE, metrics, played, world
 
 PAIR = {"topics": {**SAFE, "partitions": 2}, "consumers": {"isolation": "read_committed"}}
@@ -50,3 +51,12 @@ def test_late_write_blocks_consumers_unless_rejected():
         lags[faulty] = metrics(playing)["lag"]
         assert bool(playing.breaches) == (faulty != "none")
     assert lags["none"] < 20 < lags["late_writes_taken"]
+
+
+def test_a_commit_without_an_open_transaction_is_rejected(monkeypatch):
+    cluster = world(played({**PAIR, "producers": {**WRITING, "between": None}}, 2))
+    producer, responses = cluster.of("producer")[0], []
+    monkeypatch.setattr(type(cluster.of("broker")[0]), "send", lambda _broker, _dst, response: responses.append(response))
+    for broker in cluster.of("broker"):
+        broker.on_end_txn(EndTxn(producer.transactional_id, producer.epoch, True, ()), producer.id)
+    assert [response.error for response in responses if response.error != NOT_COORDINATOR] == [FENCED]
