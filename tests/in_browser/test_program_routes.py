@@ -12,7 +12,7 @@ from simulator.runs.course.exercise_content import editor_data
 from simulator.scenarios.exercises.library import exercises
 from simulator.standalone.browser import program_routes
 from tests.in_browser.native import Worker
-from tests.in_browser.programs import KIT, flags_of, in_process, results
+from tests.in_browser.programs import KIT, echo_with, flags_of, in_process, results
 
 FLAGS = flags_of("build-echo")
 
@@ -39,6 +39,13 @@ def test_a_planted_bug_has_the_report_of_the_command_and_opens_at_its_violation(
     assert violation["has_counterexample"] and violation["at_ns"] == why["slice"][-1]["at_ns"]
     for test in data["tests"]:
         worker.ask("POST", "programs/flags/", test)
+
+
+def test_an_undecided_test_has_a_report_and_no_violation():
+    flags = "-w unique-ids --node-count 1 --time-limit 1 --rate 0.001"  # one failed request is too few for a verdict
+    unavailable = echo_with('return node.reply(request, {"type": "error", "code": 11})').replace("echo", "generate")
+    checked = Worker().ask("POST", "programs/", body(in_process(unavailable, flags)[0], flags))
+    assert (checked["report"]["severity"], checked["violation"]) == ("undecided", None)
 
 
 def test_a_recording_cannot_be_branched_but_an_installed_distviz_reads_it(recording, tmp_path):

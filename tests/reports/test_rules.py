@@ -45,6 +45,14 @@ def test_requests_lost_to_a_crash_are_not_an_overload():
     assert not any(row.cells[1].best for row in totals.rows), "5 failures against 8 are chance"
 
 
+def test_a_comparison_is_undecided_if_one_lane_measured_nothing():
+    document = {"format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 30}
+    lanes = {title: {"arrivals": {"law": "poisson", "rate_per_s": rate}} for title, rate in (("Light", 20), ("Idle", 0.001))}
+    comparison = distviz.compare(document, lanes)
+    assert [comparison[title].report.severity for title in lanes] == [Severity.OK, Severity.UNDECIDED]
+    assert "nothing was measured" in comparison.verdict.lower()
+
+
 def test_a_comparison_names_the_trade_off():
     comparison = distviz.compare("store-cut-consistent")
     assert "trade-off" in comparison.verdict and "“Dynamo (AP)” has 93 stale reads" in comparison.verdict

@@ -86,3 +86,9 @@ def test_repeats_show_each_lane_in_its_colour(visitor):
     assert [(line["label"], line["colour"]) for line in lines] == [*zip(["Random", "<i>Mine"], STRATEGY_COLOURS, strict=True)]
     assert_to_scale(lines, [{"mean": mean, "half": high - mean} for mean, _low, high in (lane["values"] for lane in series)])
     assert "<i>Mine" not in expanded(visitor)
+
+
+def test_the_axis_has_one_label_if_every_value_is_zero():
+    zeros = {"title": "Latency", "unit": "ms", "series": [{"lane": 0, "values": [0, 0, 0]}]}
+    shown = chart.repeats_chart({"lanes": [], "findings": [{"chart": zeros}]}, [None])
+    assert (shown["ends"], shown["lines"][0]["positions"]) == (["0"], [0, 0, 0])
