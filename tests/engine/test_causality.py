@@ -186,3 +186,14 @@ def test_of_a_long_log_only_the_new_entry_is_told():
     many = {str(n): {"state": "open", "since": n} for n in range(20)}
     assert told_news(many, many | {"3": {"state": "shut", "since": 3}}) == "…, 3 state shut, since 3"
     assert len(told_news(None, log)) == 120
+
+
+def test_a_planted_bug_outside_the_causal_past_is_located_at_its_last_effect_before_the_violation():
+    run = after(start(), 1)
+    for at_ms in (10, 20, 40):
+        do(run, "peer-2", "remind", after_ms=at_ms - 1, about=at_ms)
+    act_tell(after(run, 29), "peer-0", "peer-1", "damn")
+    story = told(after(run, 20))
+    story.slips = [event.id for event in story.events() if event.kind == "ring"]
+    rule = Causality(story).broken_rule(story.breaches[0], ("heard",), {"bug": "A planted bug."}, "bug")
+    assert (rule.node, rule.at_ns) == ("peer-2", 20_000_000)
