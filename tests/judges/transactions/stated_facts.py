@@ -32,8 +32,9 @@ class Raw:
 
 
 def shown_before(everybody, key, old, value):
-    """Whether some read returned a list that contains `old` without `value` before it."""
-    return any(old in read and value not in read[: read.index(old)] for raw in everybody for read in raw.reads(key))
+    """Whether some read returned `old`, with `value` after it or absent. A corrupted list may have `value` on both sides."""
+    reads = (read for raw in everybody for read in raw.reads(key) if old in read)
+    return any(value not in read or value in read[read.index(old) :] for read in reads)
 
 
 def same_read(read, text):
