@@ -45,6 +45,15 @@ def test_arrivals_are_told_over_a_second(trace):
         assert abs(rate - len(sent)) <= 2, (at_s, rate, len(sent))
 
 
+def test_arrival_rate_looks_ahead_if_the_previous_segment_is_not_loaded(trace):
+    rate = trace.evaluate("""async () => {
+      const partial = fresh();
+      await partial.put(2, payloads[2]);
+      return frame(partial, 2.2e9).rate_per_s;
+    }""")
+    assert rate == sum(2 < row[1] <= 3 for row in TRAFFIC.rows)
+
+
 def test_a_crash_empties_its_server_between_two_samples(trace):
     queue, busy = trace.evaluate("() => { const one = frame(store, 1.251e9); return [one.queue[1], one.busy[1]]; }")
     assert (queue, busy) == (0, 0)
