@@ -1,6 +1,6 @@
 # make run    starts everything on http://127.0.0.1:8000 (PORT=8001 for another port); Ctrl-C stops it
 #             SYSTEMS=DIR and LESSONS=DIR load your own systems and lessons, also after a change; SHARED=1 gives each browser its own work
-# make test   runs the quick tests, and make test-slow the others that every CI run includes (docs/internals/testing.md)
+# make test   runs the quick tests, and make test-slow the others that every CI run includes; ONLY=PATH (docs/internals/testing.md)
 # make proof  runs the expensive tests of what changed (BASE=COMMIT: since then); ONLY=raft or a path, SHARE=1 to 6, FULL=1 all
 # make soak   runs many fresh seeds and repeated kills, for hours; SOAK_SEED=N repeats a run
 # make system-python runs the readers' tests on /usr/bin/python3; ONLY=tests runs all quick and slow tests there
@@ -25,11 +25,13 @@ VENV = PYTHONDONTWRITEBYTECODE= .venv/bin/python
 PYTEST = OPENBLAS_NUM_THREADS=1 $(VENV) -m pytest --numprocesses=logical --maxprocesses=4
 PROOFS = $(PYTEST) -m proof --durations-path=tests/durations.json
 
-# ONLY lists paths, or words for pytest's -k, separated by commas.
+# ONLY lists paths, or words for pytest's -k, separated by commas. Under xdist, pytest does not report a missing path.
 LISTED = $(shell echo $(ONLY) | tr , ' ')
+PATHS = $(filter tests%,$(LISTED))
 WORDS = $(filter-out tests%,$(LISTED))
-NAMED = $(filter tests%,$(LISTED)) $(if $(WORDS),-k '$(shell echo $(WORDS) | sed 's/ / or /g')')
-AFFECTED ?= $(if $(ONLY)$(SHARE)$(FULL),,1)
+CHECK_PATHS = $(foreach path,$(PATHS),$(if $(wildcard $(firstword $(subst ::, ,$(path)))),,$(error ONLY: $(path) does not exist)))
+NAMED = $(CHECK_PATHS) $(PATHS) $(if $(WORDS),-k '$(shell echo $(WORDS) | sed 's/ / or /g')')
+AFFECTED ?= $(if $(ONLY)$(SHARE)$(filter-out 0,$(FULL)),,1)
 
 .PHONY: run tools chromium firefox browser-runtime kernels proof-tools test test-slow proof soak durations transcripts witnesses
 .PHONY: validate bench docs messages lint format lock wheels ranges
@@ -62,11 +64,11 @@ NOT_QUICK = $(shell grep -rlE --include='test_*.py' '^pytestmark = .*mark\.(slow
 
 test: tools
 	@$(VENV) -m tests.tools.chromium
-	@$(PYTEST) -m "not (slow or proof or lint)" $(addprefix --ignore=,$(NOT_QUICK)) $(ARGS)
+	@$(PYTEST) -m "not (slow or proof or lint)" $(addprefix --ignore=,$(NOT_QUICK)) $(NAMED) $(ARGS)
 
 test-slow: tools
 	@$(VENV) -m tests.tools.chromium
-	@$(PYTEST) -m "slow and not (proof or lint)" $(ARGS)
+	@$(PYTEST) -m "slow and not (proof or lint)" $(NAMED) $(ARGS)
 
 READERS = $(addprefix tests/importers/,logs/test_applications.py logs/test_haproxy_format.py logs/test_known.py proxies/test_reading.py \
 	proxies/test_go_reading.py compose/test_syntax.py traces/test_reading.py test_encoding.py test_unsupported.py) \
@@ -86,7 +88,7 @@ soak: proof-tools
 	@SOAK_SEED=$(or $(SOAK_SEED),$$($(VENV) -c 'import random; print(random.randrange(1, 10**9))')) $(PYTEST) -m soak $(NAMED) $(ARGS)
 
 durations: proof-tools
-	@$(PROOFS) --store-durations $(if $(ONLY),$(NAMED),--clean-durations)
+	@$(PROOFS) --store-durations $(if $(ONLY),$(NAMED),--clean-durations) $(ARGS)
 
 transcripts: chromium
 	@$(PYTEST) --dist=loadfile --record-transcripts $$(grep -rlE --include='test_*.py' 'assert_as_recorded|record-transcripts' $(or $(ONLY),tests))

@@ -1,4 +1,4 @@
-"""What `.ci/run` and the hosted workflow ask of make."""
+"""What `.ci/run` and the hosted workflow ask of make, and what make asks of pytest."""
 
 import os
 import re
@@ -68,3 +68,14 @@ def test_the_workflow_runs_every_share_and_schedules_the_soak():
     assert jobs["proofs"]["strategy"]["matrix"]["share"] == SHARES
     assert "'schedule'" in jobs["soak"]["if"]
     assert jobs["soak"]["steps"][-1]["run"] == "make soak"
+
+
+def print_commands(*arguments: str) -> subprocess.CompletedProcess:
+    command = ["make", "--dry-run", *arguments]
+    return subprocess.run(command, cwd=ROOT, env={"PATH": os.environ["PATH"]}, capture_output=True, text=True, check=False)
+
+
+@pytest.mark.parametrize("target", ["test", "test-slow", "proof"])
+def test_only_selects_tests_and_a_misspelt_path_is_an_error(target):
+    assert " tests/terminal -k 'raft or edge'" in print_commands(target, "ONLY=tests/terminal,raft,edge").stdout
+    assert "ONLY: tests/termnal does not exist" in print_commands(target, "ONLY=tests/termnal").stderr
