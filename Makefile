@@ -30,7 +30,8 @@ LISTED = $(shell echo $(ONLY) | tr , ' ')
 PATHS = $(filter tests%,$(LISTED))
 WORDS = $(filter-out tests%,$(LISTED))
 CHECK_PATHS = $(foreach path,$(PATHS),$(if $(wildcard $(firstword $(subst ::, ,$(path)))),,$(error ONLY: $(path) does not exist)))
-NAMED = $(CHECK_PATHS) $(PATHS) $(if $(WORDS),-k '$(shell echo $(WORDS) | sed 's/ / or /g')')
+KEYWORDS = $(if $(WORDS),-k '$(shell echo $(WORDS) | sed 's/ / or /g')')
+NAMED = $(CHECK_PATHS) $(PATHS) $(KEYWORDS)
 AFFECTED ?= $(if $(ONLY)$(SHARE)$(filter-out 0,$(FULL)),,1)
 
 .PHONY: run tools chromium firefox browser-runtime kernels proof-tools test test-slow proof soak durations transcripts witnesses
@@ -90,8 +91,10 @@ soak: proof-tools
 durations: proof-tools
 	@$(PROOFS) --store-durations $(if $(ONLY),$(NAMED),--clean-durations) $(ARGS)
 
+RECORDING = $(shell grep -rslE --include='test_*.py' 'assert_as_recorded|record-transcripts' $(or $(PATHS),tests))
+
 transcripts: chromium
-	@$(PYTEST) --dist=loadfile --record-transcripts $$(grep -rlE --include='test_*.py' 'assert_as_recorded|record-transcripts' $(or $(ONLY),tests))
+	@$(PYTEST) --dist=loadfile --record-transcripts $(or $(RECORDING),$(error ONLY names no test file with transcripts)) $(KEYWORDS) $(ARGS)
 
 witnesses: tools
 	@$(VENV) -m tests.systems.witnesses $(LISTED)

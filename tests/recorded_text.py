@@ -1,5 +1,7 @@
 """Compares what the product shows with a text recorded earlier, so that an unintended change of output fails a test."""
 
+import os
+import shlex
 from difflib import unified_diff
 from itertools import islice
 from pathlib import Path
@@ -18,5 +20,7 @@ def assert_as_recorded(config: pytest.Config, file: Path, text: str) -> None:
         return
     recorded = file.read_text(encoding="utf-8").splitlines() if file.exists() else []
     if lines != recorded:
-        diff = "\n".join(islice(unified_diff(recorded, lines, file.name, "now", n=1, lineterm=""), SHOWN_LINES))
-        pytest.fail(f"{diff}\nIf the change is intended, run `make transcripts` and review the diff.", pytrace=False)
+        diff = "\n".join(islice(unified_diff(recorded, lines, str(file), "now", n=3, lineterm=""), SHOWN_LINES))
+        case = os.environ["PYTEST_CURRENT_TEST"].rpartition(" (")[0]
+        command = f".venv/bin/python -m pytest --record-transcripts {shlex.quote(case)}"
+        pytest.fail(f"{diff}\nIf the change is intended, run `make transcripts`, or for this case alone:\n{command}", pytrace=False)

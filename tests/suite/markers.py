@@ -15,6 +15,12 @@ def pytest_pycollect_makeitem():
     return collected
 
 
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, exitstatus: int) -> None:
+    """The tests that were named may all have another marker."""
+    if exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
+        terminalreporter.line("No test matches. Those marked slow, proof or soak run with `make test-slow`, `make proof` or `make soak`.")
+
+
 def _mark_fixtures(cases: list[pytest.Function]) -> None:
     for case in cases:
         for fixture, marker in MARKER_OF_FIXTURE.items():

@@ -33,11 +33,8 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo) -> Gener
     return report
 
 
-def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, exitstatus: int) -> None:
-    """Print the command that repeats each failure, or the reason why nothing ran."""
-    left_out = any(item.get_closest_marker("soak") for item in terminalreporter.stats.get("deselected", ()))
-    if exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED and left_out and not os.environ.get("SOAK_SEED"):
-        terminalreporter.line("Soak tests run only with `make soak`, or if SOAK_SEED is set.")
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
+    """Print the command that repeats each failure."""
     for report in [*terminalreporter.stats.get("failed", ()), *terminalreporter.stats.get("error", ())]:
         if "soak" not in getattr(report, "keywords", ()):
             continue

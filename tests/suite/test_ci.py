@@ -79,3 +79,8 @@ def print_commands(*arguments: str) -> subprocess.CompletedProcess:
 def test_only_selects_tests_and_a_misspelt_path_is_an_error(target):
     assert " tests/terminal -k 'raft or edge'" in print_commands(target, "ONLY=tests/terminal,raft,edge").stdout
     assert "ONLY: tests/termnal does not exist" in print_commands(target, "ONLY=tests/termnal").stderr
+
+
+def test_transcripts_are_recorded_only_for_files_that_have_them():
+    assert "test_recorded_stages.py" in print_commands("transcripts", "ONLY=raft").stdout
+    assert "no test file with transcripts" in print_commands("transcripts", "ONLY=tests/samplers").stderr

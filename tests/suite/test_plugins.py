@@ -97,7 +97,7 @@ def test_without_git_the_proofs_fill_the_time_limit_and_the_rest_is_named(run, t
 
 def test_the_soak_runs_only_with_a_seed_and_names_the_one_that_failed(run, monkeypatch):
     assert list_passed(run({"a": SEEDS})) == ["test_seeds[2 seeds]", "test_seeds[seeds 1-5]"]
-    assert "if SOAK_SEED is set" in run({}, "-msoak")
+    assert "`make soak`" in run({}, "-msoak")
     monkeypatch.setenv("SOAK_SEED", "500")
     command = "SOAK_SEED=500 .venv/bin/python -m pytest 'tests/test_a.py::test_seeds[fresh seeds 500-509]'"
     assert f"Failed at seed 507; repeat with: {command}" in run({}, "-pxdist", "--numprocesses=1", "-msoak")

@@ -18,5 +18,5 @@ A transcript has one entry per step, which lists what changed:
         9 × rect r5 fill surface in 77,9..952,508       count, shape and corner radius, paint, colour token, bounding box
 
 One late moment of each scan has all marks, and all lines with new numbers.
-Whatever is abbreviated ("…", "and 3 more") is not compared, nor is the position of a mark inside its bounding box.
+Whatever is abbreviated ("…", "and 3 more") is not compared, nor are dash patterns or the position of a mark inside its bounding box.
 """
