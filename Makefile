@@ -32,7 +32,7 @@ WORDS = $(filter-out tests%,$(LISTED))
 CHECK_PATHS = $(foreach path,$(PATHS),$(if $(wildcard $(firstword $(subst ::, ,$(path)))),,$(error ONLY: $(path) does not exist)))
 KEYWORDS = $(if $(WORDS),-k '$(shell echo $(WORDS) | sed 's/ / or /g')')
 NAMED = $(CHECK_PATHS) $(PATHS) $(KEYWORDS)
-AFFECTED ?= $(if $(ONLY)$(SHARE)$(filter-out 0,$(FULL)),,1)
+AFFECTED ?= $(if $(ONLY)$(SHARE)$(FULL),,1)
 
 .PHONY: run tools chromium firefox browser-runtime kernels proof-tools test test-slow proof soak durations transcripts witnesses
 .PHONY: validate bench docs messages lint format lock wheels ranges
