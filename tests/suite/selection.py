@@ -12,8 +12,8 @@ from tests.suite.affected import affected, matches
 from tests.suite.changes import changes
 from tests.suite.importers import Importers
 
-LIMIT_S = 2500
-"""The recorded durations of the selected proofs add up to at most this: 22 minutes on two cores, after 18 for the rest of CI."""
+LIMIT_S = 2400
+"""The recorded durations of the selected proofs add up to at most this: 20 minutes on two cores, after 20 for the rest of CI."""
 
 UNRECORDED_S = 1.0
 
