@@ -13,6 +13,7 @@ from simulator.reports.load_facts import growth
 from simulator.reports.model import Column, Report, ReportFinding, Severity, worst_first
 from simulator.reports.quantities import Quantity
 from simulator.reports.ranking import Ranking, differ, rankings
+from simulator.reports.repeated_charts import without_repeated_charts
 from simulator.reports.result import Result
 from simulator.reports.run import basis, facts_of, keeps_up, warnings_of
 from simulator.reports.sentences import by_lanes, capitalised, clauses, joined, listed, quoted, sentence
@@ -130,7 +131,7 @@ def comparison_report(results: Mapping[str, Result] | Lanes) -> Report:
         assumptions.headline(assumptions.main_assumptions(general, faults, findings[0]), conclusion.claim),
         basis(lanes.results, [fact for facts in lanes.facts for fact in facts]),
         tuple(assumptions.all_assumptions(general, faults)),
-        findings,
+        without_repeated_charts(findings),
         (totals_table(lanes.results, lanes.titles, is_sound),),
         tuple(by_lanes([(title, warnings_of(result)) for title, result in zip(lanes.titles, lanes.results, strict=True)])),
         conclusion.outcome,

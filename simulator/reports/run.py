@@ -12,6 +12,7 @@ from simulator.reports.facts import Fact
 from simulator.reports.guarantees import unpromised
 from simulator.reports.load_facts import failed_during, load_facts
 from simulator.reports.model import Report, Severity
+from simulator.reports.repeated_charts import without_repeated_charts
 from simulator.reports.result import Result
 from simulator.reports.sentences import Statement, capitalised, clauses, counted, joined, quoted, sentence
 from simulator.reports.service_facts import MIN_UNSETTLED, service_facts
@@ -44,7 +45,7 @@ def run_report(result: Result) -> Report:
         sentence(facts[0].title) if facts[0].title and not main else assumptions.headline(main, _claim(result, facts)),
         basis([result], facts),
         tuple(assumptions.all_assumptions(general, faults)),
-        findings,
+        without_repeated_charts(findings),
         tuple(run_tables(result)),
         warnings_of(result),
         f"{_outcome(result, facts)} {'holds' if facts[0].severity is Severity.OK else 'fails'}",

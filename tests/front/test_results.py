@@ -3,6 +3,8 @@
 import csv
 import io
 import re
+import struct
+import xml.etree.ElementTree as xml
 from pathlib import Path
 
 import pytest
@@ -11,6 +13,7 @@ from playwright.sync_api import expect
 from tests.front import pages
 from tests.front.fake_cluster import FakeCluster
 from tests.front.sandbox.visitor import shortened
+from tests.front.saved_images import SVG, saved_svg, texts
 from tests.front.site import Answer, told
 from tests.front.status_line import S
 
@@ -51,6 +54,38 @@ def test_results_and_the_last_status_line_are_the_report(page, site):
     page.get_by_role("button", name="Show me at 20 s").first.click()
     expect(page.locator(".transport-now")).to_have_text("20.00 s")
     expect(page.locator(".verdict-strip.unknown p")).to_have_text(report["headline"])
+
+
+def test_a_link_keeps_its_tab(page, site):
+    report = open_results(page, site, FakeCluster("paxos-one-proposer"))
+    page.wait_for_url(re.compile("tab=results$"))
+    page.reload()
+    assert_shows(page, report)
+    page.get_by_role("tab", name="Topology").click()
+    page.wait_for_url(lambda url: "tab=" not in url)
+
+
+def test_charts_and_results_are_saved_as_images_that_need_no_stylesheet(page, site):
+    titles = ("Round <robin> & a title that is far too long to be written out in full at the end of its curve in a chart", "Peak EWMA")
+    report = open_results(page, site, strategies(*titles))
+    finding = next(finding for finding in report["findings"] if finding["chart"] and finding["chart"]["kind"] == "line")
+    card = page.locator(".report-finding").nth(report["findings"].index(finding))
+    with page.expect_download() as download:
+        card.get_by_role("button", name="Save this chart as SVG").click()
+    source = Path(download.value.path()).read_text(encoding="utf-8")
+    chart = xml.fromstring(source)
+    assert all(text in " ".join(texts(chart)) for text in (finding["title"], finding["chart"]["title"], *titles))
+    shown = card.locator(".curve").evaluate_all("curves => curves.map((curve) => getComputedStyle(curve).stroke)")
+    assert [path.get("stroke") for path in chart.iter(f"{SVG}path") if path.get("stroke-width") == "2.2px"] == shown
+    assert "var(" not in source and "class=" not in source
+
+    with page.expect_download() as download:
+        card.get_by_role("button", name="Save this chart as PNG").click()
+    png = Path(download.value.path()).read_bytes()
+    assert png[1:4] == b"PNG" and struct.unpack(">II", png[16:24]) == (3 * int(chart.get("width")), 3 * int(chart.get("height")))
+
+    written = " ".join(texts(saved_svg(page)))
+    assert all(text in written for text in (report["headline"], *(finding["title"] for finding in report["findings"])))
 
 
 def test_a_count_without_a_time_series_is_shown_as_a_figure(page, site):

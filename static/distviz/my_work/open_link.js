@@ -10,7 +10,7 @@ const PENDING = "distviz-pending-link";
 const EXAMPLE = "https://…/run.html#run=…";
 const PROGRAM = /#(code=|run=maelstrom\.)/;
 const TYPING_MS = 200;
-const STAGE_PARAMETERS = ["t", "why", "flag", "speed", "play"];
+const STAGE_PARAMETERS = ["t", "tab", "why", "flag", "speed", "play"];
 
 export function start(root) {
   const place = root.querySelector("[data-form]");

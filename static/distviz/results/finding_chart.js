@@ -13,14 +13,19 @@ const MAX_EVENTS = 60; // a report lists no more of them
 const NS = { ns: 1, ms: 1e6, s: 1e9 };
 
 /** lanes: from `lanesOfReport`; marks: those of the report; finding: optional, for its time window. `bare`: without the caption and
- *  the titles of the lanes. */
+ *  the titles of the lanes. `width`: in pixels, instead of its container's. */
 export function FindingChart(props) {
-  const { kind, series, limit } = props.chart;
-  return html`<${kind === "bars" && series.length === 1 && limit === null ? LoneFigure : Drawing} ...${props} />`;
+  return html`<${isLoneFigure(props.chart) ? LoneFigure : Drawing} ...${props} />`;
 }
 
-function Drawing({ chart, lanes, marks = [], finding = {}, bare = false }) {
-  const [box, width] = useWidth(160, 400);
+/** A single bar would compare nothing, so it is shown as a number. */
+export function isLoneFigure({ kind, series, limit }) {
+  return kind === "bars" && series.length === 1 && limit === null;
+}
+
+function Drawing({ chart, lanes, marks = [], finding = {}, bare = false, width: fixedWidth }) {
+  const [box, available] = useWidth(160, 400);
+  const width = fixedWidth ?? available;
   const series = chart.series.map((one) => ({ ...one, ...lanes[one.lane], ...((bare || lanes.length < 2) && { title: "" }) }));
   const { height, content, labels } = KINDS[chart.kind]({ chart, series, width, finding, marks });
   return html`<figure class="report-chart" ref=${box}>
@@ -29,7 +34,6 @@ function Drawing({ chart, lanes, marks = [], finding = {}, bare = false }) {
   </figure>`;
 }
 
-/** A single bar would compare nothing. */
 function LoneFigure({ chart: { title, unit, series: [{ values: [value] }] } }) {
   return Boolean(value) && html`<figure class="report-chart"><figcaption>${title}</figcaption><p class="report-figure">${valueText(value, unit)}</p></figure>`;
 }

@@ -6,6 +6,7 @@ import { t } from "../lib/text.js";
 import { FindingChart, timeText } from "./finding_chart.js";
 import { lanesOfReport } from "./report_lanes.js";
 import { ReportTable } from "./report_table.js";
+import { SaveChart } from "./save_chart.js";
 
 export { FindingChart, ReportTable, lanesOfReport };
 
@@ -59,21 +60,22 @@ function Sign({ severity }) {
 /** A card for each finding. */
 export function Findings({ report, lanes = lanesOfReport(report), show, linkOf }) {
   return report.findings.length > 0 && html`<div class="report-findings">${report.findings.map((finding, index) => html`
-    <${FindingCard} key=${`${index} ${finding.title}`} finding=${finding} lanes=${lanes} marks=${report.marks} show=${show} linkOf=${linkOf} />`)}</div>`;
+    <${FindingCard} key=${`${index} ${finding.title}`} finding=${finding} lanes=${lanes} report=${report} show=${show} linkOf=${linkOf} />`)}</div>`;
 }
 
-function FindingCard({ finding, lanes, marks, show, linkOf }) {
+function FindingCard({ finding, lanes, report, show, linkOf }) {
   const { severity, title, detail, steps, chart, at_ns } = finding;
   const link = show && at_ns !== null ? { title: t("Show me at {time}", { time: timeText(at_ns) }), run: () => show(finding) } : linkOf?.(finding);
-  return html`<article class=${`report-card report-finding is-${severity}`}><div>
+  return html`<article class=${`report-card report-finding is-${severity} ${chart ? "has-chart" : "no-chart"}`}><div>
     <div class="report-finding-text">
       <${Sign} severity=${severity} />
       <h3>${unbroken(title)}</h3>
       ${detail && html`<p>${unbroken(detail)}</p>`}
       ${steps.length > 0 && html`<ol>${steps.map((step, index) => html`<li key=${index}>${step}</li>`)}</ol>`}
     </div>
-    ${chart && html`<${FindingChart} chart=${chart} finding=${finding} lanes=${lanes} marks=${marks} />`}
+    ${chart && html`<${FindingChart} chart=${chart} finding=${finding} lanes=${lanes} marks=${report.marks} />`}
     ${link && html`<button type="button" class="report-link" onClick=${() => link.run()}>${link.title}</button>`}
+    ${chart && html`<${SaveChart} finding=${finding} report=${report} lanes=${lanes} />`}
   </div></article>`;
 }
 

@@ -119,7 +119,7 @@ function OneLane({ desk, lane }) {
 function Exports({ desk, run }) {
   const lanes = desk.lanes.value;
   const { events, engine_version: version, digest } = run.summary;
-  const link = (comparison) => () => new URL(pageOf(run.id, comparison, `?t=${urlSeconds(desk.cursor.peek())}`), location.href).href;
+  const link = (comparison) => () => new URL(pageOf(run.id, comparison, `?t=${urlSeconds(desk.cursor.peek())}&tab=results`), location.href).href;
   const hasLink = !(backend.local && run.recorded); // a program's recording is in this browser only
   const hasTable = lanes.length > 1 && lanes.every((lane) => lane.run.summary);
   return html`<div class="results-proof"><p>${t("Seed {seed}, {events} events, engine {version}.", { seed: run.seed, events: number(events), version })}</p>

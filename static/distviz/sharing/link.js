@@ -26,6 +26,12 @@ export function pageOf(run, comparison, search = "") {
   return backend.pageOf(run, comparison).replace(/#|$/, (end) => search + end);
 }
 
+/** The parameter of a link that opens the current tab. The first tab needs none. */
+export function tabParameter(desk) {
+  const tab = desk.tab.peek();
+  return tab === "topology" ? {} : { tab };
+}
+
 /** The part of `url` that `pageOf` gives without a query. */
 export function pageAt({ pathname, hash }) {
   return backend.local ? pathname + hash : pathname;

@@ -6,6 +6,7 @@ import { icon } from "../lib/icons.js";
 import { urlSeconds } from "../lib/format.js";
 import { t } from "../lib/text.js";
 import { onThemeChange } from "../lib/canvas.js";
+import { tabParameter } from "./link.js";
 
 const NAMES = { en: ["EN", "English"], "zh-hans": ["中文", "中文"] };
 
@@ -27,6 +28,7 @@ export function Original({ desk, look, words }) {
   const updateHref = ({ currentTarget: link }) => {
     const url = new URL(address, location.href);
     url.searchParams.set("t", urlSeconds(desk.cursor.peek()));
+    for (const [name, value] of Object.entries(tabParameter(desk))) url.searchParams.set(name, value);
     link.href = url;
   };
   return html`<a class=${`button ${look}`} href=${address} target="_blank" rel="noopener" title=${t("Open this run in distviz to modify it")}

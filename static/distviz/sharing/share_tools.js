@@ -10,7 +10,7 @@ import { isGoing } from "../stage/run_progress.js";
 import { AUTO } from "../trace/clock.js";
 import { open } from "../lib/visit.js";
 import { savePage } from "../controls/file_transfer.js";
-import { apiOf, copyLink, makePrivate, isOwn, share, setVisibility, visibilityOf } from "./link.js";
+import { apiOf, copyLink, makePrivate, isOwn, share, setVisibility, tabParameter, visibilityOf } from "./link.js";
 
 /** The file formats in display order: {key, title, about, save(desk), isOffered?(desk), early: available while the run is being computed}. save()
  *  resolves to an error message or "". */
@@ -18,7 +18,12 @@ const FILES = [
   { key: "html", title: () => t("Save as a single HTML file"), about: () => t("Plays offline in any browser, without a server."), save: (desk) => savePage(`${apiOf(desk)}file.html`), early: false, isOffered: (desk) => !desk.sharing },
   { key: "interactive", title: () => t("Save as an interactive HTML file"), about: () => t("Includes the simulator, to inject faults offline. 10 to 20 MB."), save: interactive, early: false,
     isOffered: (desk) => !desk.file && desk.lanes.value.length === 1 && !desk.system.recorded },
-  { key: "svg", title: () => t("Save this moment as an image (SVG)"), about: () => t("Vector graphics for papers and slides."), save: (desk) => picture(desk, "moment"), early: true },
+  { key: "svg", title: () => t("Save this moment as an image (SVG)"), about: () => t("Vector graphics for papers and slides."), save: (desk) => picture(desk, "moment"), early: true,
+    isOffered: (desk) => !showsResults(desk) },
+  { key: "results-png", title: () => t("Save the results as an image (PNG)"), about: () => t("The verdict and every finding, for chats and documents."), save: (desk) => saveResults(desk, "png"), early: false,
+    isOffered: showsResults },
+  { key: "results-svg", title: () => t("Save the results as an image (SVG)"), about: () => t("Vector graphics for papers and slides."), save: (desk) => saveResults(desk, "svg"), early: false,
+    isOffered: showsResults },
   { key: "gif", title: () => t("Export a clip (GIF)…"), about: () => t("Plays in slides, chats and course pages."), save: (desk) => picture(desk, "animation"), early: true },
 ];
 
@@ -32,6 +37,22 @@ async function picture(desk, wanted) {
   return "";
 }
 
+/** Whether the Results tab is open, so that the stage's picture is that of the report. */
+export function showsResults(desk) {
+  return desk.tab.value === "results";
+}
+
+/** Saves the report as an image. Resolves to an error message or "". */
+export async function saveResults(desk, extension) {
+  const { report } = desk.report();
+  if (!report) return t("Results appear when the run has finished.");
+  const [{ reportPicture, savePicture }, { lanesOfReport }] = await Promise.all([import("../results/report_picture.js"), import("../results/report_lanes.js")]);
+  const lanes = desk.lanes.peek();
+  const title = desk.comparison.peek()?.title || lanes[0].run.title;
+  await savePicture(reportPicture(report, lanesOfReport(report, lanes.map(({ colour }) => colour))), `${title} ${t("Results")}`, extension);
+  return "";
+}
+
 /** The entries of the Share menu. A link to a loopback server is of no use to anyone else, so copying it shares nothing. */
 export function shareCommands(desk) {
   if (desk.sharing) return desk.sharing.commands(); // there is no server: see site/sharing.js
@@ -39,7 +60,7 @@ export function shareCommands(desk) {
   return [
     desk.loopback ? { title: t("Copy a link to this moment"), hint: t("Opens only on this computer"), shortcut: "Y", run: () => copyLink(desk) }
       : { title: t("Share a link to this moment"), shortcut: "Shift+Y", run: () => share(desk) },
-    { title: desk.loopback ? t("Save as a file…") : t("Embed or save as a file…"), hint: t("HTML, SVG or GIF"), run: () => (desk.dialog.value = "share") },
+    { title: desk.loopback ? t("Save as a file…") : t("Embed or save as a file…"), hint: showsResults(desk) ? t("HTML, PNG, SVG or GIF") : t("HTML, SVG or GIF"), run: () => (desk.dialog.value = "share") },
     canLead && { title: t("Present to a class (Follow me)"), hint: t("Students see your view live"), run: () => desk.lesson.lead() },
   ].filter(Boolean);
 }
@@ -86,7 +107,7 @@ function EmbedSection({ desk }) {
 function embedCode(desk) {
   const { pathname, origin } = desk.address();
   const speed = desk.speed.peek();
-  const params = new URLSearchParams({ t: urlSeconds(desk.cursor.peek()), ...(speed !== AUTO && { speed: speed === Infinity ? "max" : speed }) });
+  const params = new URLSearchParams({ t: urlSeconds(desk.cursor.peek()), ...(speed !== AUTO && { speed: speed === Infinity ? "max" : speed }), ...tabParameter(desk) });
   const frame = Object.assign(document.createElement("iframe"), { src: `${origin}/embed${pathname}?${params}`, title: desk.comparison.peek()?.title || desk.lanes.peek()[0].run.title, width: "960", height: "600" });
   frame.setAttribute("allow", "fullscreen");
   frame.style.border = "0";

@@ -244,9 +244,9 @@ function pathOf(lanes, comparison) {
   return pageOf(lanes[0].run.id, comparison?.id);
 }
 
-/** The address of a moment: "/runs/<id>/?t=4.21", with `why` (an event's number) of an explanation: "&why=17". */
-export function addressOf(lanes, comparison, t_ns, why = null) {
-  return pageOf(lanes[0].run.id, comparison?.id, `?t=${urlSeconds(t_ns)}${why === null ? "" : `&why=${why}`}`);
+/** The address of a moment: "/runs/<id>/?t=4.21", followed by the parameters in `more`: "&why=17&tab=log". */
+export function addressOf(lanes, comparison, t_ns, more = {}) {
+  return pageOf(lanes[0].run.id, comparison?.id, `?${new URLSearchParams({ t: urlSeconds(t_ns), ...more })}`);
 }
 
 /** How long it took from the click to the first frame of the new future: measure "act->frame". */

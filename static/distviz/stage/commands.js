@@ -5,6 +5,7 @@ import { t } from "../lib/text.js";
 import { lanesBefore } from "./branching.js";
 import { open } from "../lib/visit.js";
 import { copyLink, share } from "../sharing/link.js";
+import { saveResults, showsResults } from "../sharing/share_tools.js";
 import { challengeCommands } from "../challenge/commands.js";
 import { storyCommands } from "../story/commands.js";
 import { AUTO } from "../trace/clock.js";
@@ -42,7 +43,8 @@ export function commands(desk, acting) {
     ["parent", ["U"], t("Undo: back to the parent run"), () => acting.toParent(), desk.lanes.peek()[0].run.parent || lanesBefore(desk) ? "" : t("This run is not a branch.")],
     ["partition", ["P"], t("Network partition: split off the selected nodes, or draw a dividing line"), () => partition(desk, acting, chosenNodes(desk)), uncut],
     ["heal", ["H"], t("Heal the network"), () => pressed(desk, acting, "H", null), uncut],
-    ["save-svg", [], t("Save this moment as an image (SVG)"), () => open("pictures", { desk, wanted: "moment" }), unseen],
+    showsResults(desk) ? ["save-svg", [], t("Save the results as an image (SVG)"), () => saveResults(desk, "svg").then((error) => error && desk.toast(error))]
+      : ["save-svg", [], t("Save this moment as an image (SVG)"), () => open("pictures", { desk, wanted: "moment" }), unseen],
     ["save-gif", [], t("Export a clip (GIF)…"), () => open("pictures", { desk, wanted: "animation" }), unseen],
     ["copy", ["Y"], t("Copy a link to this moment"), () => copyLink(desk)],
     ["share", ["Shift+Y"], t("Share this moment"), () => share(desk)],

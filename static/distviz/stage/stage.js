@@ -22,7 +22,7 @@ import { startLoop } from "./animation_loop.js";
 import { Menu } from "./action_menu.js";
 import { Palette } from "./command_palette.js";
 import { Progress } from "./run_progress.js";
-import { pageAt, pageOf } from "../sharing/link.js";
+import { pageAt, pageOf, tabParameter } from "../sharing/link.js";
 import { ShareDialog } from "../sharing/share_tools.js";
 import { Story } from "../story/story.js";
 import { StoryPanel } from "../story/panel.js";
@@ -53,6 +53,7 @@ export function start(root, data, kernel) {
   desk.moreControls = signal(false); // on a small screen: see style/stage_small.css
   desk.story = new Story(desk, data.beats ?? [], data);
   const asked = data.asked ?? new URLSearchParams(location.search);
+  if (views(desk).some(({ key }) => key === asked.get("tab"))) desk.tab.value = asked.get("tab");
   const heard = {
     run: (run) => {
       if (desk.begunAnew(run)) return location.reload();
@@ -98,10 +99,10 @@ export function start(root, data, kernel) {
 
 /** What leads to a moment of what is shown; `own(t_ns, more)`: the same as a URL where the stage lies in a file. */
 function giveAddresses(desk, own) {
-  const of = (t_ns, why) => new URL(addressOf(desk.lanes.peek(), desk.comparison.peek(), t_ns, why), location.href);
+  const of = (t_ns, more) => new URL(addressOf(desk.lanes.peek(), desk.comparison.peek(), t_ns, more), location.href);
   desk.address = () => {
     const why = desk.why.peek()?.event ?? null;
-    return own ? own(desk.cursor.peek(), why === null ? {} : { why }) : of(desk.cursor.peek(), why);
+    return (own ?? of)(desk.cursor.peek(), { ...(why !== null && { why }), ...tabParameter(desk) });
   };
   desk.linkTo = (t_ns, more) => (own ? own(t_ns, more).href : pageOf(desk.lanes.peek()[0].run.id, null, `?${new URLSearchParams({ t: urlSeconds(t_ns), ...more })}`));
 }
@@ -112,6 +113,7 @@ function keepAddress(desk) {
   effect(() => {
     desk.cursor.value;
     desk.why.value;
+    desk.tab.value;
     desk.lanes.value;
     timer ??= setTimeout(() => {
       timer = null;
