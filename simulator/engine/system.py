@@ -6,6 +6,7 @@ from importlib import import_module
 from typing import Any, NamedTuple
 
 from simulator.engine.action import ActionSpec
+from simulator.engine.client_measure import ClientMeasure
 from simulator.engine.cost import NODES_AT_MOST
 from simulator.engine.keyword_aliases import with_aliases
 from simulator.engine.measure import Measure
@@ -54,6 +55,9 @@ class System:
     settles:  settles(config) -> whether the system comes to a steady state if nothing is done to it; None: it always does.
     loads:    dotted paths of the Config's options that say how much load there is, the more the larger; * stands for any place of a list.
     measures: what of the summary tells two runs apart, the most telling first (engine/measure.py).
+    client_measures: the few that decide which setup is better, the most telling first (engine/client_measure.py); (): those of any protocol.
+    service_time_ms: service_time_ms(config, inputs) -> the mean time of a request in the idle system, for systems under load.
+    is_baseline: is_baseline(config) -> whether the setup is an ideal that nobody can deploy. It is shown as a bound, and never wins.
     default_axes: an option with many choices -> the names of those that are tried first, where to try all takes long. With
               `experiment_metrics`: an option's path -> the values that the form of an Experiment begins with.
 
@@ -155,6 +159,9 @@ class System:
     output: Callable | None = None
     named_nodes: bool = False
     replays_program: bool = False
+    client_measures: tuple[ClientMeasure, ...] = ()
+    service_time_ms: Callable | None = None
+    is_baseline: Callable | None = None
     cache: dict = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __repr__(self) -> str:

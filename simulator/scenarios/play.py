@@ -14,6 +14,7 @@ from simulator.engine.metrics.timeline import Timeline
 from simulator.engine.words import N_
 from simulator.scenarios.action_validation import check_action
 from simulator.scenarios.document import FORMAT, MAX_SEED, ScenarioDocument
+from simulator.scenarios.late_limit import late_limit_ms
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.probing import Probing
 from simulator.scenarios.program_replay import check_unchanged, recording_of
@@ -24,7 +25,8 @@ from simulator.scenarios.size import check_size
 class Playing:
     """One execution that has been set up: take its Segments, then ask for its summary and digest."""
 
-    def __init__(self, simulation: Simulation, deeds: list[tuple[str, Action]], cut: Plan, chancy: bool = False, about: dict | None = None):
+    def __init__(self, simulation: Simulation, deeds: list[tuple[str, Action]], cut: Plan, chancy: bool = False, about: dict | None = None,
+                 late_limit_ms: Callable[[], float | None] | None = None):
         """deeds: the Actions in order of time, each with the field that it came from. about: the `header` of the Trace, for `digest_of`.
 
         chancy: whether the state that a scheduled Action meets is a matter of chance (a protocol that
@@ -36,7 +38,7 @@ class Playing:
         self._chancy, self._lenient = chancy, False
         self._simulation = simulation
         self._done = 0
-        self._probing = Probing(simulation, cut.duration_ns)
+        self._probing = Probing(simulation, cut.duration_ns, late_limit_ms)
         # If set before `segments`, small ones cost less: lived() is called once a window, and now_ns may be some windows ahead of them.
         self.batched = False
         self.refused: list[Action] = []
@@ -304,7 +306,8 @@ def prepare(document: ScenarioDocument, seed: int | None = None, journal: Iterab
         check_unchanged(document, seed, actions, program)
     about = header(document, seed, actions, inputs)
     simulation = _built(document, seed, cut, actions, inputs, about, keep)
-    return Playing(simulation, deeds, cut, about=about, chancy=document.facts.kernel == "actors")
+    return Playing(simulation, deeds, cut, about=about, chancy=document.facts.kernel == "actors",
+                   late_limit_ms=lambda: late_limit_ms(document, inputs))
 
 
 def simulate(document: ScenarioDocument, seed: int | None = None, journal: Iterable[Action] = (),

@@ -13,8 +13,10 @@ LOG_OPERATIONS = ("send", "poll")
 class Probing:
     """A simulation with its probe. Stopping for a reading does not change a run."""
 
-    def __init__(self, simulation: Simulation, duration_ns: int) -> None:
+    def __init__(self, simulation: Simulation, duration_ns: int, late_limit_ms: Callable[[], float | None] | None = None) -> None:
+        """late_limit_ms(): see Timeline. Most executions are never asked for theirs."""
         self._simulation, self._duration_ns, self._read_ns = simulation, duration_ns, 0
+        self._late_limit_ms = late_limit_ms
 
     @cached_property
     def _probe(self) -> Probe | None:
@@ -41,6 +43,8 @@ class Probing:
             return None
         timeline = self._probe.timeline()
         timeline["skipped"] = skipped
+        if self._late_limit_ms and (limit_ms := self._late_limit_ms()):
+            timeline["late_limit_ms"] = limit_ms
         if timeline.get("operations") and (operations := history()):
             timeline["anomalies"] = _anomalies(operations)
         return timeline

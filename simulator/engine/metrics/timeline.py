@@ -74,7 +74,7 @@ class Timeline(TypedDict):
 
     operations: those that the other fields count. rejected: compare-and-sets that found another value, which count as ok.
     unknown: failed operations that may have taken effect. saturated: when each component first and last was the bottleneck.
-    skipped: the actions that had no effect, by their index.
+    skipped: the actions that had no effect, by their index. late: see judges.lateness.count_late. late_limit_ms: this run's own limit.
     """
 
     t_ns: list[int]
@@ -94,6 +94,8 @@ class Timeline(TypedDict):
     saturated: NotRequired[dict[str, list[int]]]
     oldest_pending_ns: NotRequired[int]
     anomalies: NotRequired[dict[str, Anomaly]]
+    late: NotRequired[list[tuple[float, int, int]]]
+    late_limit_ms: NotRequired[float]
 
 
 class Probe(Protocol):

@@ -14,6 +14,7 @@ from simulator.engine.totals import MEASURES
 from simulator.engine.words import N_
 from simulator.systems.architecture import measures
 from simulator.systems.architecture.actions import ACTIONS, PERFORMS
+from simulator.systems.architecture.comparison import CLIENT_MEASURES, service_time_ms
 from simulator.systems.architecture.config import BUGS, Config
 from simulator.systems.architecture.estimates.costs import costs, expected_events
 from simulator.systems.architecture.invariants import INVARIANTS
@@ -92,6 +93,8 @@ ARCHITECTURE = System(
     hue=(),
     status=(),
     committed=(),
+    client_measures=CLIENT_MEASURES,
+    service_time_ms=service_time_ms,
     measures=(
         *MEASURES,
         Measure("metrics.retries", better=-1),

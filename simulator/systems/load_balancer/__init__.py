@@ -12,9 +12,11 @@ Sources: L. Kleinrock, Queueing Systems 1, 1975; M. Harchol-Balter, Performance
 Modeling and Design of Computer Systems, 2013; M. Mitzenmacher, IEEE TPDS 12(10), 2001.
 """
 
+from simulator.engine.client_measure import UNDER_LOAD
 from simulator.engine.system import system
 from simulator.engine.words import N_
 from simulator.systems.load_balancer.actions import ACTIONS
+from simulator.systems.load_balancer.comparison import is_baseline, service_time_ms
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.ignored import ignored_settings
 from simulator.systems.load_balancer.config.presets import PRESETS
@@ -69,6 +71,9 @@ def settles(config: Config) -> bool:
     loads=("arrivals.rate_per_s", "arrivals.low_rate_per_s", "arrivals.high_rate_per_s", "arrivals.speed_up",
            "arrivals.growth", "arrivals.clients"),
     measures=MEASURES,
+    client_measures=UNDER_LOAD,
+    service_time_ms=service_time_ms,
+    is_baseline=is_baseline,
     default_axes={"strategy": ("round_robin", "power_of_two", "least_connections")},
     roles={"client": N_("Client"), "balancer": N_("Balancer"), "server": N_("Server")},
     sources=(

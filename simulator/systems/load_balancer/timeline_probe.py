@@ -8,9 +8,10 @@ from numpy.typing import NDArray
 from simulator.engine.metrics.timeline import START, Counts, Queue, Timeline, from_counts
 from simulator.engine.simulation import Plan
 from simulator.judges.backlog import LONG_PER_SLOT, OVERLOADED, OVERLOADED_TOGETHER, backlogs
+from simulator.judges.lateness import count_late
 from simulator.systems.load_balancer import sample_rows
 from simulator.systems.load_balancer.actions import STATES
-from simulator.systems.load_balancer.judgement import Judged, departure_ns
+from simulator.systems.load_balancer.judgement import Judged, Requests, departure_ns
 from simulator.systems.load_balancer.layout import IN_SYSTEM, NOWHERE
 from simulator.systems.load_balancer.sample_rows import FAILED_AFTER_WARM_UP, OPEN, SUCCEEDED
 
@@ -36,6 +37,7 @@ class TimelineProbe:
     def timeline(self) -> Timeline:
         """The timeline so far, with all queues together, and those of the servers at which requests waited longest."""
         timeline, recorder, nodes = from_counts(self._counts(), self._cut.window_ns), self._run.recorder, self._run.state.nodes
+        timeline["late"] = count_late(Requests(self._run), self._run.objective)
         if not self._servers:
             return timeline
         waiting = recorder.waiting(0, len(nodes))

@@ -8,11 +8,13 @@ from simulator.engine.metrics.actor_probe import outages
 from simulator.engine.metrics.timeline import START, Counts, Queue, Timeline, from_counts
 from simulator.engine.simulation import Plan
 from simulator.judges.backlog import LONG_AT_COMPONENT, LONG_PER_CORE, backlogs
+from simulator.judges.lateness import count_late
 from simulator.parts.jit.tables import Ints
 from simulator.systems.architecture.bottlenecks.bottleneck import Bottleneck
 from simulator.systems.architecture.kernel.enums import Outcome
 from simulator.systems.architecture.kernel.layout import nodes_of
 from simulator.systems.architecture.results.backlog import open_requests
+from simulator.systems.architecture.results.verdicts import Requests
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.tracing.state_copies import StateCopies
 from simulator.systems.architecture.world import ABSENT
@@ -51,7 +53,9 @@ class TimelineProbe:
         for counts, bottleneck in zip(self._counts[1:], bottlenecks, strict=True):
             if bottleneck.saturated:
                 saturated.setdefault(self._run.program.names[bottleneck.component], [counts.at_ns, 0])[1] = counts.at_ns
-        if len(rows := open_requests(self._run.state)):
+        rows = open_requests(self._run.state)
+        timeline["late"] = count_late(Requests(self._run, rows), self._run.objective)
+        if len(rows):
             timeline["oldest_pending_ns"] = int(self._run.state.tasks["sent"][rows].min())
         if self._lengths:
             lengths = np.array(self._lengths)

@@ -1,0 +1,205 @@
+"""Puts the order of several setups into words: which is better, or why none is. Lanes, experiments and repeats share these sentences."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Literal, NamedTuple
+
+from simulator.engine.words import N_
+from simulator.judges.ordering import Scores, Standing, Verdict, is_dominated, rank, relate
+from simulator.reports.measures import VIOLATION, Measured
+from simulator.reports.sentences import listed
+from simulator.reports.units import number
+from simulator.scenarios.mistake import Phrase
+
+Trouble = Literal["", "outage", "growing"]
+WINS = {
+    "outage": (
+        N_("{winner} ends the outage: {figure} instead of {other}"),
+        N_("{winner} end the outage: {figure} instead of {other}"),
+    ),
+    "growing": (
+        N_("{winner} keeps up with the load: {figure} instead of {other}"),
+        N_("{winner} keep up with the load: {figure} instead of {other}"),
+    ),
+    "hopeless": (
+        N_("none keeps up, but {winner} is best: {figure} instead of {other}"),
+        N_("none keeps up, but {winner} are best: {figure} instead of {other}"),
+    ),
+    "leads": (N_("{winner} leads: {figure}, against {other} at worst"), N_("{winner} lead: {figure}, against {other} at worst")),
+    "best": (N_("{winner} is best: {figure}, against {other} at worst"), N_("{winner} are best: {figure}, against {other} at worst")),
+    "better": (N_("{winner} is better: {figure} instead of {other}"), N_("{winner} are better: {figure} instead of {other}")),
+}
+"""For one winner, and for several that are about the same."""
+
+
+class Setup(NamedTuple):
+    """A lane or a configuration. name: as it appears in a sentence. trouble: what still goes on when its run ends.
+
+    invariant: the first that it violates, in quotation marks.
+    """
+
+    name: str
+    trouble: Trouble = ""
+    is_baseline: bool = False
+    invariant: str = ""
+
+
+class Conclusion(NamedTuple):
+    """claims: clauses for the headline, the fullest first. winners: the recommended setups, or the two sides of a trade-off.
+
+    evidence: the indices of the measures that decide.
+    """
+
+    verdict: Verdict
+    claims: Sequence[str]
+    winners: Sequence[int] = ()
+    evidence: Sequence[int] = ()
+
+    @property
+    def outcome(self) -> str:
+        """The same without its numbers."""
+        return f"{self.verdict} {sorted(self.winners)}" if self.winners else str(self.verdict)
+
+
+@dataclass(frozen=True)
+class Contest:
+    """Setups with their values. The order in which they are given does not matter."""
+
+    setups: Sequence[Setup]
+    measures: Sequence[Measured]
+
+    @cached_property
+    def scores(self) -> list[Scores]:
+        """The values, for judges/ordering.py."""
+        return [measured.scores for measured in self.measures]
+
+    @cached_property
+    def by_name(self) -> list[int]:
+        """All setups, in an order that does not depend on the given one."""
+        return sorted(range(len(self.setups)), key=lambda setup: str(self.setups[setup].name))
+
+    @cached_property
+    def standing(self) -> Standing:
+        """That of the setups that can win. If all are ideal baselines, they differ in something else and so compete."""
+        return rank(self.scores, [setup for setup in self.by_name if not self.setups[setup].is_baseline] or self.by_name)
+
+    @property
+    def baselines(self) -> list[int]:
+        """The setups that are shown only as a bound."""
+        return [setup for setup in self.by_name if setup not in self.standing.order]
+
+    @cached_property
+    def conclusion(self) -> Conclusion:
+        """Which setup is better."""
+        standing = self.standing
+        if violators := [setup for setup in self.by_name if self.setups[setup].invariant]:
+            return self._conclude_violation(violators)
+        if not standing.relations:
+            return self._conclude_against_baseline()
+        rivals = [setup for setup in standing.others(Verdict.TRADE_OFF) if not is_dominated(self.scores, setup, standing.order)]
+        if rivals:
+            return self._conclude_trade_off(rivals[0])
+        if standing.others(Verdict.BETTER):
+            return self._conclude_win()
+        return self._conclude_draw()
+
+    def named(self, setups: Sequence[int]) -> str:
+        """Their names, in the given order."""
+        return listed(self.setups[setup].name for setup in setups)
+
+    def first_measure(self, setups: Sequence[int]) -> int:
+        """The measure that describes these setups best: the first in which all have a value, and not all 0."""
+        known = [index for index, scores in enumerate(self.scores) if all(scores.values[setup] is not None for setup in setups)]
+        known = [index for index in known if self.measures[index].measure != VIOLATION]
+        return next((index for index in known if any(self.scores[index].values[setup] for setup in setups)), known[0] if known else 0)
+
+    def _list_names(self, setups: Sequence[int]) -> Iterator[str]:
+        """All names, and a shorter way to put them."""
+        yield self.named(setups)
+        if setups[1:]:
+            yield Phrase(N_("{name} and {count} more"), name=self.named(setups[:1]), count=number(len(setups) - 1))
+
+    def _conclude_violation(self, violators: Sequence[int]) -> Conclusion:
+        sound = [setup for setup in self.standing.order if setup not in violators]
+        invariants = {self.setups[setup].invariant for setup in violators}
+        objects = [*(invariants if len(invariants) == 1 else ()), Phrase(N_("an invariant"))]
+        if not sound:
+            template = N_("all violate {invariant}") if violators[2:] else N_("both violate {invariant}")
+            return Conclusion(Verdict.SAME, [Phrase(template, invariant=invariant) for invariant in objects])
+        template = (
+            N_("{losers} violate {invariant}, unlike {winner}") if violators[1:] else N_("{losers} violates {invariant}, unlike {winner}")
+        )
+        claims = [
+            Phrase(template, losers=losers, invariant=invariant, winner=winner)
+            for losers in self._list_names(violators)
+            for invariant in objects
+            for winner in self._list_names(sound)
+        ]
+        return Conclusion(Verdict.BETTER, claims, sound)
+
+    def _conclude_against_baseline(self) -> Conclusion:
+        own, ideal = self.standing.leader, self.baselines[0]
+        relation = relate(self.scores, own, ideal)
+        index = next(index for index in (relation.lost, relation.won, self.first_measure([own, ideal])) if index is not None)
+        values = {"name": self.named([own]), "figure": self.measures[index].figure(own), "other": self.measures[index].text(ideal)}
+        claim = Phrase(N_("{name} has {figure}, against {other} for the ideal baseline"), **values)
+        return Conclusion(Verdict.BETTER, [claim], [own], [index])
+
+    def _conclude_trade_off(self, rival: int) -> Conclusion:
+        leader, relation = self.standing.leader, self.standing.relations[rival]
+        assert relation.won is not None and relation.lost is not None
+        won, lost = self.measures[relation.won], self.measures[relation.lost]
+        values = {
+            "first": self.named([rival]),
+            "cost": won.figure(rival),
+            "second": self.named([leader]),
+            "other_cost": lost.figure(leader),
+        }
+        claims = [
+            Phrase(N_("trade-off: {first} has {cost}, but {second} has {other_cost}"), **values),
+            Phrase(N_("there is a trade-off between {first} and {second}"), **values),
+        ]
+        return Conclusion(Verdict.TRADE_OFF, claims, [leader, rival], [relation.won, relation.lost])
+
+    def _conclude_win(self) -> Conclusion:
+        standing = self.standing
+        loser = standing.others(Verdict.BETTER)[-1]
+        level = [setup for setup in standing.others(Verdict.SAME) if not is_dominated(self.scores, setup, standing.order)]
+        winners = [standing.leader, *(setup for setup in level if relate(self.scores, setup, loser).verdict is Verdict.BETTER)]
+        index = standing.relations[loser].won
+        assert index is not None
+        measured = self.measures[index]
+        losers = [setup for setup in standing.order if setup not in winners]
+        worst = max(losers, key=lambda setup: -measured.scores.better * (measured.scores.values[setup] or 0))
+        values = {"figure": measured.figure(*winners), "other": measured.text(worst)}
+        claims = [
+            Phrase(WINS[key][len(winners) > 1], winner=names, **values)
+            for key in self._list_wins(winners, losers, worst)
+            for names in self._list_names(winners)
+        ]
+        claims.append(Phrase(N_("{winner} comes first"), winner=self.named(winners[:1])))
+        return Conclusion(Verdict.BETTER, claims, winners, [index])
+
+    def _list_wins(self, winners: Sequence[int], losers: Sequence[int], worst: int) -> Iterator[str]:
+        """The keys of WINS that are true, the most telling first."""
+        is_decided = all(self.standing.relations[setup].verdict is Verdict.BETTER for setup in losers)
+        if is_decided and all(self.setups[setup].trouble for setup in self.standing.order):
+            yield "hopeless"
+        elif self.setups[worst].trouble and not any(self.setups[setup].trouble for setup in winners):
+            yield self.setups[worst].trouble
+        yield "leads" if not is_decided else "best" if losers[1:] else "better"
+
+    def _conclude_draw(self) -> Conclusion:
+        order, relations = self.standing.order, self.standing.relations
+        unclear = [relations[setup] for setup in reversed(order[1:]) if relations[setup].verdict is not Verdict.SAME]
+        differing = (index for relation in unclear for index in (relation.won, relation.lost) if index is not None)
+        index = next(differing, self.first_measure(order))
+        figure = self.measures[index].figure(*order)
+        if all(self.setups[setup].trouble == "growing" for setup in order):
+            template = N_("none keeps up with the load: {figure}")
+        elif unclear:
+            template = N_("too noisy to tell which is better: {figure}")
+        else:
+            template = N_("all are about the same: {figure}") if order[2:] else N_("both are about the same: {figure}")
+        return Conclusion(Verdict.NOISY if unclear else Verdict.SAME, [Phrase(template, figure=figure)], evidence=[index])
