@@ -44,12 +44,10 @@ def report_html(report: Report, tables: bool = False) -> str:
 
 
 def _parts(report: Report, tables: bool) -> Iterator[str | Table]:
-    yield from filter(None, [report.basis])
+    yield from filter(None, [report.conditions, report.basis])
     for finding in report.findings:
         yield f"- {finding.title}{'' if finding.title.endswith('.') else '.'} {finding.detail}".rstrip()
         yield from (f"    {step}" for step in finding.steps)
-    if unnamed := [text for text in report.assumptions if text.lower() not in report.headline.lower()]:
-        yield f"Assumptions: {'; '.join(text.rstrip('.') for text in unnamed)}."
     yield from (f"Warning: {warning}" for warning in report.warnings)
     for table in report.tables[:1] if tables else ():
         head, rows = (

@@ -1,4 +1,4 @@
-"""The faults, changes and guesses that a verdict rests on, as noun phrases for its headline."""
+"""The faults, changes and guesses that a verdict rests on, as noun phrases."""
 
 from collections.abc import Container, Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -7,7 +7,8 @@ from typing import cast
 
 from simulator.engine.action import Action
 from simulator.engine.words import N_
-from simulator.reports.model import Mark, ReportFinding
+from simulator.reports.headline import AMPLE_LIMITS, EXAMPLE_TRAFFIC, GUESSED
+from simulator.reports.model import Mark
 from simulator.reports.result import Result
 from simulator.reports.sentences import capitalised, counted, listed, sentence
 from simulator.reports.stressors import stressors
@@ -17,7 +18,6 @@ from simulator.scenarios.mistake import Phrase
 
 MAX_IN_HEADLINE, MAX_LISTED, MAX_NAMED = 2, 12, 3
 NO_FAULTS, NO_OTHER_FAULTS = N_("no faults"), N_("no other faults")
-AMPLE_LIMITS = N_("unknown limits assumed to be high enough")
 STATES = {
     "crash": N_("{target} down"),
     "shut_down": N_("{target} shut down"),
@@ -185,9 +185,11 @@ def conditions(result: Result) -> list[str]:
         found.append(N_("a poisoning attack"))
     if _has_nemesis(result):
         found.append(N_("random faults"))
+    if result.document.proxy and any(finding.reason == "example_traffic" for finding in result.document.proxy.report):
+        found.append(EXAMPLE_TRAFFIC)
     if result.raw.get("guess_note"):
         named = cast(Container[str], result.raw.get("guess_note_values", ("guesses",)))
-        found += [text for key, text in (("guesses", N_("guessed values")), ("limit", AMPLE_LIMITS)) if key in named]
+        found += [text for key, text in (("guesses", GUESSED), ("limit", AMPLE_LIMITS)) if key in named]
     if result.document.system == "architecture":
         from simulator.reports.limits import is_unrecorded  # loads that system
 
@@ -196,21 +198,8 @@ def conditions(result: Result) -> list[str]:
     return [*map(Phrase, found), *(stressors(result) if result.is_load else ()), *stopped]
 
 
-def main_assumptions(general: Sequence[str], faults: Sequence[Fault], worst: ReportFinding | None = None) -> list[str]:
-    """Those that fit into a headline. Of too many faults: those that may have caused `worst`, the user's latest, or one that lasts."""
-    if len(faults) <= MAX_IN_HEADLINE:
-        return [*general, *(fault.text for fault in faults)]
-    suspects = _in_effect(faults, worst.from_ns or 0, worst.at_ns or 0) if worst and worst.severity.is_problem else []
-    latest = [fault for fault in faults if fault.by_user][-1 if suspects else -MAX_IN_HEADLINE :]
-    named = [fault for fault in faults if fault in (*suspects[-MAX_IN_HEADLINE:], *latest)] or lasting(faults)[:1]
-    named = named or [next((fault for fault in faults if fault.kind in STATES), faults[0])]
-    if (others := sum(fault not in named for fault in faults)) <= 1:
-        return [*general, *(fault.text for fault in faults)]
-    return [*general, *(fault.text for fault in named), Phrase(N_("{count} other faults or changes"), count=number(others))]
-
-
 def all_assumptions(general: Sequence[str], faults: Sequence[Fault]) -> list[str]:
-    """For the list beside the headline."""
+    """For the line below the headline."""
     more = [Phrase(N_("{count} other faults or changes"), count=number(len(faults) - MAX_LISTED))] if faults[MAX_LISTED + 1 :] else []
     return [capitalised(text) for text in (*general, *(fault.text for fault in (faults[:MAX_LISTED] if more else faults)), *more)]
 
@@ -222,15 +211,8 @@ def with_doubts(faults: Sequence[str], doubts: Sequence[str]) -> list[str]:
 
 
 def headline(assumptions: Sequence[str], claim: str) -> Phrase:
-    """The sentence that makes `claim` under the assumptions."""
+    """The answer to a what-if question. It names its assumptions, because they are the question."""
     return sentence(Phrase(N_("with {assumptions}, {claim}"), assumptions=listed(assumptions), claim=claim) if assumptions else claim)
-
-
-def _in_effect(faults: Sequence[Fault], from_ns: int, shown_ns: int) -> list[Fault]:
-    """The faults that held when a problem began. Its start may be that of a window, so else those that began before it showed."""
-    held = [fault for fault in faults if fault.kind in STATES and (fault.until_ns is None or fault.until_ns >= from_ns)]
-    first_ns = min((fault.action.at_ns for fault in held if fault.action.at_ns <= shown_ns), default=0)
-    return [fault for fault in held if fault.action.at_ns <= max(from_ns, first_ns)] if from_ns else []
 
 
 def _kind(action: Action) -> str:

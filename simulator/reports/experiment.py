@@ -13,6 +13,7 @@ from simulator.reports.experiment_latency import MEASURES, latency_claims
 from simulator.reports.experiment_metrics import metric_claims
 from simulator.reports.experiment_sizing import lost_servers, sizing_claims
 from simulator.reports.experiment_tables import experiment_tables
+from simulator.reports.headline import headline
 from simulator.reports.limits import has_unknown_limits
 from simulator.reports.model import Report, Severity, worst_first
 from simulator.reports.result import Result
@@ -36,7 +37,7 @@ def experiment_report(grid: Grid, warnings: Sequence[str] = ()) -> Report:
     return Report(
         "experiment",
         Severity.WARNING if findings[0].severity is Severity.FAILURE and is_partial and has_sound_cell else findings[0].severity,
-        _headline(assumptions.main_assumptions(general, faults), claims, next(iter(_metrics(grid)), "")),
+        _headline(general, claims, next(iter(_metrics(grid)), "")),
         _basis(grid),
         tuple(assumptions.all_assumptions(general, faults)),
         findings,
@@ -48,17 +49,17 @@ def experiment_report(grid: Grid, warnings: Sequence[str] = ()) -> Report:
 
 def headlines(grid: Grid) -> dict[str, str]:
     """The headline of a grid as it would be for each metric. That of the report is the first."""
-    main, claims = assumptions.main_assumptions(*_assumptions(grid)), _claims(grid)
-    return {metric: _headline(main, claims, metric) for metric in _metrics(grid)}
+    (general, _faults), claims = _assumptions(grid), _claims(grid)
+    return {metric: _headline(general, claims, metric) for metric in _metrics(grid)}
 
 
 def _metrics(grid: Grid) -> Sequence[str]:
     return cast(list[str], (grid.answer or {}).get("measures", [])) if grid.of_metrics else [*MEASURES]
 
 
-def _headline(main: Sequence[str], claims: Sequence[Claim], metric: str) -> str:
+def _headline(general: Sequence[str], claims: Sequence[Claim], metric: str) -> str:
     leading = [claim.text for claim in claims if claim.leads and claim.metric in ("", metric)] or [claims[0].text]
-    return assumptions.headline(main, reduce(lambda first, second: Phrase(N_("{first}; {second}"), first=first, second=second), leading))
+    return headline(general, [reduce(lambda first, second: Phrase(N_("{first}; {second}"), first=first, second=second), leading)])
 
 
 def _claims(grid: Grid) -> list[Claim]:

@@ -18,6 +18,7 @@ class Fact:
 
     amount: how bad it is, against facts with the same topic in other lanes. topic: by default its kind.
     quantity(results): what to chart for these lanes. window: (from_ns, until_ns).
+    briefs: shorter claims, for a headline into which the claim does not fit.
     """
 
     kind: str
@@ -32,6 +33,7 @@ class Fact:
     at_ns: int | None = None
     topic: str = ""
     title: str = ""
+    briefs: Sequence[str] = ()
 
     @property
     def subject(self) -> str:

@@ -9,6 +9,7 @@ from simulator.engine.words import N_
 from simulator.reports import assumptions
 from simulator.reports.columns import column
 from simulator.reports.guarantees import unpromised
+from simulator.reports.headline import headline
 from simulator.reports.history import NAMES, labelled
 from simulator.reports.model import Cell, Report, ReportFinding, Row, Severity, Table, Value
 from simulator.reports.result import Result
@@ -112,7 +113,7 @@ def hunt_report(search: Search) -> Report:
     return Report(
         "hunt",
         severity,
-        assumptions.headline(assumptions.main_assumptions(general, faults) if search.checked else (), claim),
+        headline(general, [claim]),
         _basis(search),
         tuple(assumptions.all_assumptions(general, faults)),
         (*findings, *_schedule(search), *_unreached(search)),

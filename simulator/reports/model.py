@@ -5,7 +5,9 @@ from dataclasses import dataclass, field, fields, is_dataclass
 from enum import StrEnum
 from typing import Literal, cast
 
+from simulator.engine.words import N_
 from simulator.reports.language import gettext
+from simulator.reports.sentences import enumerated
 from simulator.scenarios.mistake import Phrase
 
 Value = float | str | None
@@ -128,9 +130,11 @@ class Mark:
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """basis: how much was checked, and what the headline's terms mean. assumptions: all of them; the headline names the main ones.
+    """basis: how much was checked, and what the headline's terms mean. assumptions: the faults and guesses that it rests on.
 
     outcome: the verdict without its numbers. Two reports with the same outcome conclude the same. lanes: their titles.
+    late_ms: after how long a request counts as late, if the verdict depends on that.
+    conditions: the assumptions that the headline does not name, as the line to show directly below it.
     """
 
     kind: Kind
@@ -144,6 +148,12 @@ class Report:
     outcome: str = ""
     lanes: tuple[str, ...] = ()
     marks: tuple[Mark, ...] = ()
+    late_ms: float | None = None
+    conditions: str = field(init=False)
+
+    def __post_init__(self) -> None:
+        unnamed = [text for text in self.assumptions if text.lower() not in self.headline.lower()]
+        object.__setattr__(self, "conditions", Phrase(N_("Assumptions: {items}."), items=enumerated(unnamed)) if unnamed else "")
 
     def document(self, translate: Callable[[str], str] = gettext) -> dict[str, object]:
         """The report as JSON, by default in the active language."""

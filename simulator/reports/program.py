@@ -1,6 +1,6 @@
 """The reports of a test and of a hunt of a user's program."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import NotRequired, TypedDict, cast
 
@@ -18,7 +18,7 @@ from simulator.reports.model import Report, ReportFinding, Row, Severity, Table,
 from simulator.reports.program_faults import active_faults, exercised_faults
 from simulator.reports.program_hunt import options_of
 from simulator.reports.result import Result
-from simulator.reports.sentences import counted, joined, listed
+from simulator.reports.sentences import counted, joined
 from simulator.reports.units import number, time
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase, restored
@@ -106,7 +106,7 @@ def program_report(result: Result) -> Report:
     return Report(
         "program",
         SEVERITIES[verdict],
-        _headline(verdict, assumptions.main_assumptions(general, faults), claim_of(summary)),
+        Phrase(HEADLINES[verdict], claim=claim_of(summary)),
         joined(_decisive_fact(summary), _basis(output)) if output else "",
         tuple(assumptions.all_assumptions(general, faults)),
         worst_first([*_findings(output), *_active_faults(result)]) if output else (),
@@ -131,7 +131,7 @@ def program_hunt_report(document: ScenarioDocument, tally: Tally, stop_at_first:
     return Report(
         "hunt",
         SEVERITIES[verdict],
-        _headline(verdict, general, claim),
+        Phrase(HEADLINES[verdict], claim=claim),
         rate_sentence(failed, done if failed else done - undecided, stop_at_first)
         if failed or done - undecided >= MIN_SEEDS_FOR_BOUND
         else "",
@@ -191,13 +191,6 @@ def _random_faults(document: ScenarioDocument, output: Output | None = None) -> 
     if output and "exercised" in output:
         kinds = [kind for kind in kinds if kind in output["exercised"]["faults"]]
     return [Phrase(N_("random faults ({kinds})"), kinds=", ".join(kinds))] if kinds else []
-
-
-def _headline(verdict: str, main: Sequence[str], claim: str) -> Phrase:
-    """It begins with Maelstrom's word for the verdict, which scripts look for."""
-    return Phrase(
-        HEADLINES[verdict], claim=Phrase(N_("with {assumptions}, {claim}"), assumptions=listed(main), claim=claim) if main else claim
-    )
 
 
 def claim_of(summary: Mapping[str, object]) -> Phrase:

@@ -10,11 +10,12 @@ from simulator.reports.client_facts import client_facts, has_client_fault, units
 from simulator.reports.columns import P99, VIOLATED, value_at
 from simulator.reports.facts import Fact
 from simulator.reports.guarantees import unpromised
+from simulator.reports.headline import headline
 from simulator.reports.load_facts import failed_during, load_facts
 from simulator.reports.model import Report, Severity
 from simulator.reports.repeated_charts import without_repeated_charts
 from simulator.reports.result import Result
-from simulator.reports.sentences import Statement, capitalised, clauses, counted, joined, quoted, sentence
+from simulator.reports.sentences import Statement, capitalised, clauses, counted, invariant_name, joined, quoted, sentence
 from simulator.reports.service_facts import MIN_UNSETTLED, service_facts
 from simulator.reports.system_facts import system_facts
 from simulator.reports.tables import invariants, run_tables
@@ -38,11 +39,10 @@ def run_report(result: Result) -> Report:
         return program_report(result)
     facts, faults, general = facts_of(result), assumptions.faults_of(result), assumptions.conditions(result)
     findings = tuple(fact.finding([result]) for fact in facts)
-    main = assumptions.main_assumptions(general, faults, findings[0])
     return Report(
         "run",
         facts[0].severity,
-        sentence(facts[0].title) if facts[0].title and not main else assumptions.headline(main, _claim(result, facts)),
+        headline(general, _list_claims(result, facts)),
         basis([result], facts),
         tuple(assumptions.all_assumptions(general, faults)),
         without_repeated_charts(findings),
@@ -146,6 +146,12 @@ def _outcome(result: Result, facts: Sequence[Fact]) -> str:
     return ((facts[0].kind == "overload" and _main_failures(result, facts)) or facts[0]).outcome
 
 
+def _list_claims(result: Result, facts: Sequence[Fact]) -> list[str]:
+    """What the headline can say, the fullest first."""
+    worst = facts[0]
+    return [worst.title or _claim(result, facts), worst.claim, *worst.briefs]
+
+
 def _claim(result: Result, facts: Sequence[Fact]) -> str:
     """The worst fact, with its failures or the outages around it, or with the reassurance that a minor problem allows."""
     worst = facts[0]
@@ -176,7 +182,8 @@ def _violations(result: Result) -> Iterator[Fact]:
         return sorted(row["at_ns"] for row in lane.summary.get("breaches", ()))
 
     for row in sorted(result.summary.get("breaches", ()), key=lambda row: row["at_ns"]):
-        values = {"time": time(row["at_ns"]), "invariant": quoted(Statement(statements.get(row["property"], row["property"])))}
+        statement = statements.get(row["property"], row["property"])
+        values = {"time": time(row["at_ns"]), "invariant": quoted(Statement(statement))}
         yield Fact(
             "violation",
             Severity.VIOLATION,
@@ -188,6 +195,10 @@ def _violations(result: Result) -> Iterator[Fact]:
             window=(row["at_ns"], row["at_ns"]),
             topic=f"invariant {row['property']}",
             title=Phrase(N_("Invariant violated at {time}: {invariant}"), **values),
+            briefs=(
+                Phrase(N_("an invariant was violated at {time}: {invariant}"), time=values["time"], invariant=invariant_name(statement)),
+                Phrase(N_("an invariant was violated at {time}"), time=values["time"]),
+            ),
         )
 
 

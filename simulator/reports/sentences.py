@@ -1,5 +1,6 @@
 """Builds translatable sentences from clauses. A clause begins in lower case and has no full stop, so that it can follow an assumption."""
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial, reduce
 from typing import Self
@@ -49,6 +50,12 @@ class Statement(_Edited):
         return text.rstrip(".。")
 
 
+class _Name(_Edited):
+    @staticmethod
+    def edit(text: str) -> str:
+        return Statement.edit(re.split(": |：", text)[0])
+
+
 class _Clause(_Edited):
     @staticmethod
     def edit(text: str) -> str:
@@ -81,6 +88,11 @@ def listed(items: Iterable[str]) -> str:
     return Phrase(N_("{first} and {second}"), first=_folded(N_("{first}, {second}"), others), second=last) if others else last
 
 
+def enumerated(items: Sequence[str]) -> str:
+    """Such as "a; b; c", for items that may contain commas or be whole sentences."""
+    return _folded(N_("{first}; {second}"), [Statement("{text}", text=item) for item in items])
+
+
 def clauses(*parts: str | None) -> str:
     """Clauses joined by a comma and "and", without the empty ones."""
     return _folded(N_("{first}, and {second}"), [part for part in parts if part])
@@ -94,6 +106,11 @@ def counted(count: float, forms: Forms, **values: object) -> Phrase:
 def quoted(text: str) -> Phrase:
     """A title or a statement in quotation marks."""
     return Phrase(N_("“{title}”"), title=text)
+
+
+def invariant_name(statement: str) -> Phrase:
+    """What an invariant's statement has before its colon, such as "Leader completeness", in quotation marks; or else all of it."""
+    return quoted(_Name(statement))
 
 
 def by_lanes(lanes: Sequence[tuple[str, Sequence[str]]]) -> Iterator[str]:

@@ -23,10 +23,10 @@ TONES = {
 
 
 def write_report(page: Page, report: Report, context: Sequence[str] = (), tables: bool = True) -> None:
-    """The headline, findings, assumptions and warnings, then the tables. context: what was simulated or read."""
+    """The headline, assumptions, findings and warnings, then the tables. context: what was simulated or read."""
     page.verdict(TONES[report.severity], report.headline)
-    if report.basis:
-        page.prose(report.basis, indent=2)
+    for line in filter(None, (report.conditions, report.basis)):
+        page.prose(line, indent=2)
     page.section()
     if context:
         page.prose(Styled((" · " if page.screen.is_terminal else "; ").join(dict.fromkeys(context)), "dim"))
@@ -35,9 +35,6 @@ def write_report(page: Page, report: Report, context: Sequence[str] = (), tables
         page.item(TONES[finding.severity], finding.title)
         for line in filter(None, (finding.detail, *finding.steps)):
             page.prose(Styled(line, "" if line in finding.steps else "dim"), indent=2)
-    page.section("Assumptions")
-    for assumption in report.assumptions:
-        page.item(Tone.NOTE, assumption)
     page.section("Warnings")
     for warning in report.warnings:
         page.item(Tone.WARNING, warning)
@@ -78,6 +75,8 @@ def write_ending(page: Page, report: Report, commands: Iterable[tuple[str, str]]
     if page.screen.is_terminal and len(page) + 2 > shutil.get_terminal_size().lines:
         page.section()
         page.verdict(TONES[report.severity], report.headline)
+        if report.conditions:
+            page.prose(report.conditions, indent=2)
 
 
 def described(document: ScenarioDocument, *variants: ScenarioDocument) -> list[str]:

@@ -59,7 +59,10 @@ class Audit:
         """The headline with its assumptions, and the basis."""
         report = self.report
         with self.checking(f"headline: {report.headline}"):
-            verdict = claims_assumptions.without_assumptions(report.headline.removesuffix("."), report.assumptions)
+            require(len(re.findall(r"\S*\w\S*", report.headline)) <= 20, "it has more than 20 words")
+            verdict = claims_assumptions.without_mark(report.headline.removesuffix("."), report.assumptions)
+            shown = f"{report.headline} {report.conditions}".lower()
+            require(all(text.lower() in shown for text in report.assumptions), "an assumption is neither in it nor below it")
             for part in re.split(r"; (?!otherwise|[^;]* none of these)(?![^“]*”)", verdict):
                 self.reader()(part)
             if report.kind == "run":
@@ -124,5 +127,5 @@ class Audit:
 
 
 def _gist(text: str) -> str:
-    """A headline words a violation, or its absence, slightly differently after "With …,"."""
-    return re.sub(r"\ban (?=invariant)|(?<=invariant )was | in [\d.]+ \w+(?=,|$)", "", text.lower())
+    """A headline words a violation, or its absence, slightly differently, and may give only the name of the invariant."""
+    return re.sub(r": “.*|\ban (?=invariant)|(?<=invariant )was | in [\d.]+ \w+(?=,|$)", "", text.lower())

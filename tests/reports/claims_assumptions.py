@@ -85,19 +85,13 @@ def check_complete(trace: Trace, assumptions: Iterable[str]) -> None:
     require(not any(row.get("by") for row in trace.actions) or "random faults" in text.lower(), "there are random faults")
 
 
-def without_assumptions(headline: str, assumptions: tuple[str, ...]) -> str:
-    """The rest of a headline after "With …,", which must name or count all of the assumptions and nothing else."""
-    require(headline.startswith("With ") == bool(assumptions), "the headline and the assumptions differ")
-    rest, left = headline.removeprefix("With "), sorted(assumptions, key=len, reverse=True)
-    while left:
-        if others := re.match(r"(\d+) other faults? or changes?, ", rest):
-            require(int(others[1]) == len(left), f"there are {len(left)} others")
-            return rest[others.end() :]
-        named = next((text for text in left if rest.lower().startswith(text.lower())), None)
-        require(named, f"the headline omits {left}")
-        left.remove(named)
-        rest = re.sub(r"^(, | and )", "", rest[len(named) :])
-    return rest
+def without_mark(headline: str, assumptions: tuple[str, ...]) -> str:
+    """The rest of a headline after "With …,", which it has exactly if the input was guessed or an example."""
+    marks = "guessed values|example traffic|unknown limits"
+    mark = re.match(f"With ({marks}), ", headline)
+    guesses = [found[0] for text in assumptions if (found := re.match(marks, text.lower()))]
+    require(mark[1] in guesses if mark else not guesses, f"the guesses are {guesses}")
+    return headline[mark.end() :] if mark else headline
 
 
 def _register_event(pattern: str, kind: str) -> None:
@@ -132,6 +126,12 @@ def planted_bug(when: When) -> None:
 def guessed_values(when: When) -> None:
     """In the options."""
     require(any(part.guessed for part in when.trace.document.options.parts), "nothing is guessed")
+
+
+@assumption("example traffic")
+def example_traffic(when: When) -> None:
+    """A proxy's configuration without a log."""
+    require(when.trace.document.proxy and not when.trace.document.recordings(), "the traffic is the user's own")
 
 
 @assumption("unknown limits assumed to be high enough")

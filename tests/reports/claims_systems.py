@@ -11,8 +11,9 @@ from tests.reports.claims_trace import Reading, Span, Trace
 
 
 def violated(trace: Trace, sentence: str) -> list[dict]:
-    """The violations of the invariant with that text."""
-    keys = [rule.key for rule in trace.document.facts.properties if rule.sentence.removesuffix(".") == sentence]
+    """The violations of the invariant with that text, or with that name before its colon."""
+    rules = trace.document.facts.properties
+    keys = [rule.key for rule in rules if sentence in (rule.sentence.removesuffix("."), rule.sentence.partition(": ")[0])]
     return [row for row in trace.rows("breaches") if row["property"] in keys]
 
 
@@ -70,6 +71,13 @@ def violation(reading: Reading, moment: Shown, sentence: str) -> None:
     """The first violation of that invariant."""
     rows = violated(reading.trace, sentence)
     require(rows and moment.fits(rows[0]["at_ns"]), f"it was violated at {[seconds(row['at_ns']) for row in rows]}")
+
+
+@claim("an invariant was violated at {T}")
+def first_violation(reading: Reading, moment: Shown) -> None:
+    """The first of all."""
+    times = [row["at_ns"] for row in reading.trace.rows("breaches")]
+    require(times and moment.fits(min(times)), f"the violations were at {[*map(seconds, times)]}")
 
 
 @claim("no invariant (?:was )?violated(?: in {T})?")

@@ -63,7 +63,8 @@ def render(row: ExperimentData, facts: dict, system: dict, request: dict) -> str
 def _head(title: str, report: dict) -> SafeString:
     findings = format_html_join("", '<li><span class="{}">{}</span> <small>{}</small></li>',
                                 ((finding["severity"], finding["title"], finding["detail"]) for finding in report["findings"]))
-    return format_html('<h1>{}</h1><p class="sum">{}</p><p>{}</p><ul>{}</ul>', title, report["headline"], report["basis"], findings)
+    return format_html('<h1>{}</h1><p class="sum">{}</p><p>{}</p><p>{}</p><ul>{}</ul>',
+                       title, report["headline"], report["conditions"], report["basis"], findings)
 
 
 def _setting(facts: dict) -> SafeString:

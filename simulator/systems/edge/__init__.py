@@ -18,6 +18,7 @@ from simulator.engine.words import N_
 from simulator.parts.forced_writes import unused_writeback
 from simulator.systems.edge.actions import ACTIONS, PERFORMS
 from simulator.systems.edge.cloud import Cloud
+from simulator.systems.edge.comparison import CLIENT_MEASURES
 from simulator.systems.edge.config import PLANTED_BUGS, Config
 from simulator.systems.edge.costs import costs, estimate
 from simulator.systems.edge.device import Device
@@ -134,6 +135,7 @@ from simulator.systems.edge.story import STORY
     },
     gauges=GAUGES,
     metrics=metrics,
+    client_measures=CLIENT_MEASURES,
     measures=MEASURES,
     experiment_metrics=EXPERIMENT_METRICS,
     default_axes={"readings.qos": (0, 1, 2), "network.local.loss": (0.0, 0.01, 0.05)},

@@ -14,6 +14,7 @@ from simulator.engine.protocol import actors
 from simulator.engine.words import N_
 from simulator.parts.forced_writes import unused_writeback
 from simulator.systems.federated_learning.client import SERVER, Client
+from simulator.systems.federated_learning.comparison import CLIENT_MEASURES
 from simulator.systems.federated_learning.config import MAX_ROUNDS, PLANTED_BUGS, Config
 from simulator.systems.federated_learning.costs import costs, estimate
 from simulator.systems.federated_learning.measures import EXPERIMENT_METRICS, GAUGES, MEASURES, metrics
@@ -148,6 +149,7 @@ ACTIONS = (
     cards={"server": ("round", "accuracy", "answered"), "client": ("round", "examples", "attack")},
     gauges=GAUGES,
     metrics=metrics,
+    client_measures=CLIENT_MEASURES,
     measures=MEASURES,
     experiment_metrics=EXPERIMENT_METRICS,
     default_axes={

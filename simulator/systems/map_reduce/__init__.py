@@ -21,6 +21,7 @@ from simulator.engine.words import N_
 from simulator.parts.forced_writes import unused_writeback
 from simulator.systems.map_reduce.batched_shuffle import MAX_PARTITIONS
 from simulator.systems.map_reduce.client import Client
+from simulator.systems.map_reduce.comparison import CLIENT_MEASURES
 from simulator.systems.map_reduce.config import PLANTED_BUGS, Config
 from simulator.systems.map_reduce.costs import costs
 from simulator.systems.map_reduce.elision import resume_before_action
@@ -159,6 +160,7 @@ def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
     gauges=GAUGES,
     metrics=metrics,
     output=job_output,
+    client_measures=CLIENT_MEASURES,
     measures=MEASURES,
     experiment_metrics=("job_s", "map_s", "copies", "again", "copied_mb"),
     default_axes={"backups.on": (False, True), "slow_workers": (0, 1, 2)},

@@ -14,6 +14,7 @@ from simulator.engine.protocol import actors
 from simulator.engine.words import N_
 from simulator.parts.forced_writes import unused_writeback
 from simulator.parts.run_totals import run_totals
+from simulator.systems.paxos.comparison import CLIENT_MEASURES
 from simulator.systems.paxos.config import TWINS, Config
 from simulator.systems.paxos.properties import PROPERTIES
 from simulator.systems.paxos.roles import (
@@ -90,6 +91,7 @@ def _highest(world) -> int:
         "highest": (N_("Highest ballot"), "", _highest),
     },
     metrics=metrics,
+    client_measures=CLIENT_MEASURES,
     measures=(Measure("metrics.chosen_ms", better=-1), Measure("metrics.values"), Measure("metrics.learned", better=1),
               Measure("metrics.numbers", better=-1, grows=True)),
     check_nodes=False, plain_values=True,

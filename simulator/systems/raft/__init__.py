@@ -20,6 +20,7 @@ from simulator.engine.words import N_
 from simulator.parts import costs
 from simulator.parts.forced_writes import unused_writeback
 from simulator.systems.raft.client import Administrator, Client
+from simulator.systems.raft.comparison import CLIENT_MEASURES
 from simulator.systems.raft.config import TWINS, Config
 from simulator.systems.raft.election import LEADER
 from simulator.systems.raft.history import history
@@ -139,6 +140,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
         "lag": (N_("Apply lag of the slowest server (entries)"), "", _lag),
     },
     metrics=_metrics,
+    client_measures=CLIENT_MEASURES,
     measures=(Measure("metrics.committed", better=1, grows=True), Measure("metrics.elections", better=-1, grows=True),
               Measure("metrics.contested", better=-1, grows=True), Measure("metrics.leaders", grows=True)),
     joins={"server": Server},

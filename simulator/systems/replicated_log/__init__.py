@@ -19,6 +19,7 @@ from simulator.parts.forced_writes import unused_writeback
 from simulator.systems.replicated_log.actions import ACTIONS, PERFORMS
 from simulator.systems.replicated_log.broker.node import Broker
 from simulator.systems.replicated_log.clients.producer import Producer
+from simulator.systems.replicated_log.comparison import CLIENT_MEASURES
 from simulator.systems.replicated_log.config import PLANTED_BUGS, Config
 from simulator.systems.replicated_log.controller.node import Controller
 from simulator.systems.replicated_log.costs import costs, estimate
@@ -139,6 +140,7 @@ from simulator.systems.replicated_log.story import STORY
     points={"stopped": N_("has completed a controlled shutdown"), "taken": N_("has polled records but not yet processed them")},
     gauges=GAUGES,
     metrics=metrics,
+    client_measures=CLIENT_MEASURES,
     measures=MEASURES,
     joins={"producer": Producer, "consumer": Consumer},
     performs=PERFORMS,

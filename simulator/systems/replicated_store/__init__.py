@@ -17,6 +17,7 @@ from simulator.engine.protocol import actors
 from simulator.engine.words import N_
 from simulator.parts import costs
 from simulator.parts.forced_writes import unused_writeback
+from simulator.systems.replicated_store.comparison import CLIENT_MEASURES
 from simulator.systems.replicated_store.config import TWINS, Config
 from simulator.systems.replicated_store.designs import design_of
 from simulator.systems.replicated_store.legs import quorums
@@ -111,6 +112,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     gauges=GAUGES,
     metrics=metrics,
     error_metrics=("stale", "missed", "lost", "lost_updates", "write_skews"),
+    client_measures=CLIENT_MEASURES,
     measures=MEASURES,
     quorums=quorums,
     refuses={"restart_wiped": N_("Replicas rely on their disks: wiping one would lose writes that it has acknowledged.")},

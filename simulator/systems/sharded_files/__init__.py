@@ -14,6 +14,7 @@ from simulator.engine.protocol import actors
 from simulator.engine.words import N_
 from simulator.parts.forced_writes import unused_writeback
 from simulator.systems.sharded_files import designs
+from simulator.systems.sharded_files.comparison import CLIENT_MEASURES
 from simulator.systems.sharded_files.config import Config
 from simulator.systems.sharded_files.costs import costs, node_count
 from simulator.systems.sharded_files.story import STORY
@@ -63,6 +64,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     points=designs.mapped("points"),
     gauges=designs.gauges(),
     metrics=designs.metrics,
+    client_measures=CLIENT_MEASURES,
     measures=designs.tupled("measures"),
     joins=designs.joins(),
     renamed=designs.renamed,

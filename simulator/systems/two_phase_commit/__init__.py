@@ -13,6 +13,7 @@ from simulator.engine.clock import S
 from simulator.engine.protocol import actors
 from simulator.engine.words import N_
 from simulator.systems.two_phase_commit.client import Client
+from simulator.systems.two_phase_commit.comparison import CLIENT_MEASURES
 from simulator.systems.two_phase_commit.config import R_STAR, TWINS, Config
 from simulator.systems.two_phase_commit.coordinator import Coordinator
 from simulator.systems.two_phase_commit.costs import costs
@@ -107,6 +108,7 @@ def estimate(config: Config, duration_ns: int, inputs: dict) -> float:
     points=POINTS,
     gauges=GAUGES,
     metrics=metrics,
+    client_measures=CLIENT_MEASURES,
     measures=MEASURES,
     refuses={"restart_wiped": N_("Atomic commit requires a durable log: a node that loses its disk cannot honour its votes and counts "
                                  "as a new node.")},

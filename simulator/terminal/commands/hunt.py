@@ -183,13 +183,14 @@ class Command(TerminalCommand):
     def _output(self, found: Result, document: "ScenarioDocument") -> str:
         from simulator.reports.hunt import Search, hunt_report
         from simulator.terminal import hunt_text
+        from simulator.terminal.simulation_text import assumption_lines
 
         search = Search.of(document, found, bool(self.options.get("stop_at_first")))
         report, (self._failing, self._violation_ns) = hunt_report(search), _failing_run(search)
         if self.options["json"]:
             return json.dumps(found | {"report": report.document(str)}, indent=1, ensure_ascii=False, allow_nan=False)
         if not self.screen.is_terminal:
-            return "\n".join([*hunt_text.lines(found, search), f"verdict: {report.headline}"])
+            return "\n".join([*hunt_text.lines(found, search), *assumption_lines(report), f"verdict: {report.headline}"])
         from simulator.terminal.page import Page
         from simulator.terminal.report_page import described, write_ending, write_report
 

@@ -47,7 +47,8 @@ cells = table("results")
 replications = table("replications")
 
 if __name__ == "__main__":
-    print(experiment["report"]["headline"], *(f"- {{finding['title']}}" for finding in experiment["report"]["findings"]), sep="\\n")
+    print(experiment["report"]["headline"], experiment["report"]["conditions"], sep="\\n")
+    print(*(f"- {{finding['title']}}" for finding in experiment["report"]["findings"]), sep="\\n")
     print(cells)
 '''
 

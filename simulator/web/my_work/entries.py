@@ -177,7 +177,8 @@ class Entries:
             return _("Open it to configure and run it."), "", None
         report, chart = (shown.Visitor(who).stored_report(lanes), None) if lanes else _results(subject, who)
         if report:
-            return str(report["headline"]).replace("\0", ""), str(report["severity"]), chart
+            verdict = f"{report['headline']} {report['conditions']}".strip()
+            return verdict.replace("\0", ""), str(report["severity"]), chart
         stopped = next((part for part in lanes or [subject] if part.state != State.DONE), None)
         if stopped is None:
             raise Mistake("", N_("The results cannot be read at the moment."))

@@ -33,15 +33,15 @@ export function Report({ report, colours, show, linkOf, beside }) {
   </div>`;
 }
 
-/** The headline, its basis, the assumptions that it does not name, and the warnings. */
-export function VerdictCard({ report, lanes = lanesOfReport(report) }) {
-  const { severity, headline, basis, warnings } = report;
-  const further = report.assumptions.filter((text) => !headline.toLowerCase().includes(text.toLowerCase()));
+/** The headline, its assumptions, its basis, and the warnings. children: the next steps. */
+export function VerdictCard({ report, lanes = lanesOfReport(report), children }) {
+  const { severity, headline, conditions, basis, warnings } = report;
   return html`<section class=${`report-card report-verdict is-${severity}`} aria-label=${t("Verdict")}>
     <${Sign} severity=${severity} />
     <h2 class=${headline.length > 110 ? "long" : ""}>${withLaneColours(headline, lanes)}</h2>
+    ${conditions && html`<p class="report-conditions">${unbroken(conditions)}</p>`}
     ${basis && html`<p>${unbroken(basis)}</p>`}
-    ${further.length > 0 && html`<${List} title=${further.length < report.assumptions.length ? t("Further assumptions") : t("Assumptions")} texts=${further} kind="assumptions" />`}
+    ${children}
     ${warnings.length > 0 && html`<${List} title=${t("Warnings")} texts=${warnings} kind="warnings" />`}
   </section>`;
 }

@@ -28,7 +28,8 @@ export class Recorder {
     const { id, parent, title } = comparison ?? runs[0];
     try {
       if (id !== this.#link) this.#enter({ link: id, title, ...this.#described(runs, comparison) }, parent);
-      if (report && report.headline !== this.#headline) updateEntry(id, { headline: (this.#headline = report.headline), severity: report.severity });
+      const headline = report && `${report.headline} ${report.conditions}`.trim();
+      if (headline && headline !== this.#headline) updateEntry(id, { headline: (this.#headline = headline), severity: report.severity });
     } catch (error) {
       if (!(error instanceof DOMException)) throw error;
       const also = { title: t("Share"), run: () => (this.desk.dialog.value = "share") };
