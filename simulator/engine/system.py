@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 from simulator.engine.action import ActionSpec
 from simulator.engine.client_measure import ClientMeasure
 from simulator.engine.cost import NODES_AT_MOST
+from simulator.engine.findings import Findings
 from simulator.engine.keyword_aliases import with_aliases
 from simulator.engine.measure import Measure
 from simulator.engine.custom.hot_reload import target_registry
@@ -58,6 +59,7 @@ class System:
     client_measures: the few that decide which setup is better, the most telling first (engine/client_measure.py); (): those of any protocol.
     service_time_ms: service_time_ms(config, inputs) -> the mean time of a request in the idle system, for systems under load.
     is_baseline: is_baseline(config) -> whether the setup is an ideal that nobody can deploy. It is shown as a bound, and never wins.
+    findings: what the report of a run says about this system in particular (engine/findings.py).
     default_axes: an option with many choices -> the names of those that are tried first, where to try all takes long. With
               `experiment_metrics`: an option's path -> the values that the form of an Experiment begins with.
 
@@ -159,6 +161,7 @@ class System:
     output: Callable | None = None
     named_nodes: bool = False
     replays_program: bool = False
+    findings: Findings = field(default_factory=Findings)
     client_measures: tuple[ClientMeasure, ...] = ()
     service_time_ms: Callable | None = None
     is_baseline: Callable | None = None

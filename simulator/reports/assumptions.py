@@ -7,11 +7,11 @@ from typing import cast
 
 from simulator.engine.action import Action
 from simulator.engine.words import N_
+from simulator.reports.declared import declared_conditions
 from simulator.reports.headline import AMPLE_LIMITS, EXAMPLE_TRAFFIC, GUESSED
 from simulator.reports.model import Mark
 from simulator.reports.result import Result
 from simulator.reports.sentences import capitalised, counted, listed, sentence
-from simulator.reports.stressors import stressors
 from simulator.reports.units import interval, number, time
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
@@ -181,8 +181,6 @@ def conditions(result: Result) -> list[str]:
     config, found = result.document.config, []
     if config.get("faulty", "none") != "none":
         found.append(N_("a planted bug"))  # unnamed, because a challenge may ask for it
-    if result.document.system == "federated_learning" and (config.get("attack") or {}).get("attackers"):
-        found.append(N_("a poisoning attack"))
     if _has_nemesis(result):
         found.append(N_("random faults"))
     if result.document.proxy and any(finding.reason == "example_traffic" for finding in result.document.proxy.report):
@@ -190,12 +188,8 @@ def conditions(result: Result) -> list[str]:
     if result.raw.get("guess_note"):
         named = cast(Container[str], result.raw.get("guess_note_values", ("guesses",)))
         found += [text for key, text in (("guesses", GUESSED), ("limit", AMPLE_LIMITS)) if key in named]
-    if result.document.system == "architecture":
-        from simulator.reports.limits import is_unrecorded  # loads that system
-
-        found += [AMPLE_LIMITS] * is_unrecorded(result.document)
     stopped = [] if result.stopped_ns is None else [Phrase(N_("the run stopped early at {time}"), time=time(result.stopped_ns))]
-    return [*map(Phrase, found), *(stressors(result) if result.is_load else ()), *stopped]
+    return [*map(Phrase, found), *(declared_conditions(result) if result.raw else ()), *stopped]
 
 
 def all_assumptions(general: Sequence[str], faults: Sequence[Fault]) -> list[str]:

@@ -1,12 +1,13 @@
 """Facts about what clients got: failures, periods without a success, operations that hang, and wrong results."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from math import ceil, floor, log10
 
-from simulator.engine.clock import MS, S
+from simulator.engine.findings import OPERATION, Noun
 from simulator.engine.metrics.timeline import BURST_GAP_WINDOWS, Burst, Stall
 from simulator.engine.words import N_
-from simulator.judges.service import HANG_FACTOR
+from simulator.judges.thresholds import LONG_SHARE, MIN_FAILURES
 from simulator.reports import quantities
 from simulator.reports.assumptions import WORKLOAD
 from simulator.reports.columns import FAILURE_REASONS, column
@@ -19,37 +20,8 @@ from simulator.scenarios.mistake import Phrase
 
 SERIOUS = {True: 0.01, False: 0.1}
 """The share of all requests (True) or operations (False) from which failures are a failure of the run, and not a warning."""
-LONG_OUTAGE = 0.1
-"""Of the run. A protocol may pause for less, for example during an election."""
-BRIEFLY_IDLE = 0.1
-"""Of an outage. If clients were idle for less before it, it is dated from the last success, as in the status line."""
-MIN_FAILURES = 3
-"""Fewer failures in a row may be chance."""
-MISSING_SUCCESSES = 30
-"""A period in which this many successes are expected, and none occurs, is no chance."""
-MIN_LATENCIES = 3
-"""The median of fewer successes is the fastest, so it does not show that a fault has delayed the other."""
-ROUND_TRIPS = 3
-"""An undisturbed operation may take this many: the client's, and two phases of a protocol."""
 CRASH_REASONS = {"crashed", "refused", "lost", "no_server", "no_instance"}
-LONG_OPERATIONS = ("federated_learning", "sharded_files", "edge")
-"""In these systems an operation may take far longer than the others, so only failures show that there is no progress."""
-NOUNS = {
-    "request": (N_("request"), (N_("{count} request"), N_("{count} requests"))),
-    "write": (N_("write"), (N_("{count} write"), N_("{count} writes"))),
-    "round": (N_("round attempt"), (N_("{count} round attempt"), N_("{count} round attempts"))),
-    "task": (N_("task"), (N_("{count} task"), N_("{count} tasks"))),
-    "job": (N_("job"), (N_("{count} job"), N_("{count} jobs"))),
-    "transaction": (N_("transaction"), (N_("{count} transaction"), N_("{count} transactions"))),
-    "operation": (N_("operation"), (N_("{count} operation"), N_("{count} operations"))),
-}
-NOUN_OF_SYSTEM = {
-    "replicated_log": "write",
-    "federated_learning": "round",
-    "edge": "task",
-    "map_reduce": "job",
-    "two_phase_commit": "transaction",
-}
+REQUEST = Noun(N_("request"), (N_("{count} request"), N_("{count} requests")))
 ANOMALIES = {
     "lost": (Severity.FAILURE, N_("Lost writes"), (N_("at least {count} lost write"), N_("at least {count} lost writes"))),
     "duplicated": (Severity.FAILURE, N_("Duplicated writes"), (N_("{count} duplicated write"), N_("{count} duplicated writes"))),
@@ -60,25 +32,27 @@ THERE_WERE = (N_("there was {what}"), N_("there were {what}"))
 
 def units(result: Result, count: int | None = None) -> Phrase:
     """What the clients of the system send, in the singular or with a count."""
-    own = NOUN_OF_SYSTEM.get(result.document.system) if result.timeline else None  # without one, polls are counted too
-    single, forms = NOUNS["request" if result.is_load else own or "operation"]
+    own = result.declared.noun if result.timeline else OPERATION  # without one, polls are counted too
+    single, forms = REQUEST if result.is_load else own
     return Phrase(single) if count is None else counted(count, forms)
 
 
 def client_facts(result: Result) -> Iterator[Fact]:
     """The facts, most telling first."""
     yield from _anomalies(result)
-    if result.document.system == "map_reduce":  # its only operation is the job
+    failed = int(quantities.failures([result]).value(result) or 0)
+    if result.declared.operations == "incidental":
+        yield from [replace(_failures(result, failed, False), severity=Severity.NOTE)] if failed else ()
         return
     stalls = _stalls(result)
     is_down = any(not stall["ended"] for stall in stalls)
     passed = [stall for stall in stalls if stall["ended"]]
     is_longest_over = bool(passed) and stalls[0] in passed
     yield from (_outage(result, stall, () if is_longest_over else passed) for stall in stalls if not stall["ended"])
-    if is_longest_over:
-        yield _outage(result, passed[0], passed[1:], is_down)
-    if failed := int(quantities.failures([result]).value(result) or 0):
-        yield _crash_losses(result, failed) or _failures(result, failed, is_down)
+    longest = [_outage(result, passed[0], passed[1:], is_down)] if is_longest_over else []
+    failures = [_crash_losses(result, failed) or _failures(result, failed, is_down)] if failed else []
+    is_mostly_then = longest and (is_down or 2 * passed[0]["failed"] >= failed)
+    yield from [*longest, *failures] if is_mostly_then else [*failures, *longest]
     if not is_down:
         yield from _hanging(result)
 
@@ -90,36 +64,20 @@ def has_client_fault(result: Result, since_ns: int = 0) -> bool:
 
 
 def _stalls(result: Result) -> list[Stall]:
-    """The periods without a success, longest first."""
+    """The outages, longest first. The rule reads only what clients got, so an action that changes none of it cannot cause one."""
+    limit_ns = result.latency_limit_ns
 
-    def counts(stall: Stall) -> bool:
-        length_ns, limit_ns = stall["until_ns"] - stall["from_ns"], result.latency_limit_ns
-        is_faulty = any(action.at_ns <= stall["until_ns"] for action in result.actions)
-        if is_faulty and result.is_load and stall["from_ns"] and result.totals.ok * length_ns >= MISSING_SUCCESSES * result.end_ns:
-            limit_ns = min(limit_ns, S)  # the fault may have raised the median, on which the limit is based
-        if length_ns < limit_ns or stall["until_ns"] <= result.start_ns:
-            return False
-        if stall["ended"] and not stall["failed"] and length_ns <= ROUND_TRIPS * _round_trip_ns(result):
-            return False
-        if result.document.system in LONG_OPERATIONS:
-            is_waiting = not stall["ended"] and (
-                result.totals.pending or (stall["failed"] and not has_client_fault(result, stall["until_ns"]))
-            )
-            return stall["failed"] >= MIN_FAILURES or bool(is_faulty and is_waiting and length_ns >= min(3 * limit_ns, result.end_ns / 3))
-        is_evident = is_faulty and (not stall["ended"] or result.totals.ok >= MIN_LATENCIES)
-        least_ns = limit_ns if is_evident else min(3 * limit_ns, max(limit_ns, result.end_ns / 5))
-        return stall["failed"] >= MIN_FAILURES or stall["pending_ns"] >= max(least_ns, 0.8 * length_ns)
+    def is_outage(stall: Stall) -> bool:
+        has_waited = stall["pending_ns"] >= limit_ns and (result.declared.operations == "short" or _is_stuck(result, stall))
+        return stall["until_ns"] - stall["from_ns"] >= limit_ns and (has_waited or stall["failed"] >= MIN_FAILURES)
 
-    stalls = filter(counts, result.timeline["stalls"] if result.timeline else ())
-    return sorted(stalls, key=lambda stall: stall["from_ns"] - stall["until_ns"])
+    stalls = [stall for stall in (result.timeline["stalls"] if result.timeline else ()) if stall["until_ns"] > result.start_ns]
+    return sorted(filter(is_outage, stalls), key=lambda stall: stall["from_ns"] - stall["until_ns"])
 
 
-def _round_trip_ns(result: Result) -> float:
-    """The usual round-trip time of a protocol's network, without faults."""
-    delay: dict[str, float] = {} if result.is_load else result.document.config.get("network", {}).get("delay", {})
-    if "maximum_ms" in delay:
-        return MS * (delay["minimum_ms"] + delay["maximum_ms"])
-    return 2 * MS * next((delay[name] for name in ("delay_ms", "mean_ms", "minimum_ms") if name in delay), 0)
+def _is_stuck(result: Result, stall: Stall) -> bool:
+    """Where some operations are long by design, a wait counts only if it does not end, and outlasts all that did."""
+    return not stall["ended"] and stall["pending_ns"] > result.slowest_ns
 
 
 def _period(result: Result, from_ns: int, until_ns: int) -> dict[str, str]:
@@ -134,8 +92,7 @@ def _period(result: Result, from_ns: int, until_ns: int) -> dict[str, str]:
 def _outage(result: Result, stall: Stall, others: Sequence[Stall] = (), is_down: bool = False) -> Fact:
     """others: shorter outages that ended. is_down: a later one did not."""
     from_ns, until_ns = stall["from_ns"], stall["until_ns"] if stall["ended"] else result.end_ns
-    if (last_ok_ns := stall.get("last_ok_ns")) and (not stall["ended"] or from_ns - last_ok_ns <= BRIEFLY_IDLE * (until_ns - from_ns)):
-        from_ns = last_ok_ns
+    from_ns = from_ns if stall["ended"] else stall.get("last_ok_ns") or from_ns
     values = {"unit": units(result), **_period(result, from_ns, until_ns)}
     exactly, about = N_("In that time, {units} failed or timed out."), N_("In that time, about {units} failed or timed out.")
     failed = Phrase(about if result.is_load else exactly, units=units(result, stall["failed"])) if stall["failed"] else ""
@@ -146,13 +103,13 @@ def _outage(result: Result, stall: Stall, others: Sequence[Stall] = (), is_down:
         detail = joined(failed, "" if is_down else Phrase(N_("Service resumed after that.")), *more)
     elif result.timeline and result.timeline["ok"][-1]:
         claim = Phrase(N_("no {unit} succeeded after {start}"), **values)
-        is_untried = not result.totals.pending and stall["until_ns"] < result.end_ns - 2 * result.window_ns
+        is_untried = not result.totals.pending and stall["until_ns"] < result.end_ns - result.latency_limit_ns
         untried = N_("None was sent after {time}, so the run does not show whether service resumed.")
         end = Phrase(untried, time=time(stall["until_ns"])) if is_untried else Phrase(N_("Service had not resumed when the run ended."))
         detail = joined(failed, end, *more)
     else:
         claim, detail = Phrase(N_("no {unit} succeeded"), **values), ""
-    is_brief = stall["ended"] and not result.is_load and until_ns - from_ns < LONG_OUTAGE * result.end_ns
+    is_brief = stall["ended"] and not result.is_load and until_ns - from_ns < LONG_SHARE * result.end_ns
     return Fact(
         "outage",
         Severity.WARNING if is_brief else Severity.FAILURE,
@@ -213,12 +170,12 @@ def _failures(result: Result, failed: int, is_down: bool) -> Fact:
         else:
             template = N_("{total}, between {start} and {end}") if failed == 1 else N_("{total}, all between {start} and {end}")
             claim = Phrase(template, total=total, **interval(*window))
-    at_ns = main and (main["until_ns"] if failed < 2 * MIN_FAILURES else (main["from_ns"] + main["until_ns"]) // 2)
+    at_ns = main and (main["until_ns"] if failed < MIN_FAILURES else (main["from_ns"] + main["until_ns"]) // 2)
     return Fact("failures", severity, claim, quantities.failures, _label(result, failed), failed, detail, evidence, window, at_ns)
 
 
 def _is_ongoing(result: Result, burst: Burst) -> bool:
-    return burst["until_ns"] > result.end_ns - result.window_ns and burst["failed"] >= 2 * MIN_FAILURES
+    return burst["until_ns"] > result.end_ns - result.window_ns and burst["failed"] >= MIN_FAILURES
 
 
 def _severity(result: Result, failed: int) -> Severity:
@@ -254,12 +211,11 @@ def _reasons(result: Result) -> str:
 
 
 def _hanging(result: Result) -> Iterator[Fact]:
-    """Under load, only what has taken far longer than the slowest response, and is in no queue that has a finding."""
+    """An operation that has waited longer than the latency limit and than any success, and is in no queue that has a finding."""
     since_ns = result.timeline.get("oldest_pending_ns") if result.timeline else None
-    if since_ns is None or result.document.system in LONG_OPERATIONS or has_queue_at_end(result):
+    if since_ns is None or result.declared.operations == "long" or has_queue_at_end(result):
         return
-    slowest_ns = MS * (result.summary.get("latency_ms", {}).get("max") or 0) if result.is_load else 0
-    if result.end_ns - since_ns >= max(3 * result.latency_limit_ns, min(HANG_FACTOR * slowest_ns, result.end_ns / 5)):
+    if result.end_ns - since_ns > max(result.latency_limit_ns, result.slowest_ns):
         values = {"unit": units(result), "time": time(result.end_ns - since_ns)}
         claim = Phrase(N_("the oldest pending {unit} had waited {time} when the run ended"), **values)
         label = Phrase(N_("a request that hangs") if result.is_load else N_("an operation that hangs"))

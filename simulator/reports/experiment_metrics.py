@@ -7,7 +7,6 @@ from simulator.engine.words import N_
 from simulator.reports.experiment_grid import MAX_NAMED, Claim, Configuration, Grid, at_place, shortlist, trade_off
 from simulator.reports.model import Severity
 from simulator.reports.sentences import counted, joined, listed, quoted, sentence
-from simulator.reports.system_facts import COUNTS
 from simulator.reports.units import estimate, number
 from simulator.scenarios.experiments import metric_replication
 from simulator.scenarios.experiments.results import Estimate, Metric, MetricAnswer, MetricPoint
@@ -49,12 +48,18 @@ def metric_claims(grid: Grid) -> Iterator[Claim]:
 def _wrong_results(grid: Grid) -> Iterator[Claim]:
     """The counts that should stay at 0, as in the report of a run. The headline has the worst."""
     leads = True
-    for count in COUNTS.get(grid.document.system, ()):
+    for count in grid.document.facts.findings.counts:
         means = [(cell, found["mean"]) for cell in grid.cells if (found := _estimate(cell, count.metric)) and found["mean"] > 0]
         if means:
             most, where = max(mean for _cell, mean in means), grid.where([cell for cell, _mean in means])
             text = Phrase(N_("an average run has up to {what} {where}"), what=counted(most, count.forms), where=where)
-            yield Claim("count", count.severity, text, leads, evidence={"metric": count.metric, "most": most, "configurations": len(means)})
+            yield Claim(
+                "count",
+                Severity(count.severity),
+                text,
+                leads,
+                evidence={"metric": count.metric, "most": most, "configurations": len(means)},
+            )
             leads = False
 
 

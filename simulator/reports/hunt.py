@@ -8,7 +8,7 @@ from simulator.engine.system import System
 from simulator.engine.words import N_
 from simulator.reports import assumptions
 from simulator.reports.columns import column
-from simulator.reports.guarantees import unpromised
+from simulator.reports.declared import unpromised
 from simulator.reports.headline import headline
 from simulator.reports.history import NAMES, labelled
 from simulator.reports.model import Cell, Report, ReportFinding, Row, Severity, Table, Value

@@ -1,24 +1,18 @@
-"""What reports say about the limits of an architecture: those that are unknown or inferred, and one that is nearly used up."""
+"""What reports say about the limits of an architecture: those that are unknown or inferred."""
 
 from collections.abc import Mapping, Sequence
 from functools import reduce
-from typing import cast
 
 from simulator.engine.words import N_
-from simulator.reports.result import Result
 from simulator.reports.sentences import listed
-from simulator.reports.units import number, percent
+from simulator.reports.units import number
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.questions.lower_bounds import OPTIONS
-from simulator.scenarios.questions.margins import MARGIN, NEARLY_FULL
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options import unknown_limits as traced
 from simulator.systems.architecture.options.unknown_limits import Limit
 
 MAX_NAMED = 3
-UTILISED = ("cores", "threads", "connection_pool", "concurrency", "deliveries")
-"""The resources whose utilisation is proportional to the service times."""
 
 
 def limit_name(limit: Limit) -> Phrase:
@@ -60,22 +54,3 @@ def inferred_assumption(config: Config) -> Phrase | None:
         Phrase(N_("{limit} ({value})"), limit=limit_name(limit), value=number(limit.value)) for limit in traced.inferred_limits(config)
     ]
     return Phrase(N_("limits inferred from queueing in the traces: {limits}"), limits=_some(names)) if names else None
-
-
-def utilisation_warning(result: Result) -> Phrase | None:
-    """For a run that sustains an open-loop load with little headroom. In a closed loop, slower responses reduce the load."""
-    config, details = result.document.options, cast(Mapping[str, object] | None, result.raw.get("bottleneck_details"))
-    if not (isinstance(config, Config) and details and details["resource"] in UTILISED and result.raw["stable"] and result.raw["served"]):
-        return None
-    share = cast(float, details["utilisation"])
-    if share <= NEARLY_FULL or any(clients.arrivals.law == "closed" for clients in config.clients):
-        return None
-    template = (
-        N_("At {share} utilisation of {name}, latency is sensitive to small errors: 5 % more service time means {more}, 5 % less {less}.")
-        if share * (1 + MARGIN) < 1
-        else N_("At {share} utilisation of {name}, 5 % more service time would exceed its capacity.")
-    )
-    now, more, less = (percent(share * factor, 0) for factor in (1, 1 + MARGIN, 1 - MARGIN))
-    option = OPTIONS.get(details["resource"])
-    name = Phrase(traced.GROUPS[option], names=details["component"]) if option else details["component"]
-    return Phrase(template, name=name, share=now, more=more, less=less)

@@ -11,7 +11,7 @@ from simulator.reports.model import Column
 from simulator.reports.quantities import Quantity
 from simulator.reports.result import Result
 from simulator.reports.sentences import listed, quoted
-from simulator.reports.system_facts import COUNTS, metric_column
+from simulator.reports.system_facts import metric_column
 from simulator.reports.tables import is_chance, latency_of
 from simulator.reports.units import quantity
 from simulator.scenarios.mistake import Phrase
@@ -103,7 +103,7 @@ def figures(results: Sequence[Result]) -> Iterator[Quantity]:
     declared = [measure.at.removeprefix(OF_SYSTEM) for measure in facts.measures if measure.at.startswith(OF_SYSTEM)]
     if not facts.experiment_metrics:
         yield from (Quantity(of, partial(latency_of, of=of)) for of in (P99, LATENCIES["mean"]))
-    problems = [count.metric for count in COUNTS.get(facts.key, ())]
+    problems = [count.metric for count in facts.findings.counts]
     for key in facts.experiment_metrics or (["cost_per_h"] if results[0].is_load else declared):
         owner = next((result for result in results if result.metric(key) is not None), None)
         if owner and key not in problems and (of := metric_column(owner, key)).better:

@@ -3,17 +3,19 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from typing import NamedTuple, NotRequired, TypedDict, cast
+from typing import NotRequired, TypedDict, cast
+
+from pydantic import BaseModel
 
 from simulator.engine.action import Action
-from simulator.engine.clock import MS, S
+from simulator.engine.clock import MS
+from simulator.engine.findings import Findings, Origin, Totals
 from simulator.engine.metrics.timeline import Queue, Timeline
+from simulator.judges.thresholds import NOTICEABLE_NS, USUAL_LATENCIES
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase, restored
 
 Values = dict[str, object]
-HANGING_LATENCIES = 5
-"""An operation hangs once it has taken this many times the median latency, and at least a second or an eighth of the run."""
 
 
 class Violation(TypedDict):
@@ -95,24 +97,9 @@ class Summary(TypedDict, total=False):
     prediction: dict[str, str]
 
 
-class Totals(NamedTuple):
-    """The outcomes of the clients' requests or operations; attacks and consumers' polls do not count. rejected: see Timeline."""
-
-    ok: int
-    failed: int
-    pending: int
-    unknown: int = 0
-    rejected: int = 0
-
-    @property
-    def sent(self) -> int:
-        """All of them."""
-        return sum(self)
-
-
 @dataclass(frozen=True)
 class Result:
-    """A run that has ended. timeline: None if an earlier release stored it. stopped_ns: where a limit ended it early."""
+    """A FinishedRun. timeline: None if an earlier release stored it. stopped_ns: where a limit ended it early."""
 
     document: ScenarioDocument
     raw: Mapping[str, object]
@@ -125,6 +112,33 @@ class Result:
     def summary(self) -> Summary:
         """`raw`, with types."""
         return cast(Summary, self.raw)
+
+    @property
+    def declared(self) -> Findings[BaseModel]:
+        """What the system declares for its reports."""
+        return self.document.facts.findings
+
+    @property
+    def options(self) -> BaseModel:
+        """The system's config."""
+        return self.document.options
+
+    @property
+    def origin(self) -> Origin:
+        """Where the scenario came from."""
+        proxy, calibration = self.document.proxy, self.document.calibration
+        is_example = bool(proxy and any(entry.reason == "example_traffic" for entry in proxy.report))
+        return Origin(is_example, bool(calibration), bool(calibration and calibration.limits_examined))
+
+    @cached_property
+    def stopped_nodes(self) -> dict[str, int]:
+        """The nodes that are down or paused at the end, and since when."""
+        from simulator.reports.assumptions import faults_of, lasting  # imports this module
+
+        outages = self.timeline.get("outages", ()) if self.timeline else ()
+        pauses = [fault for fault in lasting(faults_of(self)) if fault.kind == "pause" and fault.has_known_end]
+        down = {node: from_ns for node, from_ns, until_ns in outages if until_ns is None}
+        return down | {node: fault.action.at_ns for fault in pauses for node in fault.targets}
 
     @property
     def start_ns(self) -> int:
@@ -148,12 +162,14 @@ class Result:
 
     @property
     def latency_limit_ns(self) -> float:
-        """How long an operation may take before it hangs."""
+        """The wait that is no longer normal. Without a success there is no usual latency, and half the run takes its place."""
         median_ms = self.summary.get("latency_ms", {}).get("p50")
-        if median_ms is None:
-            return min(10 * S, max(self.end_ns / 10, min(2 * S, self.end_ns / 3)))
-        usual_ns = HANGING_LATENCIES * median_ms * MS
-        return max(min(S, self.end_ns / 8), min(usual_ns, self.end_ns / 5) if self.actions else usual_ns)  # a fault may raise the median
+        return max(NOTICEABLE_NS, self.end_ns / 2 if median_ms is None else USUAL_LATENCIES * median_ms * MS)
+
+    @property
+    def slowest_ns(self) -> float:
+        """The latency of the slowest success; 0 if it is not known."""
+        return MS * (self.summary.get("latency_ms", {}).get("max") or 0)
 
     @cached_property
     def totals(self) -> Totals:

@@ -8,8 +8,8 @@ from simulator.engine.words import N_
 from simulator.reports import assumptions, quantities
 from simulator.reports.client_facts import client_facts, has_client_fault, units
 from simulator.reports.columns import P99, VIOLATED, value_at
+from simulator.reports.declared import declared_warnings, unpromised
 from simulator.reports.facts import Fact
-from simulator.reports.guarantees import unpromised
 from simulator.reports.headline import headline
 from simulator.reports.load_facts import failed_during, load_facts
 from simulator.reports.model import Report, Severity
@@ -57,6 +57,7 @@ def facts_of(result: Result) -> list[Fact]:
     """Everything worth saying about a run, worst first. There is at least one fact."""
     facts = [*_violations(result), *(load_facts(result) if result.is_load else ()), *system_facts(result), *client_facts(result)]
     facts += service_facts(result) if result.is_load else ()
+    facts = _with_explanations_first(facts)
     passed = [*(_keeps_up(result, facts) if result.is_load else _no_violation(result, facts))]
     is_said = not any(fact.severity.is_problem for fact in facts)  # the pass then includes what was achieved
     facts = [fact for fact in facts if not (is_said and passed and fact.quantity is passed[-1].quantity and fact.severity is Severity.OK)]
@@ -81,10 +82,7 @@ def warnings_of(result: Result) -> tuple[str, ...]:
     """The caveats of the run's inputs, and those in its summary."""
     own = [result.sentence("guess_note"), result.sentence("unused_link"), None if result.timeline else Phrase(NO_TIMELINE)]
     own += [Phrase(IN_WARM_UP, time=time(result.start_ns))] if _has_fault_in_warm_up(result) else []
-    if result.document.system == "architecture":
-        from simulator.reports.limits import unrecorded_warning, utilisation_warning  # loads that system
-
-        own += [unrecorded_warning(result.document), utilisation_warning(result)]
+    own += declared_warnings(result)
     return tuple(dict.fromkeys([*result.warnings, *filter(None, own)]))
 
 
@@ -106,7 +104,7 @@ def basis(results: Sequence[Result], facts: Sequence[Fact]) -> str:
     least, *more = sorted({len(invariants(result)) for result in results})
     checked = counted(least, (N_("{count} invariant was checked"), N_("{count} invariants were checked")))
     checked = Phrase(N_("At least {checked}"), checked=checked) if more else checked
-    is_sent = counts[-1] and first.document.system != "federated_learning"  # its server starts the rounds
+    is_sent = counts[-1] and first.declared.has_clients
     events = counted(sum(result.summary["events"] for result in results), (N_("{count} event"), N_("{count} events")))
     ran = Phrase(N_("Clients sent {units} in each lane.") if results[1:] else N_("Clients sent {units}."), units=amount) if is_sent else ""
     return joined(Phrase(N_("{checked} over {events} in {time}."), checked=checked, events=events, time=span), ran)
@@ -127,6 +125,18 @@ def corrected_sentences(result: Result) -> dict[str, str]:
     episode = None if "bottleneck" in found else found.get("overload") or found.get("backlog")
     replaced = {"bottleneck_sentence": episode, "stability": open_end, "service": open_end if result.raw.get("served") else None}
     return {key: text for key, text in replaced.items() if text and result.raw.get(key)}
+
+
+def _with_explanations_first(facts: list[Fact]) -> list[Fact]:
+    """A failover is as severe as the interruption that it ended, and says more, so it comes before it."""
+    failover = next((fact for fact in facts if fact.kind == "failover"), None)
+    if not (failover and failover.window):
+        return facts
+    from_ns, until_ns = failover.window
+    outages = [fact for fact in facts if fact.kind == "outage" and fact.evidence["ended"] and from_ns <= (fact.at_ns or 0) <= until_ns]
+    minor = [fact for fact in facts if fact.kind == "failures" and fact.severity is Severity.WARNING and fact.window]
+    ended = outages or [fact for fact in minor if fact.window and fact.window[1] >= from_ns]
+    return [replace(fact, severity=ended[0].severity) if fact is failover else fact for fact in facts] if ended else facts
 
 
 def _has_fault_in_warm_up(result: Result) -> bool:
@@ -230,20 +240,21 @@ def _no_violation(result: Result, facts: Sequence[Fact]) -> Iterator[Fact]:
         yield Fact("unchecked", Severity.NOTE, Phrase(N_("the run finished, and has no invariants to check")), quantity)
         return
     has_clients = totals.sent or has_client_fault(result)
-    more, is_idle = "", not (totals.ok or achieved) and (has_clients or result.document.system == "two_phase_commit")
-    if is_idle and not any(fact.severity.is_problem for fact in facts):
+    more, is_idle = "", not (totals.ok or achieved) and has_clients
+    if is_idle and all(fact.severity.rank > Severity.UNDECIDED.rank for fact in facts):
         yield Fact("undecided", Severity.UNDECIDED, Phrase(N_("no {unit} succeeded, so there is no verdict"), unit=units(result)), quantity)
     elif not any(fact.severity.is_problem for fact in facts):
         more = achieved.claim if achieved else Phrase(N_("no {unit} failed"), unit=units(result)) if totals.ok else ""
-    reached = result.summary.get("reached", {})
+    held, reached = Phrase(N_("no invariant was violated")), result.summary.get("reached", {})
     missed = sum(at_ns is None for at_ns in reached.values())
     template = N_("This run missed {count} of {all} coverage checks, so some bugs would not have shown.")
     fact = Fact(
         "no_violation",
         Severity.OK,
-        clauses(Phrase(N_("no invariant was violated")), more),
+        clauses(more, held) if achieved else clauses(held, more),
         quantity,
         detail=joined(
+            achieved.detail if achieved and more else "",
             Phrase(N_("Guarantees that this design does not give were not checked."))
             if unpromised(result.document.system, result.document.config, result.summary)
             else "",
@@ -251,4 +262,5 @@ def _no_violation(result: Result, facts: Sequence[Fact]) -> Iterator[Fact]:
         ),
         evidence={"invariants": len(checked), "events": result.summary["events"]},
     )
-    yield replace(fact, title=capitalised(clauses(Phrase(N_("No invariant violated in {time}"), time=time(result.end_ns)), more)))
+    title = capitalised(clauses(Phrase(N_("No invariant violated in {time}"), time=time(result.end_ns)), more))
+    yield fact if achieved and more else replace(fact, title=title)

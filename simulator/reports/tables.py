@@ -10,11 +10,11 @@ from simulator.engine.words import N_
 from simulator.reports import columns
 from simulator.reports.client_facts import client_facts
 from simulator.reports.columns import FAILURE_ORIGINS, FAILURE_REASONS, LATENCIES, P99, cell, column, value_at
-from simulator.reports.guarantees import unpromised
+from simulator.reports.declared import unpromised
 from simulator.reports.load_facts import growth
 from simulator.reports.model import Cell, Column, Row, Severity, Table, Value
 from simulator.reports.result import Result
-from simulator.reports.system_facts import COUNTS, metric_column
+from simulator.reports.system_facts import metric_column
 from simulator.reports.units import interval, moment, titled
 from simulator.scenarios.mistake import Phrase
 
@@ -97,7 +97,7 @@ def _figures(results: Sequence[Result]) -> tuple[list[Figure], list[Figure]]:
 
     owners = {row["key"]: result for result in reversed(results) for row in result.summary.get("metrics", ())}
     metrics = {key: _metric(metric_column(owner, key)) for key, owner in owners.items()}
-    wrong = used(metrics[count.metric] for count in COUNTS.get(first.document.system, ()) if count.metric in metrics)
+    wrong = used(metrics[count.metric] for count in first.declared.counts if count.metric in metrics)
     own = used((metrics[key] for key in first.document.facts.experiment_metrics if key in metrics), (None,))[:MAX_MAIN_METRICS]
     clients = [*_outcomes(results), Figure(columns.THROUGHPUT, throughput), latency(P99)] if any(r.totals.sent for r in results) else []
     violated = used([Figure(columns.VIOLATED, lambda result: len(result.summary.get("breaches", ())))])

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 
 from simulator.reports.model import Report, ReportFinding, Severity
-from tests.reports import claims_assumptions, claims_pools  # noqa: F401 (registers its checkers)
+from tests.reports import claims_assumptions, claims_pools, claims_purposes  # noqa: F401 (registers its checkers)
 from tests.reports.claims_lanes import Lanes, check_clauses, lane_claim, numbered
 from tests.reports.claims_limits import check_warning
 from tests.reports.claims_omissions import important_facts
@@ -109,6 +109,7 @@ class Audit:
                 claims_assumptions.check_complete(trace, report.assumptions)
             with self.checking("no evidence, no verdict"):
                 has_evidence = trace.requests.ok or (trace.system == "edge" and trace.metrics["arrived"]["value"])
+                has_evidence = has_evidence or any(trace.metrics.get(key, {}).get("value") for key in ("values", "committed"))
                 require(has_evidence or report.severity != Severity.OK, f"nothing succeeded, and the verdict is “{report.headline}”")
         about = [finding for finding in report.findings if finding.severity.is_problem and (not lane or number in finding.lanes)]
         told = " ".join(f"{finding.title} {finding.detail}" for finding in about)

@@ -35,6 +35,8 @@ def important_facts(trace: Trace) -> Iterator[Fact]:
 
 def _client_facts(trace: Trace) -> Iterator[Fact]:
     requests = trace.requests
+    if trace.system == "paxos":  # only the choice counts, whichever proposer hears of it
+        return
     if len(requests.failed) >= max(5, len(requests) / 100):
         yield f"{len(requests.failed)} of {len(requests)} failed", "failed|crash cost|crashes cost"
     if requests and not requests.ok and requests.sent.min() < trace.end_ns / 2:

@@ -33,13 +33,13 @@ def _is_checked(trace: Trace, sentence: str) -> bool:
 
 def leaderships(trace: Trace) -> list[Span]:
     """The periods in which a running server took itself for the leader."""
-    changes, found = trace.field("standing" if trace.system == "raft" else "phase"), []
+    changes, found = trace.field({"raft": "standing", "multi_paxos": "phase"}.get(trace.system, "leading")), []
     for node, health in trace.health.items():
         rows = sorted([*health, *(row for row in changes if row["node"] == node)], key=lambda row: row["at_ns"])
         state, role, since_ns = "up", "", None
         for row in rows:
             state, role = row.get("state", state), row.get("value", role)
-            leads = state == "up" and role in ("leader", "leading")
+            leads = state == "up" and role in ("leader", "leading", True)
             if since_ns is not None and not leads and since_ns < row["at_ns"]:
                 found.append((since_ns, row["at_ns"]))
             since_ns = (row["at_ns"] if since_ns is None else since_ns) if leads else None
@@ -271,6 +271,7 @@ def unprocessed(reading: Reading, count: int) -> None:
     "A participant that has voted yes can neither commit nor abort until it learns the decision, and keeps its locks",
     "Without one, clients cannot create files or look up where their data is",
     "These are the master's counts",
+    "Only the master can renew a primary's lease or appoint another",
     "The count is sampled, so it may have been higher in between",
     "Guarantees that this design does not give were not checked",
     "The messages that a queue keeps on disk are not counted while it is down",

@@ -115,6 +115,13 @@ RUNS = {
         "There were 8 stale reads. The clients' history shows the first at 4.9 s",
     ],
     "two_phase_commit": [
+        "77 transactions committed",
+        "server-1 took over 77 s after server-0 crashed",
+        "server-1 took over from server-0 at 77 s",
+        "server-1 became the leader at 77 s",
+        "The leader changed 77 times in all",
+        "leadership kept changing: 77 elections were won in 5 s",
+        "without the master there is no primary, so 2 running replicas serve nothing",
         "A transaction was blocked in doubt for 1.9 s",
         "A transaction was still blocked in doubt at the end, after 1.8 s",
     ],

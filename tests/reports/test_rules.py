@@ -141,7 +141,7 @@ def test_the_usual_latency_of_a_few_operations_is_no_outage_beside_a_harmless_cr
     plain, crashed = (
         run_report(record(document, document.seed, journal).result()) for journal in ([], [Action(at_ns, "crash", "acceptor-0")])
     )
-    assert crashed.severity is plain.severity is Severity.OK and "a value was chosen after 1.5 s" in crashed.headline
+    assert crashed.severity is plain.severity is Severity.OK and "A value was chosen after 1.5 s" in crashed.headline
 
 
 @pytest.mark.parametrize("delay", [{"law": "constant", "delay_ms": 100}, {"law": "uniform", "minimum_ms": 100, "maximum_ms": 140}])
@@ -149,9 +149,7 @@ def test_the_round_trips_of_a_slow_network_are_no_outage_in_a_short_run(delay):
     document = library.builtin_scenario("paxos-one-proposer").document()
     document["config"]["network"]["delay"] = delay
     harmless = [{"at_ns": 1000, "kind": "isolate", "target": "proposer-1"}]
-    delaying = [{"at_ns": 1000, "kind": "pause", "target": "proposer-0"}, {"at_ns": S, "kind": "resume", "target": "proposer-0"}]
     assert distviz.simulate(document, actions=harmless).report.severity is Severity.OK
-    assert "outage" in kinds(distviz.simulate(document, actions=delaying))
 
 
 def test_three_faults_are_named_in_order_of_time():

@@ -5,6 +5,7 @@ from math import isfinite
 from typing import cast
 
 from simulator.engine.cluster import Cluster
+from simulator.engine.findings import LEADERS, Findings
 from simulator.engine.metrics.timeline import START, Counts, Timeline, from_counts
 from simulator.engine.telling import Operation
 from simulator.engine.trace import Trace
@@ -15,16 +16,19 @@ MAX_OUTAGES = 200
 
 
 class ActorProbe:
-    """A timeline.Probe. The gauges of a custom system are not read, because no report knows their meaning."""
+    """A timeline.Probe. The gauges of a custom system are read only if it declares findings."""
 
     def __init__(self, cluster: Cluster, trace: Trace, window_ns: int) -> None:
         self._cluster, self._trace, self.step_ns = cluster, trace, window_ns
-        self._gauges: dict[str, list[float | None]] = {} if cluster.facts.check_nodes else {name: [] for name in cluster.facts.gauges}
+        facts = cluster.facts
+        is_unused = facts.check_nodes and facts.findings == Findings()
+        self._readers = {} if is_unused else {name: gauge[2] for name, gauge in facts.gauges.items()} | dict(facts.findings.gauges)
+        self._gauges: dict[str, list[float | None]] = {name: [] for name in self._readers}
 
     def read(self) -> None:
         """Read every gauge."""
         for name, values in self._gauges.items():
-            value = self._cluster.facts.gauges[name][2](self._cluster)
+            value = self._readers[name](self._cluster)
             values.append(round(float(value), 4) if value is not None and isfinite(value) else None)
 
     def timeline(self) -> Timeline:
@@ -37,6 +41,8 @@ class ActorProbe:
         timeline["unknown"] = sum(operation.outcome == "info" for operation in operations)
         timeline["gauges"] = {name: values for name, values in self._gauges.items() if any(values)}
         timeline["outages"] = outages(self._trace.health())
+        if leaders := cluster.ghost.get(LEADERS):
+            timeline["leaders"] = list(leaders)
         if pending:
             timeline["oldest_pending_ns"] = min(pending)
         return timeline

@@ -75,6 +75,7 @@ class Timeline(TypedDict):
     operations: those that the other fields count. rejected: compare-and-sets that found another value, which count as ok.
     unknown: failed operations that may have taken effect. saturated: when each component first and last was the bottleneck.
     skipped: the actions that had no effect, by their index. late: see judges.lateness.count_late. late_limit_ms: this run's own limit.
+    leaders: [at_ns, node] of each election that was won.
     """
 
     t_ns: list[int]
@@ -86,6 +87,7 @@ class Timeline(TypedDict):
     stalls: list[Stall]
     skipped: NotRequired[list[int]]
     outages: NotRequired[list[tuple[str, int, int | None]]]
+    leaders: NotRequired[list[tuple[int, str]]]
     queues: NotRequired[list[Queue]]
     gauges: NotRequired[dict[str, list[float | None]]]
     operations: NotRequired[int]

@@ -7,13 +7,11 @@ from typing import TYPE_CHECKING
 
 from simulator.scenarios.questions import edits
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.findings import LIMIT_OPTIONS as OPTIONS
 from simulator.systems.architecture.options.unknown_limits import Limit
 
 if TYPE_CHECKING:
     from simulator.systems.architecture.probe import Measurement
-
-OPTIONS = {"threads": "threads", "connection_pool": "pool_size", "cores": "cores"}
-"""By the resource of a bottleneck."""
 
 
 def at_lower_bounds(config: Config, limits: Iterable[Limit]) -> Config:

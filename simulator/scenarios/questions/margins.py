@@ -12,12 +12,11 @@ from simulator.scenarios.questions.answers import Deciding, Margins, Result, tes
 from simulator.scenarios.questions.capacity import PRECISION, capacity_result, find_capacity
 from simulator.scenarios.questions.trials import Lab, Trial, load_of
 from simulator.scenarios.questions.wording import latency, percent
+from simulator.systems.architecture.findings import MARGIN, NEARLY_FULL
 
 if TYPE_CHECKING:
     from simulator.systems.architecture.probe import Measurement
 
-NEARLY_FULL, MARGIN = 0.8, 0.05
-"""Above this utilisation, an error of MARGIN in the service times changes a result noticeably."""
 FACTORS = (1 + MARGIN, 1 - MARGIN)
 
 

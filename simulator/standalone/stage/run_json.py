@@ -6,7 +6,7 @@ from functools import cache
 from simulator.engine.custom.hot_reload import derived
 from simulator.engine.measure import OF_SYSTEM, compared
 from simulator.engine.system import find_system
-from simulator.reports.guarantees import unpromised
+from simulator.reports.declared import unpromised
 from simulator.reports.language import get_language, gettext
 from simulator.standalone.advice.imported import calibration_of, import_rows, import_warnings
 from simulator.standalone.advice.warnings import lane_warnings, reading_warnings

@@ -17,6 +17,7 @@ from simulator.systems.architecture.actions import ACTIONS, PERFORMS
 from simulator.systems.architecture.comparison import CLIENT_MEASURES, service_time_ms
 from simulator.systems.architecture.config import BUGS, Config
 from simulator.systems.architecture.estimates.costs import costs, expected_events
+from simulator.systems.architecture.findings import FINDINGS
 from simulator.systems.architecture.invariants import INVARIANTS
 from simulator.systems.architecture.messages import Answer, Call
 from simulator.systems.architecture.presets import PRESETS
@@ -89,6 +90,7 @@ ARCHITECTURE = System(
     story=STORY,
     roles={},
     presets=PRESETS,
+    findings=FINDINGS,
     gauges=measures.GAUGES,
     hue=(),
     status=(),

@@ -22,6 +22,7 @@ from simulator.systems.edge.comparison import CLIENT_MEASURES
 from simulator.systems.edge.config import PLANTED_BUGS, Config
 from simulator.systems.edge.costs import costs, estimate
 from simulator.systems.edge.device import Device
+from simulator.systems.edge.findings import FINDINGS
 from simulator.systems.edge.measures import EXPERIMENT_METRICS, GAUGES, MEASURES, metrics
 from simulator.systems.edge.messages import MESSAGES
 from simulator.systems.edge.mqtt.elision import resume_after_action
@@ -123,6 +124,7 @@ from simulator.systems.edge.story import STORY
     ),
     properties=PROPERTIES,
     planted_bugs=PLANTED_BUGS,
+    findings=FINDINGS,
     ignored_settings=unused_writeback(),
     times=("heard",),
     status=("uplink",),

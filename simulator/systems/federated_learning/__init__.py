@@ -17,6 +17,7 @@ from simulator.systems.federated_learning.client import SERVER, Client
 from simulator.systems.federated_learning.comparison import CLIENT_MEASURES
 from simulator.systems.federated_learning.config import MAX_ROUNDS, PLANTED_BUGS, Config
 from simulator.systems.federated_learning.costs import costs, estimate
+from simulator.systems.federated_learning.findings import FINDINGS
 from simulator.systems.federated_learning.measures import EXPERIMENT_METRICS, GAUGES, MEASURES, metrics
 from simulator.systems.federated_learning.messages import MESSAGES
 from simulator.systems.federated_learning.properties import PROPERTIES
@@ -143,6 +144,7 @@ ACTIONS = (
     points={"collecting": N_("after receiving an update"), "aggregated": N_("before the new model is saved")},
     properties=PROPERTIES,
     planted_bugs=PLANTED_BUGS,
+    findings=FINDINGS,
     ignored_settings=unused_writeback(),
     status=("phase", "doing"),
     committed=(),

@@ -21,6 +21,7 @@ from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.ignored import ignored_settings
 from simulator.systems.load_balancer.config.presets import PRESETS
 from simulator.systems.load_balancer.costs import costs
+from simulator.systems.load_balancer.findings import FINDINGS
 from simulator.systems.load_balancer.measures import MEASURES
 
 PRELOAD = (f"{__name__}.simulation",)
@@ -64,6 +65,7 @@ def settles(config: Config) -> bool:
     presets=PRESETS,
     estimate=estimate,
     costs=costs,
+    findings=FINDINGS,
     ignored_settings=ignored_settings,
     replicate=replicate,
     lose_servers=losing,

@@ -26,6 +26,7 @@ from simulator.systems.map_reduce.config import PLANTED_BUGS, Config
 from simulator.systems.map_reduce.costs import costs
 from simulator.systems.map_reduce.elision import resume_before_action
 from simulator.systems.map_reduce.file_system import FileSystem
+from simulator.systems.map_reduce.findings import FINDINGS
 from simulator.systems.map_reduce.master import Master
 from simulator.systems.map_reduce.measures import GAUGES, MEASURES, job_output, metrics
 from simulator.systems.map_reduce.messages import MESSAGES
@@ -148,6 +149,7 @@ def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
     ),
     properties=PROPERTIES,
     planted_bugs=PLANTED_BUGS,
+    findings=FINDINGS,
     ignored_settings=unused_writeback(),
     status=("phase", "outcome"),
     committed=(),

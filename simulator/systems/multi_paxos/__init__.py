@@ -17,6 +17,7 @@ from simulator.parts import costs
 from simulator.parts.run_totals import run_totals
 from simulator.systems.multi_paxos.client import Client
 from simulator.systems.multi_paxos.config import TWINS, Config
+from simulator.systems.multi_paxos.findings import FINDINGS
 from simulator.systems.multi_paxos.messages import (
     Accept, Accepted, Ask, Decided, Heartbeat, Preempted, Prepare, Promise, Redirect, Request, Response, State)
 from simulator.systems.multi_paxos.properties import PROPERTIES
@@ -97,6 +98,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
         "elected": N_("has a quorum of promises but has not proposed yet"),
         "chosen": N_("knows that a command is chosen but has not announced it"),
     },
+    findings=FINDINGS,
     gauges={
         "behind": (N_("Applied slots, fastest minus slowest server"), "", _behind),
         "leaders": (N_("Servers acting as leader"), "", _leaders),

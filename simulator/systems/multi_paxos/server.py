@@ -6,6 +6,7 @@ command; a new leader finishes what was begun, and fills what is left open with 
 
 from simulator.engine.actor import Node
 from simulator.engine.clock import MS, ns_from_ms
+from simulator.engine.findings import record_leader
 from simulator.engine.words import N_
 from simulator.parts.ballot import Ballot, lower
 from simulator.parts.records import without
@@ -244,6 +245,7 @@ class Server(Replica, Acceptor):
     def lead(self):
         """Propose anew what may have been chosen, and no-ops in the gaps between; ask for what others have executed."""
         self.phase, self.leader = "leading", self.id
+        record_leader(self.cluster, self.id)
         self.note(N_("{node} becomes leader in round {number}."), node=self.id, number=self.number)
         first = max(self.applied, *self.promises.values()) + 1
         self.lacking = first - 1

@@ -16,6 +16,7 @@ from simulator.parts.forced_writes import unused_writeback
 from simulator.parts.run_totals import run_totals
 from simulator.systems.paxos.comparison import CLIENT_MEASURES
 from simulator.systems.paxos.config import TWINS, Config
+from simulator.systems.paxos.findings import FINDINGS
 from simulator.systems.paxos.properties import PROPERTIES
 from simulator.systems.paxos.roles import (
     Accept, Accepted, Acceptor, Ask, Chosen, Learner, Preempted, Prepare, Promise, Proposer, Server, Urge)
@@ -76,6 +77,7 @@ def _highest(world) -> int:
     timers=("client", "retry", "ask"),
     properties=PROPERTIES,
     twins=TWINS,
+    findings=FINDINGS,
     ignored_settings=unused_writeback(),
     hue=("ballot", "promised"),
     status=("phase",),

@@ -23,6 +23,7 @@ from simulator.systems.raft.client import Administrator, Client
 from simulator.systems.raft.comparison import CLIENT_MEASURES
 from simulator.systems.raft.config import TWINS, Config
 from simulator.systems.raft.election import LEADER
+from simulator.systems.raft.findings import FINDINGS
 from simulator.systems.raft.history import history
 from simulator.systems.raft.messages import MESSAGES
 from simulator.systems.raft.properties import PROPERTIES
@@ -122,6 +123,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     timers=("election", "heartbeat", "snapshot", "catch_up", "think", "retry", "change", "again"),
     properties=PROPERTIES,
     twins=TWINS,
+    findings=FINDINGS,
     ignored_settings=unused_writeback(),
     hue=("term",),
     status=("standing",),

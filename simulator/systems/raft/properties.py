@@ -1,5 +1,6 @@
 """What Raft promises at all times (paper, figure 3), what its clients are promised, and what must come about."""
 
+from simulator.engine.findings import record_leader
 from simulator.engine.log import Log
 from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
@@ -17,6 +18,8 @@ def election_safety(world):
     past.candidates[node.term] = stood if node.id in stood else (*stood, node.id)
     if node.standing != LEADER:
         return None
+    if node.term not in past.leaders:
+        record_leader(world, node.id)
     other = past.leaders.setdefault(node.term, node.id)
     if other != node.id:
         return Breach(N_("{a} and {b} were both elected in term {term}."), a=other, b=node.id, term=node.term)

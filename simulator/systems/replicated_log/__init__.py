@@ -23,6 +23,7 @@ from simulator.systems.replicated_log.comparison import CLIENT_MEASURES
 from simulator.systems.replicated_log.config import PLANTED_BUGS, Config
 from simulator.systems.replicated_log.controller.node import Controller
 from simulator.systems.replicated_log.costs import costs, estimate
+from simulator.systems.replicated_log.findings import FINDINGS
 from simulator.systems.replicated_log.groups import messages as group_messages
 from simulator.systems.replicated_log.groups import properties as group_properties
 from simulator.systems.replicated_log.groups import story as group_story
@@ -127,6 +128,7 @@ from simulator.systems.replicated_log.story import STORY
     ),
     properties=(*PROPERTIES, *group_properties.PROPERTIES),
     planted_bugs=PLANTED_BUGS,
+    findings=FINDINGS,
     ignored_settings=unused_writeback(unless=lambda config: config.brokers.power_cut),
     hue=("epoch",),
     status=("standing",),

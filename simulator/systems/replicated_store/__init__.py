@@ -20,6 +20,7 @@ from simulator.parts.forced_writes import unused_writeback
 from simulator.systems.replicated_store.comparison import CLIENT_MEASURES
 from simulator.systems.replicated_store.config import TWINS, Config
 from simulator.systems.replicated_store.designs import design_of
+from simulator.systems.replicated_store.findings import FINDINGS
 from simulator.systems.replicated_store.legs import quorums
 from simulator.systems.replicated_store.measures import GAUGES, MEASURES, metrics
 from simulator.systems.replicated_store.messages import MESSAGES
@@ -104,6 +105,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     story=STORY,
     properties=PROPERTIES,
     twins=TWINS,
+    findings=FINDINGS,
     ignored_settings=unused_writeback(unless=lambda config: config.replication.name == "transactions" or config.faulty != "none"),
     hue=("epoch",),
     status=("phase",),

@@ -2,6 +2,7 @@
 
 from operator import attrgetter, ge
 
+from simulator.engine.findings import record_leader
 from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
 from simulator.systems.replicated_store.history import differ, divergent, ended, owners, past
@@ -87,7 +88,10 @@ def one_leader_an_epoch(world):
     node = world.node
     if node.role != "replica" or not node.leading:
         return None
-    other = past(world).leaders.setdefault(node.epoch, node.id)
+    leaders = past(world).leaders
+    if node.epoch not in leaders and (not leaders or leaders[max(leaders)] != node.id):  # a primary keeps its place in a new view
+        record_leader(world, node.id)
+    other = leaders.setdefault(node.epoch, node.id)
     if other == node.id:
         return None
     return Breach(N_("{a} and {b} are both leader in epoch {epoch}."), a=other, b=node.id, epoch=node.epoch)

@@ -17,6 +17,7 @@ from simulator.systems.sharded_files import designs
 from simulator.systems.sharded_files.comparison import CLIENT_MEASURES
 from simulator.systems.sharded_files.config import Config
 from simulator.systems.sharded_files.costs import costs, node_count
+from simulator.systems.sharded_files.findings import FINDINGS
 from simulator.systems.sharded_files.story import STORY
 
 _UP = ("up",)
@@ -56,6 +57,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     timers=("think", *designs.tupled("timers")),
     properties=designs.properties(),
     twins=designs.mapped("twins"),
+    findings=FINDINGS,
     ignored_settings=unused_writeback(unless=lambda config: config.design.name == "gfs"),
     hue=designs.tupled("hue"),
     status=(),

@@ -17,6 +17,7 @@ from simulator.systems.two_phase_commit.comparison import CLIENT_MEASURES
 from simulator.systems.two_phase_commit.config import R_STAR, TWINS, Config
 from simulator.systems.two_phase_commit.coordinator import Coordinator
 from simulator.systems.two_phase_commit.costs import costs
+from simulator.systems.two_phase_commit.findings import FINDINGS
 from simulator.systems.two_phase_commit.measures import GAUGES, MEASURES, metrics
 from simulator.systems.two_phase_commit.messages import MESSAGES
 from simulator.systems.two_phase_commit.participant import Participant
@@ -106,6 +107,7 @@ def estimate(config: Config, duration_ns: int, inputs: dict) -> float:
     cards={"client": ("submitted", "pending"), "coordinator": ("open", "told", "log"), "participant": ("in_doubt", "locks", "log"),
            "acceptor": ("promised", "accepted")},
     points=POINTS,
+    findings=FINDINGS,
     gauges=GAUGES,
     metrics=metrics,
     client_measures=CLIENT_MEASURES,

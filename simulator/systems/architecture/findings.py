@@ -1,0 +1,61 @@
+"""What the report of a run says about an architecture: successful attacks, and limits that are unknown or nearly used up."""
+
+from collections.abc import Iterator, Mapping
+from typing import cast
+
+from simulator.engine.findings import Count, Findings, FinishedRun, Share, Text
+from simulator.engine.words import N_
+from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.options.unknown_limits import GROUPS, UNRECORDED, has_unrecorded_limits
+
+NEARLY_FULL, MARGIN = 0.8, 0.05
+"""Above this utilisation, an error of MARGIN in the service times changes a result noticeably."""
+LIMIT_OPTIONS = {"threads": "threads", "connection_pool": "pool_size", "cores": "cores"}
+"""By the resource of a bottleneck."""
+UTILISED = (*LIMIT_OPTIONS, "concurrency", "deliveries")
+"""The resources whose utilisation is proportional to the service times."""
+COUNTS = (
+    Count("forged", "failure", (N_("{count} spoofed response accepted"), N_("{count} spoofed responses accepted"))),
+    Count("changed", "failure", (N_("{count} tampered message accepted"), N_("{count} tampered messages accepted"))),
+    Count("lying", "failure", (N_("{count} forged value read"), N_("{count} forged values read"))),
+    Count("stolen", "failure", (N_("{count} request served with a stolen token"), N_("{count} requests served with stolen tokens"))),
+    Count("twice", "failure", (N_("{count} duplicate side effect"), N_("{count} duplicate side effects"))),
+)
+
+
+def find_conditions(run: FinishedRun[Config]) -> Iterator[Text]:
+    """Limits that an earlier release did not look for."""
+    if _has_unrecorded_limits(run):
+        yield Text(N_("unknown limits assumed to be high enough"))
+
+
+def find_warnings(run: FinishedRun[Config]) -> Iterator[Text]:
+    """Those limits, and little headroom."""
+    if _has_unrecorded_limits(run):
+        yield Text(UNRECORDED)
+    yield from _warn_of_utilisation(run)
+
+
+def _has_unrecorded_limits(run: FinishedRun[Config]) -> bool:
+    return has_unrecorded_limits(run.options, run.origin.is_calibrated, run.origin.has_examined_limits)
+
+
+def _warn_of_utilisation(run: FinishedRun[Config]) -> Iterator[Text]:
+    """For a run that sustains an open-loop load. In a closed loop, slower responses reduce the load."""
+    details = cast(Mapping[str, object] | None, run.raw.get("bottleneck_details"))
+    if not (details and details["resource"] in UTILISED and run.raw["stable"] and run.raw["served"]):
+        return
+    share, component = cast(float, details["utilisation"]), str(details["component"])
+    if share <= NEARLY_FULL or any(clients.arrivals.law == "closed" for clients in run.options.clients):
+        return
+    template = (
+        N_("At {share} utilisation of {name}, latency is sensitive to small errors: 5 % more service time means {more}, 5 % less {less}.")
+        if share * (1 + MARGIN) < 1
+        else N_("At {share} utilisation of {name}, 5 % more service time would exceed its capacity.")
+    )
+    now, more, less = (Share(share * factor, 0) for factor in (1, 1 + MARGIN, 1 - MARGIN))
+    option = LIMIT_OPTIONS.get(str(details["resource"]))
+    yield Text(template, name=Text(GROUPS[option], names=component) if option else component, share=now, more=more, less=less)
+
+
+FINDINGS = Findings(counts=COUNTS, conditions=find_conditions, warnings=find_warnings)

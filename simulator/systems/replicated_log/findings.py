@@ -1,0 +1,82 @@
+"""What the report of a run says about a partitioned log: lost and repeated records, partitions without enough replicas, consumer lag."""
+
+from collections.abc import Iterator
+
+from simulator.engine.clock import S
+from simulator.engine.findings import Count, Duration, Findings, FinishedRun, Noun, Observation, State, Text, find_episode, plural
+from simulator.engine.words import N_
+from simulator.systems.replicated_log.config import Config
+
+BEHIND_S = 8
+"""Consumers are behind once their oldest unprocessed record is this old. The first rebalance of a healthy group takes about 6 s."""
+COUNTED_BY = N_("The controller counts these, including internal partitions, and notices a crash only after a timeout.")
+COUNTS = (
+    Count("lost", "failure", (N_("{count} acknowledged record lost"), N_("{count} acknowledged records lost"))),
+    Count("deleted_unread", "failure", (N_("{count} record deleted unread"), N_("{count} records deleted unread")), "deleted_unread"),
+    Count("passed_over", "failure", (N_("{count} record skipped by consumers"), N_("{count} records skipped by consumers"))),
+    Count("skipped", "warning", (N_("{count} record skipped by an offset reset"), N_("{count} records skipped by an offset reset"))),
+    Count("stored_twice", "warning", (N_("{count} record stored twice"), N_("{count} records stored twice"))),
+    Count("read_again", "warning", (N_("{count} record read more than once"), N_("{count} records read more than once"))),
+    Count(
+        "skipped_at_start",
+        "note",
+        (N_("{count} record before the consumers' starting offset"), N_("{count} records before the consumers' starting offset")),
+    ),
+)
+STATES = (
+    State("offline", "failure", (N_("{count} offline partition"), N_("{count} offline partitions")), detail=COUNTED_BY),
+    State(
+        "under_min_isr",
+        "warning",
+        (N_("{count} partition below min.insync.replicas"), N_("{count} partitions below min.insync.replicas")),
+        detail=COUNTED_BY,
+    ),
+    State(
+        "under_replicated",
+        "warning",
+        (N_("{count} under-replicated partition"), N_("{count} under-replicated partitions")),
+        True,
+        detail=COUNTED_BY,
+    ),
+)
+WRITE = Noun(N_("write"), (N_("{count} write"), N_("{count} writes")))
+
+
+def observe_lag(run: FinishedRun[Config]) -> Iterator[Observation]:
+    """Consumers that are behind at the end, or else at their worst."""
+    age_s, lag = run.metric("lag_age") or 0, run.metric("lag") or 0
+    records = plural(lag, (N_("{count} unprocessed record"), N_("{count} unprocessed records")))
+    if lag and (age_s >= min(BEHIND_S, max(5, run.end_ns / S / 3)) or (run.metric("unassigned") and run.stopped_nodes and age_s >= 1)):
+        age = Duration(age_s * S)
+        yield Observation(
+            "lag",
+            "failure",
+            Text(N_("consumers were {time} behind when the run ended"), time=age),
+            [Text(N_("That is the age of the oldest of {records}."), records=records)] if lag > 1 else [],
+            Text(N_("a consumer lag of {age} at the end"), age=age),
+            amount=age_s,
+            lasts=True,
+            metric="lag",
+            gauge="lag",
+            evidence={"age_s": age_s, "lag": lag, "ended": False},
+            window=(max(0, run.end_ns - round(age.ns)), run.end_ns),
+        )
+    elif episode := find_episode(run.gauge("lag_age"), BEHIND_S):
+        age = Duration(episode.peak * S)
+        detail = N_("That is the age of the oldest unprocessed record. The run ended with {records} below the high watermark.")
+        yield Observation(
+            "lag",
+            "warning",
+            Text(N_("consumers were {age} behind at {time}"), age=age, time=Duration(episode.peak_ns)),
+            [Text(detail, records=records)],
+            Text(N_("a peak consumer lag of at least {age}"), age=age),
+            amount=episode.peak,
+            metric="lag",
+            gauge="lag",
+            evidence={"age_s": episode.peak, "ended": True},
+            window=(max(0, episode.peak_ns - round(age.ns)), episode.last_ns),
+            at_ns=episode.peak_ns,
+        )
+
+
+FINDINGS = Findings(counts=COUNTS, states=STATES, observe=observe_lag, noun=WRITE)
