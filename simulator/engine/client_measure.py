@@ -17,6 +17,7 @@ class ClientMeasure:
     smallest: no smaller difference matters, in the unit of the value.
     never: the noun phrase for a run without a value, which is then the worst. If it is empty, such a run is not compared in this measure.
     noise: "count" varies like a Poisson count. "defect" does too, but a single one shows what can happen, so some are worse than none.
+    worse: the noun phrase for a worse value, where a value alone means little, such as "higher latency".
     title, unit: as in `Measure`. A metric has its own.
     """
 
@@ -27,6 +28,7 @@ class ClientMeasure:
     smallest: float = 0.0
     never: str = ""
     noise: Literal["none", "count", "defect"] = "none"
+    worse: str = ""
     title: str = ""
     unit: str = ""
 
@@ -51,6 +53,6 @@ FAILED_OPERATIONS = ClientMeasure(
 LONGEST_STALL = ClientMeasure(
     "longest_stall_s", N_("up to {value} without a success"), smallest=0.5, title=N_("Longest wait without a success"), unit="s"
 )
-MEDIAN_LATENCY = ClientMeasure("latency_ms.p50", N_("a median latency of {value}"), unit="ms")
+MEDIAN_LATENCY = ClientMeasure("latency_ms.p50", N_("a median latency of {value}"), worse=N_("higher latency"), unit="ms")
 OF_PROTOCOLS = (FAILED_OPERATIONS, LONGEST_STALL, MEDIAN_LATENCY)
 """Those of a protocol that declares none. Latency is what a protocol pays for its guarantees, so it is in the same tier."""

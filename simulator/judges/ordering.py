@@ -91,17 +91,23 @@ def relate(measures: Sequence[Scores], first: int, second: int) -> Relation:
 
 
 def rank(measures: Sequence[Scores], setups: Sequence[int]) -> Standing:
-    """Order `setups`, and relate the best to the others. Setups with equal values keep their order."""
-    exact = [scores._replace(noise=lambda _first, _second: 0.0) for scores in measures]
-    by_tier = sorted(measures, key=lambda scores: scores.tier)
+    """Order `setups`, and relate the best to the others.
 
-    def count_better(setup: int) -> int:
-        return sum(relate(exact, other, setup).verdict is Verdict.BETTER for other in setups)
+    The next is always one to which the fewest of the remaining setups are superior, and among those the best in the first measure.
+    Setups with equal values keep their order.
+    """
+    exact = [scores._replace(noise=lambda _first, _second: 0.0) for scores in measures]
+    superiors = {setup: {other for other in setups if relate(exact, other, setup).verdict is Verdict.BETTER} for setup in setups}
+    by_tier = sorted(measures, key=lambda scores: scores.tier)
 
     def list_costs(setup: int) -> list[float]:
         return [inf if (value := scores.values[setup]) is None else -scores.better * value for scores in by_tier]
 
-    leader, *others = order = sorted(setups, key=lambda setup: (count_better(setup), list_costs(setup)))
+    remaining, order = sorted(setups, key=list_costs), []
+    while remaining:
+        order.append(min(remaining, key=lambda setup: len(superiors[setup].intersection(remaining))))
+        remaining.remove(order[-1])
+    leader, *others = order
     return Standing(order, {other: relate(measures, leader, other) for other in others})
 
 
@@ -129,15 +135,16 @@ def _measure_gap(index: int, scores: Scores, first: int, second: int) -> _Gap | 
 
 
 def _decide(gaps: list[_Gap]) -> Relation:
-    """A lead that is not clear stays open in later tiers, where it keeps the other side from winning."""
+    """A lead that is not clear stays open in later tiers, where it keeps the other side from winning and from a trade-off."""
     ahead: list[_Gap] = []
     behind: list[_Gap] = []
     for _tier, members in groupby(sorted(gaps, key=lambda gap: gap.tier), key=lambda gap: gap.tier):
+        is_open = bool(ahead or behind)
         for gap in members:
             if abs(gap.lead) > gap.margin:
                 (ahead if gap.lead > 0 else behind).append(gap)
         won, lost = (next((gap.measure for gap in side if gap.is_clear), None) for side in (ahead, behind))
-        if won is not None and lost is not None:
+        if won is not None and lost is not None and not is_open:
             return Relation(Verdict.TRADE_OFF, won, lost)
         if won is not None and not behind:
             return Relation(Verdict.BETTER, won)

@@ -64,7 +64,7 @@ class Comparison:
 
     @property
     def verdict(self) -> str:
-        """The headline of the report: the worst difference between the lanes, or their trade-off."""
+        """The headline of the report: which lane is better, or why none is."""
         return str(self.report.headline)
 
     @property

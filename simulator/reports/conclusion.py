@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from statistics import multimode
 from typing import Literal, NamedTuple
 
 from simulator.engine.words import N_
@@ -12,25 +13,34 @@ from simulator.reports.sentences import listed
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
 
-Trouble = Literal["", "outage", "growing"]
+Trouble = Literal["", "outage", "growing", "backlog"]
 WINS = {
-    "outage": (
-        N_("{winner} ends the outage: {figure} instead of {other}"),
-        N_("{winner} end the outage: {figure} instead of {other}"),
-    ),
-    "growing": (
-        N_("{winner} keeps up with the load: {figure} instead of {other}"),
-        N_("{winner} keep up with the load: {figure} instead of {other}"),
-    ),
-    "hopeless": (
-        N_("none keeps up, but {winner} is best: {figure} instead of {other}"),
-        N_("none keeps up, but {winner} are best: {figure} instead of {other}"),
-    ),
-    "leads": (N_("{winner} leads: {figure}, against {other} at worst"), N_("{winner} lead: {figure}, against {other} at worst")),
-    "best": (N_("{winner} is best: {figure}, against {other} at worst"), N_("{winner} are best: {figure}, against {other} at worst")),
-    "better": (N_("{winner} is better: {figure} instead of {other}"), N_("{winner} are better: {figure} instead of {other}")),
+    "outage": [
+        (N_("{winner} ends the outage: {figure} instead of {other}"), N_("{winner} end the outage: {figure} instead of {other}")),
+    ],
+    "growing": [
+        (
+            N_("{winner} keeps up, unlike {loser}: {figure} instead of {other}"),
+            N_("{winner} keep up, unlike {loser}: {figure} instead of {other}"),
+        ),
+        (N_("{winner} keeps up: {figure} instead of {other}"), N_("{winner} keep up: {figure} instead of {other}")),
+    ],
+    "hopeless": [
+        (N_("none keeps up; {winner} leads: {figure} instead of {other}"), N_("none keeps up; {winner} lead: {figure} instead of {other}")),
+    ],
+    "better": [
+        (N_("{winner} is better: {figure} instead of {other}"), N_("{winner} are better: {figure} instead of {other}")),
+    ],
+    "best": [
+        (N_("{winner} is best: {figure}, against {other} for {loser}"), N_("{winner} are best: {figure}, against {other} for {loser}")),
+        (N_("{winner} is best: {figure} instead of {other}"), N_("{winner} are best: {figure} instead of {other}")),
+    ],
+    "leads": [
+        (N_("{winner} leads: {figure}, against {other} for {loser}"), N_("{winner} lead: {figure}, against {other} for {loser}")),
+        (N_("{winner} leads: {figure} instead of {other}"), N_("{winner} lead: {figure} instead of {other}")),
+    ],
 }
-"""For one winner, and for several that are about the same."""
+"""Each for one winner, and for several that are about the same. A winner only *leads* if it is not clearly better than all others."""
 
 
 class Setup(NamedTuple):
@@ -99,7 +109,7 @@ class Contest:
             return self._conclude_against_baseline()
         rivals = [setup for setup in standing.others(Verdict.TRADE_OFF) if not is_dominated(self.scores, setup, standing.order)]
         if rivals:
-            return self._conclude_trade_off(rivals[0])
+            return self._conclude_trade_off(min(rivals, key=lambda rival: standing.relations[rival].won or 0))
         if standing.others(Verdict.BETTER):
             return self._conclude_win()
         return self._conclude_draw()
@@ -150,45 +160,52 @@ class Contest:
         leader, relation = self.standing.leader, self.standing.relations[rival]
         assert relation.won is not None and relation.lost is not None
         won, lost = self.measures[relation.won], self.measures[relation.lost]
-        values = {
-            "first": self.named([rival]),
-            "cost": won.figure(rival),
-            "second": self.named([leader]),
-            "other_cost": lost.figure(leader),
-        }
-        claims = [
-            Phrase(N_("trade-off: {first} has {cost}, but {second} has {other_cost}"), **values),
-            Phrase(N_("there is a trade-off between {first} and {second}"), **values),
-        ]
+        values = {"first": self.named([rival]), "cost": won.figure(rival), "second": self.named([leader]), "price": lost.figure(leader)}
+        values |= {"gain": won.figure(leader), "other": won.text(rival)}
+        if lost.measure.worse:
+            values["price"] = Phrase(lost.measure.worse)
+        templates = (
+            N_("trade-off: {first} has {cost}, but {second} has {price}"),
+            N_("trade-off: {second} has {gain} instead of {other}, but {price}"),
+            N_("there is a trade-off between {first} and {second}"),
+        )
+        claims = [Phrase(template, **values) for template in templates]
         return Conclusion(Verdict.TRADE_OFF, claims, [leader, rival], [relation.won, relation.lost])
 
     def _conclude_win(self) -> Conclusion:
+        """Its evidence is the measure of the first tier in which the leader beats most others, and the setup that is worst in it."""
         standing = self.standing
-        loser = standing.others(Verdict.BETTER)[-1]
+        beaten = standing.others(Verdict.BETTER)
+        won = [standing.relations[setup].won or 0 for setup in beaten]
+        tier = min(self.scores[index].tier for index in won)
+        index = min(multimode(index for index in won if self.scores[index].tier == tier))
+        measured = self.measures[index]
+        loser = max(beaten, key=measured.cost)
         level = [setup for setup in standing.others(Verdict.SAME) if not is_dominated(self.scores, setup, standing.order)]
         winners = [standing.leader, *(setup for setup in level if relate(self.scores, setup, loser).verdict is Verdict.BETTER)]
-        index = standing.relations[loser].won
-        assert index is not None
-        measured = self.measures[index]
-        losers = [setup for setup in standing.order if setup not in winners]
-        worst = max(losers, key=lambda setup: -measured.scores.better * (measured.scores.values[setup] or 0))
-        values = {"figure": measured.figure(*winners), "other": measured.text(worst)}
+        values = {"figure": measured.figure(*winners), "other": measured.text(loser), "loser": self.named([loser])}
         claims = [
-            Phrase(WINS[key][len(winners) > 1], winner=names, **values)
-            for key in self._list_wins(winners, losers, worst)
+            Phrase(forms[len(winners) > 1], winner=names, **values)
+            for key in self._list_wins(winners, loser)
+            for forms in WINS[key]
             for names in self._list_names(winners)
         ]
-        claims.append(Phrase(N_("{winner} comes first"), winner=self.named(winners[:1])))
+        leader = self.named([standing.leader])
+        claims.append(Phrase(N_("{winner} leads: {figure}"), winner=leader, figure=measured.figure(standing.leader)))
+        claims.append(Phrase(N_("{winner} leads"), winner=leader))
         return Conclusion(Verdict.BETTER, claims, winners, [index])
 
-    def _list_wins(self, winners: Sequence[int], losers: Sequence[int], worst: int) -> Iterator[str]:
+    def _list_wins(self, winners: Sequence[int], loser: int) -> Iterator[str]:
         """The keys of WINS that are true, the most telling first."""
-        is_decided = all(self.standing.relations[setup].verdict is Verdict.BETTER for setup in losers)
-        if is_decided and all(self.setups[setup].trouble for setup in self.standing.order):
+        order, trouble = self.standing.order, self.setups[loser].trouble
+        if all(self.setups[setup].trouble == "growing" for setup in order):
             yield "hopeless"
-        elif self.setups[worst].trouble and not any(self.setups[setup].trouble for setup in winners):
-            yield self.setups[worst].trouble
-        yield "leads" if not is_decided else "best" if losers[1:] else "better"
+        elif trouble in WINS and not any(self.setups[setup].trouble for setup in winners):
+            yield trouble
+        if {*winners, *self.standing.others(Verdict.BETTER)} != {*order}:
+            yield "leads"
+        else:
+            yield "best" if len(order) > len(winners) + 1 else "better"
 
     def _conclude_draw(self) -> Conclusion:
         order, relations = self.standing.order, self.standing.relations

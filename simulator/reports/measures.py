@@ -49,6 +49,11 @@ class Measured(NamedTuple):
         text = self.text(*setups)
         return Phrase(phrase, value=text) if isinstance(phrase, str) else Phrase(phrase[values != {1}], count=text)
 
+    def cost(self, setup: int) -> float:
+        """A key that sorts setups from best to worst. One without a value comes first."""
+        value = self.scores.values[setup]
+        return -inf if value is None else -self.scores.better * value
+
     def _text(self, value: float | None) -> str:
         return Phrase(self.measure.never) if value is not None and isinf(value) else quantity(value, self.column.unit)
 
@@ -84,6 +89,11 @@ def measure_runs(results: Sequence[Result]) -> list[Measured]:
     return [entry for entry in measured if any(value is not None for value in entry.scores.values)]
 
 
+def read_measure(measure: ClientMeasure, result: Result, limit_ms: float | None) -> float | None:
+    """The value of one whole run. limit_ms: see `late_limit_ms`."""
+    return _read(measure, result, limit_ms).value
+
+
 def common_period(results: Sequence[Result]) -> tuple[int, int] | None:
     """(from_ns, until_ns) of what all runs measured, although a limit may have stopped one early. None if their samples share none."""
     starts, ends = {result.start_ns for result in results}, {result.end_ns for result in results}
@@ -102,12 +112,9 @@ def _read_whole_runs(results: Sequence[Result]) -> Iterator[tuple[ClientMeasure,
     yield VIOLATION, [_Reading(bool(result.summary.get("breaches"))) for result in results]
     limit_ms = late_limit_ms(results)
     for measure in measures_of(results[0].document.facts):
-        if measure != common.FAILED_OR_LATE:
-            yield measure, [_read(measure, result) for result in results]
-        elif limit_ms:
-            yield measure, [_read_failed_or_late(result, limit_ms) for result in results]
-        else:  # an earlier release stored the run
-            yield FAILED_SHARE, [_share(result.totals.failed, result.totals.ok + result.totals.failed) for result in results]
+        is_uncounted = measure == common.FAILED_OR_LATE and limit_ms is None  # an earlier release stored the run
+        known = FAILED_SHARE if is_uncounted else measure
+        yield known, [_read(known, result, limit_ms) for result in results]
 
 
 def _read_until(results: Sequence[Result], until_ns: int) -> Iterator[tuple[ClientMeasure, list[_Reading]]]:
@@ -137,7 +144,11 @@ def _read_failed_or_late(result: Result, limit_ms: float) -> _Reading:
     return _share(result.totals.failed + late + overdue, result.totals.ok + result.totals.failed + overdue)
 
 
-def _read(measure: ClientMeasure, result: Result) -> _Reading:
+def _read(measure: ClientMeasure, result: Result, limit_ms: float | None) -> _Reading:
+    if measure == common.FAILED_OR_LATE:
+        return _read_failed_or_late(result, limit_ms) if limit_ms else _Reading(None)
+    if measure == FAILED_SHARE:
+        return _share(result.totals.failed, result.totals.ok + result.totals.failed)
     value = _look_up(measure.at, result)
     if measure.noise != "none":
         return _count(value or 0)  # a design in which it cannot happen has no such metric
@@ -157,11 +168,17 @@ def _look_up(path: str, result: Result) -> float | None:
         return max((stall["pending_ns"] for stall in result.timeline["stalls"]), default=0) / S if result.timeline else None
     if path == common.UNPROCESSED_MESSAGES.at:
         return sum(queue["dead_letters"] + queue["lost"] + queue["pending"] for queue in result.summary.get("queues", ()))
-    if path.startswith("latency_ms.") and result.summary.get("stable") is False:
-        return None
+    if path.startswith("latency_ms.") and (result.summary.get("stable") is False or _ends_stalled(result)):
+        return None  # the slowest requests have not finished, so the others would flatter it
     has_attackers = "users" in result.summary
     value = value_at(result.raw, path.replace("latency_ms.", "users.") if has_attackers else path)
     return value if isinstance(value, int | float) else None
+
+
+def _ends_stalled(result: Result) -> bool:
+    stalls = result.timeline["stalls"] if result.timeline else []
+    longest = max(stalls, key=lambda stall: stall["pending_ns"], default=None)
+    return longest is not None and not longest["ended"] and longest["pending_ns"] > common.LONGEST_STALL.smallest * S
 
 
 def _count(count: float) -> _Reading:

@@ -1,18 +1,25 @@
 """The report of a run or comparison that was repeated with other seeds: how often its verdict holds, and how its figures vary."""
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import combinations
+from math import isfinite
+from statistics import fmean
 from typing import NamedTuple, cast
 
 from simulator.engine.words import N_
+from simulator.judges.ordering import Verdict
 from simulator.judges.paired import difference, holm
 from simulator.judges.statistics import mean_interval
 from simulator.reports.columns import THROUGHPUT, cell, column
-from simulator.reports.comparison import Lanes, comparison_report
+from simulator.reports.comparison import comparison_report
+from simulator.reports.conclusion import Contest, Setup
+from simulator.reports.headline import headline
+from simulator.reports.lanes import Lanes
+from simulator.reports.measures import VIOLATION, Measured, late_limit_ms, read_measure, tabulate
 from simulator.reports.model import Cell, Chart, Column, Report, ReportFinding, Row, Series, Severity, Table
 from simulator.reports.quantities import Quantity
-from simulator.reports.ranking import figures
+from simulator.reports.result import Result
 from simulator.reports.run import run_report
 from simulator.reports.sentences import counted, joined
 from simulator.reports.tables import throughput
@@ -26,13 +33,17 @@ SAME_REQUESTS = N_("Every seed replays the same recorded requests, so the interv
 
 
 class Repeat(NamedTuple):
-    """What one seed gave. values: by figure, then by lane. has_skipped: an action of the original had no effect."""
+    """What one seed gave. values: by figure, then by lane. has_skipped: an action of the original had no effect.
+
+    measures: the lanes' values in each measure of a comparison, by its key.
+    """
 
     seed: int
     outcome: str
     headline: str
     values: list[list[float | None]]
     has_skipped: bool
+    measures: Mapping[str, Sequence[float | None]] = {}
 
 
 def verdict(lanes: Lanes) -> Report:
@@ -41,15 +52,19 @@ def verdict(lanes: Lanes) -> Report:
 
 
 def figures_of(original: Lanes) -> list[Quantity]:
-    """What is estimated: the quantities of the worst problems, then throughput and the figures by which lanes are ranked."""
-    results = original.results
-    wanted = [problem.worst.measured(results) for problem in original.problems]
+    """What is estimated: the measures that decide a comparison, the quantities of the worst problems, and then the other measures."""
+    results, contest = original.results, original.contest
+    measures = [measured for measured in contest.measures if measured.measure != VIOLATION]
+    deciding = [contest.measures[index] for index in contest.conclusion.evidence] if results[1:] and measures else []
+    wanted = [_as_quantity(original, measured) for measured in deciding]
+    wanted += [next(iter(problem.values())).measured(results) for problem in original.problems]
     wanted += [Quantity(THROUGHPUT, throughput)] if results[0].is_load else []
-    wanted += [
-        *(ranking.quantity for ranking in original.rankings if ranking.is_clear),
-        *figures(results),
-        Quantity(THROUGHPUT, throughput),
-    ]
+    wanted += [_as_quantity(original, measured) for measured in measures if any(measured.scores.values)]
+    return select_figures([*wanted, Quantity(THROUGHPUT, throughput)], results)
+
+
+def select_figures(wanted: Sequence[Quantity], results: Sequence[Result]) -> list[Quantity]:
+    """The first few that some lane has, each once."""
     by_title: dict[str, Quantity] = {}
     for figure in wanted:
         if any(figure.value(result) is not None for result in results):
@@ -57,27 +72,69 @@ def figures_of(original: Lanes) -> list[Quantity]:
     return [*by_title.values()][:MAX_FIGURES]
 
 
-def repeats_report(original: Lanes, repeats: Sequence[Repeat]) -> Report:
-    """The verdict on at least two repeats of `original`."""
-    base, columns = verdict(original), [figure.column for figure in figures_of(original)]
-    others = [repeat for repeat in repeats if repeat.outcome != base.outcome]
+def _as_quantity(original: Lanes, measured: Measured) -> Quantity:
+    """All seeds use the original's limit for late requests."""
+    limit_ms = late_limit_ms(original.results)
+
+    def value(result: Result) -> float | None:
+        found = read_measure(measured.measure, result, limit_ms)
+        return found if found is not None and isfinite(found) else None
+
+    return Quantity(measured.column, value)
+
+
+def repeats_report(original: Lanes, repeats: Sequence[Repeat], columns: Sequence[Column] = (), outcome: str = "") -> Report:
+    """The verdict on at least two repeats of `original`.
+
+    columns, outcome: those of the figures and of the original when the seeds ran, since a later release may choose and decide otherwise.
+    """
+    base = verdict(original)
+    columns, outcome = columns or [figure.column for figure in figures_of(original)], outcome or base.outcome
+    others = [repeat for repeat in repeats if repeat.outcome != outcome]
     held, total, skipped = len(repeats) - len(others), number(len(repeats)), sum(repeat.has_skipped for repeat in repeats)
     severity = Severity.OK if not others else Severity.WARNING if held > len(others) else Severity.FAILURE
     warnings = [Phrase(SKIPPED, count=number(skipped), all=total)] if skipped else []
     if any(not replay.get("resampled") for result in original.results for replay in result.document.replays().values()):
         warnings.append(Phrase(SAME_REQUESTS))
+    agreement = Phrase(N_("The verdict holds in {count} of {all} seeds."), count=number(held), all=total)
+    # Where single seeds disagree or cannot tell, only all of them together answer the question.
+    pooled = _pool(original, repeats) if others or outcome == Verdict.NOISY else None
+    if pooled:
+        severity = Severity.UNDECIDED if pooled.conclusion.verdict is Verdict.NOISY else Severity.OK
+        claims = [Phrase(N_("over {seeds} seeds, {claim}"), seeds=total, claim=claim) for claim in pooled.conclusion.claims]
     return Report(
         "repeats",
         severity,
-        Phrase(N_("The verdict holds in {count} of {all} seeds."), count=number(held), all=total),
-        joined(Phrase(N_("The original verdict: {verdict}"), verdict=base.headline), Phrase(MARKS)),
+        headline((), claims) if pooled else agreement,
+        joined(Phrase(N_("The original verdict: {verdict}"), verdict=base.headline), agreement if pooled else "", Phrase(MARKS)),
         base.assumptions,
-        (*([_other_verdict(others, severity)] if others else []), *_estimates(columns, repeats)),
-        (_by_seed(base, columns, repeats),),
+        (*([_other_verdict(others, Severity.NOTE if pooled else severity)] if others else []), *_estimates(columns, repeats)),
+        (_by_seed(base.lanes, outcome, columns, repeats),),
         tuple(warnings),
         f"holds in {held}",
         base.lanes,
     )
+
+
+def _pool(original: Lanes, repeats: Sequence[Repeat]) -> Contest | None:
+    """The lanes by their means, with the noise of paired seeds. None for a single run, and for seeds that kept no measures."""
+    templates = [measured for measured in original.contest.measures if all(measured.column.key in repeat.measures for repeat in repeats)]
+    if len(original.results) < 2 or len(templates) < 2:
+        return None
+    measures = [_pool_measure(measured, repeats) for measured in templates]
+    has_violated = next(measured.scores.values for measured in measures if measured.measure == VIOLATION)
+    setups = [
+        Setup(setup.name, is_baseline=setup.is_baseline, invariant=Phrase(N_("an invariant")) if share else "")
+        for setup, share in zip(original.contest.setups, has_violated, strict=True)
+    ]
+    return Contest(setups, measures)
+
+
+def _pool_measure(measured: Measured, repeats: Sequence[Repeat]) -> Measured:
+    """A lane has no mean if a seed has no value, because that of the others would be biased."""
+    by_lane = [*zip(*(repeat.measures[measured.column.key] for repeat in repeats), strict=True)]
+    means = [None if None in values else fmean(values) for values in by_lane]
+    return tabulate(measured.measure, measured.column, means, lambda first, second: difference(by_lane[first], by_lane[second]).half)
 
 
 def _other_verdict(others: Sequence[Repeat], severity: Severity) -> ReportFinding:
@@ -111,19 +168,19 @@ def _estimates(columns: Sequence[Column], repeats: Sequence[Repeat]) -> Iterator
             yield ReportFinding("estimate", Severity.NOTE, of.title, detail, evidence, lanes=tuple(lanes), chart=chart)
 
 
-def _by_seed(base: Report, columns: Sequence[Column], repeats: Sequence[Repeat]) -> Table:
-    same, headline = column("same", N_("Same verdict"), "yes", 1), column("headline", N_("Verdict"), "text")
+def _by_seed(titles: Sequence[str], outcome: str, columns: Sequence[Column], repeats: Sequence[Repeat]) -> Table:
+    same, text = column("same", N_("Same verdict"), "yes", 1), column("headline", N_("Verdict"), "text")
     by_lane = [
         Column(
             f"{index}.{lane}", Phrase(N_("{lanes}: {warning}"), lanes=title, warning=of.title) if title else of.title, of.unit, of.better
         )
         for index, of in enumerate(columns)
-        for lane, title in enumerate(base.lanes or ("",))
+        for lane, title in enumerate(titles or ("",))
     ]
 
     def cells(repeat: Repeat) -> tuple[Cell, ...]:
         values = [value for lanes in repeat.values for value in lanes]
-        return cell(same, repeat.outcome == base.outcome), *map(cell, by_lane, values), cell(headline, repeat.headline)
+        return cell(same, repeat.outcome == outcome), *map(cell, by_lane, values), cell(text, repeat.headline)
 
     rows = tuple(Row(str(repeat.seed), cells(repeat)) for repeat in repeats)
-    return Table("seeds", Phrase(N_("By seed")), (same, *by_lane, headline), rows, Phrase(N_("Seed")))
+    return Table("seeds", Phrase(N_("By seed")), (same, *by_lane, text), rows, Phrase(N_("Seed")))

@@ -5,14 +5,15 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 
 from simulator.reports.model import Report, ReportFinding, Severity
-from tests.reports import claims_assumptions, claims_pools, claims_purposes  # noqa: F401 (registers its checkers)
-from tests.reports.claims_lanes import Lanes, check_clauses, lane_claim, numbered
+from tests.reports import claims_assumptions, claims_pools, claims_purposes, claims_verdicts  # noqa: F401 (registers its checkers)
+from tests.reports.claims_lanes import Lanes, about_same_lanes, check_clauses, lane_claim, numbered
 from tests.reports.claims_limits import check_warning
 from tests.reports.claims_omissions import important_facts
 from tests.reports.claims_text import FalseClaimError, require, sentences
 from tests.reports.claims_totals import check_totals
 from tests.reports.claims_trace import Reading, Trace
 
+lane_claim("{TEXT}")(about_same_lanes)
 BAD_GRAMMAR = re.compile(
     r"(?<![\d.,-])\b1 (?:(?:request|operation|write|transaction|task|round|job|message|record|link|node|invariant|read)s|other faults)\b"
     r"|\bthere were 1 |\bthere was (?!1 |one )\d|[{}]|\bnan\b|\.\.",
@@ -52,7 +53,7 @@ class Audit:
         if self.report.kind == "run":
             reading = Reading(self.traces[0])
             return lambda sentence: check_clauses(reading, sentence)
-        lanes = Lanes(self.traces)
+        lanes = Lanes(self.traces, (self.report.late_ms or 0) * 1e6)
         return lambda sentence: lane_claim.check(lanes, numbered(sentence, self.report.lanes))
 
     def headline(self) -> None:
@@ -63,7 +64,7 @@ class Audit:
             verdict = claims_assumptions.without_mark(report.headline.removesuffix("."), report.assumptions)
             shown = f"{report.headline} {report.conditions}".lower()
             require(all(text.lower() in shown for text in report.assumptions), "an assumption is neither in it nor below it")
-            for part in re.split(r"; (?!otherwise|[^;]* none of these)(?![^“]*”)", verdict):
+            for part in re.split(r"; (?!otherwise)(?![^“]*”)", verdict):
                 self.reader()(part)
             if report.kind == "run":
                 worst = [finding for finding in report.findings if finding.severity == report.findings[0].severity]

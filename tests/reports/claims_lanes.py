@@ -3,16 +3,12 @@
 import re
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from math import inf, isnan
+from math import inf
 
 from simulator.engine.clock import S
 from tests.reports import claims_clients, claims_counts, claims_queues, claims_systems
 from tests.reports.claims_text import Checkers, Shown, claim, require, series
-from tests.reports.claims_totals import metric_value
 from tests.reports.claims_trace import EVERYWHERE, Reading, Trace
-
-SIMILAR = 1.25
-"""The greatest ratio between two values that are called similar. "Much like" allows a factor of 2."""
 
 Range = tuple[float, float]
 Measure = Callable[[Trace], Range]
@@ -23,9 +19,10 @@ lane_claim, has = Checkers(), Checkers()
 
 @dataclass
 class Lanes:
-    """The traces of a comparison, and the lanes that the last sentence was about."""
+    """The traces of a comparison, and the lanes that the last sentence was about. late_ns: the limit that its report states."""
 
     traces: list[Trace]
+    late_ns: float = S
     readings: list[Reading] = field(default_factory=list)
     subject: str = ""
 
@@ -37,20 +34,16 @@ class Lanes:
 
 @dataclass
 class Problem:
-    """What a lane "has". absent_below: a lane that "does not" has less than this share of it; 0 for none at all.
-
-    is_minimum: the sentence says "at least".
-    """
+    """What a lane "has". is_minimum: the sentence says "at least"."""
 
     measure: Measure
     shown: Shown
-    absent_below: float = 0
     is_minimum: bool = False
 
-    def fits(self, trace: Trace, factor: float = 1) -> bool:
-        """Whether the trace has the amount that is shown, give or take a factor."""
+    def fits(self, trace: Trace) -> bool:
+        """Whether the trace has the amount that is shown."""
         least, most = self.measure(trace)
-        return self.shown.within(0 if self.is_minimum else least / factor, most * factor)
+        return self.shown.within(0 if self.is_minimum else least, most)
 
 
 def numbered(text: str, titles: tuple[str, ...]) -> str:
@@ -93,7 +86,7 @@ def _failed(_context: None, count: int) -> Problem:
 
 @has("an outage of {T}")
 def _outage(_context: None, span: Shown) -> Problem:
-    return Problem(_longest_outage, span, 0.5)
+    return Problem(_longest_outage, span)
 
 
 @has("an outage that does not end")
@@ -114,12 +107,12 @@ def _hanging(_context: None) -> Problem:
 
 @has("a backlog of (?:up to )?{N} (?:request|message)s")
 def _peak_backlog(_context: None, count: int) -> Problem:
-    return Problem(lambda trace: _backlog(trace, "peak"), Shown(count, 0), 0.5)
+    return Problem(lambda trace: _backlog(trace, "peak"), Shown(count, 0))
 
 
 @has("a backlog of {N} (?:request|message)s at the end")
 def _final_backlog(_context: None, count: int) -> Problem:
-    return Problem(lambda trace: _backlog(trace, "final"), Shown(count, 0), 0.5)
+    return Problem(lambda trace: _backlog(trace, "final"), Shown(count, 0))
 
 
 @has("a growing queue at {NAME}", "growing queues")
@@ -157,7 +150,7 @@ def _blocked(_context: None, span: Shown) -> Problem:
     def longest(trace: Trace) -> float:
         return max((min(stop, trace.end_ns) - start for start, stop in claims_systems.doubts(trace)), default=0)
 
-    return Problem(_exactly(longest), span, 0.5)
+    return Problem(_exactly(longest), span)
 
 
 @has("a transaction that stays blocked")
@@ -167,26 +160,17 @@ def _still_blocked(_context: None) -> Problem:
 
 @has("data up to {T} old")
 def _stale_data(_context: None, age: Shown) -> Problem:
-    return Problem(_age("oldest"), age, 0.5)
+    return Problem(_age("oldest"), age)
 
 
 @has("a peak consumer lag of at least {T}")
 def _peak_lag(_context: None, age: Shown) -> Problem:
-    return Problem(_age("lag_age"), age, 0.5, is_minimum=True)
+    return Problem(_age("lag_age"), age, is_minimum=True)
 
 
 @has("a consumer lag of {T} at the end")
 def _final_lag(_context: None, age: Shown) -> Problem:
-    return Problem(_exactly(lambda trace: trace.gauge("lag_age").final * S), age, 0.5)
-
-
-@has("a higher p99 latency \\({T} against {T}\\)")
-def _higher_latency(traces: list[Trace], own: Shown, other: Shown) -> Problem:
-    def p99(trace: Trace) -> Range:
-        return tuple(trace.requests.latency_ns("p99") * (1 + sign * claims_clients.BUCKET) for sign in (-1, 1))
-
-    require(own.value > other.value and any(other.within(*p99(trace)) for trace in traces), "no lane has the lower latency")
-    return Problem(p99, own, 1)
+    return Problem(_exactly(lambda trace: trace.gauge("lag_age").final * S), age)
 
 
 @has("{N} unfinished rounds?")
@@ -232,13 +216,6 @@ def none_keeps_up(lanes: Lanes) -> None:
     in_lanes(lanes, None, "the system does not keep up")
 
 
-@lane_claim("{LANES} keeps? up,? and {LANES} do(?:es)? not")
-def some_keep_up(lanes: Lanes, good: list[int], bad: list[int]) -> None:
-    """Both halves."""
-    in_lanes(lanes, good, "the system keeps up")
-    in_lanes(lanes, bad, "the system does not keep up")
-
-
 @lane_claim("the crash(?:es)? cost {TEXT} requests?, all within {T}")
 def crash_costs(lanes: Lanes, counts: str, span: Shown) -> None:
     """A count for each lane in order, or one for all."""
@@ -246,44 +223,6 @@ def crash_costs(lanes: Lanes, counts: str, span: Shown) -> None:
     require(len(numbers) in (1, len(lanes.traces)), f"there are {len(lanes.traces)} lanes")
     for number, reading in enumerate(lanes.about()):
         claims_clients.require_crash_cost(reading.trace, numbers[number % len(numbers)], span)
-
-
-@lane_claim("{LANES} has the lowest {NAME} latency, {T} against {T} in {LANES}")
-def lowest_latency(lanes: Lanes, best: list[int], statistic: str, own: Shown, other: Shown, worse: list[int]) -> None:
-    """Of all lanes."""
-    claims_clients.require_latency(lanes.traces[best[0]], statistic, own)
-    claims_clients.require_latency(lanes.traces[worse[0]], statistic, other)
-    values = [trace.requests.latency_ns(statistic) for trace in lanes.traces]
-    require(not any(value * (1 + claims_clients.BUCKET) < own.low for value in values), f"the lanes have {values} ns")
-
-
-@lane_claim("{LANES} has a lower {NAME} latency than {LANES}, {T} against {T}")
-def lower_latency(lanes: Lanes, best: list[int], statistic: str, worse: list[int], own: Shown, other: Shown) -> None:
-    """Of these two lanes."""
-    claims_clients.require_latency(lanes.traces[best[0]], statistic, own)
-    claims_clients.require_latency(lanes.traces[worse[0]], statistic, other)
-    require(own.value < other.value, "it is not lower")
-
-
-@lane_claim("the {NAME} latency is (?:similar in every lane, {T} to {T}|{T} in every lane)")
-def similar_latency(lanes: Lanes, statistic: str, least: Shown | None, most: Shown | None, same: Shown | None) -> None:
-    """The range is that of all lanes."""
-    values = [trace.requests.latency_ns(statistic) for trace in lanes.traces]
-    _require_similar(values, least or same, most or same, claims_clients.BUCKET)
-
-
-@lane_claim("“{TEXT}” is (?:similar in every lane, {Q} to {Q}|{Q} in every lane)")
-def similar_metric(lanes: Lanes, title: str, least: Shown | None, most: Shown | None, same: Shown | None) -> None:
-    """By the summaries."""
-    _require_similar(_metric(lanes, title), least or same, most or same, 0)
-
-
-@lane_claim("{LANES} does best on “{TEXT}”, with {Q} against {Q} in {LANES}")
-def best_metric(lanes: Lanes, best: list[int], title: str, own: Shown, other: Shown, worse: list[int]) -> None:
-    """By the summaries. No lane goes further in the direction in which the two differ."""
-    values = _metric(lanes, title)
-    extreme = (min if own.value < other.value else max)(value for value in values if not isnan(value))
-    require(own.fits(values[best[0]]) and own.fits(extreme) and other.fits(values[worse[0]]), f"the lanes have {values}")
 
 
 @lane_claim("{LANES} keeps? {NAME} below its capacity")
@@ -330,56 +269,18 @@ def sent_range(lanes: Lanes, least: int, most: int) -> None:
     require((least, most) == (min(counts), max(counts)), f"they sent {counts}")
 
 
-@lane_claim("there is a trade-off: {TEXT}")
-def trade_off(lanes: Lanes, text: str) -> None:
-    """No lane is the best in all of the named respects."""
-    amounts = [[problem.measure(trace) for trace in lanes.traces] for problem in have_problems(lanes, text)]
-    for number in range(len(lanes.traces)):
-        is_best = all(ranges[number][0] <= min(least for least, _most in ranges) for ranges in amounts)
-        require(not is_best, f"lane {number} is at least as good as every other in all of them: {amounts}")
-
-
-@lane_claim("(?:However, )?(?=<[\\d,]+> (?:each )?ha){TEXT}")
-def have_problems(lanes: Lanes, text: str) -> list[Problem]:
-    """A series of "A has X (much like B)", which may end in "C does not" or "C has none of these"."""
-    problems: list[Problem] = []
-    for clause in re.split(r"(?:, and |, but |, | and |; )(?=<)", text):
-        match = re.fullmatch(
-            r"<([\d,]+)> (?:do(?:es)? not|ha(?:s|ve) none of these|(?:has|each have) (.+?)(?: \(much like <([\d,]+)>\))?)", clause
-        )
+@lane_claim("(?=<[\\d,]+> (?:each )?ha){TEXT}")
+def have_problems(lanes: Lanes, text: str) -> None:
+    """A series of "A has X"."""
+    for clause in re.split(r"(?:, | and )(?=<)", text):
+        match = re.fullmatch(r"<([\d,]+)> (?:has|each have) (.+)", clause)
         require(match, f"no checker recognises “{clause}”")
-        named, alike = ([lanes.traces[int(number)] for number in group.split(",")] if group else [] for group in match.group(1, 3))
-        if not match[2]:
-            for problem, trace in ((problem, trace) for problem in problems for trace in named):
-                least = problem.measure(trace)[0]
-                limit = problem.absent_below * max(other.shown.value for other in problems if other.absent_below == problem.absent_below)
-                require(least <= 0 or least < limit, f"“{clause}”, but one has {least:.6g}")
-            continue
         problem = has.check(lanes.traces, match[2])
-        problems.append(problem)
-        for trace in named:
+        for trace in (lanes.traces[int(number)] for number in match[1].split(",")):
             require(problem.fits(trace), f"“{clause}”, but one has {problem.measure(trace)}")
-        for trace in alike:
-            require(problem.fits(trace, 2), f"“{clause}”, but that has {problem.measure(trace)}")
-    return problems
 
 
-@lane_claim("{TEXT}")
 def about_same_lanes(lanes: Lanes, sentence: str) -> None:
-    """Any other sentence continues the previous one, or is about all lanes."""
+    """Any other sentence continues the previous one, or is about all lanes. claims.py registers it last."""
     for reading in lanes.readings or lanes.about():
         check_clauses(reading, sentence)
-
-
-def _metric(lanes: Lanes, title: str) -> list[float]:
-    found = [
-        [metric for metric in trace.metrics.values() if metric["title"] == title and metric["value"] is not None] for trace in lanes.traces
-    ]
-    require(any(found), f"no lane has “{title}”")
-    return [metric_value(metrics[0]) if metrics else float("nan") for metrics in found]
-
-
-def _require_similar(values: list[float], least: Shown, most: Shown, error: float) -> None:
-    require(not any(map(isnan, values)), "a lane has no such value")
-    is_range = least.fits(min(values), min(values) * error) and most.fits(max(values), max(values) * error)
-    require(is_range and max(values) <= SIMILAR * min(values), f"the lanes have {values}")

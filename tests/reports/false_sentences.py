@@ -90,6 +90,7 @@ RUNS = {
     ],
     "multi_paxos": ["The run ended without a leader", "The last leader was seen at 3 s", "Clients sent 40 operations"],
     "paxos": [
+        "An invariant was violated at 1 ms",
         "No invariant violated in 4 s",
         "Invariant violated at 2.4 s: “Agreement: only a single value is chosen”",
         "No value was chosen",
@@ -129,6 +130,7 @@ RUNS = {
 
 ASSUMPTIONS = {
     "load_balancer": [
+        "Example traffic",
         "A planted bug",
         "Garbage collection pauses",
         "Bursty traffic",
@@ -165,17 +167,22 @@ ASSUMPTIONS = {
 
 COMPARISONS = {
     "load_balancer": [
-        "<0> keeps up and <1> does not",
+        "<0> keeps up, unlike <1>: a growing queue instead of a growing queue",
+        "<0> is better: 1.0 % of requests failed or late instead of 90.0 %",
+        "Failed or late: 1.0 % for <0> and 90.0 % for <1>",
+        "Late means over 5 s, unless an SLO sets another limit",
+        "One seed is too noisy to separate <0> from <0,1>",
         "<0> has a backlog of up to 5 requests",
-        "<0> has a backlog of 641 requests at the end, and <1> does not",
+        "<0> has a backlog of 6 requests at the end",
         "<0> has a growing queue at server-0",
-        "<0> has growing queues, and <1> does not",
         "<0> keeps server-9 below its capacity",
         "<0> keeps server-0 below its capacity. When it is busy, it serves about 900/s",
         "<0> keeps server-0 below its capacity. <0> sends it 900/s, and <1> 3.3/s",
     ],
     "architecture": [
         "No lane keeps up",
+        "None keeps up",
+        "<0> has growing queues",
         "In <0>, no request failed",
         "No request failed",
         "The crash cost 6 and 7 requests, all within 2 s",
@@ -183,18 +190,17 @@ COMPARISONS = {
         "<0> has a request that hangs",
         "<0> has an outage of 5 s",
         "<0> has an outage that does not end",
-        "<0> has a higher p99 latency (9 s against 8 s)",
-        "There is a trade-off: <0> has 6 failed requests, and <1> has 6 failed requests",
-        "<0> has the lowest p99 latency, 1 ms against 2 ms in <1>",
-        "<0> has a lower p99 latency than <1>, 1 ms against 2 ms",
-        "The p99 latency is 1 ms in every lane",
+        "Trade-off: <0> has 0 unprocessed messages, but <1> has 0 unprocessed messages",
+        "Trade-off: <0> has 0 unprocessed messages instead of 0, but 0 unprocessed messages",
+        "There is a trade-off between <0,1>",
+        "Both are about the same: a p99 latency of 1 ms",
+        "<0> violates an invariant, unlike <1>",
         "<0> has a growing queue",
         "The lanes received 93 to 94 requests in 20 s",
     ],
     "edge": [
         "<0> has data up to 40 s old",
-        "“Mean data age” is 1 ms in every lane",
-        "<0> does best on “Mean data age”, with 1 ms against 2 ms in <1>",
+        "<0> is best: a mean data age of 1 ms, against 2 ms for <1>",
     ],
     "federated_learning": ["<0> has 90 unfinished rounds"],
     "multi_paxos": ["<0> has a missing leader at the end", "<0> has a violation of “Agreement: at most one command is chosen per slot”"],

@@ -34,8 +34,9 @@ def kinds(result) -> list[str]:
 def test_requests_lost_to_a_crash_are_not_an_overload():
     lanes = {"Round robin": {"strategy.name": "round_robin"}, "Peak EWMA": {"strategy.name": "peak_ewma"}}
     comparison = distviz.compare("one-slow-server", lanes, actions=CRASH)
-    assert comparison.verdict == "With a slow server and server-2 down from 19.5 s, Peak EWMA keeps up and Round robin does not."
-    assert kinds(comparison) == ["growing", "crash_losses", "distribution"]
+    assert comparison.verdict == "Peak EWMA keeps up, unlike Round robin: 0.3 % of requests failed or late instead of 10.5 %."
+    assert comparison.report.conditions == "Assumptions: A slow server; server-2 down from 19.5 s."
+    assert kinds(comparison) == ["growing", "crash_losses", "distribution", "ranking"]
     assert comparison["Peak EWMA"].summary["service"].startswith("Error limit exceeded: 8 of")
     totals = comparison.report.table("totals")
     for row in totals.rows:
@@ -55,8 +56,8 @@ def test_a_comparison_is_undecided_if_one_lane_measured_nothing():
 
 def test_a_comparison_names_the_trade_off():
     comparison = distviz.compare("store-cut-consistent")
-    assert "trade-off" in comparison.verdict and "“Dynamo (AP)” has 93 stale reads" in comparison.verdict
-    assert "has 69 failed operations" in comparison.verdict and "p99" not in comparison.verdict
+    assert comparison.verdict == "Trade-off: “Dynamo (AP)” has 93 stale reads, but “ABD quorums (CP)” has 69 failed operations."
+    assert "ranking" not in kinds(comparison), "other findings show both counts"
 
 
 @pytest.mark.parametrize(
@@ -64,8 +65,8 @@ def test_a_comparison_names_the_trade_off():
     [
         pytest.param(key, words, id=key)
         for key, words in [
-            ("commit-crash-all-voted-yes", "With coordinator-0 down from 2.25 s to 6 s, a transaction was blocked in doubt for 4.06 s."),
-            ("store-cut-consistent", "With a network partition from 10 s to 70 s, 69 of 461 operations failed"),
+            ("commit-crash-all-voted-yes", "A transaction was blocked in doubt for 4.06 s."),
+            ("store-cut-consistent", "69 of 461 operations failed"),
             ("log-group-slow-handler", "Consumers were "),
         ]
     ],
@@ -88,18 +89,10 @@ def test_a_fault_is_not_blamed_for_a_queue_that_grew_before_it():
     assert "before the first" not in distviz.simulate("one-slow-server", {"strategy.name": "round_robin"}).report.findings[0].detail
 
 
-def test_the_headline_names_the_faults_that_held_when_the_worst_problem_began():
-    times_s = {"server-0": 2, "server-1": 2, "server-2": 2, "server-3": 7, "server-4": 8, "client-0": 9}
-    actions = [Action(at_s * S, "crash", node) for node, at_s in times_s.items()]
-    document = distviz.load_scenario({"format": "distviz-scenario/1", "system": "raft", "duration_s": 10, "config": {}}).document
-    headline = run_report(record(document, 1, actions).result()).headline
-    assert headline.startswith("With server-0, server-1 and server-2 down from 2 s, client-0 down from 9 s and 2 other faults or changes, ")
-
-
 def test_a_missing_name_node_is_reported_although_no_client_needs_it():
     at_ns = library.builtin()["hdfs-pipeline"].duration_ns - S
     run = distviz.simulate("hdfs-pipeline", actions=[{"at_ns": at_ns, "kind": "crash", "target": "name_node-0"}])
-    assert run.verdict.endswith("the run ended without a running NameNode.") and run.report.severity is Severity.FAILURE
+    assert run.verdict.endswith("ended without a running NameNode.") and run.report.severity is Severity.FAILURE
 
 
 def test_a_run_that_is_too_short_does_not_pass():
@@ -155,8 +148,8 @@ def test_the_round_trips_of_a_slow_network_are_no_outage_in_a_short_run(delay):
 def test_three_faults_are_named_in_order_of_time():
     document = challenges()["paxos-stop-the-vote"].with_options({})
     crashes = [Action((index + 1) * S // 10, "crash", f"acceptor-{index}") for index in range(3)]
-    assert run_report(record(document, document.seed, crashes).result()).headline == (
-        "With acceptor-0 down from 100 ms, acceptor-1 down from 200 ms and acceptor-2 down from 300 ms, no value was chosen."
+    assert run_report(record(document, document.seed, crashes).result()).conditions == (
+        "Assumptions: acceptor-0 down from 100 ms; acceptor-1 down from 200 ms; acceptor-2 down from 300 ms."
     )
 
 
@@ -173,8 +166,3 @@ def test_a_guarantee_that_was_not_checked_does_not_hold_by_luck(acknowledge, lis
     for report in (distviz.simulate(document).report, distviz.hunt(document, seeds=1).report):
         [table] = [table for table in report.tables if table.key == "invariants"]
         assert sum("only for designs" in row.name for row in table.rows) == listed
-
-
-def test_a_pause_just_below_the_threshold_is_not_denied_beside_an_outage():
-    headline = distviz.compare("store-failover").report.headline  # the semi-synchronous lane pauses for 0.97 s
-    assert "“Synchronous” has an outage of 1.09" in headline and "none of these" not in headline

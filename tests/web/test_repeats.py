@@ -5,9 +5,10 @@ from statistics import mean, stdev
 import pytest
 
 import distviz
-from simulator.reports.comparison import Lanes
+from simulator.reports.lanes import Lanes
 from simulator.reports.repeats import Repeat, repeats_report, verdict
 from simulator.runs import service
+from simulator.runs.experiments.former_repeats import report_former_repeats
 from simulator.scenarios.library import builtin_scenario
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.my_work import expanded
@@ -31,10 +32,12 @@ def test_the_repeats_of_a_comparison_are_those_of_the_python_api(visitor):
     assert (report["lanes"], report["assumptions"]) == ([*LANES], ["A slow server", "server-2 down from 5 s"])
     rows = {row["name"]: row["cells"][-1]["text"] for row in report["tables"][0]["rows"]}
     assert rows == {str(seed): other.verdict for seed, other in enumerate(others, 8)}
-    queue, failed, throughput = (finding for finding in report["findings"] if finding["chart"])
+    late, queue, failed = (finding for finding in report["findings"] if finding["chart"])
     assert (queue["title"], queue["detail"]) == ("Requests queued at server-9, at 20 s", "clear difference")
-    for finding, key in ((failed, "failed"), (throughput, "throughput_per_s")):
-        samples = [[other[title].summary[key] for other in others] for title in LANES]
+    shares = [{row.name: row.cells[0].value for row in other.report.table("measures").rows} for other in others]
+    failures = [{title: other[title].summary["failed"] for title in LANES} for other in others]
+    for finding, seeds in ((late, shares), (failed, failures)):
+        samples = [[values[title] for values in seeds] for title in LANES]
         for series, values in zip(finding["chart"]["series"], samples, strict=True):
             half = T_975_OF_9 * stdev(values) / 10**0.5
             assert series["values"] == pytest.approx([mean(values), mean(values) - half, mean(values) + half])
@@ -83,3 +86,30 @@ def test_the_report_quotes_the_most_frequent_other_verdict_and_corrects_for_seve
     assert (report.headline, report.severity) == ("The verdict holds in 5 of 10 seeds.", "failure")
     assert (other.title, other.detail) == ("4 seeds, such as seed 6, agree on another verdict", "usual 6")
     assert [figure.evidence["clear"] for figure in figures] == [True, False, False]
+
+
+def test_all_seeds_together_answer_what_one_is_too_noisy_for(visitor):
+    config = {
+        "servers": [{"count": 6}],
+        "arrivals": {"law": "poisson", "rate_per_s": 10},
+        "service": {"law": "exponential", "mean_ms": 100},
+    }
+    document = DOCUMENT | {"config": config, "duration_s": 6}
+    lanes = [{"title": title, "config": {"servers": [{"count": 6, "speed": speed}]}} for title, speed in (("Slow", 2), ("Fast", 2.6))]
+    report = repeated(visitor, service.create_comparison(document, lanes, who_of(visitor)))["report"]
+    assert "The original verdict: Too noisy to tell" in report["basis"]
+    assert report["headline"].startswith("Over 10 seeds, “Fast” is better: a p99 latency of")
+
+
+def test_repeats_that_were_stored_under_the_former_rules_keep_their_figures():
+    comparison = distviz.compare(SLOW_SERVER, LANES)
+    lanes = Lanes([*LANES], [run.result for run in comparison.runs.values()])
+    outcomes = ["growing in [0]"] * 9 + ["same"]
+    repeats = [Repeat(seed, outcome, "Old", [[seed, 0], [99, 106], [None, 500]], False) for seed, outcome in enumerate(outcomes)]
+    report = report_former_repeats(lanes, repeats)
+    assert report.headline == "The same verdict came up in 9 of 10 seeds."
+    assert [finding.title for finding in report.findings if finding.chart] == [
+        "Requests queued at server-9, at 20 s",
+        "Throughput",
+        "p99 latency",
+    ]

@@ -4,7 +4,7 @@ The plan holds a copy of each lane with its result, so the original can be delet
 """
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
+from dataclasses import asdict, replace
 from typing import TypedDict, cast
 
 from pydantic import JsonValue
@@ -12,12 +12,14 @@ from pydantic import JsonValue
 from simulator.engine.action import Action
 from simulator.engine.metrics.timeline import Timeline
 from simulator.engine.words import N_
-from simulator.reports.comparison import Lanes
+from simulator.reports.lanes import Lanes
 from simulator.reports.language import LANGUAGES, override
+from simulator.reports.model import Column
 from simulator.reports.repeats import Repeat, figures_of, repeats_report, verdict
 from simulator.reports.result import Result
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who
+from simulator.runs.experiments.former_repeats import report_former_repeats
 from simulator.runs.models import Experiment, ExperimentCell, Run, State
 from simulator.runs.privacy.redaction import redact, redacted_run
 from simulator.runs.recordings.storage import inputs_of
@@ -82,17 +84,19 @@ def perform(row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> 
         results.append(replace(before, raw=summary, timeline=before.timeline and playing.timeline()))
         has_skipped |= any(action in before.actions for action, _reason in playing.skipped)
         playing.close()
-    report, headlines = verdict(Lanes(original.titles, results)), {}
-    for language in LANGUAGES:
-        with override(language):
-            headlines[language] = said(report.headline)
+    lanes, figures = Lanes(original.titles, results), figures_of(original)
+    report = verdict(lanes)
     return {
         "seed": seed,
         "events": sum(result.summary["events"] for result in results),
         "outcome": report.outcome,
-        "headline": headlines,
-        "values": [[figure.value(result) for result in results] for figure in figures_of(original)],
+        "headline": _in_all_languages(report.headline),
+        "values": [[figure.value(result) for result in results] for figure in figures],
         "has_skipped": has_skipped,
+        # As text, because JSON has no infinity.
+        "measures": {measured.column.key: [*map(_as_text, measured.scores.values)] for measured in lanes.contest.measures},
+        "original_outcome": verdict(original).outcome,
+        "columns": [asdict(figure.column) | {"title": _in_all_languages(figure.column.title)} for figure in figures],
     }
 
 
@@ -101,14 +105,37 @@ def report_json(row: Experiment, who: Who) -> dict[str, object] | None:
     if row.state != State.DONE:
         return None
     original = _original(row)
+    records = [record for cell in row.read_cells("records") for record in cell.records]
     repeats = [
         Repeat(
-            record["seed"], record["outcome"], redact(in_language(record["headline"]), row, who), record["values"], record["has_skipped"]
+            record["seed"],
+            record["outcome"],
+            redact(in_language(record["headline"]), row, who),
+            record["values"],
+            record["has_skipped"],
+            {key: [None if text is None else float(text) for text in texts] for key, texts in record.get("measures", {}).items()},
         )
-        for cell in row.read_cells("records")
-        for record in cell.records
+        for record in records
     ]
-    return redact(repeats_report(Lanes(redact(original.titles, row, who), original.results), repeats).document(), row, who)
+    lanes = Lanes(redact(original.titles, row, who), original.results)
+    if "columns" in records[0]:
+        columns = [Column(**column | {"title": in_language(column["title"])}) for column in records[0]["columns"]]
+        report = repeats_report(lanes, repeats, columns, records[0]["original_outcome"])
+    else:
+        report = report_former_repeats(lanes, repeats)
+    return redact(report.document(), row, who)
+
+
+def _in_all_languages(text: str) -> dict[str, str]:
+    texts = {}
+    for language in LANGUAGES:
+        with override(language):
+            texts[language] = said(text)
+    return texts
+
+
+def _as_text(value: float | None) -> str | None:
+    return None if value is None else repr(float(value))
 
 
 def _original(row: Experiment) -> Lanes:

@@ -5,7 +5,8 @@ from typing import cast
 
 from simulator.engine.action import Action
 from simulator.engine.metrics.timeline import Timeline
-from simulator.reports.comparison import Lanes, comparison_report
+from simulator.reports.comparison import comparison_report
+from simulator.reports.lanes import Lanes
 from simulator.reports.model import Report
 from simulator.reports.result import Result
 from simulator.reports.run import corrected_sentences, has_episode, run_report

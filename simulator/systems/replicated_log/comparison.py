@@ -11,8 +11,8 @@ CLIENT_MEASURES = (
     defects("stored_twice", N_("{count} record stored twice"), N_("{count} records stored twice")),
     defects("read_again", N_("{count} record read more than once"), N_("{count} records read more than once")),
     FAILED_OPERATIONS,
-    MEDIAN_LATENCY,
     LONGEST_STALL,
+    MEDIAN_LATENCY,
     ClientMeasure("metrics.stopped", N_("consumers stopped for {value}"), smallest=1),
     ClientMeasure("metrics.lag_age", N_("a consumer lag of {value} at the end"), smallest=5),
 )

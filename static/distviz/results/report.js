@@ -20,12 +20,14 @@ const SIGNS = {
 };
 
 /** colours: the name of a CSS variable for each lane; by default those of the stage. show(finding): opens its moment; optional.
- *  linkOf(finding): optional, {title, run()} for a finding without a moment. beside: a card to put beside the totals. */
-export function Report({ report, colours, show, linkOf, beside }) {
+ *  linkOf(finding): optional, {title, run()} for a finding without a moment. beside: a card to put beside the totals.
+ *  next: a card to put directly below the verdict. changeLimit: the address at which the limit for late requests can be changed. */
+export function Report({ report, colours, show, linkOf, beside, next, changeLimit }) {
   const lanes = lanesOfReport(report, colours);
   const totals = beside && report.tables.find(({ transposed }) => transposed);
   return html`<div class="report">
-    <${VerdictCard} report=${report} lanes=${lanes} />
+    <${VerdictCard} report=${report} lanes=${lanes} changeLimit=${changeLimit} />
+    ${next}
     <${Findings} report=${report} lanes=${lanes} show=${show} linkOf=${linkOf} />
     ${beside && html`<div class="report-totals" data-lanes=${lanes.length}>
       ${totals && html`<${ReportTable} table=${totals} lanes=${lanes} />`}${beside}</div>`}
@@ -33,15 +35,14 @@ export function Report({ report, colours, show, linkOf, beside }) {
   </div>`;
 }
 
-/** The headline, its assumptions, its basis, and the warnings. children: the next steps. */
-export function VerdictCard({ report, lanes = lanesOfReport(report), children }) {
+/** The headline, its assumptions, its basis, and the warnings. */
+export function VerdictCard({ report, lanes = lanesOfReport(report), changeLimit }) {
   const { severity, headline, conditions, basis, warnings } = report;
   return html`<section class=${`report-card report-verdict is-${severity}`} aria-label=${t("Verdict")}>
     <${Sign} severity=${severity} />
     <h2 class=${headline.length > 110 ? "long" : ""}>${withLaneColours(headline, lanes)}</h2>
     ${conditions && html`<p class="report-conditions">${unbroken(conditions)}</p>`}
-    ${basis && html`<p>${unbroken(basis)}</p>`}
-    ${children}
+    ${basis && html`<p>${unbroken(basis)}${changeLimit && report.late_ms && html` <a href=${changeLimit}>${t("Change the limit")}</a>`}</p>`}
     ${warnings.length > 0 && html`<${List} title=${t("Warnings")} texts=${warnings} kind="warnings" />`}
   </section>`;
 }

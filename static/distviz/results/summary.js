@@ -9,6 +9,7 @@ import { t } from "../lib/text.js";
 import { ImportReport } from "../recordings/import_report.js";
 import { ReadingNote } from "../recordings/reading_note.js";
 import { pageOf } from "../sharing/link.js";
+import { pagesOf } from "../stage/commands.js";
 import { isGoing } from "../stage/run_progress.js";
 import { Changed } from "./changed.js";
 import { Engines } from "./engine_versions.js";
@@ -31,6 +32,7 @@ export function Results({ desk }) {
   const source = lanes.length > 1 ? { comparison: desk.comparison.value.id } : { run: lane.run.id };
   const canRepeat = !desk.reader && !desk.system.recorded && desk.who?.may_create && lanes.every(({ run }) => run.state === "done");
   const repeats = canRepeat && html`<${backend.local ? RepeatsNeedServer : RepeatsCard} key=${source.comparison ?? source.run} source=${source} colours=${colours} />`;
+  const needsSeeds = state.report?.outcome === "noisy";
   const linkOf = (finding) => {
     const step = desk.kernel.evidenceOf?.(finding, lanes[finding.lanes[0] ?? 0]);
     return step && { title: step.title, run: () => step.run(desk) };
@@ -41,7 +43,8 @@ export function Results({ desk }) {
     ${[...new Set(lanes.map(({ run }) => stoppedText(run)))].map((text) => text && html`<p key=${text} class="note warning">${text}</p>`)}
     ${lanes.some(({ run }) => isGoing(run) || !(run.summary || stoppedText(run))) && html`<p class="note" role="status">${t("Results appear when the run has finished.")}</p>`}
     <${Missing} ...${state} />
-    ${state.report && html`<${Report} report=${withoutOwnTables(state.report, desk)} colours=${colours} show=${(finding) => show(desk, finding)} linkOf=${linkOf} beside=${repeats} />`}
+    ${state.report && html`<${Report} report=${withoutOwnTables(state.report, desk)} colours=${colours} show=${(finding) => show(desk, finding)} linkOf=${linkOf}
+      next=${needsSeeds && repeats} beside=${!needsSeeds && repeats} changeLimit=${pagesOf(desk).configure?.href} />`}
     ${!state.loading && lanes.every(({ run }) => run.summary) && html`<${AllLanes} desk=${desk} lane=${lane} />`}
     ${!state.loading && lanes.length > 1 && html`<div class="results-lanes" role="group" aria-label=${t("Lane details")}><h2>${t("Lane details")}</h2>
       ${lanes.map((one, index) => html`<button type="button" class="button" key=${one.run.id} aria-pressed=${one === lane} onClick=${() => choose(index)}>

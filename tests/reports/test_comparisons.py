@@ -1,0 +1,144 @@
+"""Which lane a comparison recommends: on the cases that once went wrong, and on seeded random scenarios with random faults."""
+
+import json
+from dataclasses import replace
+from functools import cache
+from random import Random
+
+import pytest
+
+import distviz
+from simulator.engine.clock import S
+from simulator.judges.lateness import default_limit_ms
+from simulator.reports.comparison import comparison_report
+from simulator.reports.headline import MAX_WORDS, count_words
+from simulator.reports.lanes import Lanes
+from simulator.reports.result import Result
+from simulator.scenarios import library, play
+from simulator.scenarios.document import with_config
+from simulator.scenarios.mistake import Mistake
+from tests.reports.random_branches import random_journal
+
+STRATEGIES = ("random", "round_robin", "least_connections", "power_of_two", "peak_ewma", "least_work_left")
+PROTOCOLS = ("paxos-duel", "raft-split-vote", "store-sequential", "store-failover", "commit-one-transaction", "edge-qos-2-forgot")
+
+
+def balancer(rate_per_s: float = 42, mean_ms: float = 100, **more) -> dict:
+    config = {
+        "servers": [{"count": 6}],
+        "arrivals": {"law": "poisson", "rate_per_s": rate_per_s},
+        "service": {"law": "exponential", "mean_ms": mean_ms},
+    }
+    return {"format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 30, "config": config, **more}
+
+
+def run(document, seed, journal=()) -> Result:
+    playing = play.prepare(document, seed, journal)
+    playing.skip_refused()
+    return Result(document, play.finish(playing), playing.timeline(), journal)
+
+
+@cache
+def random_lanes(seed: int) -> dict[str, Result]:
+    """Two of three are load balancers, from idle to overloaded."""
+    rng = Random(seed)
+    if seed % 3:
+        document = distviz.load_scenario(balancer(rng.choice((10, 40, 55, 70)))).document
+        changes = {name: {"strategy": {"name": name}, "timeout_ms": rng.choice((None, 800))} for name in rng.sample(STRATEGIES, 4)}
+    else:
+        document = library.builtin_scenario(PROTOCOLS[seed // 3 % len(PROTOCOLS)])
+        changes = {lane["title"]: lane["config"] for lane in document.lanes("en")}
+    documents = {title: with_config(document, config) for title, config in changes.items()}
+    journal = random_journal(next(iter(documents.values())), seed)
+    try:
+        return {title: run(lane, seed, journal) for title, lane in documents.items()}
+    except Mistake:  # the lanes have different nodes
+        return {title: run(lane, seed) for title, lane in documents.items()}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(24))
+def test_the_order_of_the_lanes_does_not_matter(seed):
+    lanes = random_lanes(seed)
+    report = comparison_report(lanes)
+    assert count_words(report.headline) <= MAX_WORDS
+    json.dumps(report.document(), allow_nan=False)
+    for order in (reversed(lanes), Random(seed).sample([*lanes], len(lanes))):
+        other = comparison_report({title: lanes[title] for title in order})
+        assert (other.headline, other.severity, other.table("measures")) == (report.headline, report.severity, report.table("measures"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(24))
+def test_a_lane_that_is_worse_in_every_measure_or_ideal_is_never_recommended(seed):
+    lanes = random_lanes(seed)
+    contest = Lanes([*lanes], [*lanes.values()]).contest
+    rivals = [lane for lane, title in enumerate(lanes) if title != "least_work_left"]
+    for winner in contest.conclusion.winners if contest.conclusion.evidence else ():
+        assert winner in rivals
+        for rival in rivals:
+            pairs = [(scores.better, scores.values[rival], scores.values[winner]) for scores in contest.scores]
+            leads = {better * (1 if other > own else -1) for better, other, own in pairs if None not in (other, own) and other != own}
+            assert leads != {1}, (winner, rival)
+
+
+@pytest.mark.slow
+def test_the_cure_of_a_retry_storm_is_no_trade_off():
+    lanes = {lane["title"]: lane["config"] for lane in library.builtin_scenario("retry-storm").lanes("en")}
+    report = distviz.compare("retry-storm", {title: lanes[title] for title in ("Three retries", "Load shedding")}).report
+    assert report.headline == "“Load shedding” ends the outage: 3.0 % of requests failed or late instead of 77.0 %."
+    assert report.conditions == "Assumptions: 2× the load from 20 s to 25 s."
+
+
+def test_overdue_requests_count_in_an_unstable_run():
+    comparison = distviz.compare(balancer(90), ["round_robin", "random"])
+    for title, row in ((row.name, row) for row in comparison.report.table("measures").rows):
+        requests = comparison[title].requests.rows
+        ages = [(request["done_ns"] or 30 * S) - request["sent_ns"] for request in requests]
+        late, undecided = sum(age > S for age in ages), sum(not r["done_ns"] and age <= S for r, age in zip(requests, ages, strict=True))
+        assert comparison[title].summary["failed"] == 0 and row.cells[0].value == pytest.approx(late / (len(ages) - undecided), abs=0.001)
+    assert comparison.verdict.startswith("None keeps up")
+
+
+def test_late_is_the_same_for_all_lanes_and_comes_from_the_slo():
+    lanes = {"fast": {}, "slow": {"service.mean_ms": 300}}
+    assert distviz.compare(balancer(5), lanes).report.late_ms == 5000
+    report = distviz.compare(balancer(5, objective={"below_ms": 250}), lanes).report
+    assert report.late_ms == 250 and report.basis.endswith("Late means over 250 ms, as in the SLO.")
+    assert [default_limit_ms(ms) for ms in (0, 100, 101, 2000)] == [1000, 1000, 2000, 20_000]
+
+
+def test_an_ideal_baseline_is_only_a_bound():
+    report = distviz.compare(balancer(), ["least_work_left", "random", "least_connections"]).report
+    assert report.headline.startswith("least_connections is better") and "least_work_left is an ideal baseline" in report.basis
+    assert [row.name for row in report.table("measures").rows] == ["least_connections", "random", "least_work_left (ideal baseline)"]
+    assert distviz.compare(balancer(), ["least_work_left", "random"]).verdict.endswith("for the ideal baseline.")
+
+
+def test_a_few_requests_are_too_noisy_and_equal_lanes_are_about_the_same():
+    few = distviz.compare(balancer(5, duration_s=10), ["round_robin", "least_connections"]).report
+    assert few.outcome == "noisy" and few.headline.startswith("Too noisy to tell")
+    assert distviz.compare(balancer(200, 5), {"a": {}, "b": {"timeout_ms": 60_000}}).report.outcome == "same"
+
+
+def test_lanes_are_compared_over_the_time_that_all_of_them_ran():
+    """The longer lane fails only after the other has stopped."""
+    crash = [{"at_ns": 25 * S, "kind": "crash", "target": f"server-{number}"} for number in range(6)]
+    document = distviz.load_scenario(balancer(actions=crash)).document
+    playing = play.prepare(document)
+    for segment in playing.segments():
+        if segment.until_ns >= 20 * S:
+            break
+    stopped = Result(document, playing.summary(), playing.timeline(), stopped_ns=playing.now_ns)
+    report = comparison_report({"stopped": stopped, "whole": run(document, None)})
+    assert report.outcome in ("same", "noisy") and report.basis.startswith("The verdict compares the time that all lanes ran, 0 s to 20 s.")
+
+
+def test_runs_that_were_stored_without_late_counts_are_compared_by_failures_and_latency():
+    comparison = distviz.compare(balancer(), ["random", "least_connections"])
+    stored = {
+        title: replace(lane.result, timeline={key: value for key, value in lane.result.timeline.items() if not key.startswith("late")})
+        for title, lane in comparison.runs.items()
+    }
+    report = comparison_report(stored)
+    assert report.late_ms is None and report.headline.startswith("least_connections is better: a p99 latency of")
