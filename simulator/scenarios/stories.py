@@ -1,6 +1,7 @@
-"""Detects beats that were copied from a built-in scenario whose setup was then changed, so that they may no longer be true."""
+"""Detects beats and other texts that were copied from a built-in scenario whose setup was then changed, so that they may no longer be true."""
 
 import json
+from collections.abc import Mapping
 from functools import cache
 from hashlib import sha256
 from operator import itemgetter
@@ -12,6 +13,8 @@ from simulator.engine.system import system_named
 from simulator.scenarios.action_validation import check_actions
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.files import BUILTIN, json_files, system_folders
+
+TEXTS = ("title", "summary", "text", "watch_for")
 
 
 class Setup(TypedDict):
@@ -32,6 +35,20 @@ def borrowed(beats: list[dict[str, object]], setup: Setup) -> bool:
     signature = _signature(beats)
     original = _files_of_system(setup["system"]).get(signature) or _files_by_beats().get(signature)  # usually the first has it
     return original is not None and _in_order(_setup_of(original)) != _in_order(setup)
+
+
+def inherited_texts(document: Mapping[str, object]) -> list[str]:
+    """The names of the texts of `document` that are those of a built-in scenario of its system, in all languages or in one."""
+    originals = _texts_of_system(str(document["system"]))
+    return [name for name in TEXTS if document.get(name) and document[name] in originals[name]]
+
+
+@cache
+def _texts_of_system(system: str) -> dict[str, list[object]]:
+    files = json_files([folder for folder in system_folders() if folder.name == system])
+    documents = [json.loads(file.read_bytes()) for file in files]
+    written = {name: [document[name] for document in documents if name in document] for name in TEXTS}
+    return {name: [*texts, *(one for text in texts if isinstance(text, dict) for one in text.values())] for name, texts in written.items()}
 
 
 def _in_order(setup: Setup) -> Setup:

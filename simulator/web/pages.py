@@ -13,10 +13,12 @@ gallery.html        GET /
     POST /demonstration/    server, at_ns     opens what the page plays, with that server crashed at that moment
 
 scenario.html       GET /scenarios/<key>/        the set-up form; the script posts to /api/runs/
+                    GET /new/<system>/           the same without a stored scenario: see new_scenario.py
     scenario    CARD
     system      SYSTEM
     page_data   {"who", "socket", "scenario": CARD + "document" (whole, see scenarios/document.py),
-                 "system": SYSTEM, "recordings": [RECORDING, ...], "edited": with ?run=<uuid>, that run's document | null,
+                 "system": SYSTEM, "recordings": [RECORDING, ...], "edited", "edited_lanes": with ?run=<uuid> or
+                 ?comparison=<uuid>, see standalone/stage/run_setup.py | null, "inherited": see scenarios/stories.py,
                  "urls": {"runs": "/api/runs/", "scenarios": "/api/scenarios/"}}
     POST: starts the scenario as it is, redirects to its stage; a script that shows the stage in place gets it at once,
           under the address in Content-Location. Fields: seed (optional).
@@ -34,7 +36,7 @@ stage.html          GET /runs/<uuid>/?t=4.21     one lane        (also without t
                  "challenge": what the run was begun for, see challenges/presentation.py | null, "concepts": see standalone/stage/concept_links.py,
                  and for a built-in scenario "story_of", "next" and "concept": see course/next_step.py}
 
-compare_new.html    GET /compare/new/?scenario=<key> or ?recording=<key> (then page_data.document is given)   the script posts to /api/comparisons/
+compare_new.html    GET /compare/new/?scenario=<key>, ?system=<key> or ?recording=<key> (then page_data.document is given)   the script posts to /api/comparisons/
     scenario    CARD | null
     choices     where nothing is named: what there is to choose from; see catalogue.py
     page_data   {"who", "socket", "scenario": CARD + "document" | null,
@@ -99,6 +101,7 @@ from django.utils.translation import gettext as _
 
 from simulator.moved import forward
 from simulator.runs import Mistake, access, service
+from simulator.scenarios.stories import inherited_texts
 from simulator.standalone.stage.concept_links import with_concepts
 from simulator.standalone.stage.page_data import description, stage_data
 from simulator.standalone.stage.proposed_lanes import LANES_AT_MOST
@@ -112,9 +115,10 @@ from simulator.web.catalogue import choices
 from simulator.web.challenges.presentation import attempt_json
 from simulator.web.context import describe
 from simulator.web.course import next_step
+from simulator.web.new_scenario import blank_document, unsaved_card
 from simulator.web.page import page, start_ns
 from simulator.web.runs.comparison_lanes import proposed, trial
-from simulator.web.runs.configure import configure_url, edited_document
+from simulator.web.runs.configure import configure_url, edited_setup
 from simulator.web.sharing.reach import on_loopback
 from simulator.web.sheet import actions, parameters
 from simulator.web.system_modules import system_module
@@ -142,11 +146,25 @@ def scenario(request: HttpRequest, key: str):
     if request.method == "POST":
         return _started(request, row, who)
     card = shown.whole_card(row, who)
+    setup = edited_setup(request, card["system"], who)
+    return _setup_form(request, card, who, edited=setup and setup["document"], edited_lanes=setup and setup["lanes"])
+
+
+@page("GET")
+def scenario_new(request: HttpRequest, key: str):
+    """The form of a system's default setup, or of a run or comparison that has no scenario."""
+    who = remembered(request)
+    setup = edited_setup(request, key, who)
+    card = unsaved_card(setup["document"] if setup else blank_document(key), who)
+    return _setup_form(request, card, who, edited=None, edited_lanes=setup and setup["lanes"])
+
+
+def _setup_form(request: HttpRequest, card: dict, who, **more):
     system = shown.system(card["system"])
+    inherited = [] if card["builtin"] else inherited_texts(card["document"])
     return render(request, "scenario.html", {
         "scenario": card, "system": system, "tags": card["document"].get("concepts", []),
-        "page_data": data_of(request, scenario=card, system=system, recordings=_recordings(who),
-                             edited=edited_document(request.GET.get("run"), card["system"], who)),
+        "page_data": data_of(request, scenario=card, system=system, recordings=_recordings(who), inherited=inherited, **more),
     })
 
 
@@ -202,7 +220,7 @@ def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
         "page_data": with_concepts(rows[0], data_of(
             request, **data, system=system, trial=None if comparison else trial(rows[0], system, who),
             loopback=on_loopback(request), system_module=system_module(lanes[0]["system"], editable), t_ns=t_ns, first=[shown.first_segment(row, t_ns or 0) for row in rows],
-            configure_url=None if scenario else configure_url(rows[0], who),
+            configure_url=None if scenario and known else configure_url(rows[0], who),
             challenge=challenge, **next_step.stage_data(request, scenario, who),
             scenario=next(iter(shown.cards([scenario] if scenario else [], who)), None) if known else description(rows[0], visitor))),
     })
@@ -218,6 +236,8 @@ def compare_new(request: HttpRequest):
         document = card["document"]
     elif request.GET.get("recording"):
         document = shown.whole_recording(lookup.recording(request.GET["recording"], who), who)["document"]
+    elif request.GET.get("system"):
+        document = blank_document(request.GET["system"])
     system = shown.system(document["system"]) if document else None
     return render(request, "compare_new.html", {
         "scenario": card, "choices": None if document else choices(who, "compare-new"),

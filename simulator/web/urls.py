@@ -7,7 +7,7 @@ from django.urls import include, path
 from django.views.generic import RedirectView
 from django.views.i18n import JavaScriptCatalog
 
-from simulator.web import home, pages
+from simulator.web import home, new_scenario, pages
 from simulator.web.accounts import organisation
 from simulator.web.accounts import pages as account_pages
 from simulator.web.challenges import pages as challenge_pages
@@ -32,6 +32,8 @@ urlpatterns = [
     path("search-index/", home.index, name="search-index"),
     path("demonstration/", home.demonstrate, name="demonstration"),
     path("scenarios/<slug:key>/", pages.scenario, name="scenario"),
+    path("new/", new_scenario.choose_system, name="system-choice"),
+    path("new/<slug:key>/", pages.scenario_new, name="scenario-new"),
     path("learn/", course_pages.overview, name="learn"),
     path("learn/glossary/", course_pages.glossary, name="learn-glossary"),
     path("learn/lessons/<slug:chapter>/", course_lessons.lesson, name="learn-lesson"),

@@ -1,4 +1,4 @@
-"""Configure for a run without a scenario."""
+"""Configure for a run without a scenario, for a comparison, and for a new scenario."""
 
 import pytest
 
@@ -12,14 +12,41 @@ def test_the_form_of_the_scenario_with_its_title_begins_with_the_run(visitor, sc
     who = who_of(visitor)
     scenario = scenario_of(who)
     edited, other = (service.create_run(DOCUMENT | change, who) for change in ({"duration_s": 3}, {"title": "Another"}))
-    url, none = (visitor.get(f"/runs/{run.pk}/").context["page_data"]["configure_url"] for run in (edited, other))
-    assert (url, none) == (f"/scenarios/{scenario.key}/?run={edited.pk}", None)
+    url, blank = (visitor.get(f"/runs/{run.pk}/").context["page_data"]["configure_url"] for run in (edited, other))
+    assert (url, blank) == (f"/scenarios/{scenario.key}/?run={edited.pk}", f"/new/load_balancer/?run={other.pk}")
+    assert visitor.get(blank).context["scenario"]["title"] == "Another"
     data = visitor.get(url).context["page_data"]
     assert (data["edited"]["duration_s"], data["scenario"]["document"]["duration_s"]) == (3, DOCUMENT["duration_s"])
 
     stranger = client_of(person())
     theirs = scenario_of(who_of(stranger))
     assert [stranger.get(f"/scenarios/{theirs.key}/", {"run": run}).status_code for run in (edited.pk, "no uuid")] == [404, 404]
+
+
+def test_the_form_of_a_comparison_has_its_lanes_seed_and_faults(visitor, client_of, person):
+    who, names = who_of(visitor), ("random", "peak_ewma")
+    lanes = [{"title": name, "config": {"strategy": {"name": name}}} for name in names]
+    crash = {"kind": "crash", "target": "server-0", "params": {}}
+    branch = service.branch_comparison(service.create_comparison(DOCUMENT, lanes, who, seed=9), 1000, crash, who)
+    url = f"/new/load_balancer/?comparison={branch.pk}"
+    data = visitor.get(url).context["page_data"]
+    document = data["scenario"]["document"]
+    assert (document["seed"], document["actions"][0]) == (9, crash | {"at_ns": 1000})
+    assert [(lane["title"], [*lane["config"]], lane["config"]["strategy"]["name"]) for lane in data["edited_lanes"]] == [
+        (name, ["strategy"], name) for name in names
+    ]
+    assert client_of(person()).get(url).status_code == 404
+
+
+@pytest.mark.slow
+def test_every_offered_system_has_a_form_whose_setup_can_be_run(visitor):
+    offered = [system["key"] for system in visitor.get("/new/").context["systems"]]
+    assert {"load_balancer", "raft", "architecture"} < set(offered)
+    for key in offered:
+        card = visitor.get(f"/new/{key}/").context["scenario"]
+        assert all(visitor.get(url).status_code == 200 for url in (card["compare_url"], card["experiment_url"]) if url)
+        service.cancel(service.create_run(card["document"], who_of(visitor)), who_of(visitor))
+    assert [visitor.get(f"/new/{key}/").status_code for key in ("maelstrom", "unknown")] == [404, 404]
 
 
 @pytest.mark.parametrize("path", ["/experiments/new/?run=", "/experiments/new/?experiment=", "/hunts/new/?hunt="])

@@ -18,6 +18,7 @@ from simulator.standalone.browser.laboratory import Laboratory, refuse_proxy
 from simulator.standalone.browser.links import MAX_ACTIONS, Link, builtin, decoded, link_to, parsed
 from simulator.standalone.browser.stage_page import HOLDER, page_data
 from simulator.standalone.stage.data import JsonObject
+from simulator.standalone.stage.run_setup import setup_of
 
 
 class _NewRun(Part):
@@ -75,8 +76,10 @@ def show(call: Call) -> JsonObject:
 
 
 def stage(call: Call) -> JsonObject:
-    """The page data of its stage."""
-    return page_data(*call.laboratory.lanes(call.key))
+    """The page data of its stage, and under "setup" what its Configure form begins with."""
+    lanes, comparison = call.laboratory.lanes(call.key)
+    has_form = not lanes[0].link.hides_bug() and not lanes[0].inputs.document.facts.replays_program
+    return page_data(lanes, comparison) | {"setup": setup_of([lane.data for lane in lanes], comparison) if has_form else None}
 
 
 def check(call: Call) -> JsonObject:

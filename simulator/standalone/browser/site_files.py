@@ -18,6 +18,11 @@ def setup(scenario: str, link: str = "") -> str:
     return f"setup-{scenario}.html" + (f"#run={link}" if link else "")
 
 
+def new_scenario(system: str) -> str:
+    """The form with a system's default options."""
+    return f"new-{system}.html"
+
+
 def comparison(scenario: str) -> str:
     """The form for a new comparison."""
     return f"compare-{scenario}.html"

@@ -96,7 +96,8 @@ def _description(run: LinkedRun) -> JsonObject:
 def _scenario_pages(run: LinkedRun) -> JsonObject:
     key = run.link.scenario
     if key is None:
-        return {}
+        has_form = not run.link.challenge and not run.inputs.document.facts.replays_program
+        return {"url": f"{site_files.new_scenario(run.inputs.document.system)}#run={run.data.id}"} if has_form else {}
     return {
         "key": key,
         "builtin": True,

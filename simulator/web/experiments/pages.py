@@ -37,6 +37,7 @@ from simulator.web.experiments import presentation as experiment_presentation
 from simulator.web.experiments.page_data import facts_of
 from simulator.web.experiments.questions_api import shown_question
 from simulator.web.experiments.repeats_api import shown_repeats
+from simulator.web.new_scenario import blank_document
 from simulator.web.page import page
 from simulator.web.pages import data_of
 from simulator.web.who import remembered
@@ -84,6 +85,8 @@ def _subject(request: HttpRequest, who) -> tuple[dict | None, dict | None, dict 
     if request.GET.get("scenario"):
         card = shown.whole_card(lookup.scenario(request.GET["scenario"], who), who)
         return card, card["document"], None
+    if request.GET.get("system"):
+        return None, blank_document(request.GET["system"]), None
     if request.GET.get("recording"):
         whole = shown.whole_recording(lookup.recording(request.GET["recording"], who), who)
         return None, service.parsed(whole["document"]).document(), None

@@ -1,27 +1,44 @@
-"""Configure for a run that was started from an edited form. Such a run has a document of its own, and no scenario."""
+"""Configure for a run or a comparison: which form it opens, and what that form begins with."""
 
 from typing import cast
 
+from django.http import HttpRequest
 from django.urls import reverse
 
 from simulator.runs import access, service
 from simulator.runs.access import Who
 from simulator.runs.models import Run, Scenario
+from simulator.runs.program_runs.storage import is_recorded
+from simulator.standalone.stage.run_setup import RunSetup, setup_of
 from simulator.web import lookup
 
 
 def configure_url(run: Run, who: Who) -> str | None:
-    """The form of the user's own or built-in scenario with the run's title, filled in from the run."""
+    """For a run without a scenario: the form of the user's own or built-in one with the run's title, or else that of a new scenario."""
+    if not _is_configurable(run, who):
+        return None
+    system = run.document["system"]
     for scenarios in (access.mine(who, Scenario.objects.all()), access.visible(who, Scenario.objects.filter(builtin=True))):
-        for key, title in scenarios.filter(document__system=run.document["system"]).values_list("key", "document__title"):
+        for key, title in scenarios.filter(document__system=system).values_list("key", "document__title"):
             if title == run.document["title"]:
                 return f"{reverse('scenario', args=[key])}?run={run.pk}"
-    return None
+    return f"{reverse('scenario-new', args=[system])}?run={run.pk}"
 
 
-def edited_document(run_id: str | None, system: str, who: Who) -> dict[str, object] | None:
-    """What the form of a scenario of `system` begins with, if it is not the scenario itself."""
-    run = lookup.run(run_id, who) if run_id else None
-    if run is None or run.document["system"] != system:
+def edited_setup(request: HttpRequest, system: str, who: Who) -> RunSetup | None:
+    """The setup of ?run=<uuid> or ?comparison=<uuid>, if the request names one of `system`."""
+    comparison = lookup.comparison(request.GET["comparison"], who) if request.GET.get("comparison") else None
+    if comparison:
+        lanes = list(comparison.runs.order_by("lane"))
+    else:
+        lanes = [lookup.run(request.GET["run"], who)] if request.GET.get("run") else []
+    if not lanes or lanes[0].document["system"] != system or not _is_configurable(lanes[0], who):
         return None
-    return cast(dict[str, object], service.parsed(service.redacted_document(run, who)).document())
+    setup = setup_of(lanes, comparison)  # type: ignore[arg-type]
+    for item in filter(None, [comparison, *lanes]):  # each may replay a private recording of its own
+        setup = cast(RunSetup, service.redact(setup, item, who))
+    return {"document": service.parsed(setup["document"]).document(), "lanes": setup["lanes"]}
+
+
+def _is_configurable(run: Run, who: Who) -> bool:
+    return not is_recorded(run) and not service.hides_bug(run, who)

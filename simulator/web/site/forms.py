@@ -16,6 +16,7 @@ from simulator.standalone.browser.stage_page import WHO
 from simulator.standalone.stage.data import JsonObject
 from simulator.standalone.stage.proposed_lanes import LANES_AT_MOST, trial_lanes
 from simulator.web import sheet, shown
+from simulator.web.new_scenario import blank_document, system_choices, unsaved_card
 from simulator.web.site.page import DataFile, Page, json_file
 
 URLS = {"runs": "/api/runs/", "comparisons": "/api/comparisons/", "check": "/api/scenarios/check/"}
@@ -24,6 +25,7 @@ URLS = {"runs": "/api/runs/", "comparisons": "/api/comparisons/", "check": "/api
 
 def pages(scenarios: Sequence[str]) -> Iterator[Page | DataFile]:
     """See contents.py."""
+    offered = []
     for key, own in {"maelstrom": [], **content.scenario_keys()}.items():
         system = cast(JsonObject, shown.system(key))
         cards = [_card(scenario) for scenario in own if scenario in scenarios]
@@ -31,8 +33,11 @@ def pages(scenarios: Sequence[str]) -> Iterator[Page | DataFile]:
         if cards:
             shared = {"who": WHO, "urls": URLS, "recordings": [], "lanes_at_most": LANES_AT_MOST, "system": system}
             yield json_file(f"system-{key}.json", shared)
+            yield from _blank_form(system)
+            offered.append(system)
         for card in cards:
             yield from _forms(system, card)
+    yield Page("new.html", "scenario_new.html", "scenarios", system_choices(offered))
 
 
 def _card(key: str) -> JsonObject:
@@ -64,6 +69,16 @@ def _forms(system: JsonObject, card: JsonObject) -> Iterator[Page | DataFile]:
     yield data
     yield Page(site_files.setup(key), "scenario.html", "scenarios", context)
     yield Page(site_files.comparison(key), "compare_new.html", "scenarios", context)
+
+
+def _blank_form(system: JsonObject) -> Iterator[Page | DataFile]:
+    key = str(system["key"])
+    links = {"url": site_files.new_scenario(key), "compare_url": None, "experiment_url": None}
+    card = unsaved_card(blank_document(key), Who()) | links
+    data = json_file(f"new-{key}.json", {"scenario": _without(card, "config", "actions", "text", "watch_for")})
+    page_data = {"system": {"key": key, "kernel": system["kernel"]}, "files": [f"system-{key}.json", data.file]}
+    yield data
+    yield Page(site_files.new_scenario(key), "scenario.html", "scenarios", {"scenario": card, "system": system, "page_data": page_data})
 
 
 def _without(card: JsonObject, *names: str) -> JsonObject:

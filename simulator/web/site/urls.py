@@ -14,6 +14,8 @@ FILES = {
     "gallery": "home.html",
     "search-index": "search-index.json",
     "scenario": site_files.setup(KEY),
+    "system-choice": "new.html",
+    "scenario-new": site_files.new_scenario(KEY),
     "compare-new": "compare.html",
     "system": site_files.system(KEY),
     "learn": "index.html",

@@ -9,6 +9,7 @@ import { icon } from "../lib/icons.js";
 import { useAttempt } from "../controls/submit.js";
 import { Busy, Refusal } from "../controls/progress_button.js";
 import { FRAME, frameProblems, whole } from "../setup/scenario_document.js";
+import { withoutInherited } from "../setup/inherited_texts.js";
 import { Axis } from "./axis_editor.js";
 import { AXES_AT_MOST, axisProblems, fieldTitle, fieldsOf, isLoad, loadField, mainChoice, newAxis, valuesOf, withOwnLoad } from "./axes.js";
 import { Amount } from "./workload.js";
@@ -148,7 +149,7 @@ export function asked({ kind, axes, others, seeds, probe_seeds, first_seed, warm
   const fields = fieldsOf(system.schema, system.schema, document.config);
   const wanted = (kind === "sizing" ? axes.slice(0, 1) : axes).map((axis) => ({ path: axis.path, values: valuesOf(axis, fields.find(({ path }) => path === axis.path)) }));
   return {
-    ...(scenario && alike(document, known) ? { scenario: scenario.key } : { document }),
+    ...(scenario && alike(document, known) ? { scenario: scenario.key } : { document: withoutInherited(document, known, { system, scenario }) }),
     kind, axes: wanted, seeds: kind === "sizing" ? probe_seeds : seeds, first_seed, duration_s, warm_up_s: warm_up, ...(kind === "sizing" ? { sizing } : {}),
   };
 }

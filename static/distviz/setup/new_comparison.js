@@ -13,6 +13,7 @@ import { applies } from "./applicable.js";
 import { Options } from "./schema_form.js";
 import { FormState } from "./form_state.js";
 import { icon } from "../lib/icons.js";
+import { withoutInherited } from "./inherited_texts.js";
 import { ObjectiveFields, sloProblems } from "./objective.js";
 import { FRAME, frameProblems, whole } from "./scenario_document.js";
 
@@ -127,7 +128,7 @@ function Lane({ form, system, lane, index, colour, remove }) {
 function asked({ lanes, ...document }, { system, scenario, document: saved, based_on }) {
   const [rest, known] = [document, whole(saved, system)].map(({ compare, ...each }) => each);
   return {
-    ...(scenario && same(rest, known) ? { scenario: scenario.key } : { document: rest, based_on }),
+    ...(scenario && !scenario.unsaved && same(rest, known) ? { scenario: scenario.key } : { document: withoutInherited(rest, known, { system, scenario }), based_on }),
     lanes: lanes.map((lane, index) => ({
       title: (lane.own && lane.title) || titleOf(lane, system, document.config, t("Lane {number}", { number: index + 1 })),
       config: Object.fromEntries(lane.differs.flatMap((key) => withDrawn(key, system, lane, document.config))
@@ -157,11 +158,18 @@ function drafted(data) {
   return document.system === data.system.key ? document : data.document;
 }
 
+/** The lanes that the setup page handed over, else the proposed ones. */
+function firstLanes(data) {
+  const drafted = new URLSearchParams(window.location.search).has("draft") ? JSON.parse(sessionStorage.getItem("distviz-draft-lanes")) : null;
+  const fits = drafted?.length > 0 && drafted.every(({ config }) => Object.keys(config).every((key) => key in data.system.schema.properties));
+  return fits ? drafted : data.lanes.slice(0, data.lanes_at_most);
+}
+
 export function start(root, data) {
   const place = root.querySelector("#form");
   if (!place) return; // no scenario chosen yet: the page is a list of links
   const document = whole(drafted(data), data.system);
-  const all = { ...document, lanes: lanesFrom(data.lanes.slice(0, data.lanes_at_most), document, data.system) };
+  const all = { ...document, lanes: lanesFrom(firstLanes(data), document, data.system) };
   const form = new FormState({
     root: data.system.schema, document: all, recordings: data.recordings, check: (now) => check(now, data.system),
     base: { ...all, lanes: undefined },

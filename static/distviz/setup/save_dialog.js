@@ -5,11 +5,16 @@ import { t } from "../lib/text.js";
 import { ask } from "../lib/rest.js";
 import { Busy, useTask } from "../controls/progress_button.js";
 
-/** Saves `document` under a title of its own; `fail` gets a refusal of anything but the title and text. */
-export function SaveDialog({ url, document, scenario, close, fail }) {
+/** A text of a document in the page's language. */
+function inLanguage(text = "") {
+  return typeof text === "string" ? text : text[globalThis.document.documentElement.lang.toLowerCase()] || text.en;
+}
+
+/** Saves `document` under a title of its own; `isCopy`: it has another scenario's. `fail` gets a refusal of anything but the title and text. */
+export function SaveDialog({ url, document, isCopy, close, fail }) {
   const dialog = useRef(null);
-  const [title, setTitle] = useState(t("{title} (my copy)", { title: scenario.title }));
-  const [text, setText] = useState(scenario.text ?? "");
+  const [title, setTitle] = useState(isCopy ? t("{title} (my copy)", { title: inLanguage(document.title) }) : inLanguage(document.title));
+  const [text, setText] = useState(inLanguage(document.text));
   const [visibility, setVisibility] = useState("private");
   const [wrong, setWrong] = useState(null);
   const [task, start] = useTask();
@@ -40,7 +45,7 @@ export function SaveDialog({ url, document, scenario, close, fail }) {
       ${wrong && !wrong.field && html`<p class="note error" role="alert">${wrong.message}</p>`}
       <div class="field"><label for="save-title">${t("Title")}</label>
         <input class="input" id="save-title" maxlength="200" value=${title} aria-invalid=${wrong?.field.endsWith("title") ? "true" : undefined} onInput=${(event) => setTitle(event.target.value)} />${sentence("title")}</div>
-      <div class="field"><label for="save-text">${t("What to look for, in your own words")}</label>
+      <div class="field"><label for="save-text">${t("Description")}</label>
         <textarea class="textarea" id="save-text" rows="4" value=${text} onInput=${(event) => setText(event.target.value)}></textarea>${sentence("text")}</div>
       <div class="field"><label for="save-visibility">${t("Visibility")}</label>
         <select class="select" id="save-visibility" value=${visibility} onChange=${(event) => setVisibility(event.target.value)}>

@@ -1,6 +1,6 @@
 // The set-up of a scenario: its form, its Actions, and what can be made of it: a run, a comparison, a scenario, a file.
 
-import { effect, html, render, useState } from "../lib/html.js";
+import { effect, html, render, signal, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { visit } from "../lib/visit.js";
 import { ask, askSure } from "../lib/rest.js";
@@ -9,7 +9,9 @@ import { icon } from "../lib/icons.js";
 import { useAttempt } from "../controls/submit.js";
 import { Busy, Refusal } from "../controls/progress_button.js";
 import { Changes } from "./changes.js";
-import { documentProblems, inOrder, ownStory, whole, withStoryOf } from "./scenario_document.js";
+import { CarriedLanes, variedOptions } from "./carried_lanes.js";
+import { withStoryOf, withoutInherited } from "./inherited_texts.js";
+import { documentProblems, inOrder, whole } from "./scenario_document.js";
 import { download, readJson } from "../controls/file_transfer.js";
 import { FormState } from "./form_state.js";
 import { formOf } from "./adapters.js";
@@ -25,6 +27,17 @@ function unchanged(form) {
   return same(form.document.value, form.base.value);
 }
 
+/** The form's document as it is run or saved. */
+function submitted(form, data) {
+  return withoutInherited(inOrder(form.document.value), form.base.value, data);
+}
+
+/** Hands the setup to the form of a comparison or an experiment. */
+function storeDraft(form, data) {
+  sessionStorage.setItem(DRAFT, JSON.stringify(submitted(form, data)));
+  sessionStorage.setItem(`${DRAFT}-lanes`, JSON.stringify(form.lanes.value));
+}
+
 /** What the buttons do, each with the form as it stands. */
 function deeds({ data, form, tools }) {
   const { scenario, system, urls } = data;
@@ -34,21 +47,26 @@ function deeds({ data, form, tools }) {
   };
   return {
     run: () => ready(t("Starting the run"), async ({ signal }) => {
-      const edited = { document: ownStory(form.document.value, form.base.value), based_on: data.based_on };
-      const made = await ask("POST", urls.runs, unchanged(form) && !scenario.unsaved ? { scenario: scenario.key } : edited, { signal });
+      const source = unchanged(form) && !scenario.unsaved ? { scenario: scenario.key } : { document: submitted(form, data), based_on: data.based_on };
+      const lanes = form.lanes.value;
+      const made = await (lanes.length ? ask("POST", urls.comparisons, { ...source, lanes }, { signal }) : ask("POST", urls.runs, source, { signal }));
       await visit(made.url);
     }),
     compare: () => ready(t("Opening the comparison"), async () => {
-      sessionStorage.setItem(DRAFT, JSON.stringify(ownStory(form.document.value, form.base.value)));
+      storeDraft(form, data);
       window.location.assign(`${scenario.compare_url}${scenario.compare_url.includes("?") ? "&" : "?"}draft=1`);
     }),
     experiment: () => ready(t("Opening the experiment"), async () => {
-      sessionStorage.setItem(DRAFT, JSON.stringify(ownStory(form.document.value, form.base.value)));
+      storeDraft(form, data);
       window.location.assign(`${scenario.experiment_url}&draft=1`);
     }),
     keep: () => ready(t("Saving"), async ({ signal }) => {
-      if (!(await askSure("PATCH", `${urls.scenarios}${scenario.key}/`, { document: form.document.value }, { signal }))) return;
-      form.base.value = form.document.value;
+      const { beats, summary } = form.document.value; // the server decides about a stored scenario's story
+      const document = { ...submitted(form, data), ...(beats && { beats }), ...(summary && !data.inherited.includes("summary") && { summary }) };
+      const hasLostTexts = !same(document, form.document.value);
+      if (!(await askSure("PATCH", `${urls.scenarios}${scenario.key}/`, { document }, { signal }))) return;
+      form.base.value = form.document.value = document;
+      if (hasLostTexts) window.location.assign(scenario.url); // the page around the form still shows them
     }),
     upload: async (file) => {
       const [document, sentence] = await readJson(file);
@@ -63,13 +81,20 @@ function Setup({ data, form }) {
   const { system } = data;
   const tools = useAttempt(form);
   const [saving, setSaving] = useState(false);
+  const [hasOwnFaults] = useState(() => Boolean(data.edited) && !same(data.edited.actions, form.base.value.actions));
   const does = deeds({ data, form, tools });
   const submit = (event) => {
     event.preventDefault();
     does.run();
   };
+  const lanes = form.lanes.value;
+  const keepOnly = ({ config }) => {
+    form.set("config", { ...form.get("config"), ...config });
+    form.lanes.value = [];
+  };
   return html`<form class="setup-sheet" noValidate onSubmit=${submit}>
-    <${ScenarioFields} form=${form} system=${system} scenario=${data.scenario} />
+    ${lanes.length > 0 && html`<${CarriedLanes} lanes=${lanes} config=${form.get("config")} system=${system} edit=${data.scenario.compare_url && does.compare} keepOnly=${keepOnly} />`}
+    <${ScenarioFields} form=${form} system=${system} scenario=${data.scenario} omitted=${variedOptions(lanes)} actionsFirst=${hasOwnFaults} />
     <div class="setup-bar">
       <${SetupWarnings} form=${form} initial=${data.scenario.warnings} url=${data.urls.check} />
       <${Refusal} text=${tools.refusal} />
@@ -78,7 +103,7 @@ function Setup({ data, form }) {
         <${formOf(system).Load} config=${form.get("config")} recordings=${form.recordings} /></div>
       <${Changes} form=${form} system=${system} />
     </div>
-    ${saving && html`<${SaveDialog} url=${data.urls.scenarios} document=${ownStory(form.document.value, form.base.value)} scenario=${data.scenario} close=${() => setSaving(false)} fail=${tools.refuse} />`}
+    ${saving && html`<${SaveDialog} url=${data.urls.scenarios} document=${submitted(form, data)} isCopy=${!data.scenario.unsaved && same(submitted(form, data).title, form.base.value.title)} close=${() => setSaving(false)} fail=${tools.refuse} />`}
   </form>`;
 }
 
@@ -91,12 +116,12 @@ function Buttons({ data, form, does, tools, save }) {
   };
   return html`<div class="row">
     <button type="submit" class="button primary" disabled=${!may || Boolean(tools.task)}>${icon("play")}${t("Run")}</button>
-    ${!data.scenario.unsaved && html`<button type="button" class="button" disabled=${!may} onClick=${does.compare}>${t("Compare…")}</button>`}
+    ${data.scenario.compare_url && html`<button type="button" class="button" disabled=${!may} onClick=${does.compare}>${t("Compare…")}</button>`}
     ${data.scenario.experiment_url && html`<button type="button" class="button" disabled=${!may} onClick=${does.experiment} title=${t("Compare many configurations over many seeds, with confidence intervals")}>${t("Experiment…")}</button>`}
     ${data.scenario.hunt_url && html`<a class="button" href=${huntOf(data, form)} title=${t("Run this scenario with many seeds and random faults to find an invariant violation")}>${t("Hunt…")}</a>`}
     ${data.scenario.mine && !data.scenario.builtin && html`<button type="button" class="button" disabled=${unchanged(form)} onClick=${does.keep}>${t("Save")}</button>`}
     ${data.urls.scenarios && html`<button type="button" class="button" disabled=${!may} onClick=${save}>${t("Save as scenario…")}</button>`}
-    <button type="button" class="button quiet" onClick=${() => download(`${data.scenario.key}.json`, form.document.value)}>${t("Download JSON")}</button>
+    <button type="button" class="button quiet" onClick=${() => download(`${data.scenario.key}.json`, submitted(form, data))}>${t("Download JSON")}</button>
     <label class="button quiet">${t("Upload JSON")}<input class="visually-hidden" type="file" accept=".json,application/json" onChange=${pick} /></label>
     ${!may && html`<a class="small" href="/accounts/login/?next=${encodeURIComponent(window.location.pathname)}">${t("Sign in to run and save")}</a>`}
   </div>`;
@@ -120,29 +145,31 @@ function keepDraft(form, key) {
 }
 
 /** Makes a link to a comparison or an experiment start from the form's unsaved changes. */
-function carryChanges(link, form) {
-  sessionStorage.setItem(DRAFT, JSON.stringify(ownStory(inOrder(form.document.value), form.base.value)));
-  link.search = `${link.search.replace("&draft=1", "")}${unchanged(form) ? "" : "&draft=1"}`;
+function carryChanges(link, form, data) {
+  storeDraft(form, data);
+  link.search = `${link.search.replace("&draft=1", "")}${unchanged(form) && !data.scenario.unsaved && !form.lanes.value.length ? "" : "&draft=1"}`;
 }
 
-/** Only an interactive site sets `based_on`, the built-in scenario to which links refer, and `scenario.unsaved`: see site/form_page.js. */
+/** Only an interactive site sets `based_on`, the built-in scenario to which links refer: see site/form_page.js. */
 export function start(root, data) {
   const form = new FormState({
     root: data.system.schema, document: whole(data.scenario.document, data.system), recordings: data.recordings,
     check: (now) => documentProblems(now, data.system, data.scenario.nodes),
   });
+  form.lanes = signal(data.edited_lanes ?? []);
   if (data.edited) form.document.value = withStoryOf(form.base.value, whole(data.edited, data.system));
-  keepDraft(form, `${data.scenario.key}${location.search}${data.based_on ? location.hash : ""}`);
+  keepDraft(form, `${data.scenario.key}${location.search}${data.urls.scenarios ? "" : location.hash}`);
   const own = root.querySelector("#own");
   if (own) render(html`<${OwnScenario} scenario=${data.scenario} url=${`${data.urls.scenarios}${data.scenario.key}/`} />`, own);
   const place = root.querySelector("#form");
   place.replaceChildren();
   render(html`<${Setup} data=${data} form=${form} />`, place);
+  root.querySelector("#run-now button")?.removeAttribute("disabled");
   root.querySelector("#run-now")?.addEventListener("submit", (event) => {
     event.preventDefault(); // it runs what the form below holds
     place.querySelector("form").requestSubmit();
   });
-  for (const link of root.querySelectorAll(".next-steps a")) link.addEventListener("click", () => carryChanges(link, form));
+  for (const link of root.querySelectorAll(".next-steps a")) link.addEventListener("click", () => carryChanges(link, form, data));
   effect(() => drawSketches(root, [{
     ...data.scenario, ...form.document.value, key: data.scenario.key, kernel: data.system.kernel, nodes: formOf(data.system).cast(form.get("config"), data.scenario.nodes),
   }]));

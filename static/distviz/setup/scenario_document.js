@@ -31,20 +31,6 @@ export function documentProblems(document, system, nodes) {
   return [...frameProblems(document), ...sloProblems(document.objective, "objective"), ...problems(system.schema, system.schema, document.config, "config"), ...actionProblems(document, specs)];
 }
 
-const STORY = ["beats", "summary"];
-
-/** `document` without the story and the summary that it has from `base`, where something else will happen. */
-export function ownStory(document, base) {
-  const borrowed = STORY.filter((key) => document[key] && same(document[key], base[key]));
-  if (!borrowed.length || sameSetup(document, base)) return document;
-  return Object.fromEntries(Object.entries(document).filter(([key]) => !borrowed.includes(key)));
-}
-
-/** `document` with what `ownStory` took from it, so that a form does not list that as the user's changes. */
-export function withStoryOf(base, document) {
-  return { ...document, ...Object.fromEntries(STORY.filter((key) => base[key] && !Object.keys(document[key] ?? {}).length).map((key) => [key, base[key]])) };
-}
-
 /** Whether the same happens in the runs of two documents. */
 export function sameSetup(document, other) {
   return ["system", "config", "seed", "duration_s", "actions"].every((key) => same(inOrder(document)[key], inOrder(other)[key]));

@@ -14,11 +14,16 @@ import { formOf } from "./adapters.js";
 import { ObjectiveFields } from "./objective.js";
 import { PresetChoice } from "./preset_choice.js";
 
-/** `form`: see form_state.js. `scenario`: the CARD (see pages.py) that the form started from. */
-export function ScenarioFields({ form, system, scenario }) {
+/** `form`: see form_state.js. `scenario`: the CARD (see pages.py) that the form started from. `omitted`: options not to show. */
+export function ScenarioFields({ form, system, scenario, omitted = [], actionsFirst = false }) {
   const [first, ...rest] = formOf(system).sections(system.schema, form.baseAt("config"));
-  const section = (props) => html`<${Section} key=${props.keys[0]} form=${form} system=${system} ...${props} />`;
-  return html`<${ReadingNote} reading=${scenario.recording} />
+  const section = (props) => {
+    const keys = props.keys.filter((key) => !omitted.includes(key));
+    return keys.length > 0 && html`<${Section} key=${keys[0]} form=${form} system=${system} ...${props} keys=${keys} />`;
+  };
+  const actions = html`<${ActionsEditor} form=${form} ...${formOf(system).schedule(system, form.get("config"), scenario.nodes)} />`;
+  return html`${actionsFirst && actions}
+    <${ReadingNote} reading=${scenario.recording} />
     <${ProxyNote} report=${scenario.proxy} />
     <${ImportReport} rows=${scenario.import_report} />
     ${section(first)}
@@ -28,7 +33,7 @@ export function ScenarioFields({ form, system, scenario }) {
     ${rest.filter(({ title }) => !title).map(section)}
     ${setupPresets(system).length > 0 && html`<${PresetChoice} form=${form} system=${system} presets=${setupPresets(system)} />`}
     ${rest.filter(({ title }) => title).map(section)}
-    <${ActionsEditor} form=${form} ...${formOf(system).schedule(system, form.get("config"), scenario.nodes)} />`;
+    ${!actionsFirst && actions}`;
 }
 
 /** Presets for the whole setup, as opposed to those for one component. */

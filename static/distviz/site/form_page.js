@@ -27,7 +27,7 @@ async function start(root, { system, files }, form) {
     const data = Object.assign({}, ...(await Promise.all(files.map(dataFile))));
     const linked = id && (await fromRun(root, data, id));
     render(null, place);
-    form.start(root, { ...data, document: data.scenario.document, based_on: data.scenario.key, ...linked });
+    form.start(root, { ...data, document: data.scenario.document, based_on: data.scenario.unsaved ? undefined : data.scenario.key, ...linked });
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     if (error.status === 503) engine.listeners.add(({ is }) => is === "ready" && reload()); // after Retry in the engine's notice
@@ -36,20 +36,19 @@ async function start(root, { system, files }, form) {
   } finally {
     for (const text of texts) text.style.visibility = "";
   }
-  root.querySelector("#run-now button")?.removeAttribute("disabled");
   place.addEventListener("input", () => engine.expect(), { once: true });
 }
 
-/** The part of the page data that fills the form in from the run `id`. */
+/** The part of the page data that fills the form in from the run or comparison `id`. */
 async function fromRun(root, { scenario, system }, id) {
-  const { trial, runs } = await ask("GET", `/api/stages/${id}/`);
-  if (trial?.document.system !== system.key) throw new Refusal(t("This link is not a single run of {system}.", { system: system.title }));
-  const edited = { ...trial.document, seed: runs[0].seed };
-  if (same(edited.title, scenario.document.title)) return { edited };
+  const { setup, runs } = await ask("GET", `/api/stages/${id}/`);
+  if (setup?.document.system !== system.key) throw new Refusal(t("This link is not a run or comparison of {system}.", { system: system.title }));
+  const { document: edited, lanes: edited_lanes } = setup;
+  if (!scenario.unsaved && same(edited.title, scenario.document.title)) return { edited, edited_lanes };
   // A run with its own title, such as a playground's, only borrows this form. The scenario's texts do not describe it.
   [edited.title] = runs[0].title.split(" · "); // without the values of the playground's controls, which the form may change
   root.querySelector("h1").textContent = edited.title;
   document.title = `${edited.title} · distviz`;
   for (const text of root.querySelectorAll(".setup-text > :has(~ .sketch)")) text.remove();
-  return { scenario: { ...scenario, document: edited, warnings: [], unsaved: true } };
+  return { scenario: { ...scenario, document: edited, warnings: [], unsaved: true }, edited_lanes };
 }

@@ -63,15 +63,23 @@ export function commands(desk, acting) {
 }
 
 /** The pages that start from what is shown: {configure, experiment, hunt}, each {title, hint, href} if it applies. */
-export function pagesOf({ system, scenario, configureUrl, lanes, reader, challenge, workbench }) {
+export function pagesOf({ system, scenario, configureUrl, lanes, comparison, reader, challenge, workbench }) {
   const page = (href, title, hint) => (href && !reader ? { title, hint, href } : null);
   const served = (href, title, hint) => (backend.local ? page(href && backend.installation, title, t("Needs an installed distviz")) : page(href, title, hint));
-  const restart = lanes.value[0].run.journal.length ? t("Change the options and start over, without your faults") : t("Change the scenario's options and run it again");
+  const form = scenario?.url ?? configureUrl;
   return {
-    configure: page(!challenge && !workbench && (scenario?.url ?? configureUrl), t("Configure"), restart),
+    configure: page(!challenge && !workbench && form && filledIn(form, lanes.value[0].run, comparison.value, scenario), t("Configure"), t("Change the scenario's options and run it again")),
     experiment: served(system.experiments && `/experiments/new/?run=${lanes.value[0].run.id}`, t("Experiment"), t("Compare configurations over many seeds")),
     hunt: served(scenario?.hunt_url, t("Hunt"), t("Search other seeds for violations")),
   };
+}
+
+/** The address of `form` with what is on the stage now, unless that is the scenario as it is. */
+function filledIn(form, run, comparison, scenario) {
+  const [page, given] = form.split(/[?#]/);
+  if (!given && !comparison && !run.journal.length && run.seed === (scenario?.seed ?? run.seed)) return page;
+  if (backend.local) return `${page}#run=${(comparison ?? run).id}`;
+  return comparison ? `${page}?comparison=${comparison.id}` : `${page}?run=${run.id}`;
 }
 
 /** The views of the stage, in the order of their tabs: [{key, title}]. */
