@@ -16,6 +16,8 @@ from simulator.runs.owners.owned import Owned, Visibility
 MB = 1024 * 1024
 DAY_S = 24 * 3600
 
+SIGN_IN_FIRST = N_("Sign in first: only signed-in users can create content on this server.")
+
 
 @dataclass(frozen=True, slots=True)
 class Budget:
@@ -122,7 +124,7 @@ def may_create(who: Who) -> bool:
 def needs_create(who: Who) -> None:
     """Forbidden unless this person may create."""
     if not who.may_create:
-        raise Forbidden(N_("Sign in first: only signed-in users can create content on this server."))
+        raise Forbidden(SIGN_IN_FIRST)
 
 
 def needs_change(who: Who, thing: Owned) -> None:

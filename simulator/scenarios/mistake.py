@@ -4,6 +4,8 @@ import re
 from collections.abc import Callable
 
 HAN = re.compile(r"[\u4e00-\u9fff]")
+UNSPACED = re.compile(r"[\u4e00-\u9fff“”（）]")
+"""What needs no space beside a Chinese character."""
 
 
 class Phrase(str):
@@ -26,7 +28,7 @@ class Phrase(str):
         values = {name: _said(value, translate) for name, value in self.values.items()}
         template = translate(self.template)
         for name, value in self.values.items():
-            if isinstance(value, Phrase):
+            if isinstance(value, str):
                 template = _without_spaces(template, name, str(values[name]))
         return template.format(**values) if values else template
 
@@ -69,10 +71,10 @@ def counted(count: int, noun: str) -> str:
 
 
 def _without_spaces(template: str, name: str, text: str) -> str:
-    """Chinese sets a placeholder off with spaces. Drop them where `text` puts a Chinese character next to another."""
-    if HAN.match(text):
+    """Chinese sets a placeholder off with spaces. Drop them where `text` puts a Chinese character or punctuation there."""
+    if UNSPACED.match(text):
         template = re.sub(rf"(?<={HAN.pattern}) (?=\{{{name}\}})", "", template)
-    if HAN.match(text[-1:]):
+    if UNSPACED.match(text[-1:]):
         template = re.sub(rf"(?<=\{{{name}\}}) (?={HAN.pattern})", "", template)
     return template
 

@@ -1,4 +1,4 @@
-"""Detects beats and other texts that were copied from a built-in scenario whose setup was then changed, so that they may no longer be true."""
+"""Detects beats and other texts that were copied from a built-in scenario, and may no longer be true once its setup is changed."""
 
 import json
 from collections.abc import Mapping

@@ -60,7 +60,7 @@ def test_a_saved_copy_keeps_the_texts_only_while_it_has_the_setup(page):
     page.wait_for_url(lambda url: "/calm/" not in url)
     assert (stored()["text"], stored()["watch_for"]) == (original["text"], original["watch_for"])
 
-    page.get_by_label("Count", exact=True).fill("6")
+    page.get_by_label("Count, group 1").fill("6")
     with page.expect_navigation():
         page.locator("#form").get_by_role("button", name="Save", exact=True).click()
     assert (stored()["title"], stored()["text"], stored()["watch_for"]) == ("Mine", "", [])
@@ -71,6 +71,6 @@ def test_a_new_scenario_runs_with_the_defaults_of_its_system(page):
     page.goto("/runs/")
     page.get_by_role("link", name="New scenario").click()
     page.get_by_role("link", name="Load balancer").click()
-    page.locator("#run-now").get_by_role("button").click()
+    page.locator("#form").get_by_role("button", name="Run", exact=True).click()
     page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
     assert page.request.get(f"/api/runs/{run_id(page)}/").json()["title"] == NEUTRAL

@@ -244,6 +244,14 @@ CASES = {
         "failed",
         "Outage: no storage node is running; .*",
     ),
+    "missing block not yet reported": (
+        scenario(
+            "sharded_files", 20, {"racks": 1, "nodes_per_rack": 4, "clients": 1}, *crash(10, "data_node-0", "data_node-1", "data_node-2")
+        ),
+        11,
+        "failed",
+        rf"Unavailable blocks: {N} blocks? (has|have) no live replica; .*",
+    ),
     "DataNode back but not registered": (
         scenario(
             "sharded_files",

@@ -8,6 +8,7 @@ from simulator.judges.consistency.anomalies import witnesses
 from simulator.judges.consistency.history import of_rows
 from simulator.scenarios import library, play
 from tests.front.actor_picture import DESK, MOMENTS, SIZES, Probe
+from tests.front.status_cases import scenario
 
 SHORT_WORDS = {"a", "at", "by", "in", "is", "it", "ms", "no", "of", "on", "s", "to", "up", "op"}
 """Words of one or two letters that need no explanation; "op" is that of "no-op"."""
@@ -163,3 +164,9 @@ def test_value_given_by_a_user_is_not_shortened(page, site):
         "actions": [write],
     }
     assert "x = “3.14”" in Probe(page, site, document).look(DESK, 0.9)["cards"]["replica-0"]
+
+
+@pytest.mark.proof
+def test_an_isolated_candidate_keeps_its_text_on_a_phone(page, site):
+    probe = Probe(page, site, scenario("raft", 2, {"servers": 5}, (0, "isolate", "server-0")))
+    assert re.search(r"candidate.*term \d+.*no.*quorum", probe.look((372, 440), 1.9)["cards"]["server-0"])

@@ -112,7 +112,8 @@ def test_a_changed_scenario_is_run_as_a_whole_document(shown):
     page.get_by_role("button", name="Run", exact=True).click()
     page.wait_for_url("**/runs/1/")
     sent = asked[0][2]["document"]
-    assert sent == pages.document(actions=sent["actions"], config={
+    assert sent["title"] == "Load balancer: custom setup" and not {"text", "watch_for", "summary", "beats"} & set(sent)
+    assert sent | {"text": "", "watch_for": ""} == pages.document(title=sent["title"], actions=sent["actions"], config={
         "arrivals": {"law": "poisson", "rate_per_s": 1200}, "strategy": {"name": "peak_ewma"}, "timeout_ms": 250,
         "servers": [{"count": 10}, {"count": 10, "speed": 0.2}]})
     assert sent["actions"] == [{"at_ns": 20_500_000_000, "kind": "slow", "target": "server-3", "params": {"factor": 5}}]
@@ -148,6 +149,15 @@ def test_a_refusal_without_a_field_comes_into_view_on_a_phone(shown):
     page.set_viewport_size({"width": 390, "height": 844})
     page.locator("form.setup-sheet").evaluate("(form) => form.requestSubmit()")  # as the button above the form does
     expect(page.get_by_role("alert")).to_be_in_viewport()
+
+
+def test_a_refusal_names_fields_as_the_form_does(shown):
+    sentence = "actions.0.target must suit config.servers.0.count, config.zones and duration_s, but not config.unknown or “a.b”."
+    page, _asked = form(shown, {"/api/runs/": (400, {"error": sentence, "field": "actions.0.target"})})
+    page.get_by_role("button", name="Add an action").click()
+    page.get_by_role("button", name="Run", exact=True).click()
+    named = "“Target, action 1” must suit “Count, group 1”, “Zones” and “Duration”, but not config.unknown or “a.b”."
+    expect(page.get_by_role("alert")).to_have_text(named)
 
 
 def test_a_refusal_of_the_server_stands_at_its_field_until_that_is_changed(shown):

@@ -18,7 +18,7 @@ from rest_framework.views import APIView
 from simulator.runs import Forbidden, Mistake
 from simulator.runs.jobs import web_jobs
 from simulator.web.accounts.access import TokenAccess
-from simulator.web.api.errors import answer
+from simulator.web.api.errors import NO_CSRF_TOKEN, answer
 from simulator.web.api.parsers import StrictJSON
 from simulator.web.api.throttles import Reading, Writing
 from simulator.web.my_work.origin import file_created
@@ -44,7 +44,7 @@ class Session(SessionAuthentication):
         try:
             super().enforce_csrf(request)
         except PermissionDenied as trouble:
-            raise Forbidden(N_("Write requests need the session's CSRF token in the X-CSRFToken header, or an API token.")) from trouble
+            raise Forbidden(NO_CSRF_TOKEN) from trouble
 
 
 class OneFormat(BaseContentNegotiation):

@@ -14,6 +14,7 @@ from rest_framework.response import Response
 
 from simulator.web.api.base import Api, Session
 from simulator.web.api.errors import answer
+from simulator.web.api.first_example import first_example
 from simulator.web.api.schema import operation
 from simulator.web.api.throttles import Reading
 from simulator.web.page import page as guarded
@@ -60,7 +61,7 @@ class Nowhere(Api):
 @guarded("GET")
 def page(request):
     """GET /api/docs/: every operation with its parameters, body and answers. Template: api_docs.html."""
-    return render(request, "api_docs.html", {"groups": groups(), "shapes": kinds()})
+    return render(request, "api_docs.html", {"groups": groups(), "shapes": kinds(), "example": first_example(request)})
 
 
 @cache

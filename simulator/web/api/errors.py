@@ -4,15 +4,20 @@ import logging
 
 from django.core.exceptions import PermissionDenied, RequestDataTooBig, SuspiciousOperation
 from django.http import Http404
+from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop as N_
 from rest_framework import exceptions
 from rest_framework.response import Response
 from rest_framework.views import set_rollback
 
 from simulator.runs import Forbidden, Mistake
+from simulator.runs.access import SIGN_IN_FIRST
 from simulator.web.errors import SENTENCES, outage_status
 
 logger = logging.getLogger(__name__)
+
+NO_CSRF_TOKEN = N_("Write requests need the session's CSRF token in the X-CSRFToken header, or an API token.")
 
 
 def answer(exception: Exception, context: dict) -> Response | None:
@@ -24,7 +29,10 @@ def answer(exception: Exception, context: dict) -> Response | None:
     if isinstance(exception, Mistake):
         return said(exception.status, exception.say(_), exception.field)
     if isinstance(exception, Forbidden):
-        return said(403, exception.sentence.say(_))
+        refusal = said(403, exception.sentence.say(_))
+        if exception.sentence in (NO_CSRF_TOKEN, SIGN_IN_FIRST):
+            refusal.data["hint"] = _how_to_authenticate(context["request"])
+        return refusal
     if isinstance(exception, PermissionDenied):
         return said(403, SENTENCES[403])
     if isinstance(exception, Http404):
@@ -43,6 +51,12 @@ def answer(exception: Exception, context: dict) -> Response | None:
 def said(status: int, sentence, field: str = "", headers: dict | None = None) -> Response:
     """One error."""
     return Response({"error": str(sentence), "field": field}, status=status, headers=headers)
+
+
+def _how_to_authenticate(request) -> str:
+    account, docs = (request.build_absolute_uri(reverse(name)) for name in ("account", "api-docs"))
+    hint = _("Create an API token at {account} and send it in the header “Authorization: Bearer TOKEN”. {docs} begins with a curl example for this server.")
+    return hint.format(account=account, docs=docs)
 
 
 def _drf(exception: exceptions.APIException) -> Response:

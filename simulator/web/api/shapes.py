@@ -7,6 +7,7 @@ from rest_framework import serializers as s
 from simulator.web.api.change_serializers import NANOSECONDS, ChangeShape, MeasureShape
 from simulator.web.recordings.architecture_serializers import TraceFields
 from simulator.web.recordings.proxy_serializers import WARNINGS, AdviceFields, LogSetupFields, ProxyReportShape
+from simulator.web.api.document_field import SCENARIO_DOCUMENT, SCENARIO_KEY, Document
 
 VISIBILITIES = ("private", "unlisted", "public")
 OBJECTIVE = N_("An SLO that overrides the scenario's: percentile, below_ms, failure_share.")
@@ -17,13 +18,7 @@ class Error(s.Serializer):
 
     error = s.CharField(help_text=N_("A one-sentence message."))
     field = s.CharField(allow_blank=True, help_text=N_("Dotted path of the invalid field, or empty."))
-    hint = s.CharField(required=False, help_text=N_("How to proceed. Present only if the field is confirm."))
-
-
-class Document(s.DictField):
-    """A complete scenario document. Validation errors name the invalid field."""
-
-    child = s.JSONField(allow_null=True)
+    hint = s.CharField(required=False, help_text=N_("How to proceed. Present only if the request must be confirmed or authenticated."))
 
 
 class Free(s.DictField):
@@ -71,8 +66,8 @@ def promising(document: dict, wanted: dict) -> dict:
 class NewRun(s.Serializer):
     """Exactly one of `scenario` (a key) and `document`."""
 
-    scenario = s.SlugField(max_length=100, required=False)
-    document = Document(required=False)
+    scenario = s.SlugField(max_length=100, required=False, help_text=SCENARIO_KEY)
+    document = Document(required=False, help_text=SCENARIO_DOCUMENT)
     seed = s.IntegerField(min_value=0, max_value=2**53, required=False, help_text=N_("Defaults to the value in the document."))
     journal = JournalAction(many=True, required=False)
     objective = Document(required=False, allow_null=True, help_text=OBJECTIVE)
@@ -114,21 +109,21 @@ class NewScenario(s.Serializer):
     """A scenario to save."""
 
     key = s.SlugField(max_length=100, required=False, help_text=N_("Derived from the title if omitted."))
-    document = Document()
+    document = Document(help_text=SCENARIO_DOCUMENT)
     visibility = s.ChoiceField(choices=VISIBILITIES, default="private")
 
 
 class ChangedScenario(s.Serializer):
     """The fields to update. Omitted fields are unchanged."""
 
-    document = Document(required=False)
+    document = Document(required=False, help_text=SCENARIO_DOCUMENT)
     visibility = s.ChoiceField(choices=VISIBILITIES, required=False)
 
 
 class DocumentOnly(s.Serializer):
     """A scenario document to validate."""
 
-    document = Document()
+    document = Document(help_text=SCENARIO_DOCUMENT)
 
 
 class Checked(s.Serializer):
@@ -149,8 +144,8 @@ class Lane(s.Serializer):
 class NewComparison(s.Serializer):
     """Two to four lanes based on one scenario."""
 
-    scenario = s.SlugField(max_length=100, required=False)
-    document = Document(required=False)
+    scenario = s.SlugField(max_length=100, required=False, help_text=SCENARIO_KEY)
+    document = Document(required=False, help_text=SCENARIO_DOCUMENT)
     lanes = Lane(many=True, min_length=2, max_length=4)
     seed = s.IntegerField(min_value=0, max_value=2**53, required=False, help_text=N_("Defaults to the value in the document."))
     objective = Document(required=False, allow_null=True, help_text=OBJECTIVE)

@@ -16,8 +16,8 @@ TONES = ("good", "warning", "bad")
 class NewQuestion(s.Serializer):
     """Give exactly one of `scenario` (a key), `document` and `like` (the id of a question, whose scenario is used)."""
 
-    scenario = s.SlugField(max_length=100, required=False)
-    document = shapes.Document(required=False)
+    scenario = s.SlugField(max_length=100, required=False, help_text=shapes.SCENARIO_KEY)
+    document = shapes.Document(required=False, help_text=shapes.SCENARIO_DOCUMENT)
     like = s.UUIDField(required=False)
     question = s.ChoiceField(choices=QUESTIONS)
     component = s.CharField(

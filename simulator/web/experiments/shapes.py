@@ -42,8 +42,8 @@ class SizingWanted(s.Serializer):
 class NewExperiment(s.Serializer):
     """Give exactly one of `scenario` (a key) and `document`. `config` and `duration_s` are applied before the axes."""
 
-    scenario = s.SlugField(max_length=100, required=False)
-    document = shapes.Document(required=False)
+    scenario = s.SlugField(max_length=100, required=False, help_text=shapes.SCENARIO_KEY)
+    document = shapes.Document(required=False, help_text=shapes.SCENARIO_DOCUMENT)
     kind = s.ChoiceField(choices=("grid", "sizing"), default="grid")
     config = shapes.Document(required=False, help_text=N_("Overrides of the scenario's settings, applied to all configurations."))
     duration_s = s.FloatField(required=False, allow_null=True, help_text=N_(

@@ -11,8 +11,8 @@ from simulator.web.histories.shapes import MODELS
 class NewHunt(s.Serializer):
     """Exactly one of `scenario` (a key) and `document`. `config` overrides its options, for example `{"faulty": ...}`."""
 
-    scenario = s.SlugField(max_length=100, required=False)
-    document = shapes.Document(required=False)
+    scenario = s.SlugField(max_length=100, required=False, help_text=shapes.SCENARIO_KEY)
+    document = shapes.Document(required=False, help_text=shapes.SCENARIO_DOCUMENT)
     config = shapes.Document(required=False, help_text=N_("Overrides for the scenario's Config, such as the planted bug or the nemesis."))
     seeds = s.IntegerField(min_value=1, max_value=2**31 - 1, default=1000)
     first_seed = s.IntegerField(min_value=0, max_value=2**53 - 1, default=1)

@@ -2,6 +2,7 @@
 
 import { useState } from "../lib/html.js";
 import { useTask } from "./progress_button.js";
+import { withFieldNames } from "./field_names.js";
 import { focusField, isShown } from "./fields.js";
 
 /** {task, refusal, refuse, attempt}. attempt(label, work) runs work(tools) once the form has no problem that can be
@@ -13,8 +14,9 @@ export function useAttempt(form) {
     if (error.field === undefined) throw error; // not the server's answer: our own mistake
     const field = error.field?.replace(/^document\./, "");
     const place = () => {
-      const path = field ? form.refuse(field, error.message, isShown) : "";
-      setRefusal(path ? "" : error.message);
+      const message = withFieldNames(error.message, field ?? "", form);
+      const path = field ? form.refuse(field, message, isShown) : "";
+      setRefusal(path ? "" : message);
       if (path) requestAnimationFrame(() => focusField(path));
     };
     if (!field || isShown(field)) return place();

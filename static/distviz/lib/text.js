@@ -1,6 +1,7 @@
 // Visible texts, in the reader's language.
 
 const HAN = /[\u4e00-\u9fff]/;
+const UNSPACED = /[\u4e00-\u9fff“”（）]/; // needs no space beside a Chinese character
 
 /** The text in the page's language, with {name} replaced from `values`. The first argument is
  *  always a literal, so that the catalogue test can find it. */
@@ -16,12 +17,12 @@ export function tn(one, many, count, values = {}) {
 }
 
 /** `pattern` with every {name} replaced by values[name]; unknown names stay as they are. Chinese sets a placeholder off with
- *  spaces, for Latin names and numbers; such a space is dropped where the value puts a Chinese character next to it. */
+ *  spaces, for Latin names and numbers; such a space is dropped where the value puts a Chinese character or punctuation next to it. */
 export function fill(pattern, values) {
   return pattern.replace(/( ?)\{(\w+)\}( ?)/g, (whole, before, name, after, at) => {
     if (!(name in values)) return whole;
     const value = String(values[name]);
-    const space = (text, left, right) => (text && HAN.test(left ?? "") && HAN.test(right ?? "") ? "" : text);
-    return space(before, pattern[at - 1], value[0]) + value + space(after, value.at(-1), pattern[at + whole.length]);
+    const space = (text, outside, inside) => (text && HAN.test(outside ?? "") && UNSPACED.test(inside ?? "") ? "" : text);
+    return space(before, pattern[at - 1], value[0]) + value + space(after, pattern[at + whole.length], value.at(-1));
   });
 }

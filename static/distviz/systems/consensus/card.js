@@ -97,15 +97,23 @@ function drawLines(context, area, lines, font, theme) {
   for (const { text, tone, strong, hue = -1 } of lines) {
     const indent = hue >= 0 && area.width > 70 ? font * 0.9 : 0;
     const texts = [text].flat();
-    const whole = choose(context, texts, area.width - indent, strong ? font : font * 0.9, strong ? 650 : 450, theme);
-    const parts = whole === undefined ? wrap(context, texts.at(-1), area.width - indent) : [whole];
-    if (row + parts.length > capacity || parts.some((part) => textWidth(context, part) > area.width - indent)) break;
+    const room = area.width - indent;
+    const parts = (strong && fitted(context, texts, room, font, 650, theme)) || fitted(context, texts, room, font * 0.9, 450, theme);
+    if (!parts) continue; // a word that is too long must not cost the lines below it
+    if (row + parts.length > capacity) break;
     written.push(parts.join(" "));
     if (indent) Object.assign(context, { fillStyle: hueColour(theme, hue) }).fillRect(area.x, area.y + (row + 0.5) * step - font * 0.33, font * 0.62, font * 0.62);
     context.fillStyle = toneColours(tone, theme)[0] ?? (strong ? theme.ink : theme.ink2);
     for (const part of parts) context.fillText(part, area.x + indent, area.y + (row++ + 0.5) * step);
   }
   return written;
+}
+
+/** The first of `texts` that fits into `room`, or the last one wrapped, as lines; null if a word is too long. Leaves the font set. */
+function fitted(context, texts, room, size, weight, theme) {
+  const whole = choose(context, texts, room, size, weight, theme);
+  const parts = whole === undefined ? wrap(context, texts.at(-1), room) : [whole];
+  return parts.every((part) => textWidth(context, part) <= room) ? parts : null;
 }
 
 /** Breaks `text` at spaces, and between Chinese characters, into lines of at most `room` px, unless a word is longer. */

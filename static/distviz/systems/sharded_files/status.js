@@ -4,20 +4,24 @@ import { number } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, finding, named } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { headOf, livenessOf } from "./files.js";
+import { blocksAtRisk, replicationOf } from "./replicas.js";
 
 const WITH_DATA = ["data_node", "chunkserver"];
 const counted = (count) => ({ count: number(count) });
 
 /** A large file takes long to transfer, so a pending operation is reported only together with a fault, and is not an outage by itself. */
-export function findings({ frame, progress, service, late, faults }) {
+export function findings({ frame, run, progress, service, late, faults }) {
   const { lost, under_replicated: short, arriving } = frame.gauges;
   const failures = progress.failed + progress.failuresInARow > 0 ? service : faults.length ? late : [];
   const liveness = livenessOf(frame.nodes);
   const unregistered = frame.nodes.filter(({ id, state }) => state === "up" && liveness[id] === "dead");
+  const risks = blocksAtRisk(frame.nodes, replicationOf(run.config), false, liveness);
+  const unreported = lost > 0 ? 0 : [...risks.values()].filter((risk) => risk === "missing").length; // until the crashes are detected
   return [
     metadata(frame.nodes),
     !frame.nodes.some(({ role, state }) => state === "up" && WITH_DATA.includes(role)) && finding(OUTAGE, t("no storage node is running")),
     lost > 0 && finding(FAILED, tn("{count} block is reported to have no live replica", "{count} blocks are reported to have no live replica", lost, counted(lost)), { label: t("Missing blocks") }),
+    unreported > 0 && finding(FAILED, tn("{count} block has no live replica", "{count} blocks have no live replica", unreported, counted(unreported)), { label: t("Unavailable blocks") }),
     ...failures,
     short > 0 && finding(DEGRADED, tn("{count} block is reported under-replicated", "{count} blocks are reported under-replicated", short, counted(short))),
     ...faults,
