@@ -139,7 +139,7 @@ def test_a_correct_protocol_passes():
     result = distviz.hunt("paxos-duel", seeds=10, jobs=1)
     result.assert_ok()
     assert (result.verdict, result.failing_seed, result.minimal_run, len(result.schedule)) == (
-        "With random faults, no invariant was violated in 10 seeds.",
+        "No invariant was violated in 10 seeds.",
         None,
         None,
         0,
@@ -152,7 +152,7 @@ def test_a_correct_protocol_passes():
 @pytest.mark.proof
 def test_a_consistency_model_is_hunted():
     result = distviz.hunt("store-sequential", seeds=2, model="linearizable", jobs=1)
-    assert result.verdict.startswith("With random faults, linearizability was violated") and result.table[0]["key"] == "linearizable"
+    assert result.verdict.startswith("Linearizability was violated") and result.table[0]["key"] == "linearizable"
     assert distviz.check(result.minimal_run).holds("linearizable") is False
 
 

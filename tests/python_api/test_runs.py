@@ -148,7 +148,7 @@ def test_lanes_share_their_traffic_and_equal_single_runs():
     assert comparison["least_conn"].digest == distviz.simulate("one-slow-server", {"strategy.name": "least_conn"}, seed=4).digest
     p99 = dict(zip(comparison.table["lane"], comparison.table["latency_ms.p99"], strict=True))
     assert p99["round_robin"] is None and p99["least_conn"] < p99["peak_ewma"]
-    assert comparison.verdict == "With a slow server, least_conn and peak_ewma keep up, and round_robin does not."
+    assert comparison.verdict.startswith("peak_ewma keeps up, unlike round_robin: ")
 
 
 @pytest.mark.proof

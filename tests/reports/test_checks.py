@@ -129,7 +129,7 @@ def test_every_interface_gives_the_same_report_of_a_hunt(visitor, tmp_path):  # 
         assert_shown(report, text)
     runs = [distviz.simulate(result.scenario, seed=seed) for seed in (4, 5, 6)]
     failed = sum(bool(run.violations) for run in runs)
-    assert 0 < failed < 3 and result.verdict == f"With a planted bug and random faults, an invariant was violated in {failed} of 3 seeds."
+    assert 0 < failed < 3 and result.verdict == f"An invariant was violated in {failed} of 3 seeds."
     assert (
         numbers(report["basis"])[:3] == [len(runs[0].report.table("invariants").rows), 3, 1]
         and f"rate is {100 * failed / 3:.1f} %" in report["basis"]

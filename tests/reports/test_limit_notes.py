@@ -58,7 +58,7 @@ def test_the_bound_of_a_pool_is_per_instance():
 def test_the_headline_of_the_report_has_the_assumption():
     branch = record(parse(pooled(45, **BOUNDS) | {"objective": None}), 1, [])
     report = run_report(branch.result())
-    assert report.headline.startswith("With unknown limits assumed to be high enough, ") and "at least 7" in report.warnings[0]
+    assert report.headline.startswith("With unknown limits, ") and "at least 7" in report.warnings[0]
     assert not false_claims(report, [Trace(branch)])
     with pytest.raises(FalseClaimError):
         check_warning(Trace(branch), report.warnings[0].replace("least 7", "least 8"))
@@ -69,7 +69,7 @@ def test_headlines_about_a_former_import_have_the_assumption_once():
     raw = pooled(pool={}) | {"calibration": FORMER_CALIBRATION, "objective": None, "duration_s": 10}
     branch = record(parse(raw), 1, [])
     report = run_report(branch.result())
-    assert report.headline.startswith(f"With {AMPLE_LIMITS}, ") and not false_claims(report, [Trace(branch)])
+    assert AMPLE_LIMITS in report.conditions.lower() and not false_claims(report, [Trace(branch)])
     assert distviz.experiment(raw, {"parts.1.cores": [2, 4]}, seeds=2).report.headline.count(AMPLE_LIMITS) == 1
 
 
