@@ -8,8 +8,15 @@ from random import Random
 import pytest
 
 import distviz
+from simulator.engine.actor import Node
+from simulator.engine.client_measure import ClientMeasure
 from simulator.engine.clock import S
+from simulator.engine.custom import script_systems
+from simulator.engine.measure import Measure
+from simulator.engine.protocol import actors
+from simulator.engine.system import exchange
 from simulator.judges.lateness import default_limit_ms
+from simulator.parts.options import ActorConfig
 from simulator.reports.comparison import comparison_report
 from simulator.reports.headline import MAX_WORDS, count_words
 from simulator.reports.lanes import Lanes
@@ -142,3 +149,34 @@ def test_runs_that_were_stored_without_late_counts_are_compared_by_failures_and_
     }
     report = comparison_report(stored)
     assert report.late_ms is None and report.headline.startswith("least_connections is better: a p99 latency of")
+
+
+class Config(ActorConfig):
+    """How much one node counts."""
+
+    count: int = 1
+
+
+class Counter(Node[Config]):
+    """Does nothing."""
+
+    role = "counter"
+
+
+@pytest.mark.parametrize(
+    ("declared", "headline"),
+    [
+        ({"client_measures": (ClientMeasure("metrics.count", "{value} leftovers"),)}, "“few” is better: 2 leftovers instead of 9."),
+        ({"measures": (Measure("metrics.count", better=1),)}, "“many” is better: “Count {x}” 9 instead of 2."),
+    ],
+)
+def test_a_custom_system_declares_its_measures(declared, headline):
+    texts = {"title": "Counter", "summary": "It counts.", "roles": {"counter": "Counter"}, "sources": (), "modelled": (), "left_out": ()}
+    metrics = {"metrics": lambda world: [("count", "Count {x}", world.options.count, "")]}
+    actors(key="counting", config=Config, **texts, **metrics, **declared)(lambda _config: {"counter-0": Counter})
+    try:
+        document = {"format": "distviz-scenario/1", "system": "counting", "duration_s": 1}
+        assert distviz.compare(document, {"few": {"count": 2}, "many": {"count": 9}}).verdict == headline
+    finally:
+        exchange({"counting"}, {})
+        script_systems._definitions.pop("counting", None)
