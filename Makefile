@@ -108,6 +108,7 @@ bench: tools
 
 docs: tools
 	@$(VENV) -m tests.tools.doc_tables
+	@$(VENV) -m tests.tools.status_thresholds
 
 messages: tools
 	@.venv/bin/python -m tests.tools.messages

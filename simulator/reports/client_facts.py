@@ -7,7 +7,7 @@ from math import ceil, floor, log10
 from simulator.engine.findings import OPERATION, Noun
 from simulator.engine.metrics.timeline import BURST_GAP_WINDOWS, Burst, Stall
 from simulator.engine.words import N_
-from simulator.judges.thresholds import LONG_SHARE, MIN_FAILURES
+from simulator.judges.thresholds import LONG_SHARE, MIN_FAILURES, SERIOUS_OPERATIONS, SERIOUS_REQUESTS
 from simulator.reports import quantities
 from simulator.reports.assumptions import WORKLOAD
 from simulator.reports.columns import FAILURE_REASONS, column
@@ -18,8 +18,6 @@ from simulator.reports.sentences import counted, joined, listed
 from simulator.reports.units import interval, number, percent, time
 from simulator.scenarios.mistake import Phrase
 
-SERIOUS = {True: 0.01, False: 0.1}
-"""The share of all requests (True) or operations (False) from which failures are a failure of the run, and not a warning."""
 CRASH_REASONS = {"crashed", "refused", "lost", "no_server", "no_instance"}
 REQUEST = Noun(N_("request"), (N_("{count} request"), N_("{count} requests")))
 ANOMALIES = {
@@ -164,7 +162,7 @@ def _failures(result: Result, failed: int, is_down: bool) -> Fact:
             evidence["share"] = share = failed / (failed + result.timeline["ok"][-1] - main["ok_before"])
             claim = Phrase(N_("{share} of requests failed from {start} on"), share=percent(share, 0), start=time(window[0]))
             detail = joined(Phrase(N_("Over the whole run, {total}."), total=total), detail)
-            severity = Severity.FAILURE if share >= SERIOUS[True] else severity
+            severity = Severity.FAILURE if share >= SERIOUS_REQUESTS else severity
         elif window[0] == window[1]:
             claim = Phrase(N_("{total}, at {time}"), total=total, time=time(window[0]))
         else:
@@ -179,7 +177,8 @@ def _is_ongoing(result: Result, burst: Burst) -> bool:
 
 
 def _severity(result: Result, failed: int) -> Severity:
-    is_serious = failed >= max(MIN_FAILURES, SERIOUS[result.is_load] * result.totals.sent) or not result.totals.ok
+    share = SERIOUS_REQUESTS if result.is_load else SERIOUS_OPERATIONS
+    is_serious = failed >= max(MIN_FAILURES, share * result.totals.sent) or not result.totals.ok
     return Severity.FAILURE if is_serious else Severity.WARNING
 
 

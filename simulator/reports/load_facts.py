@@ -7,8 +7,8 @@ from typing import NamedTuple
 from simulator.engine.clock import S
 from simulator.engine.metrics.timeline import Backlog, Queue
 from simulator.engine.words import N_
+from simulator.judges.thresholds import SERIOUS_REQUESTS
 from simulator.reports import quantities
-from simulator.reports.client_facts import SERIOUS
 from simulator.reports.facts import LASTING, Fact
 from simulator.reports.model import Severity
 from simulator.reports.quantities import Quantity
@@ -67,7 +67,7 @@ def growth(result: Result) -> Growth | None:
     latest = bisect_left(times, (1 - MIN_TREND) * result.end_ns)
     first = max((index for index, length in enumerate(lengths) if length <= lengths[-1] / 50), default=0)
     first = max([first, *(index for action in result.actions if (index := bisect_left(times, action.at_ns)) <= latest)])
-    is_visible = first < len(times) - 1 and lengths[-1] > max(lengths[first], min(lengths[-len(times) // 10 :]), queue["long"] / 2)
+    is_visible = first < len(times) - 1 and lengths[-1] > max(lengths[first], min(lengths[latest:]), queue["long"] / 2)
     return Growth(queue, first, times[first], times[-1]) if is_visible else None
 
 
@@ -84,7 +84,9 @@ def diagnosis_of(result: Result) -> str:
     details = result.summary.get("bottleneck_details")
     if details and details["resource"] in ("paused", "unreachable", "down"):
         return ""
-    return result.sentence("bottleneck_sentence") or ""
+    diagnosis, since_ns = result.sentence("bottleneck_sentence"), details.get("since_ns", 0) if details else 0
+    has_share = diagnosis and since_ns and "{share}" in diagnosis.template
+    return joined(diagnosis, Phrase(N_("That share is measured from {start} on."), start=time(since_ns)) if has_share else "")
 
 
 def queue_quantity(result: Result, queue: Queue, at_peak: bool = False) -> Quantity:
@@ -96,10 +98,10 @@ def _growing(result: Result, found: Growth | None) -> Fact:
     if found is None:
         from simulator.judges.stability import ONE_SERVER, OVERLOAD  # loads NumPy, which the report of a protocol does not need
 
-        exceeds = result.timeline and result.summary.get("stability_template") in (OVERLOAD, ONE_SERVER)
+        exceeds = result.timeline and result.summary.get("stability_template") in (OVERLOAD, ONE_SERVER) and not _extra_attempts(result)
         claim = Phrase(N_("the load exceeds the capacity") if exceeds else N_("a queue keeps growing"))
         quantity = quantities.queue_length(result.queues[0]["name"], result.end_ns) if result.queues else quantities.successes(True)
-        return Fact("growing", Severity.FAILURE, claim, quantity, Phrase(N_("a growing queue")), detail=result.sentence("stability") or "")
+        return Fact("growing", Severity.FAILURE, claim, quantity, Phrase(N_("a growing queue")), detail=_explain_growth(result))
     queue, name = found.queue, found.queue["name"]
     rate, length = found.per_s(queue["lengths"]), queue["lengths"][-1]
     template = N_("the queue at {place} grows by about {rate} a second") if name else N_("the queues grow by about {rate} a second")
@@ -119,11 +121,25 @@ def _growing(result: Result, found: Growth | None) -> Fact:
             if _is_steady(result, found) and served
             else "",
             _what_is_counted(result, queue, length),
-            diagnosis_of(result) or (result.sentence("stability") if is_general else ""),
+            diagnosis_of(result) or (_explain_growth(result) if is_general else ""),
         ),
         evidence={"place": name, "per_s": rate, "queued": length},
         window=(found.from_ns, found.until_ns),
     )
+
+
+def _explain_growth(result: Result) -> str:
+    """The checker blames the offered load, but it counts retries as such."""
+    return _extra_attempts(result) or result.sentence("stability") or ""
+
+
+def _extra_attempts(result: Result) -> str:
+    """A sentence, if the attempts beyond one for each request are enough to make up all queues."""
+    attempts, total = sum(server["sent"] for server in result.summary.get("servers", ())), result.queue("")
+    if not total or attempts - result.totals.sent < max(1, total["lengths"][-1]):
+        return ""
+    template = N_("The servers were sent {attempts} attempts for {requests} requests.")
+    return Phrase(template, attempts=number(attempts), requests=number(result.totals.sent))
 
 
 def _began_earlier(result: Result, queue: Queue) -> str:
@@ -139,7 +155,7 @@ def _what_is_counted(result: Result, queue: Queue, final_length: int = 0) -> str
         stored = sum(row["pending"] for row in result.summary.get("queues", ()) if row["name"] == queue["name"])
         waiting = N_("That includes messages that are still waiting to be accepted.")
         on_disk = N_("The messages that a queue keeps on disk are not counted while it is down.")
-        return joined(Phrase(waiting) if final_length > 1.1 * stored else "", Phrase(on_disk) if _outages(result, queue) else "")
+        return joined(Phrase(waiting) if final_length > stored else "", Phrase(on_disk) if _outages(result, queue) else "")
     every_call = N_("A queue counts every call, including retries, abandoned calls and those that the totals leave out.")
     is_cut = "sent" not in result.summary and any(action.kind in NETWORK_FAULTS for action in result.actions)
     on_the_way = Phrase(N_("It includes calls that are lost or delayed on the way.")) if is_cut else ""
@@ -169,7 +185,7 @@ def _worst(backlogs: list[tuple[Queue, Backlog]]) -> tuple[Queue, Backlog]:
 
 def _is_part_of(backlog: Backlog, ongoing: Backlog) -> bool:
     """A small queue that drains must not stand for an overload that goes on elsewhere."""
-    return ongoing["from_ns"] <= backlog["peak_ns"] and ongoing["peak"] >= 2 * backlog["peak"]
+    return ongoing["from_ns"] <= backlog["peak_ns"] and ongoing["peak"] >= backlog["peak"]
 
 
 def _place(queue: Queue) -> str:
@@ -177,11 +193,10 @@ def _place(queue: Queue) -> str:
 
 
 def _main(result: Result, backlogs: list[Backlog]) -> Backlog:
-    """By length times duration, among the high ones. One that peaked before the first fault must not pass for its effect."""
-    highest, acted_ns = max(backlog["peak"] for backlog in backlogs), result.actions[0].at_ns if result.actions else 0
-    high = [backlog for backlog in backlogs if 2 * backlog["peak"] >= highest]
-    high = [backlog for backlog in high if backlog["peak_ns"] >= acted_ns] or high
-    return max(high, key=lambda backlog: backlog["peak"] * ((backlog["until_ns"] or result.end_ns) - backlog["from_ns"]))
+    """By length times duration. One that peaked before the first fault must not pass for its effect."""
+    acted_ns = result.actions[0].at_ns if result.actions else 0
+    later = [backlog for backlog in backlogs if backlog["peak_ns"] >= acted_ns]
+    return max(later or backlogs, key=lambda backlog: backlog["peak"] * ((backlog["until_ns"] or result.end_ns) - backlog["from_ns"]))
 
 
 def _overload(result: Result, queue: Queue, backlogs: list[Backlog]) -> Fact:
@@ -197,7 +212,7 @@ def _overload(result: Result, queue: Queue, backlogs: list[Backlog]) -> Fact:
         template, cause = N_("a backlog built up at {place} at {start} and lasted until {end}"), _place(queue)
     else:
         template = N_("{place} was overloaded from {start} to {end}") if cause else N_("the system was overloaded from {start} to {end}")
-    is_serious = failed_during(result, from_ns, until_ns) >= max(SERIOUS[True] * result.totals.sent, result.totals.failed / 2)
+    is_serious = failed_during(result, from_ns, until_ns) >= max(SERIOUS_REQUESTS * result.totals.sent, result.totals.failed / 2)
     values = {"held": _held(queue, peak, True), "place": _place(queue), "time": time(backlog["peak_ns"])}
     return Fact(
         "overload",

@@ -55,6 +55,7 @@ class Bottleneck(TypedDict):
     saturated: bool
     utilisation: float
     queued_at: str | None
+    since_ns: NotRequired[int]  # from when the share of refused calls is measured
     target: NotRequired[str | None]  # of the link, if it is a connection pool of `component`
 
 
@@ -66,6 +67,12 @@ class Messages(TypedDict):
     dead_letters: int
     lost: int
     pending: int
+
+
+class Server(TypedDict):
+    """A server behind a load balancer. sent: every attempt."""
+
+    sent: int
 
 
 class Summary(TypedDict, total=False):
@@ -90,6 +97,7 @@ class Summary(TypedDict, total=False):
     objective: Slo | None
     bottleneck_details: Bottleneck | None
     queues: list[Messages]
+    servers: list[Server]
     breaches: list[Violation]
     promises: list[str]
     reached: dict[str, int | None]

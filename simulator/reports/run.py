@@ -12,6 +12,7 @@ from simulator.reports.declared import declared_warnings, unpromised
 from simulator.reports.facts import Fact
 from simulator.reports.headline import headline
 from simulator.reports.load_facts import failed_during, load_facts
+from simulator.reports.member_facts import member_facts
 from simulator.reports.model import Report, Severity
 from simulator.reports.repeated_charts import without_repeated_charts
 from simulator.reports.result import Result
@@ -56,7 +57,7 @@ def run_report(result: Result) -> Report:
 def facts_of(result: Result) -> list[Fact]:
     """Everything worth saying about a run, worst first. There is at least one fact."""
     facts = [*_violations(result), *(load_facts(result) if result.is_load else ()), *system_facts(result), *client_facts(result)]
-    facts += service_facts(result) if result.is_load else ()
+    facts += (*member_facts(result), *service_facts(result)) if result.is_load else ()
     facts = _with_explanations_first(facts)
     passed = [*(_keeps_up(result, facts) if result.is_load else _no_violation(result, facts))]
     is_said = not any(fact.severity.is_problem for fact in facts)  # the pass then includes what was achieved
@@ -220,6 +221,8 @@ def _keeps_up(result: Result, facts: Sequence[Fact]) -> Iterator[Fact]:
     p99 = value_at(result.raw, "users.p99" if "users" in result.summary else P99.key)
     claim = N_("the system keeps up and no request failed after the warm-up")
     claim = claim if _has_fault_in_warm_up(result) else N_("the system keeps up and no request failed")
+    if result.document.recordings():  # a replay leaves out the failures in its log, so it must not deny them
+        claim = N_("the system keeps up with the replayed requests")
     yield Fact(
         "keeps_up",
         Severity.OK,

@@ -4,8 +4,9 @@ from collections.abc import Iterator
 
 from simulator.engine.words import N_
 from simulator.judges import messages, objective, service
+from simulator.judges.thresholds import SERIOUS_REQUESTS
 from simulator.reports import quantities
-from simulator.reports.client_facts import SERIOUS, THERE_WERE, has_queue_at_end, units
+from simulator.reports.client_facts import THERE_WERE, has_queue_at_end, units
 from simulator.reports.columns import UTILISATION, column, value_at
 from simulator.reports.facts import Fact
 from simulator.reports.load_facts import diagnosis_of, queue_quantity
@@ -68,7 +69,7 @@ def _dead_letters(result: Result) -> Iterator[Fact]:
     queues = [queue for queue in result.summary["queues"] if queue["dead_letters"] + queue["lost"]]
     label = counted(count, (N_("{count} dead-lettered or lost message"), N_("{count} dead-lettered or lost messages")))
     template = N_("In {name}: {dead_letters:,} dead-lettered and {lost:,} lost, of {accepted:,}.")
-    is_serious = any(queue["dead_letters"] + queue["lost"] > SERIOUS[True] * queue["accepted"] for queue in queues)
+    is_serious = any(queue["dead_letters"] + queue["lost"] > SERIOUS_REQUESTS * queue["accepted"] for queue in queues)
     yield Fact(
         "dead_letters",
         Severity.FAILURE if is_serious else Severity.WARNING,
@@ -134,7 +135,7 @@ def _bottleneck(result: Result) -> Iterator[Fact]:
         of_pool = N_("{component} would saturate first, with a mean pool utilisation of {share}")
         template = of_pool if is_pool and subject == name else N_("{component} would saturate first, with a mean utilisation of {share}")
         claim, detail = Phrase(template, component=subject, share=share), ""
-    elif period and period[1] < 0.95 * result.end_ns:
+    elif period and period[1] < result.end_ns - result.window_ns:
         claim, detail = Phrase(N_("{component} was the bottleneck between {start} and {end}"), component=subject, **interval(*period)), ""
     else:
         template = N_("{component} is the bottleneck") if diagnosis else N_("{component} is the bottleneck because of a fault")

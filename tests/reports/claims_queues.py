@@ -30,7 +30,7 @@ def growing_queues(trace: Trace) -> list[str]:
     return found
 
 
-@claim("(?:otherwise )?the system keeps up")
+@claim("(?:otherwise )?the system keeps up(?: with the replayed requests)?")
 def keeps_up(reading: Reading) -> None:
     """No queue keeps growing, and it is not because most requests fail."""
     trace = reading.trace
@@ -231,7 +231,8 @@ def saturated(reading: Reading, part: str) -> None:
     trace, calls = reading.trace, reading.trace.branch.exported
     reading.place, recent = part, trace.sample_times >= 0.9 * trace.end_ns
     is_full = max(_column(trace, name, part)[recent].max() for name in ("utilisation", "pool_utilisation")) > 0.9
-    unsuccessful = (trace.callees == part) & (calls["outcome"] != "ok") & (calls["done_ns"] < inf)
+    has_timed_out = np.isin(calls["request"], trace.requests.having("timeout").number)  # the callee still answers, too late
+    unsuccessful = (trace.callees == part) & ((calls["outcome"] != "ok") | has_timed_out) & (calls["done_ns"] < inf)
     last_ns = calls["done_ns"][unsuccessful].max(initial=0)
     is_down = any(rows[-1]["state"] != "up" for rows in _instances(trace, part))
     is_true = is_full or is_down or last_ns >= 0.9 * trace.end_ns or trace.queues[part].last[1:][recent].max() > 5
@@ -271,11 +272,12 @@ def saturated_and_rejects(reading: Reading, cause: str, other: str | None, share
 def rejects(reading: Reading, share: Shown, part: str) -> None:
     """The sentence names no period: the whole run or any last part of it will do, with or without attack traffic."""
     trace, calls = reading.trace, reading.trace.branch.exported
+    reading.place, reading.amount = part, share
     incoming = (trace.callees == part) & (calls["arrived_ns"] < inf)
     shares = [
         np.isin(calls["outcome"][mask], REFUSALS).mean()
         for senders in (incoming, incoming & np.isin(calls["request"], trace.all_requests.number))
-        for from_ns in np.linspace(0, trace.end_ns, 20, endpoint=False)
+        for from_ns in np.linspace(0, trace.end_ns, 60, endpoint=False)
         if (mask := senders & (calls["sent_ns"] >= from_ns)).any()
     ]
     require(any(share.fits(actual, 0.005) for actual in shares), f"it rejected {shares[0]:.1%} in all and {shares[-1]:.1%} at the end")

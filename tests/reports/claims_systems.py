@@ -271,6 +271,7 @@ def unprocessed(reading: Reading, count: int) -> None:
     "A participant that has voted yes can neither commit nor abort until it learns the decision, and keeps its locks",
     "Without one, clients cannot create files or look up where their data is",
     "These are the master's counts",
+    "To change it, add a link with its own timeout_ms",
     "Only the master can renew a primary's lease or appoint another",
     "The count is sampled, so it may have been higher in between",
     "Guarantees that this design does not give were not checked",

@@ -8,6 +8,8 @@ RUNS = {
     "load_balancer": [
         "Clients sent 100 requests in 60 s",
         "Attack traffic is not counted",
+        "77 of 78 servers were idle while others were overloaded",
+        "The servers were sent 77 attempts for 7 requests",
         "The system keeps up",
         "No queue keeps growing",
         "The queues grow by about 900 a second",
@@ -34,6 +36,10 @@ RUNS = {
         "No request succeeded, so there is no verdict",
     ],
     "architecture": [
+        "During the failures, the autoscaler scaled web down from 77 to 7 at 8 s",
+        "Calls to nobody have the default link timeout of 1 s",
+        "That share is measured from 777 s on",
+        "That lasted at least from 8 s to 7 s",
         "The connection pool from web to web is the bottleneck",
         "The connection pool from web to web would saturate first, with a mean utilisation of 50 %",
         "The connection pool from web to web is saturated; 5 requests are queued for it",
@@ -102,6 +108,7 @@ RUNS = {
     "sharded_files": ["The run ended without a running master"],
     "raft": ["Of these, 1 has an unknown outcome: it may have taken effect", "No request failed after that"],
     "replicated_log": [
+        "77 of 78 consumers had no partition at 1 s, while others were behind",
         "There was 1 offline partition at 10 s",
         "There was 1 offline partition at 3.5 s. That began after 1 s and was over by 4.5 s",
         "The run ended with 2 under-replicated partitions",

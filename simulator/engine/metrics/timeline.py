@@ -46,6 +46,15 @@ class Backlog(TypedDict):
     cause: NotRequired[list[str]]
 
 
+class IdleMembers(TypedDict):
+    """`count` of the `of` running members of a group got no request in a period in which its queue was long."""
+
+    count: int
+    of: int
+    from_ns: int
+    until_ns: int
+
+
 class Queue(TypedDict):
     """The queue at a server or component; with the name "", all queues together. long: the length from which it counts as long.
 
@@ -58,6 +67,7 @@ class Queue(TypedDict):
     backlogs: list[Backlog]
     holds_messages: NotRequired[bool]
     pauses: NotRequired[bool]
+    idle: NotRequired[IdleMembers]
     sent: NotRequired[list[int]]
     ok: NotRequired[list[int]]
 
@@ -75,7 +85,7 @@ class Timeline(TypedDict):
     operations: those that the other fields count. rejected: compare-and-sets that found another value, which count as ok.
     unknown: failed operations that may have taken effect. saturated: when each component first and last was the bottleneck.
     skipped: the actions that had no effect, by their index. late: see judges.lateness.count_late. late_limit_ms: this run's own limit.
-    leaders: [at_ns, node] of each election that was won.
+    leaders: [at_ns, node] of each election that was won. scale_downs: [at_ns, component, instances before, after].
     """
 
     t_ns: list[int]
@@ -87,6 +97,7 @@ class Timeline(TypedDict):
     stalls: list[Stall]
     skipped: NotRequired[list[int]]
     outages: NotRequired[list[tuple[str, int, int | None]]]
+    scale_downs: NotRequired[list[tuple[int, str, int, int]]]
     leaders: NotRequired[list[tuple[int, str]]]
     queues: NotRequired[list[Queue]]
     gauges: NotRequired[dict[str, list[float | None]]]

@@ -1,11 +1,13 @@
-"""What the report of a run says about an architecture: successful attacks, and limits that are unknown or nearly used up."""
+"""What the report of a run says about an architecture: successful attacks, a default timeout, and unknown or nearly used limits."""
 
 from collections.abc import Iterator, Mapping
 from typing import cast
 
-from simulator.engine.findings import Count, Findings, FinishedRun, Share, Text
+from simulator.engine.clock import MS
+from simulator.engine.findings import Count, Duration, Findings, FinishedRun, Observation, Share, Text
 from simulator.engine.words import N_
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.options.links import Link
 from simulator.systems.architecture.options.unknown_limits import GROUPS, UNRECORDED, has_unrecorded_limits
 
 NEARLY_FULL, MARGIN = 0.8, 0.05
@@ -21,6 +23,18 @@ COUNTS = (
     Count("stolen", "failure", (N_("{count} request served with a stolen token"), N_("{count} requests served with stolen tokens"))),
     Count("twice", "failure", (N_("{count} duplicate side effect"), N_("{count} duplicate side effects"))),
 )
+
+
+def observe_default_timeout(run: FinishedRun[Config]) -> Iterator[Observation]:
+    """Calls time out on a link that the scenario does not list, so its user cannot see the timeout."""
+    details = cast(Mapping[str, object], run.raw.get("bottleneck_details") or {})
+    name = cast(Mapping[str, str], run.raw.get("bottleneck_sentence_values") or {}).get("failing")
+    if not name or details.get("resource") not in ("slow", "network") or any(link.target == name for link in run.options.links):
+        return
+    timeout_ms = Link.model_fields["timeout_ms"].default
+    claim = Text(N_("calls to {name} have the default link timeout of {time}"), name=name, time=Duration(timeout_ms * MS))
+    detail = Text(N_("To change it, add a link with its own timeout_ms."))
+    yield Observation("default_timeout", "note", claim, [detail], evidence={"component": name, "timeout_ms": timeout_ms})
 
 
 def find_conditions(run: FinishedRun[Config]) -> Iterator[Text]:
@@ -58,4 +72,4 @@ def _warn_of_utilisation(run: FinishedRun[Config]) -> Iterator[Text]:
     yield Text(template, name=Text(GROUPS[option], names=component) if option else component, share=now, more=more, less=less)
 
 
-FINDINGS = Findings(counts=COUNTS, conditions=find_conditions, warnings=find_warnings)
+FINDINGS = Findings(counts=COUNTS, observe=observe_default_timeout, conditions=find_conditions, warnings=find_warnings)

@@ -8,6 +8,7 @@ from numpy.typing import NDArray
 from simulator.engine.metrics.timeline import START, Counts, Queue, Timeline, from_counts
 from simulator.engine.simulation import Plan
 from simulator.judges.backlog import LONG_PER_SLOT, OVERLOADED, OVERLOADED_TOGETHER, backlogs
+from simulator.judges.idle_members import find_idle_members
 from simulator.judges.lateness import count_late
 from simulator.systems.load_balancer import sample_rows
 from simulator.systems.load_balancer.actions import STATES
@@ -26,13 +27,16 @@ class TimelineProbe:
         self._run, self._cut, self.step_ns = run, cut, step_ns or cut.sample_ns
         self._servers: list[NDArray[np.int64]] = []  # by window: [sent or ok, server]
         self._slots_up: list[int] = []
+        self._in_service: list[NDArray[np.bool_]] = []
 
     def read(self) -> None:
         """Read the servers at the end of a window. The recorder samples the requests and the queues."""
         state, now_ns = self._run.state, self._run.now_ns
         if now_ns % self._cut.window_ns == 0 or now_ns == self._cut.duration_ns:
             self._servers.append(np.stack([state.nodes["sent"], state.nodes["ok"]]))
-            self._slots_up.append(int(state.nodes["slots"][state.nodes["state"] == STATES.index("up")].sum()))
+            is_up = state.nodes["state"] == STATES.index("up")
+            self._slots_up.append(int(state.nodes["slots"][is_up].sum()))
+            self._in_service.append(is_up & (state.nodes["backup"] == 0) & (state.nodes["disabled"] == 0))
 
     def timeline(self) -> Timeline:
         """The timeline so far, with all queues together, and those of the servers at which requests waited longest."""
@@ -57,10 +61,21 @@ class TimelineProbe:
             sent, ok = np.array([row[:, server] if server < row.shape[1] else (0, 0) for row in by_window]).T.tolist()
             found = queue(f"server-{server}", waiting[:, server], LONG_PER_SLOT * int(nodes["slots"][server]))
             queues.append(found | {"sent": sent, "ok": ok, "pauses": bool(nodes["stops"][server])})
+        self._add_idle_servers(queues, timeline["t_ns"])
         timeline["queues"], pool = queues, self._run.state.pool
         if len(sent_ns := pool["sent"][(pool["stage"] != NOWHERE) & (pool["attempt"] == 0) & (pool["outcome"] == IN_SYSTEM)]):
             timeline["oldest_pending_ns"] = int(sent_ns.min())
         return timeline
+
+    def _add_idle_servers(self, queues: list[Queue], times_ns: list[int]) -> None:
+        """To the first queue, which is that of all servers. Those that were added later are padded."""
+        if not (periods := [backlog for queue in queues for backlog in queue["backlogs"]]):
+            return
+        width, times_ns = len(self._in_service[-1]), times_ns[: len(self._servers)]
+        sent = np.array([np.pad(row[0], (0, width - row.shape[1])) for row in self._servers])
+        in_service = np.array([np.pad(row, (0, width - len(row))) for row in self._in_service])
+        if idle := find_idle_members(times_ns, sent, in_service, periods):
+            queues[0]["idle"] = idle
 
     def _counts(self) -> list[Counts]:
         run, counts = self._run, [START]

@@ -1,10 +1,12 @@
 """What the report of a run says about a partitioned log: lost and repeated records, partitions without enough replicas, consumer lag."""
 
 from collections.abc import Iterator
+from functools import partial
 
 from simulator.engine.clock import S
 from simulator.engine.findings import Count, Duration, Findings, FinishedRun, Noun, Observation, State, Text, find_episode, plural
 from simulator.engine.words import N_
+from simulator.engine.world import World
 from simulator.systems.replicated_log.config import Config
 
 BEHIND_S = 8
@@ -42,7 +44,41 @@ STATES = (
 WRITE = Noun(N_("write"), (N_("{count} write"), N_("{count} writes")))
 
 
-def observe_lag(run: FinishedRun[Config]) -> Iterator[Observation]:
+def observe(run: FinishedRun[Config]) -> Iterator[Observation]:
+    """Consumer lag, and consumers that could not help with it."""
+    for lag in _observe_lag(run):
+        yield lag
+        yield from _observe_idle_consumers(run, lag)
+
+
+def count_consumers(world: World[Config], only_idle: bool = False) -> int:
+    """The running consumers, or those of them that own no partition."""
+    return sum(world.up(node.id) and not (only_idle and vars(node)["owned"]) for node in world.of("consumer"))
+
+
+def _observe_idle_consumers(run: FinishedRun[Config], lag: Observation) -> Iterator[Observation]:
+    """Throughout the second half of the lag, so that a rebalance does not count."""
+    from_ns, until_ns = lag.window or (0, run.end_ns)
+    running = dict(run.gauge("running_consumers"))
+    readings = [(at_ns, idle) for at_ns, idle in run.gauge("idle_consumers") if (from_ns + until_ns) / 2 <= at_ns <= until_ns]
+    if not readings or not all(0 < idle < running[at_ns] for at_ns, idle in readings):
+        return
+    (at_ns, count), window = readings[-1], (readings[0][0], readings[-1][0])
+    template = N_("{count} of {all} consumers had no partition at {time}, while others were behind")
+    yield Observation(
+        "idle_members",
+        "warning",
+        Text(template, count=count, all=running[at_ns], time=Duration(at_ns)),
+        label=Text(N_("idle members beside overloaded ones")),
+        amount=count,
+        metric="lag",
+        gauge="lag",
+        evidence={"idle": count, "members": running[at_ns]},
+        window=window,
+    )
+
+
+def _observe_lag(run: FinishedRun[Config]) -> Iterator[Observation]:
     """Consumers that are behind at the end, or else at their worst."""
     age_s, lag = run.metric("lag_age") or 0, run.metric("lag") or 0
     records = plural(lag, (N_("{count} unprocessed record"), N_("{count} unprocessed records")))
@@ -79,4 +115,5 @@ def observe_lag(run: FinishedRun[Config]) -> Iterator[Observation]:
         )
 
 
-FINDINGS = Findings(counts=COUNTS, states=STATES, observe=observe_lag, noun=WRITE)
+GAUGES = {"running_consumers": count_consumers, "idle_consumers": partial(count_consumers, only_idle=True)}
+FINDINGS = Findings(counts=COUNTS, states=STATES, observe=observe, gauges=GAUGES, noun=WRITE)

@@ -3,17 +3,18 @@
 import { number, span } from "../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, finding, quoted, sentences } from "../lib/status.js";
 import { t } from "../lib/text.js";
+import { MIN_FAILURES, SERIOUS_REQUESTS } from "../lib/thresholds.js";
 import { latched, switched } from "../trace/progress.js";
 
-const MIN_FAILURES = 5; // fewer consecutive failures can be random
+const STREAK = 5; // consecutive results that change the status during playback, so that it does not flap
 const TONES = { violation: "failed", failure: "failed", warning: "unknown", ok: "ok" };
 
 /** The finding, if any, that clients are not being served. `progress`: from `progressAt`; `faulty`: whether a fault is known. The
  *  workload provides the clauses never(), stalled(values), failed(values) and, if it has no individual requests, pending(values). It
  *  may set the `tolerated` failure rate and `few`, the smallest number of failures that counts. */
-export function serviceFindings(store, t_ns, progress, faulty, { tolerated = 0.01, few = 3, ...phrases }) {
+export function serviceFindings(store, t_ns, progress, faulty, { tolerated = SERIOUS_REQUESTS, few = MIN_FAILURES, ...phrases }) {
   const { stall, ok, failed, streak, between, window_ns, latency_limit_ns } = progress;
-  if (stall && (faulty || stall.count >= MIN_FAILURES || stall.length_ns >= 3 * latency_limit_ns)) {
+  if (stall && (faulty || stall.count >= STREAK || stall.length_ns >= 3 * latency_limit_ns)) {
     return [finding(OUTAGE, stall.since_ns === null ? phrases.never() : phrases.stalled({ time: span(t_ns - stall.since_ns) }))];
   }
   const above = (least, on, off) => latched(store, t_ns, (at_ns) => {
@@ -22,15 +23,15 @@ export function serviceFindings(store, t_ns, progress, faulty, { tolerated = 0.0
     return switched(counts.failed >= least && share >= on, share < off);
   });
   const share = failed / (ok + failed);
-  if (!failed || !(above(few, tolerated, tolerated / 4) || (failed >= 3 && share >= Math.min(0.75, 5 * tolerated)))) return phrases.pending ? piledUp(store, t_ns, progress, phrases) : [];
-  const recovered = streak >= Math.max(2 * MIN_FAILURES, (ok + failed) / 8);
-  const most = !recovered && failed >= MIN_FAILURES && ((failed >= 2 * MIN_FAILURES && share >= 0.55 + tolerated) || above(2 * MIN_FAILURES, 0.5 + tolerated, 0.3 + tolerated));
+  if (!failed || !(above(few, tolerated, tolerated / 4) || (failed >= MIN_FAILURES && share >= Math.min(0.75, 5 * tolerated)))) return phrases.pending ? piledUp(store, t_ns, progress, phrases) : [];
+  const recovered = streak >= Math.max(2 * STREAK, (ok + failed) / 8);
+  const most = !recovered && failed >= STREAK && ((failed >= 2 * STREAK && share >= 0.55 + tolerated) || above(2 * STREAK, 0.5 + tolerated, 0.3 + tolerated));
   return [finding(most ? (ok ? FAILED : OUTAGE) : DEGRADED, phrases.failed(recentValues(progress)))];
 }
 
 /** By Little's law, if more requests are pending than complete within the latency limit, requests hang or take far too long. */
 function piledUp(store, t_ns, { pending, pendingAt, between, window_ns, latency_limit_ns }, phrases) {
-  const excess = (at_ns) => pendingAt(at_ns) / Math.max(4 * MIN_FAILURES, (between(at_ns - window_ns, at_ns).ok * latency_limit_ns) / window_ns);
+  const excess = (at_ns) => pendingAt(at_ns) / Math.max(4 * STREAK, (between(at_ns - window_ns, at_ns).ok * latency_limit_ns) / window_ns);
   const piled = pending > 1 && latched(store, t_ns, (at_ns) => switched(excess(at_ns) >= 1.5, excess(at_ns) < 0.75));
   return piled ? [finding(DEGRADED, phrases.pending({ count: number(pending) }), { isSlowness: true })] : [];
 }

@@ -1,11 +1,11 @@
 // Whether clients are being served at a moment. Everything here depends on the trace up to that moment only.
 
+import { NOTICEABLE_NS, USUAL_LATENCIES } from "../lib/thresholds.js";
 import { lastSample } from "./gauges.js";
 import { upper } from "./sorted.js";
 
 const WINDOWS_S = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 21600, 86400];
 const BASELINE_FROM = 25; // successes that define the baseline latency
-const SLOW = 5; // times the usual latency
 
 const rowsOfSegment = new WeakMap();
 const timelines = new WeakMap();
@@ -60,7 +60,7 @@ export function progressAt({ run, store }, { rows, wait_ns = 0 }, t_ns) {
   const between = (from, until) => ({ ok: ok[upTo(until)] - ok[upTo(from)], failed: failed[upTo(until)] - failed[upTo(from)] });
   const now = upTo(t_ns);
   const latencies = line.first.filter(([at_ns]) => at_ns <= t_ns).map(([, ns]) => ns).sort((a, b) => a - b);
-  const latency_limit_ns = wait_ns + (latencies.length ? Math.max(Math.min(1e9, store.duration_ns / 8), SLOW * latencies[(latencies.length - 1) >> 1])
+  const latency_limit_ns = wait_ns + (latencies.length ? Math.max(Math.min(NOTICEABLE_NS, store.duration_ns / 8), USUAL_LATENCIES * latencies[(latencies.length - 1) >> 1])
     : Math.min(10e9, Math.max(store.duration_ns / 10, Math.min(2e9, store.duration_ns / 3))));
   const window_ns = windowOf(store);
   const [success, failure] = [ok, failed].map((sums) => upper(sums, sums[now] - 1));

@@ -81,6 +81,7 @@ class Bottleneck:
     target: int = -1
     queued_for: int = -1
     pool_timeouts: PoolTimeouts | None = None
+    since_ns: int = 0  # set if a summary describes only the end of the run
 
 
 class Cause(NamedTuple):

@@ -1,6 +1,7 @@
 """The bottleneck of a run: between two of its snapshots, and as its summary reports it."""
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 
 import numpy as np
 
@@ -40,6 +41,7 @@ def diagnose_window(run: Run, state: State, waits: Edges | None, components: lis
 def bottleneck(run: Run, backlog: Backlog, growing: Collection[int] = ()) -> Bottleneck | None:
     """The bottleneck of the whole run so far, unless something else is saturated in its last quarter or queues are `growing`."""
     recent = last_quarter(run, backlog).bottleneck(growing)
+    recent = recent and replace(recent, since_ns=int(run.evidence.snapshot_before(run.now_ns * 3 // 4).at_ns))
     if growing:
         return recent
     whole = _since(run, backlog, 0).bottleneck()
@@ -77,6 +79,8 @@ def bottleneck_report(run: Run, found: Bottleneck | None) -> BottleneckReport:
         "failing_at": names[found.failing_at],
         "failing_share": found.failing_share,
     }
+    if found.since_ns and found.refused_share:
+        details["since_ns"] = found.since_ns
     if len(run.state.connection_pools):
         details["target"] = names[found.target]
     return {

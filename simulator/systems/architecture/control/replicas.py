@@ -30,6 +30,7 @@ class ReplicaSet:
         self._deploy_began_ns: int | None = None  # None: no deploy is in progress
         self._deploy_took_s: float | None = None
         self._scalings = 0
+        self.scale_downs: list[tuple[int, str, int, int]] = []  # see Timeline
         if service.autoscaling:
             Autoscaler(self, service.autoscaling)
 
@@ -39,6 +40,8 @@ class ReplicaSet:
 
     def scale(self, desired: int) -> None:
         """Set the desired number of instances."""
+        if desired < self.desired:
+            self.scale_downs.append((self.run.now_ns, self.service.name, self.desired, desired))
         if desired != self.desired:
             self.desired, self.peak, self._scalings = desired, max(self.peak, desired), self._scalings + 1
             self.reconcile()

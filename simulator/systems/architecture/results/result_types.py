@@ -98,6 +98,7 @@ class BottleneckDetails(TypedDict):
     refused_share: float
     failing_at: str | None
     failing_share: float
+    since_ns: NotRequired[int]  # from when `refused_share` is measured, if not from the start
     target: NotRequired[str | None]  # in a diagram with connection pools: of the link whose pool it is
 
 

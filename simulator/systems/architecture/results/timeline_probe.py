@@ -3,15 +3,17 @@
 from bisect import bisect_left
 
 import numpy as np
+from numpy.typing import NDArray
 
 from simulator.engine.metrics.actor_probe import outages
-from simulator.engine.metrics.timeline import START, Counts, Queue, Timeline, from_counts
+from simulator.engine.metrics.timeline import START, Backlog, Counts, IdleMembers, Queue, Timeline, from_counts
 from simulator.engine.simulation import Plan
 from simulator.judges.backlog import LONG_AT_COMPONENT, LONG_PER_CORE, backlogs
+from simulator.judges.idle_members import find_idle_members
 from simulator.judges.lateness import count_late
 from simulator.parts.jit.tables import Ints
 from simulator.systems.architecture.bottlenecks.bottleneck import Bottleneck
-from simulator.systems.architecture.kernel.enums import Outcome
+from simulator.systems.architecture.kernel.enums import NodeState, Outcome, Phase
 from simulator.systems.architecture.kernel.layout import nodes_of
 from simulator.systems.architecture.results.backlog import open_requests
 from simulator.systems.architecture.results.verdicts import Requests
@@ -33,6 +35,7 @@ class TimelineProbe:
         self._copies = StateCopies(run.state, ("cells", "clients", "outcomes"))
         self._counts = [START]
         self._lengths: list[Ints] = []
+        self._windows: list[tuple[int, Ints, NDArray[np.bool_]]] = []  # (end, calls that each instance has ended, whether it is in service)
 
     def read(self) -> None:
         """Copy the counters, and keep what the sample has just found."""
@@ -40,6 +43,10 @@ class TimelineProbe:
         self._times.append(self._run.now_ns)
         self._copies.add(state)
         self._lengths.append(recent.backlog.length)
+        if self._run.now_ns % self._cut.window_ns == 0 or self._run.now_ns == self._cut.duration_ns:
+            nodes = state.nodes
+            in_service = (nodes["state"] == NodeState.UP.value) & (nodes["phase"] == Phase.READY.value)
+            self._windows.append((self._run.now_ns, nodes["responses"] + nodes["refusals"], in_service))
         if len(self._times) == MAX_COPIES:
             self._count_requests()
 
@@ -57,6 +64,8 @@ class TimelineProbe:
         timeline["late"] = count_late(Requests(self._run, rows), self._run.objective)
         if len(rows):
             timeline["oldest_pending_ns"] = int(self._run.state.tasks["sent"][rows].min())
+        if steps := [step for replicas in self._run.replica_sets.values() for step in replicas.scale_downs]:
+            timeline["scale_downs"] = steps
         if self._lengths:
             lengths = np.array(self._lengths)
             components = [number for number, part in enumerate(self._run.config.parts) if part.kind != "clients"]
@@ -88,4 +97,15 @@ class TimelineProbe:
             if bottleneck.saturated and number in (bottleneck.component, bottleneck.queued_at):
                 backlog["cause"] = [run.program.names[bottleneck.component], bottleneck.resource]
         at_windows = [lengths[bisect_left(times, at_ns)] for at_ns in windows_ns]
-        return Queue(name=part.name, long=long, lengths=at_windows, backlogs=found, holds_messages=part.kind == "queue")
+        queue = Queue(name=part.name, long=long, lengths=at_windows, backlogs=found, holds_messages=part.kind == "queue")
+        if found and part.kind == "service" and (idle := self._find_idle(number, by_instance, times, found)):
+            queue["idle"] = idle
+        return queue
+
+    def _find_idle(self, number: int, by_instance: Ints, samples_ns: list[int], found: list[Backlog]) -> IdleMembers | None:
+        """An instance at which calls are stuck ends none, but is not idle."""
+        if not self._windows:
+            return None
+        instances, (times, ended, in_service) = nodes_of(self._run.state, number), zip(*self._windows, strict=True)
+        has_queued = by_instance[:, instances].astype(bool).cumsum(axis=0)[[bisect_left(samples_ns, at_ns) for at_ns in times]]
+        return find_idle_members(times, np.array(ended)[:, instances] + has_queued, np.array(in_service)[:, instances], found)

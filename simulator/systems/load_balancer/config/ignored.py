@@ -14,7 +14,10 @@ WEIGHTS = N_(
     "The strategy “{strategy}” ignores server weights. To use them, choose a weighted strategy such as smooth weighted round "
     "robin or weighted least connections."
 )
-SLOW_START = N_("The strategy “{strategy}” ignores slow start: a restarted server gets its full share of requests at once.")
+SLOW_START = N_(
+    "The strategy “{strategy}” ignores slow start: a restarted server gets its full share of requests at once. "
+    "To use it, choose smooth weighted round robin, as the envoy preset does."
+)
 ZONES = N_("Zone routing is ignored, because the strategy “{strategy}” uses one lookup table or request classes have their own servers.")
 TARGET = N_("The retry target is ignored, because it applies only to retries by the balancer.")
 PASSIVE = N_("max_fails and fail_timeout are ignored, because passive health checks are off.")
@@ -22,7 +25,12 @@ QUEUE = N_("The proxy queue's limit and timeout are ignored, because the queue i
 INTERVALS = N_("The health check intervals for servers in transition or down are ignored, because checks start at a fixed rate.")
 KEEP_ALIVE = N_("The servers' keep-alive timeout is ignored, because the balancer does not reuse connections. Set keep_alive.on.")
 IDLE_ZONES = N_("Requests stay in their balancer's zone, so servers in zones without a balancer are idle. Use one balancer per zone.")
+NO_EJECTION = N_(
+    "No server can be ejected, because one server already exceeds the maximum ejected fraction. Raise outliers.max_ejection_share, or "
+    "set outliers.always_one."
+)
 COVERS = {
+    NO_EJECTION: (),
     WEIGHTS: ("servers.*.weight",),
     SLOW_START: (),
     ZONES: (),
@@ -48,6 +56,7 @@ def ignored_settings(config: Config) -> Iterator[tuple[str, dict[str, str], *tup
     for sentence, applies in (
         (WEIGHTS, ignores_weights(config)),
         (SLOW_START, config.slow_start.window_ms is not None and not ramps),
+        (NO_EJECTION, _cannot_eject(config)),
         (ZONES, config.zones.routing != "any" and config.zones.count > 1 and not by_zone(config)),
         (TARGET, config.retries.target != "any" and config.retries.retrier == "client"),
         (PASSIVE, not config.passive.on and (per_server or config.passive != PassiveChecks())),
@@ -63,6 +72,13 @@ def ignored_settings(config: Config) -> Iterator[tuple[str, dict[str, str], *tup
 def ignores_weights(config: Config) -> bool:
     """Whether the servers have different weights that the strategy does not use."""
     return has_unequal_weights(config) and not _is_weighted(named(config.strategy.name))
+
+
+def _cannot_eject(config: Config) -> bool:
+    """Not even with as many servers as the autoscaler may add."""
+    outliers, scaling = config.outliers, config.scaling
+    servers = max(sum(group.count for group in config.servers), scaling.maximum or 0)
+    return outliers.on and not outliers.always_one and round(outliers.max_ejection_share * servers, 9) < 1
 
 
 def _has_idle_zone(config: Config) -> bool:

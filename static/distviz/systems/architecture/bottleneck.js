@@ -3,6 +3,7 @@
 import { number, three } from "../../lib/format.js";
 import { DEGRADED, FAILED, cause, finding } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
+import { LONG_AT_COMPONENT, LONG_PER_CORE } from "../../lib/thresholds.js";
 import { lastSample } from "../../trace/gauges.js";
 import { latched, sampled, switched, windowOf } from "../../trace/progress.js";
 import { RESOURCES } from "./blocking.js";
@@ -11,7 +12,6 @@ import { RESOURCES } from "./blocking.js";
 const FAILING = ["slow", "errors", "network"];
 /** These fill up however many cores there are, as in guess_note.py. */
 const POOLS = ["threads", "connection_pool", "max_connections"];
-const LONG = 20; // queued requests, and at least three for each core, as in simulator/judges/backlog.py
 const BUSY = 0.9;
 /** Below this share of the capacity, demand cannot be called an overload, however long the queue still is. */
 const EASED = 0.85;
@@ -41,7 +41,7 @@ function levelOf({ samples, levels, row }, { places }, ...names) {
 /** {at: the component with the longest queue, count, depth: its length relative to the threshold for a long queue}. */
 function longestQueue(sample, components) {
   const queues = components.filter(({ kind }) => kind !== "clients").map((at) => ({ at, count: sample ? levelOf(sample, at, "waiting", "outside") : 0 }));
-  return queues.map((queue) => ({ ...queue, depth: queue.count / Math.max(LONG, 3 * queue.at.cores) })).sort((a, b) => b.depth - a.depth)[0];
+  return queues.map((queue) => ({ ...queue, depth: queue.count / Math.max(LONG_AT_COMPONENT, LONG_PER_CORE * queue.at.cores) })).sort((a, b) => b.depth - a.depth)[0];
 }
 
 /** The saturated {component, resource, refused: rejection rate, queuedAt: where requests queue for it, target: of a pool}, or

@@ -3,14 +3,12 @@
 import { number, percent, span } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, byLane, cause, finding, sentences } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
+import { BLIND, GUESSING, LEARNED } from "../../lib/thresholds.js";
 import { roundShown, trafficText } from "./format.js";
 import { clusterFrame } from "../../trace/cluster.js";
 import { federationOf, hasFallen, weakestOf } from "./federation.js";
 import { reachable } from "../consensus/quorum.js";
 
-const BLIND = 0.25; // fraction of the overall accuracy
-const LEARNED = 0.6;
-const GUESSING = 0.2; // twice the accuracy of random guessing
 const ROUNDS_TO_LEARN = 3;
 
 function findings({ frame, progress, faults }) {

@@ -3,6 +3,7 @@
 import { number, span, three } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, byLane, cause, finding, named, quoted, sentences, statusOf } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
+import { LONG_PER_SLOT } from "../../lib/thresholds.js";
 import { lastSample } from "../../trace/gauges.js";
 import { latched, progressAt, switched, windowOf } from "../../trace/progress.js";
 import { REQUESTS, fewFailures, serviceFindings } from "../../stage/status_line.js";
@@ -14,7 +15,6 @@ import { sameRequests } from "./story.js";
 import { frameAt } from "./trace/flow.js";
 import { responsesUpTo } from "./trace/responses.js";
 
-const LONG = 10; // queued requests per slot at one server; half as many per slot overall. As in simulator/judges/backlog.py
 const CLEAR_RATIO = 1.2; // between two latencies, from which one is called lower
 const CLEAR_SHARE = 0.01; // of all requests: the difference in failures from which they matter more than latency
 
@@ -63,7 +63,7 @@ function faultsOf({ servers, balancers }, counts) {
 /** A long queue at one server or overall. It counts as an overload from when it grows until it drains. */
 function backlog(store, { t_ns, servers, queue, queued, held, pending }) {
   const slots = Math.max(1, servers.reduce((sum, server) => sum + (server.state === "up" ? server.slots : 0), 0));
-  const depth = (queues, all) => Math.max(all / slots / (LONG / 2), ...servers.map((server, index) => (queues[index] ?? 0) / server.slots / LONG));
+  const depth = (queues, all) => Math.max(all / slots / (LONG_PER_SLOT / 2), ...servers.map((server, index) => (queues[index] ?? 0) / server.slots / LONG_PER_SLOT));
   const past = (at_ns) => {
     const found = lastSample(store, at_ns);
     if (!found) return { depth: 0, queued: 0 };

@@ -3,13 +3,13 @@
 import { number } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, finding } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
+import { BEHIND_S } from "../../lib/thresholds.js";
 import { groupsOf } from "./consumer_groups.js";
 import { partitionMetadata } from "./partitions.js";
 import { latched, operationRows, sampled, switched, windowOf } from "../../trace/progress.js";
 
 /** A group is behind if its oldest unprocessed record is this many seconds old, and has caught up at less than half of that. The first
  *  rebalance of a healthy group takes about six. */
-const BEHIND_S = 8;
 const TREND_NS = 5e9;
 const INTERNAL_MIN_ISR = 2;
 
