@@ -91,3 +91,14 @@ def share_window(reading: Reading, start: Shown) -> None:
         ended = (trace.callees == reading.place) & (calls["arrived_ns"] < inf) & (start.value <= left_ns) & (left_ns < inf)
         actual = np.isin(calls["outcome"][ended], REFUSALS).mean()
         require(reading.amount.fits(actual, 0.01), f"it refused {actual:.1%} since then")
+
+
+@claim("{NAME} is too slow: {P} of the calls to {NAME} time out")
+def too_slow(reading: Reading, name: str, share: Shown, callee: str) -> None:
+    """An upper bound: in some last part of the run, that share of the calls to it failed or was retried."""
+    trace, calls = reading.trace, reading.trace.branch.exported
+    require({name, callee} <= set(trace.parts), "there is no such component")
+    ended = (trace.callees == callee) & (calls["done_ns"] < inf)
+    missed = (calls["outcome"] != "ok") | ~np.isin(calls["request"], trace.all_requests.ok.number) | (calls["attempt"] > 1)
+    tails = (ended & (calls["sent_ns"] >= from_ns) for from_ns in np.linspace(0, trace.end_ns, 20, endpoint=False))
+    require(any(share.low <= missed[tail].mean() for tail in tails if tail.any()), "fewer calls were in trouble")

@@ -39,6 +39,7 @@ RUNS = {
         "During the failures, the autoscaler scaled web down from 77 to 7 at 8 s",
         "Calls to nobody have the default link timeout of 1 s",
         "That share is measured from 777 s on",
+        "nobody is too slow: 100 % of the calls to nobody time out",
         "That lasted at least from 8 s to 7 s",
         "The connection pool from web to web is the bottleneck",
         "The connection pool from web to web would saturate first, with a mean utilisation of 50 %",
