@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from math import ceil, floor, log10
+from math import ceil, floor, inf, log10
 
 from simulator.engine.findings import OPERATION, Noun
 from simulator.engine.metrics.timeline import BURST_GAP_WINDOWS, Burst, Stall
 from simulator.engine.words import N_
-from simulator.judges.thresholds import LONG_SHARE, MIN_FAILURES, SERIOUS_OPERATIONS, SERIOUS_REQUESTS
+from simulator.judges.thresholds import LONG_SHARE, MIN_FAILURES, NOTICEABLE_NS, SERIOUS_OPERATIONS, SERIOUS_REQUESTS, USUAL_LATENCIES
 from simulator.reports import quantities
 from simulator.reports.assumptions import WORKLOAD
 from simulator.reports.columns import FAILURE_REASONS, column
@@ -63,9 +63,10 @@ def has_client_fault(result: Result, since_ns: int = 0) -> bool:
 
 def _stalls(result: Result) -> list[Stall]:
     """The outages, longest first. The rule reads only what clients got, so an action that changes none of it cannot cause one."""
-    limit_ns = result.latency_limit_ns
 
     def is_outage(stall: Stall) -> bool:
+        earlier_ns = max(NOTICEABLE_NS, USUAL_LATENCIES * stall.get("usual_ns", inf))  # what follows an outage may raise the median
+        limit_ns = min(result.latency_limit_ns, earlier_ns)
         has_waited = stall["pending_ns"] >= limit_ns and (result.declared.operations == "short" or _is_stuck(result, stall))
         return stall["until_ns"] - stall["from_ns"] >= limit_ns and (has_waited or stall["failed"] >= MIN_FAILURES)
 

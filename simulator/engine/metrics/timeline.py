@@ -11,6 +11,8 @@ from typing import NamedTuple, NotRequired, Protocol, TypedDict
 BURST_GAP_WINDOWS = 2
 """Failures that are further apart than this belong to different bursts."""
 MAX_FAILURE_TIMES = 60
+BASELINE_SUCCESSES = 25
+"""This many show what latency is usual."""
 
 
 class Burst(TypedDict):
@@ -26,6 +28,7 @@ class Stall(TypedDict):
     """A period in which clients were active and none succeeded. pending_ns: for how much of it something was pending.
 
     last_ok_ns: when the last success before it was counted, or 0. Clients may have been idle in between.
+    usual_ns: the mean latency before it, if enough requests had succeeded by then.
     """
 
     from_ns: int
@@ -34,6 +37,7 @@ class Stall(TypedDict):
     pending_ns: int
     ended: bool
     last_ok_ns: NotRequired[int]
+    usual_ns: NotRequired[int]
 
 
 class Backlog(TypedDict):
@@ -174,18 +178,27 @@ def _bursts(counts: Sequence[Counts], gap_ns: int) -> list[Burst]:
 
 def _stalls(counts: Sequence[Counts]) -> Iterator[Stall]:
     stall: Stall | None = None
-    last_ok_ns = 0
+    last_ok_ns = waited_ns = usual_ns = 0
     for before, now in pairwise(counts):
+        waited_ns += before.pending * (now.at_ns - before.at_ns)
         if now.ok > before.ok:
             if before.pending and now.after_ns > before.at_ns:
                 stall = _extended(stall, before, now._replace(at_ns=now.after_ns, failed=before.failed))
             if stall:
-                yield stall | {"ended": True, "last_ok_ns": last_ok_ns}
+                yield _completed(stall, last_ok_ns, usual_ns) | {"ended": True}
             stall, last_ok_ns = None, now.at_ns
+            usual_ns = max(1, waited_ns // (now.ok + now.failed)) if now.ok >= BASELINE_SUCCESSES else 0  # by Little's law
         elif before.pending or now.failed > before.failed:
             stall = _extended(stall, before, now)
     if stall:
-        yield stall | {"last_ok_ns": last_ok_ns}
+        yield _completed(stall, last_ok_ns, usual_ns)
+
+
+def _completed(stall: Stall, last_ok_ns: int, usual_ns: int) -> Stall:
+    stall["last_ok_ns"] = last_ok_ns
+    if usual_ns:
+        stall["usual_ns"] = usual_ns
+    return stall
 
 
 def _extended(stall: Stall | None, before: Counts, now: Counts) -> Stall:

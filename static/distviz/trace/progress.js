@@ -1,11 +1,10 @@
 // Whether clients are being served at a moment. Everything here depends on the trace up to that moment only.
 
-import { NOTICEABLE_NS, USUAL_LATENCIES } from "../lib/thresholds.js";
+import { BASELINE_SUCCESSES, NOTICEABLE_NS, USUAL_LATENCIES } from "../lib/thresholds.js";
 import { lastSample } from "./gauges.js";
 import { upper } from "./sorted.js";
 
 const WINDOWS_S = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 21600, 86400];
-const BASELINE_FROM = 25; // successes that define the baseline latency
 
 const rowsOfSegment = new WeakMap();
 const timelines = new WeakMap();
@@ -90,7 +89,7 @@ function timelineOf(store, rows, run) {
       line.ok.push(line.ok.at(-1) + ok);
       line.failed.push(line.failed.at(-1) + failed);
       line.open.push(open);
-      if (ok && latency >= 0 && line.first.length < BASELINE_FROM) line.first.push([at_ns, latency]);
+      if (ok && latency >= 0 && line.first.length < BASELINE_SUCCESSES) line.first.push([at_ns, latency]);
     }
   }
   return timelines.set(store, line).get(store);
