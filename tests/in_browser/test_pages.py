@@ -117,6 +117,29 @@ def test_a_form_is_filled_in_from_a_run_and_runs_its_changes(reader):
     assert engine_starts(reader) == 1
 
 
+def test_configure_keeps_the_crash_and_the_lanes(reader):
+    reader.goto("home.html")
+    reader.get_by_role("region", name="Round robin").get_by_role("button", name="Crash server-4").click()
+    before = on_stage(reader)
+    reader.get_by_role("link", name="Configure").click()
+    expect(reader.locator(".carried-lanes b")).to_have_text([lane.title for lane in before.lanes])
+    run(reader)
+    after = on_stage(reader)
+    assert (after.document().actions, after.document().title) == (before.actions, "Load balancer: custom setup")
+    assert [after.document(lane).config for lane in (0, 1)] == [before.document(lane).config for lane in (0, 1)]
+
+
+def test_a_new_scenario_runs_and_can_be_configured_again(reader):
+    reader.goto("home.html")
+    reader.get_by_role("link", name="New scenario").click()
+    reader.get_by_role("link", name="Raft Servers elect").click()
+    field(reader, "duration_s").fill("2")
+    run(reader)
+    assert on_stage(reader).scenario is None
+    reader.get_by_role("link", name="Configure").click()
+    expect(field(reader, "duration_s")).to_have_value("2")
+
+
 def test_a_damaged_link_offers_the_plain_form(reader):
     reader.goto(f"setup-{RAFT}.html#run=raft.AAAA")
     reader.get_by_role("alert").filter(has_text="incomplete or damaged").get_by_role("link").click()
@@ -154,7 +177,7 @@ def test_a_playground_can_be_branched_and_configured(reader):
     assert back.get_attribute("href") == "lesson-basics.html#playground"
     title = reader.title()
     act(reader, "Crash")
-    original = decoded(linked_id(reader)).document()
+    branch = decoded(linked_id(reader))
     reader.wait_for_url(re.compile("concept=lesson-basics"))
     reader.reload()
     back.wait_for()
@@ -163,7 +186,8 @@ def test_a_playground_can_be_branched_and_configured(reader):
     assert reader.title() == f"{title.partition(' · ')[0]} · distviz"
     run(reader)
     on_stage(reader)
-    assert digests(reader) == [native_digest(parse(original.document() | {"seed": 5}))]
+    actions = sorted([*branch.document().document()["actions"], *branch.journal()], key=lambda action: action["at_ns"])
+    assert digests(reader) == [native_digest(parse(branch.document().document() | {"seed": 5, "actions": actions}))]
     expect(reader.get_by_role("link", name="Configure")).to_be_visible()
 
 

@@ -77,8 +77,9 @@ def _blank_form(system: JsonObject) -> Iterator[Page | DataFile]:
     card = unsaved_card(blank_document(key), Who()) | links
     data = json_file(f"new-{key}.json", {"scenario": _without(card, "config", "actions", "text", "watch_for")})
     page_data = {"system": {"key": key, "kernel": system["kernel"]}, "files": [f"system-{key}.json", data.file]}
+    context = {"scenario": card, "system": system, "tags": [], "page_data": page_data}
     yield data
-    yield Page(site_files.new_scenario(key), "scenario.html", "scenarios", {"scenario": card, "system": system, "page_data": page_data})
+    yield Page(site_files.new_scenario(key), "scenario.html", "scenarios", context)
 
 
 def _without(card: JsonObject, *names: str) -> JsonObject:
