@@ -209,9 +209,9 @@ class Contest:
 
     def _conclude_draw(self) -> Conclusion:
         order, relations = self.standing.order, self.standing.relations
-        unclear = [relations[setup] for setup in reversed(order[1:]) if relations[setup].verdict is not Verdict.SAME]
+        unclear = [relations[setup] for setup in order[1:] if relations[setup].verdict is not Verdict.SAME]
         differing = (index for relation in unclear for index in (relation.won, relation.lost) if index is not None)
-        index = next(differing, self.first_measure(order))
+        index = min(differing, key=lambda index: (self.scores[index].tier, index), default=self.first_measure(order))
         figure = self.measures[index].figure(*order)
         if all(self.setups[setup].trouble == "growing" for setup in order):
             template = N_("none keeps up with the load: {figure}")

@@ -7,7 +7,7 @@ from dataclasses import replace
 from simulator.engine.words import N_
 from simulator.judges.ordering import MARGIN
 from simulator.reports.facts import Fact
-from simulator.reports.lanes import Lanes, Problem
+from simulator.reports.lanes import Lanes, Problem, subject_of
 from simulator.reports.load_facts import growth
 from simulator.reports.model import Column, ReportFinding, Severity
 from simulator.reports.quantities import Quantity
@@ -30,9 +30,9 @@ def merge_findings(lanes: Lanes) -> Iterator[ReportFinding]:
 
 
 def summarise(lanes: Lanes, problem: Problem) -> str:
-    """A clause about all lanes that have the problem."""
+    """A clause about the lanes that have the problem."""
     facts, is_everywhere = problem.values(), len(problem) == len(lanes.titles)
-    if is_everywhere and _worst(problem).kind == "growing":
+    if is_everywhere and all(fact.kind == "growing" for fact in facts):
         return Phrase(N_("no lane keeps up"))
     if is_everywhere and all(fact.kind == "crash_losses" for fact in facts) and len({fact.amount for fact in facts}) > 1:
         counts = listed(number(problem[lane].amount) for lane in sorted(problem))
@@ -45,9 +45,10 @@ def summarise(lanes: Lanes, problem: Problem) -> str:
     by_label: dict[str, list[int]] = {}
     for lane, fact in problem.items():
         by_label.setdefault(fact.label, []).append(lane)
+    worst, *others = by_label.items()  # the chart shows the lanes between the extremes
     return listed(
         Phrase(N_("{lane} each have {what}") if group[1:] else N_("{lane} has {what}"), lane=lanes.named(group), what=label)
-        for label, group in by_label.items()
+        for label, group in (worst, *others[-1:])
     )
 
 
@@ -70,17 +71,17 @@ def _merge(lanes: Lanes, problem: Problem) -> ReportFinding:
         return sentence(Phrase(N_("in {lanes}, {claim}"), lanes=lanes.names[lane], claim=fact.claim))
 
     is_same_everywhere = len({(fact.claim, fact.detail) for fact in problem.values()}) == 1
-    others = [fact for fact in lanes.facts[lane] if fact.subject == worst.subject and fact.severity.is_problem and fact is not worst]
+    others = [fact for fact in lanes.facts[lane] if subject_of(fact) == subject_of(worst) and fact.severity.is_problem and fact is not worst]
     detail = joined("" if is_same_everywhere else locate(worst), finding.detail, *map(locate, others))
     return replace(finding, title=capitalised(summarise(lanes, problem)), detail=detail, lanes=tuple(problem))
 
 
 def explain_distribution(lanes: Lanes) -> Iterator[ReportFinding]:
     """Why a server's queue grows in one lane only: the requests that each lane sends to it, against those that it can serve."""
-    growing = next((problem for problem in lanes.problems if _worst(problem).kind == "growing"), None)
-    if growing is None:
+    growing = [lane for problem in lanes.problems for lane, fact in problem.items() if fact.kind == "growing"]
+    if not growing:
         return
-    worst = next(iter(growing))
+    worst = growing[0]
     overloaded = lanes.results[worst]
     found = growth(overloaded)
     if not (overloaded.timeline and found and "sent" in found.queue and found.from_ns >= overloaded.start_ns):

@@ -16,6 +16,11 @@ Problem = dict[int, Fact]
 """The facts of one subject, by lane, the worst first."""
 
 
+def subject_of(fact: Fact) -> str:
+    """A queue that keeps growing is the worst form of a backlog. Shown apart, the lanes with a small backlog would seem the only ones."""
+    return "queue" if fact.kind == "growing" else fact.subject
+
+
 @dataclass(frozen=True)
 class Lanes:
     """The runs of a comparison, with their titles."""
@@ -42,7 +47,7 @@ class Lanes:
         by_subject: dict[str, Problem] = {}
         for fact, _place, lane in found:
             if fact.severity.is_problem:
-                by_subject.setdefault(fact.subject, {}).setdefault(lane, fact)
+                by_subject.setdefault(subject_of(fact), {}).setdefault(lane, fact)
         return [self.order_worst_first(problem) for problem in by_subject.values()]
 
     @cached_property
@@ -66,7 +71,7 @@ class Lanes:
 
     def order_worst_first(self, facts: Problem) -> Problem:
         """Equal amounts are ordered by title, so that the order of the lanes does not matter."""
-        return dict(sorted(facts.items(), key=lambda item: (-item[1].amount, str(self.titles[item[0]]))))
+        return dict(sorted(facts.items(), key=lambda item: (item[1].kind != "growing", -item[1].amount, str(self.titles[item[0]]))))
 
     def _describe(self, lane: int) -> Setup:
         document, until_ns = self.results[lane].document, self.period[1] if self.period else 0

@@ -11,7 +11,7 @@ import distviz
 from simulator.engine.actor import Node
 from simulator.engine.client_measure import ClientMeasure
 from simulator.engine.clock import S
-from simulator.engine.custom import script_systems
+from simulator.engine.custom import hot_reload, script_systems
 from simulator.engine.measure import Measure
 from simulator.engine.protocol import actors
 from simulator.engine.system import exchange
@@ -180,3 +180,4 @@ def test_a_custom_system_declares_its_measures(declared, headline):
     finally:
         exchange({"counting"}, {})
         script_systems._definitions.pop("counting", None)
+        hot_reload.clear_derived()

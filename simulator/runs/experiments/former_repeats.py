@@ -50,8 +50,10 @@ def _list_problems(original: Lanes) -> list[Fact]:
     """The worst fact of each subject."""
     found = [(place, fact) for facts in original.facts for place, fact in enumerate(facts) if fact.severity.is_problem]
     found.sort(key=lambda item: (item[1].severity.rank, item[1].kind in SYMPTOMS, item[0]))
-    worst = {fact.subject: fact for problem in original.problems for fact in [*problem.values()][:1]}
-    return [worst[subject] for subject in dict.fromkeys(fact.subject for _place, fact in found)]
+    by_subject: dict[str, list[Fact]] = {}
+    for _place, fact in found:
+        by_subject.setdefault(fact.subject, []).append(fact)
+    return [max(facts, key=lambda fact: fact.amount) for facts in by_subject.values()]
 
 
 def _list_rankable(results: Sequence[Result]) -> Iterator[Quantity]:
