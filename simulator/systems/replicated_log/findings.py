@@ -1,7 +1,6 @@
 """What the report of a run says about a partitioned log: lost and repeated records, partitions without enough replicas, consumer lag."""
 
 from collections.abc import Iterator
-from functools import partial
 
 from simulator.engine.clock import S
 from simulator.engine.findings import Count, Duration, Findings, FinishedRun, Noun, Observation, State, Text, find_episode, plural
@@ -51,9 +50,14 @@ def observe(run: FinishedRun[Config]) -> Iterator[Observation]:
         yield from _observe_idle_consumers(run, lag)
 
 
-def count_consumers(world: World[Config], only_idle: bool = False) -> int:
-    """The running consumers, or those of them that own no partition."""
-    return sum(world.up(node.id) and not (only_idle and vars(node)["owned"]) for node in world.of("consumer"))
+def count_consumers(world: World[Config]) -> int:
+    """The running consumers."""
+    return sum(world.up(node.id) for node in world.of("consumer"))
+
+
+def count_idle_consumers(world: World[Config]) -> int:
+    """Those of them that own no partition."""
+    return sum(world.up(node.id) and not vars(node)["owned"] for node in world.of("consumer"))
 
 
 def _observe_idle_consumers(run: FinishedRun[Config], lag: Observation) -> Iterator[Observation]:
@@ -115,5 +119,10 @@ def _observe_lag(run: FinishedRun[Config]) -> Iterator[Observation]:
         )
 
 
-GAUGES = {"running_consumers": count_consumers, "idle_consumers": partial(count_consumers, only_idle=True)}
-FINDINGS = Findings(counts=COUNTS, states=STATES, observe=observe, gauges=GAUGES, noun=WRITE)
+FINDINGS = Findings(
+    counts=COUNTS,
+    states=STATES,
+    observe=observe,
+    gauges={"running_consumers": count_consumers, "idle_consumers": count_idle_consumers},
+    noun=WRITE,
+)
