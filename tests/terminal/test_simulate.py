@@ -137,7 +137,7 @@ def test_colours_can_be_turned_off_without_losing_anything():
 @pytest.mark.parametrize("encoding", ["ascii", "latin-1", "cp437"])
 def test_other_encodings_get_replacements(tmp_path, encoding):
     text = shown("simulate", scenario_file(tmp_path, title="p99 ≤ 1 中"), encoding=encoding)
-    assert text.encode(encoding) and "+ No invariant violated" in text and ("p99 <= 1 ?" in text or "p99 ≤ 1 ?" in text)
+    assert text.encode(encoding) and "+ A value was chosen" in text and ("p99 <= 1 ?" in text or "p99 ≤ 1 ?" in text)
 
 
 @pytest.mark.proof_rows("words1")
