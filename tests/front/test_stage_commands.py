@@ -9,7 +9,7 @@ OFFERED = """async (modes) => {
   const value = [{ run: { journal: [] } }];
   const desk = {
     lanes: { value, peek: () => value }, comparison: { peek: () => null }, story: { beats: [] }, who: { may_create: true },
-    system: { actions: [] }, kernel: { hands: () => ({}), tabs: () => [], order: [] },
+    tab: { value: "topology" }, system: { actions: [] }, kernel: { hands: () => ({}), tabs: () => [], order: [] },
   };
   return modes.map((mode) => commands({ ...desk, ...mode }).map(({ key }) => key));
 }"""

@@ -1,7 +1,5 @@
 """Configure for a run or a comparison: which form it opens, and what that form begins with."""
 
-from typing import cast
-
 from django.http import HttpRequest
 from django.urls import reverse
 
@@ -34,9 +32,9 @@ def edited_setup(request: HttpRequest, system: str, who: Who) -> RunSetup | None
         lanes = [lookup.run(request.GET["run"], who)] if request.GET.get("run") else []
     if not lanes or lanes[0].document["system"] != system or not _is_configurable(lanes[0], who):
         return None
-    setup = setup_of(lanes, comparison)  # type: ignore[arg-type]
+    setup = setup_of(lanes, comparison)
     for item in filter(None, [comparison, *lanes]):  # each may replay a private recording of its own
-        setup = cast(RunSetup, service.redact(setup, item, who))
+        setup = service.redact(setup, item, who)
     return {"document": service.parsed(setup["document"]).document(), "lanes": setup["lanes"]}
 
 
