@@ -71,7 +71,9 @@ def _merge(lanes: Lanes, problem: Problem) -> ReportFinding:
         return sentence(Phrase(N_("in {lanes}, {claim}"), lanes=lanes.names[lane], claim=fact.claim))
 
     is_same_everywhere = len({(fact.claim, fact.detail) for fact in problem.values()}) == 1
-    others = [fact for fact in lanes.facts[lane] if subject_of(fact) == subject_of(worst) and fact.severity.is_problem and fact is not worst]
+    others = [
+        fact for fact in lanes.facts[lane] if subject_of(fact) == subject_of(worst) and fact.severity.is_problem and fact is not worst
+    ]
     detail = joined("" if is_same_everywhere else locate(worst), finding.detail, *map(locate, others))
     return replace(finding, title=capitalised(summarise(lanes, problem)), detail=detail, lanes=tuple(problem))
 

@@ -116,6 +116,15 @@ def late_limit_ms(results: Sequence[Result]) -> float | None:
     return limit_ms if limit_ms and all(_count_late(result, limit_ms) for result in results) else None
 
 
+def late_share(result: Result) -> float | None:
+    """The part of FAILED_OR_LATE that did not fail, at the run's own limit. None if it is unknown."""
+    limit_ms = late_limit_ms([result])
+    if limit_ms is None:
+        return None
+    late, overdue = _count_late(result, limit_ms) or (0, 0)
+    return _share(late + overdue, result.totals.ok + result.totals.failed + overdue).value
+
+
 def _read_whole_runs(results: Sequence[Result]) -> Iterator[tuple[ClientMeasure, list[_Reading]]]:
     yield VIOLATION, [_Reading(bool(result.summary.get("breaches"))) for result in results]
     limit_ms = late_limit_ms(results)

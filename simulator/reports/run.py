@@ -11,6 +11,7 @@ from simulator.reports.columns import P99, VIOLATED, value_at
 from simulator.reports.declared import declared_warnings, unpromised
 from simulator.reports.facts import Fact
 from simulator.reports.headline import headline
+from simulator.reports.latency_claims import with_latency
 from simulator.reports.load_facts import failed_during, load_facts
 from simulator.reports.member_facts import member_facts
 from simulator.reports.model import Report, Severity
@@ -160,7 +161,8 @@ def _outcome(result: Result, facts: Sequence[Fact]) -> str:
 def _list_claims(result: Result, facts: Sequence[Fact]) -> list[str]:
     """What the headline can say, the fullest first."""
     worst = facts[0]
-    return [worst.title or _claim(result, facts), worst.claim, *worst.briefs]
+    is_mild = keeps_up(facts) and worst.severity.rank > Severity.FAILURE.rank
+    return [*(with_latency(result, worst) if is_mild else ()), worst.title or _claim(result, facts), worst.claim, *worst.briefs]
 
 
 def _claim(result: Result, facts: Sequence[Fact]) -> str:

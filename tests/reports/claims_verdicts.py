@@ -10,9 +10,9 @@ from simulator.engine.clock import MS
 from simulator.reports.measures import measures_of
 from tests.reports import claims_clients, claims_queues, claims_systems
 from tests.reports.claims_lanes import Lanes, lane_claim
-from tests.reports.claims_text import PLACES, Shown, require
+from tests.reports.claims_text import PLACES, Shown, claim, require
 from tests.reports.claims_totals import metric_value
-from tests.reports.claims_trace import Trace
+from tests.reports.claims_trace import Reading, Trace
 
 Range = tuple[float, float]
 SOME = r"{LANES}(?: and \d+ more)?"
@@ -223,3 +223,20 @@ def inseparable(lanes: Lanes, leader: list[int], others: list[int]) -> None:
         sent = len(lanes.traces[0].requests)
         own, *counts = (sent * _share_failed_or_late(lanes, lanes.traces[lane])[0] for lane in (*leader, *others))
         require(all(abs(count - own) <= 3 * sqrt(count + own) + 0.11 * own + 0.0011 * sent for count in counts), f"{own} against {counts}")
+
+
+@claim("{P} of requests took over {T}")
+def late_requests(reading: Reading, share: Shown, limit: Shown) -> None:
+    """Those that succeeded late, or are still open and overdue."""
+    trace = reading.trace
+    least, most = _share_failed_or_late(Lanes([trace], limit.value), trace)
+    overdue = int((trace.end_ns - trace.requests.pending.sent > limit.value).sum())
+    failed = len(trace.requests.failed) / (len(trace.requests) - len(trace.requests.pending) + overdue)
+    require(share.within(least - failed, most - failed), f"the share is {least - failed:.4f}")
+
+
+@claim("p50 latency is {T} and p99 {T}")
+def percentiles(reading: Reading, median: Shown, p99: Shown) -> None:
+    """Of the successful requests."""
+    claims_clients.require_latency(reading.trace, "p50", median)
+    claims_clients.require_latency(reading.trace, "p99", p99)

@@ -36,6 +36,8 @@ RUNS = {
         "No request succeeded, so there is no verdict",
     ],
     "architecture": [
+        "99.0 % of requests took over 20 s",
+        "p50 latency is 900 s and p99 901 s",
         "During the failures, the autoscaler scaled web down from 77 to 7 at 8 s",
         "Calls to nobody have the default link timeout of 1 s",
         "That share is measured from 777 s on",
