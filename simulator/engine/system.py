@@ -1,6 +1,6 @@
 """The registry of systems: one module, one decorator, and nothing else to edit."""
 
-from collections.abc import Callable, Container, Mapping
+from collections.abc import Callable, Container, Iterable, Mapping
 from dataclasses import dataclass, field
 from importlib import import_module
 from typing import Any, NamedTuple
@@ -13,6 +13,7 @@ from simulator.engine.keyword_aliases import with_aliases
 from simulator.engine.measure import Measure
 from simulator.engine.custom.hot_reload import target_registry
 from simulator.engine.preset import Preset
+from simulator.engine.suspect import Suspect
 
 _systems: dict[str, "System"] = {}
 _modules: dict[str, str] = {}
@@ -60,6 +61,7 @@ class System:
     service_time_ms: service_time_ms(config, inputs) -> the mean time of a request in the idle system, for systems under load.
     is_baseline: is_baseline(config) -> whether the setup is an ideal that nobody can deploy. It is shown as a bound, and never wins.
     findings: what the report of a run says about this system in particular (engine/findings.py).
+    suspects: suspects(config) -> the mechanisms that may cause a problem, each with the change to try (engine/suspect.py).
     default_axes: an option with many choices -> the names of those that are tried first, where to try all takes long. With
               `experiment_metrics`: an option's path -> the values that the form of an Experiment begins with.
 
@@ -165,6 +167,7 @@ class System:
     client_measures: tuple[ClientMeasure, ...] = ()
     service_time_ms: Callable | None = None
     is_baseline: Callable | None = None
+    suspects: Callable[..., Iterable[Suspect]] | None = None
     cache: dict = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __repr__(self) -> str:

@@ -26,6 +26,7 @@ from simulator.standalone.told import told
 
 if TYPE_CHECKING:
     from simulator.python_api.pool import Progress
+    from simulator.reports.causes import Causes
 
 Row = dict[str, object]
 SUMMARY_TABLES = {
@@ -105,6 +106,18 @@ class Run(Outcome):
     def report(self) -> Report:  # type: ignore[override]  # a cached property can be assigned too
         """The verdict with its assumptions, findings and tables."""
         return run_report(self.result)
+
+    @cached_property
+    def causes(self) -> "Causes":
+        """The faults and mechanisms that caused the run's problem. The first use simulates the alternatives."""
+        from simulator.reports.causes import has_problem
+        from simulator.standalone.causes import find_causes
+
+        facts = self.scenario.document.facts
+        if facts.kernel == "actors" and facts.check_nodes and not facts.compiled and has_problem(self.result):
+            self._again(lambda playing: Table.from_rows([play.finish(playing)]))  # a custom system's code may have changed since
+        with user_errors():
+            return find_causes(self.result, self.seed, self.scenario.inputs.replayed)
 
     @cached_property
     def metrics(self) -> Table:

@@ -96,7 +96,10 @@ WORKLOAD = ("write", "read", "append", "create", "delete", "send", "request", "p
 
 @dataclass(frozen=True, slots=True)
 class Fault:
-    """An action, or several of one kind at one time. until_ns: when its effect ended, if it did."""
+    """An action, or several of one kind at one time. until_ns: when its effect ended, if it did.
+
+    begun_by, ended_by: the indices of its actions, and of those that ended it, in Result.actions.
+    """
 
     action: Action
     kind: str
@@ -106,6 +109,8 @@ class Fault:
     until_ns: int | None = None
     has_known_end: bool = True
     count: int = 1
+    begun_by: tuple[int, ...] = ()
+    ended_by: tuple[int, ...] = ()
 
     @property
     def name(self) -> Phrase:
@@ -142,15 +147,15 @@ def faults_of(result: Result) -> list[Fault]:
     """What was done to the system, in order of time."""
     specs = {spec.kind: spec for spec in result.document.facts.actions}
     faults: list[Fault] = []
-    for given in result.actions:
+    for place, given in enumerate(result.actions):
         spec = specs.get(given.kind)
         action = replace(given, params={param.name: param.default for param in spec.params} | given.params) if spec else given
         fault = Fault(action, _kind(action), (action.target,), spec.title if spec else action.kind, given in result.journal)
         ended = [index for index, earlier in enumerate(faults) if _ends(fault, earlier)]
         for index in ended:
-            faults[index] = replace(faults[index], until_ns=action.at_ns)
+            faults[index] = replace(faults[index], until_ns=action.at_ns, ended_by=(place,))
         if (fault.by_user or fault.kind not in WORKLOAD) and not _only_repairs(fault, bool(ended)):
-            faults.append(fault)
+            faults.append(replace(fault, begun_by=(place,)))
     ordered = sorted(
         (_as_it_happened(fault, result) for fault in faults), key=lambda fault: (fault.action.at_ns, fault.kind, fault.until_ns or 0)
     )
@@ -249,4 +254,7 @@ def _has_nemesis(result: Result) -> bool:
 
 def _merged(group: list[Fault]) -> Fault:
     targets = tuple(dict.fromkeys(fault.action.target for fault in group))
-    return replace(group[0], targets=targets, by_user=any(fault.by_user for fault in group), count=len(group))
+    begun_by = tuple(place for fault in group for place in fault.begun_by)
+    ended_by = tuple(place for fault in group for place in fault.ended_by)
+    by_user = any(fault.by_user for fault in group)
+    return replace(group[0], targets=targets, by_user=by_user, count=len(group), begun_by=begun_by, ended_by=ended_by)

@@ -10,7 +10,9 @@ from simulator.terminal.screen import Screen
 from simulator.terminal.simulation_text import Summary
 
 if TYPE_CHECKING:
+    from simulator.reports.causes import Causes
     from simulator.reports.model import Report
+    from simulator.reports.result import Result
     from simulator.standalone.advice.simulation_advice import Advice
     from simulator.standalone.inputs.simulation_inputs import Inputs
 
@@ -25,6 +27,7 @@ class Finished(NamedTuple):
     advice: "Advice"
     report: "Report"
     history: list[dict[str, object]]
+    result: "Result | None" = None
 
 
 def run(inputs: "Inputs", progress: Progress) -> Finished:
@@ -42,7 +45,17 @@ def run(inputs: "Inputs", progress: Progress) -> Finished:
     summary |= {"recording": read_as(inputs.log, inputs.document)} if inputs.log else {}
     advice = advice_for(inputs, playing)
     result = Result(inputs.document, summary | advice.document(False), playing.timeline(), inputs.journal, advice.warnings)
-    return Finished(inputs, summary | corrected_sentences(result), advice, run_report(result), playing.told if inputs.programs else [])
+    history = playing.told if inputs.programs else []
+    return Finished(inputs, summary | corrected_sentences(result), advice, run_report(result), history, result)
+
+
+def run_alternatives(finished: Finished, progress: Progress) -> "Causes":
+    """The causes of the run's problem."""
+    from simulator.standalone.causes import find_causes
+
+    assert finished.result
+    progress.step("Simulating alternatives")
+    return find_causes(finished.result, finished.inputs.seed, finished.inputs.replayed)
 
 
 def report_text(screen: Screen, options: Mapping[str, object], finished: Finished) -> str:

@@ -14,7 +14,10 @@ class Worker:
         self.connection.receive(json.dumps(message | {"language": self.language}))
 
     def ask(self, method, path, body=None, status=200):
+        earlier = len(self.replies)
         self.send(id=1, method=method, path=f"/api/{path}", body=body)
+        while not any(head["is"] == "response" for head, _content in self.replies[earlier:]):  # some are computed in steps
+            self.connection.step()
         head, content = self.replies.pop()
         assert head["status"] == status, content
         return json.loads(content) if head["type"] == "application/json" else content

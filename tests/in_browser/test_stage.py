@@ -74,3 +74,13 @@ def test_a_fault_hits_every_lane_of_a_comparison(reader):
 def test_a_damaged_link_says_so(reader, fragment):
     reader.goto(f"run.html{fragment}")
     expect(reader.get_by_role("alert")).to_contain_text("incomplete or damaged")
+
+
+def test_a_cause_opens_its_comparison(reader):
+    journal = [{"at_ns": 1_000_000_000, "kind": "crash", "target": f"server-{number}"} for number in range(3)]
+    run = Worker().ask("POST", "runs/", {"scenario": "raft-first-election", "journal": journal})["id"]
+    reader.goto(f"run.html?tab=results#run={run}")
+    cause = Worker().ask("GET", f"runs/{run}/causes/")["causes"][0]
+    expect(reader.locator(".causes")).to_contain_text(cause["sentence"])
+    reader.get_by_role("button", name=f"Compare: {cause['title']}").click()
+    expect(reader.locator(".causes h3")).to_contain_text("Original setup")

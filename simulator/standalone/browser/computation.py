@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from time import monotonic
+from typing import TYPE_CHECKING
 
 from simulator.engine.runtime.garbage import rare_collections
 from simulator.scenarios import play
@@ -21,6 +22,9 @@ from simulator.standalone.stage.run_reports import TIMELINE
 from simulator.standalone.stage.summary import has_history, stage_summary
 from simulator.standalone.told import kept
 
+if TYPE_CHECKING:
+    from simulator.reports.causes import Causes
+
 STEP_S = 0.02
 """A step ends with the first sample after this time."""
 MIN_AHEAD = 15
@@ -36,12 +40,16 @@ Steps = Iterator[tuple[int, bytes] | None]
 
 @dataclass(slots=True)
 class LinkedRun:
-    """The run of a link, or one of its lanes. history: the clients' operations once it is done, if a checker applies."""
+    """The run of a link, or one of its lanes. history: the clients' operations once it is done, if a checker applies.
+
+    causes: those of its problem, once a page has asked for them.
+    """
 
     link: Link
     inputs: Inputs
     data: RunData
     history: list[JsonObject] | None = None
+    causes: "Causes | None" = None
 
     def prepare(self) -> play.Playing:
         """A new execution, at its beginning."""

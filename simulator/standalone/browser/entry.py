@@ -8,12 +8,14 @@
 """
 
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Generator
+from time import monotonic
 
+from simulator.engine.runtime.garbage import rare_collections
 from simulator.reports.language import ENGLISH, gettext, override
 from simulator.standalone.browser import routes
 from simulator.standalone.browser.calls import Download
-from simulator.standalone.browser.computation import LinkedRun
+from simulator.standalone.browser.computation import STEP_S, LinkedRun
 from simulator.standalone.browser.failures import as_mistake
 from simulator.standalone.browser.laboratory import Laboratory
 from simulator.standalone.browser.stage_page import HOLDER
@@ -31,6 +33,8 @@ class Connection:
     def __init__(self, post: Post) -> None:
         self._post = post
         self._language = ENGLISH
+        self._slow: dict[int, Generator[None, None, object]] = {}
+        """The responses that are computed in steps, by the id of their request."""
         self.laboratory = Laboratory(self._send_segment, self._send_run)
 
     def receive(self, text: str) -> None:
@@ -48,14 +52,42 @@ class Connection:
     def step(self) -> bool:
         """Compute a little, and return whether there is more to do."""
         with override(self._language):
-            return self.laboratory.step()
+            if self.laboratory.step():
+                return True
+            if self._slow:
+                self._advance(next(iter(self._slow)))
+            return bool(self._slow)
 
     def _respond(self, number: int, method: str, path: str, body: JsonObject) -> None:
         try:
-            status, download = 200, _as_download(routes.answer(self.laboratory, method, path, body))
+            answer = routes.answer(self.laboratory, method, path, body)
+            if isinstance(answer, Generator):
+                self._slow[number] = answer
+                return
+            download = _as_download(answer)
         except Exception as error:
-            mistake = as_mistake(error)
-            status, download = mistake.status, _as_download({"error": mistake.say(gettext), "field": mistake.field})
+            self._send_error(number, error)
+        else:
+            self._send_response(number, 200, download)
+
+    def _advance(self, number: int) -> None:
+        steps, deadline = self._slow[number], monotonic() + STEP_S
+        try:
+            with rare_collections():
+                while monotonic() < deadline:
+                    next(steps)
+            return
+        except StopIteration as finished:
+            self._send_response(number, 200, _as_download(finished.value))
+        except Exception as error:
+            self._send_error(number, error)
+        del self._slow[number]
+
+    def _send_error(self, number: int, error: Exception) -> None:
+        mistake = as_mistake(error)
+        self._send_response(number, mistake.status, _as_download({"error": mistake.say(gettext), "field": mistake.field}))
+
+    def _send_response(self, number: int, status: int, download: Download) -> None:
         self._send({"is": "response", "id": number, "status": status, "type": download.media_type}, download.content)
 
     def _watch(self, run_id: str, first: int, need: int) -> None:

@@ -18,6 +18,7 @@ from simulator.engine import ENGINE_VERSION
 from simulator.engine.words import N_
 from simulator.scenarios.checked import MAX_BYTES, loaded
 from simulator.scenarios.content import Part, ScheduledAction
+from simulator.scenarios.document import MAX_ACTIONS as MAX_SCHEDULED
 from simulator.scenarios.document import MAX_SEED, ScenarioDocument, bare, parse
 from simulator.scenarios.files import builtin_files
 from simulator.scenarios.library import builtin_scenario
@@ -41,10 +42,11 @@ TOO_LONG = N_("This run is too large for a link: the limit is {most:,} character
 
 
 class LinkedLane(Part):
-    """A lane of a comparison, with its changes to the scenario's config."""
+    """A lane of a comparison, with its changes to the scenario's config. `actions`, if given, replace the scenario's."""
 
     title: str = Field(min_length=1, max_length=100)
     changes: Changes = Field(default_factory=list)
+    actions: list[ScheduledAction] | None = Field(default=None, max_length=MAX_SCHEDULED, fail_fast=True)
 
 
 class Link(Part):
@@ -85,7 +87,8 @@ class Link(Part):
         whole = base if base and not self.changes else parsed(applied(base.document() if base else {}, self.changes))
         if lane is None or self.lanes is None:
             return whole
-        return parsed(bare(whole.document()) | {"config": applied(whole.config, self.lanes[lane].changes)})
+        own = self.lanes[lane].model_dump(mode="json", include={"actions"}, exclude_none=True)
+        return parsed(bare(whole.document()) | own | {"config": applied(whole.config, self.lanes[lane].changes)})
 
     def _attempted(self, key: str) -> ScenarioDocument:
         from simulator.scenarios.challenges import library, rules  # most links need neither
@@ -115,8 +118,11 @@ class Link(Part):
 
     def with_lanes(self, lanes: Sequence[tuple[str, ScenarioDocument]]) -> Self:
         """A comparison of these titles and setups."""
-        config = self.document().config
-        return self.but(lanes=[LinkedLane(title=title, changes=changes_between(config, setup.config)) for title, setup in lanes])
+        whole, linked = self.document(), []
+        for title, setup in lanes:
+            actions = None if setup.actions == whole.actions else setup.actions
+            linked.append(LinkedLane(title=title, changes=changes_between(whole.config, setup.config), actions=actions))
+        return self.but(lanes=linked)
 
     def encoded(self) -> str:
         """The text that `decoded` reads. Raises Mistake if it is too long."""

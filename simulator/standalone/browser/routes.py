@@ -20,6 +20,8 @@ ROUTES = {
     "POST runs/*/branch/": "run_routes.branch",
     "POST runs/*/cancel/": "run_routes.cancel",
     "GET runs/*/report/": "result_routes.report",
+    "GET runs/*/causes/": "cause_routes.causes",
+    "POST runs/*/causes/compare/": "cause_routes.compare",
     "GET runs/*/verdicts/": "result_routes.verdicts",
     "GET runs/*/why/": "result_routes.why",
     "GET runs/*/requests.csv": "export_routes.requests_csv",
@@ -45,12 +47,13 @@ ROUTES = {
     "POST comparisons/*/branch/": "run_routes.branch",
     "POST comparisons/*/lanes/": "run_routes.change_lanes",
     "GET comparisons/*/report/": "result_routes.report",
+    "GET comparisons/*/causes/": "cause_routes.causes",
 }
 """Paths are below /api/. A server has no `stages`, because it puts that data into the page."""
 
 
 def answer(laboratory: Laboratory, method: str, url: str, body: JsonObject) -> object:
-    """JSON or a Download, in the active language. Raises Mistake, also for whatever only a server does."""
+    """JSON, a Download or a generator that returns JSON, in the active language. Raises Mistake, also for what only a server does."""
     path, _mark, query = url.removeprefix("/api/").partition("?")
     noun, _slash, rest = path.partition("/")
     key, _slash, rest = rest.partition("/")

@@ -22,6 +22,7 @@ from simulator.systems.architecture.invariants import INVARIANTS
 from simulator.systems.architecture.messages import Answer, Call
 from simulator.systems.architecture.presets import PRESETS
 from simulator.systems.architecture.story import STORY
+from simulator.systems.architecture.suspects import list_suspects
 from simulator.systems.architecture.translation.attacks import THREAT_METRICS
 
 if TYPE_CHECKING:
@@ -96,6 +97,7 @@ ARCHITECTURE = System(
     status=(),
     committed=(),
     client_measures=CLIENT_MEASURES,
+    suspects=list_suspects,
     service_time_ms=service_time_ms,
     measures=(
         *MEASURES,

@@ -23,6 +23,7 @@ from simulator.systems.federated_learning.messages import MESSAGES
 from simulator.systems.federated_learning.properties import PROPERTIES
 from simulator.systems.federated_learning.server import Server
 from simulator.systems.federated_learning.story import STORY
+from simulator.systems.federated_learning.suspects import list_suspects
 
 _UP = ("up",)
 _NOT_UP = N_("{target} is {state} and cannot perform this action.")
@@ -152,6 +153,7 @@ ACTIONS = (
     gauges=GAUGES,
     metrics=metrics,
     client_measures=CLIENT_MEASURES,
+    suspects=list_suspects,
     measures=MEASURES,
     experiment_metrics=EXPERIMENT_METRICS,
     default_axes={

@@ -23,6 +23,7 @@ from simulator.systems.load_balancer.config.presets import PRESETS
 from simulator.systems.load_balancer.costs import costs
 from simulator.systems.load_balancer.findings import FINDINGS
 from simulator.systems.load_balancer.measures import MEASURES
+from simulator.systems.load_balancer.suspects import list_suspects
 
 PRELOAD = (f"{__name__}.simulation",)
 """The browser's worker imports these while the reader is still choosing an action."""
@@ -74,6 +75,7 @@ def settles(config: Config) -> bool:
            "arrivals.growth", "arrivals.clients"),
     measures=MEASURES,
     client_measures=UNDER_LOAD,
+    suspects=list_suspects,
     service_time_ms=service_time_ms,
     is_baseline=is_baseline,
     default_axes={"strategy": ("round_robin", "power_of_two", "least_connections")},

@@ -32,6 +32,7 @@ from simulator.systems.map_reduce.measures import GAUGES, MEASURES, job_output, 
 from simulator.systems.map_reduce.messages import MESSAGES
 from simulator.systems.map_reduce.properties import PROPERTIES
 from simulator.systems.map_reduce.story import STORY
+from simulator.systems.map_reduce.suspects import list_suspects
 from simulator.systems.map_reduce.worker import Worker
 
 _UP = ("up",)
@@ -163,6 +164,7 @@ def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
     metrics=metrics,
     output=job_output,
     client_measures=CLIENT_MEASURES,
+    suspects=list_suspects,
     measures=MEASURES,
     experiment_metrics=("job_s", "map_s", "copies", "again", "copied_mb"),
     default_axes={"backups.on": (False, True), "slow_workers": (0, 1, 2)},

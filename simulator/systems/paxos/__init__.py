@@ -21,6 +21,7 @@ from simulator.systems.paxos.properties import PROPERTIES
 from simulator.systems.paxos.roles import (
     Accept, Accepted, Acceptor, Ask, Chosen, Learner, Preempted, Prepare, Promise, Proposer, Server, Urge)
 from simulator.systems.paxos.story import STORY
+from simulator.systems.paxos.suspects import list_suspects
 
 PROPOSE = ActionSpec(
     "propose", N_("Propose a value"), "proposer|server", states=("up",), otherwise=N_("{target} is {state} and cannot receive requests."),
@@ -94,6 +95,7 @@ def _highest(world) -> int:
     },
     metrics=metrics,
     client_measures=CLIENT_MEASURES,
+    suspects=list_suspects,
     measures=(Measure("metrics.chosen_ms", better=-1), Measure("metrics.values"), Measure("metrics.learned", better=1),
               Measure("metrics.numbers", better=-1, grows=True)),
     check_nodes=False, plain_values=True,

@@ -29,6 +29,7 @@ from simulator.systems.raft.messages import MESSAGES
 from simulator.systems.raft.properties import PROPERTIES
 from simulator.systems.raft.server import Server
 from simulator.systems.raft.story import STORY
+from simulator.systems.raft.suspects import list_suspects
 
 _UP = ("up",)
 _NOT_UP = N_("{target} is {state} and cannot perform this action.")
@@ -143,6 +144,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     },
     metrics=_metrics,
     client_measures=CLIENT_MEASURES,
+    suspects=list_suspects,
     measures=(Measure("metrics.committed", better=1, grows=True), Measure("metrics.elections", better=-1, grows=True),
               Measure("metrics.contested", better=-1, grows=True), Measure("metrics.leaders", grows=True)),
     joins={"server": Server},

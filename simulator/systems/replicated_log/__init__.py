@@ -33,6 +33,7 @@ from simulator.systems.replicated_log.messages import MESSAGES
 from simulator.systems.replicated_log.properties import PROPERTIES
 from simulator.systems.replicated_log.resumption import resume_all
 from simulator.systems.replicated_log.story import STORY
+from simulator.systems.replicated_log.suspects import list_suspects
 
 
 @actors(
@@ -143,6 +144,7 @@ from simulator.systems.replicated_log.story import STORY
     gauges=GAUGES,
     metrics=metrics,
     client_measures=CLIENT_MEASURES,
+    suspects=list_suspects,
     measures=MEASURES,
     joins={"producer": Producer, "consumer": Consumer},
     performs=PERFORMS,

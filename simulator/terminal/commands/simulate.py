@@ -1,6 +1,8 @@
 """Runs one scenario, and prints a report for a terminal, `key: value` lines for a pipe, or JSON."""
 
-from argparse import ArgumentParser
+from argparse import ArgumentParser, BooleanOptionalAction
+from collections.abc import Iterator
+from contextlib import contextmanager
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -16,7 +18,7 @@ from simulator.terminal.browser import add_open, save, show
 from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.errors import reported_errors
 from simulator.terminal.process import INPUT_OPTIONS
-from simulator.terminal.simulate_report import Finished, report_text, run
+from simulator.terminal.simulate_report import Finished, report_text, run, run_alternatives
 
 if TYPE_CHECKING:
     from simulator.standalone.inputs.simulation_inputs import Inputs
@@ -75,6 +77,11 @@ class Command(TerminalCommand):
         parser.add_argument("--objective", metavar="SLO", help=(f'override the SLO of the scenario, e.g. "{EXAMPLE}"'.replace("%", "%%")))
         add_systems(parser)
         parser.add_argument("--json", action="store_true", help="print the full summary and the report as JSON")
+        parser.add_argument(
+            "--causes",
+            action=BooleanOptionalAction,
+            help="if the run has a problem, find its causes by simulating alternatives (default: only on a terminal, without --json)",
+        )
         add_open(parser, "the run")
         add_output(parser, "save the run as one HTML file that plays offline")
         parser.add_argument(
@@ -93,19 +100,35 @@ class Command(TerminalCommand):
                 check_name(str(options["scenario"]))
             with reported_errors(self), compile_on_demand():
                 use_systems(systems, self.stderr)
-                try:
+                with self._shortening_tracebacks():
                     finished, text = self._simulate()
-                except (Mistake, InputError, OSError, CommandError):
-                    raise  # each becomes one sentence
-                except Exception as error:
-                    self._shorten_traceback(error)
-                    raise
         self.stdout.write(text)
         page = cache(lambda: _stage(finished, self._engine))
         if output:
             save(self, page, output)
         if options["open"]:
             show(self, page, finished.inputs.document.system)
+        if self.screen.is_terminal and not options["json"] and options.get("causes") is not False and finished.report.severity.is_problem:
+            self._write_causes(finished)
+
+    def _write_causes(self, finished: Finished) -> None:
+        from simulator.terminal.causes_text import causes_page
+
+        self.stdout.stream.flush()
+        with self.start(), reported_errors(self), self._shortening_tracebacks():
+            causes = run_alternatives(finished, self.progress)
+        if causes.lane is not None:
+            self.stdout.write(causes_page(self.screen, causes).lstrip("\n"))
+
+    @contextmanager
+    def _shortening_tracebacks(self) -> Iterator[None]:
+        try:
+            yield
+        except (Mistake, InputError, OSError, CommandError):
+            raise  # each becomes one sentence
+        except Exception as error:
+            self._shorten_traceback(error)
+            raise
 
     def _simulate(self) -> tuple[Finished, str]:
         from simulator.standalone.inputs.simulation_inputs import Options, read_inputs
@@ -113,11 +136,18 @@ class Command(TerminalCommand):
         inputs = read_inputs(Options(**{name: self.options[name] for name in ("scenario", "seed", *INPUT_OPTIONS)}))  # type: ignore[arg-type]
         self._engine = self._engine_for(inputs) if self.options["interactive"] else None
         finished = run(inputs, self.progress)
-        if self.options["json"]:
-            return finished, simulation_text.as_json(inputs, finished.summary, finished.advice, finished.report)
-        if self.screen.is_terminal:
+        if self.screen.is_terminal and not self.options["json"]:
             return finished, report_text(self.screen, self.options, finished)
-        return finished, simulation_text.as_lines(finished.summary, finished.advice, finished.report)
+        causes = run_alternatives(finished, self.progress) if self.options.get("causes") else None
+        if self.options["json"]:
+            summary = finished.summary | ({"causes": causes.document(str)} if causes else {})
+            return finished, simulation_text.as_json(inputs, summary, finished.advice, finished.report)
+        text = simulation_text.as_lines(finished.summary, finished.advice, finished.report)
+        if causes:
+            from simulator.terminal.causes_text import causes_lines
+
+            text = "\n".join([text, *causes_lines(causes)])
+        return finished, text
 
     def _engine_for(self, inputs: "Inputs") -> dict[str, bytes]:
         from simulator.python_api.errors import DistvizError

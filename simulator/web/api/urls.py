@@ -9,7 +9,7 @@ from simulator.web.experiments import api as experiments, exports_api as experim
 from simulator.web.histories import api as histories
 from simulator.web.hunts import api as hunts
 from simulator.web.recordings import api as recordings, proxy_api
-from simulator.web.runs import api as runs, comparisons_api as comparisons, exports_api as exports, reports_api as reports
+from simulator.web.runs import api as runs, causes_api as causes, comparisons_api as comparisons, exports_api as exports, reports_api as reports
 from simulator.web.sharing import api as sharing
 from simulator.web.workbench import api as workbench
 
@@ -34,6 +34,8 @@ urlpatterns = [
     path("runs/<uuid:id>/segments/<int:number>/", runs.OneSegment.as_view(), name="api-segment"),
     path("runs/<uuid:id>/segments/<int:number>/ahead/", workbench.SegmentAhead.as_view()),
     path("runs/<uuid:id>/report/", reports.RunReport.as_view()),
+    path("runs/<uuid:id>/causes/", causes.RunCauses.as_view()),
+    path("runs/<uuid:id>/causes/compare/", causes.CompareCause.as_view()),
     path("runs/<uuid:id>/summary/", runs.Summary.as_view()),
     path("runs/<uuid:id>/requests.csv", exports.RequestsCSV.as_view()),
     path("runs/<uuid:id>/requests.json", exports.RequestsJSON.as_view()),
@@ -53,6 +55,7 @@ urlpatterns = [
     path("comparisons/<uuid:id>/", comparisons.OneComparison.as_view()),
     path("comparisons/<uuid:id>/branch/", comparisons.Branch.as_view()),
     path("comparisons/<uuid:id>/report/", reports.ComparisonReport.as_view()),
+    path("comparisons/<uuid:id>/causes/", causes.ComparisonCauses.as_view()),
     path("comparisons/<uuid:id>/lanes/", comparisons.Lanes.as_view()),
     path("comparisons/<uuid:id>/file.html", sharing.ComparisonFile.as_view(), name="api-comparison-file"),
     path("hunts/", hunts.Hunts.as_view()),

@@ -11,6 +11,7 @@ import { ReadingNote } from "../recordings/reading_note.js";
 import { pageOf } from "../sharing/link.js";
 import { pagesOf } from "../stage/commands.js";
 import { isGoing } from "../stage/run_progress.js";
+import { CausesCard, mayHaveCauses } from "./causes.js";
 import { Changed } from "./changed.js";
 import { Engines } from "./engine_versions.js";
 import { ExportFiles } from "./export_files.js";
@@ -38,13 +39,15 @@ export function Results({ desk }) {
     return step && { title: step.title, run: () => step.run(desk) };
   };
   const names = lanesOfReport({ lanes: lanes.map(({ title }) => title) }, colours);
+  const causes = state.report && mayHaveCauses(desk, state.report)
+    && html`<${CausesCard} key=${source.comparison ?? source.run} desk=${desk} source=${source} names=${names} />`;
   return html`<section class="results" aria-label=${t("Results")}>
     ${desk.workbench?.hasErrors && html`<p class="note warning">${t("Your last edit is not running. These results are from the diagram before it.")}</p>`}
     ${[...new Set(lanes.map(({ run }) => stoppedText(run)))].map((text) => text && html`<p key=${text} class="note warning">${text}</p>`)}
     ${lanes.some(({ run }) => isGoing(run) || !(run.summary || stoppedText(run))) && html`<p class="note" role="status">${t("Results appear when the run has finished.")}</p>`}
     <${Missing} ...${state} />
     ${state.report && html`<${Report} report=${withoutOwnTables(state.report, desk)} colours=${colours} show=${(finding) => show(desk, finding)} linkOf=${linkOf}
-      next=${needsSeeds && repeats} beside=${!needsSeeds && repeats} changeLimit=${pagesOf(desk).configure?.href} />`}
+      next=${html`${needsSeeds && repeats}${causes}`} beside=${!needsSeeds && repeats} changeLimit=${pagesOf(desk).configure?.href} />`}
     ${!state.loading && lanes.every(({ run }) => run.summary) && html`<${AllLanes} desk=${desk} lane=${lane} />`}
     ${!state.loading && lanes.length > 1 && html`<div class="results-lanes" role="group" aria-label=${t("Lane details")}><h2>${t("Lane details")}</h2>
       ${lanes.map((one, index) => html`<button type="button" class="button" key=${one.run.id} aria-pressed=${one === lane} onClick=${() => choose(index)}>
