@@ -207,9 +207,10 @@ def _overload(result: Result, queue: Queue, backlogs: list[Backlog]) -> Fact:
     cause, resource = backlog.get("cause", (queue["name"], "cores" if "sent" in result.summary else "slow"))
     is_paused = queue.get("pauses") or any(action.kind == "pause" and action.at_ns <= backlog["peak_ns"] for action in result.actions)
     if any(0 <= until_ns - down_ns <= result.window_ns for down_ns, _up_ns in _outages(result, queue)):
-        template, cause = N_("a backlog built up at {place} at {start} and was still there when it crashed, by {end}"), _place(queue)
+        template, cause = N_("a backlog at {place} lasted from {start} until it crashed, by {end}"), _place(queue)
     elif resource in STALLS or (is_paused and "cause" not in backlog):
-        template, cause = N_("a backlog built up at {place} at {start} and lasted until {end}"), _place(queue)
+        template, cause = N_("a backlog built up at {place} at {start} and lasted until {end}"), queue["name"]
+        template = template if cause else N_("a backlog built up at {start} and lasted until {end}")
     else:
         template = N_("{place} was overloaded from {start} to {end}") if cause else N_("the system was overloaded from {start} to {end}")
     is_serious = failed_during(result, from_ns, until_ns) >= max(SERIOUS_REQUESTS * result.totals.sent, result.totals.failed / 2)
@@ -242,6 +243,7 @@ def _still_queued(result: Result, queue: Queue, backlog: Backlog | None) -> Fact
         course = Phrase(template, peak=number(peak), **interval(backlog["from_ns"], backlog["peak_ns"]))
     is_draining = 2 * length < peak
     still, fewer = N_("{held} still queued at {place} when the run ended"), N_("{claim}, down from {peak}")
+    still = still if queue["name"] else N_("{held} still queued when the run ended")
     claim = Phrase(still, held=_held(queue, length, True), place=_place(queue))
     return Fact(
         "backlog",

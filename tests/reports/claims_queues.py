@@ -85,10 +85,10 @@ def final_length(reading: Reading, count: int) -> None:
     require(count == reading.levels.final, f"{reading.levels.final} were queued at {reading.place}")
 
 
-@claim(f"{{N}} {ITEMS} (?:was|were) still queued at {{TEXT}} when the run ended(?:, down from {{N}})?")
-def still_queued(reading: Reading, count: int, place: str, earlier: int | None) -> None:
+@claim(f"{{N}} {ITEMS} (?:was|were) still queued(?: at {{TEXT}})? when the run ended(?:, down from {{N}})?")
+def still_queued(reading: Reading, count: int, place: str | None, earlier: int | None) -> None:
     """The last sample, and an earlier one that no later one exceeds."""
-    queue = _queue(reading, place)
+    queue = _queue(reading, place or EVERYWHERE)
     final_length(reading, count)
     peaks = np.maximum.accumulate(queue.last[::-1])
     require(earlier is None or (count < earlier and earlier in peaks), f"it came down from {np.unique(peaks)}")
@@ -109,14 +109,14 @@ def backlog_began_earlier(reading: Reading, start: Shown) -> None:
     require(start.low < first_ns, f"the first action was at {seconds(first_ns)}")
 
 
-@claim("{TEXT} was overloaded from {T} to {T}", "a backlog built up at {TEXT} at {T} and lasted until {T}")
-def overloaded(reading: Reading, place: str, start: Shown, stop: Shown) -> None:
+@claim("{TEXT} was overloaded from {T} to {T}", "a backlog built up(?: at {TEXT})? at {T} and lasted until {T}")
+def overloaded(reading: Reading, place: str | None, start: Shown, stop: Shown) -> None:
     """There was a backlog in that time."""
-    _queue(reading, place)
+    _queue(reading, place or EVERYWHERE)
     _require_backlog(reading, start, stop)
 
 
-@claim("a backlog built up at {TEXT} at {T} and was still there when it crashed, by {T}")
+@claim("a backlog at {TEXT} lasted from {T} until it crashed, by {T}")
 def backlog_until_crash(reading: Reading, place: str, start: Shown, stop: Shown) -> None:
     """One of its instances went down in the last window of the backlog."""
     overloaded(reading, place, start, stop)

@@ -27,7 +27,7 @@ RUNS = {
         "641 requests were still queued at the load balancer and its servers when the run ended, down from 5,000",
         "At 10 s, 641 requests were queued at server-9",
         "server-0 was overloaded from 10 s to 20 s",
-        "A backlog built up at server-0 at 10 s and was still there when it crashed, by 20 s",
+        "A backlog at server-0 lasted from 10 s until it crashed, by 20 s",
         "The run ended with 5,000 requests left unanswered",
         "5,000 of the 6,000 requests pending at the end had waited far too long",
         "None was sent after 30 s, so the run does not show whether service resumed",

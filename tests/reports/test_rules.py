@@ -112,7 +112,7 @@ def test_a_crash_does_not_pass_for_the_end_of_a_message_backlog():
     branch = record(library.builtin()["architecture-hidden-outage"], 1, actions)
     report = run_report(branch.result())
     told = " ".join(f"{finding.title} {finding.detail}" for finding in report.findings)
-    assert "was still there when it crashed" in told and "began at 45" not in told and not false_claims(report, [Trace(branch)])
+    assert "until it crashed" in told and "began at 45" not in told and not false_claims(report, [Trace(branch)])
 
 
 @pytest.mark.proof
