@@ -49,7 +49,7 @@ def client_facts(result: Result) -> Iterator[Fact]:
     yield from (_outage(result, stall, () if is_longest_over else passed) for stall in stalls if not stall["ended"])
     longest = [_outage(result, passed[0], passed[1:], is_down)] if is_longest_over else []
     failures = [_crash_losses(result, failed) or _failures(result, failed, is_down)] if failed else []
-    is_mostly_then = longest and (is_down or 2 * passed[0]["failed"] >= failed)
+    is_mostly_then = longest and (is_down or 2 * sum(stall["failed"] for stall in passed) >= failed)
     yield from [*longest, *failures] if is_mostly_then else [*failures, *longest]
     if not is_down:
         yield from _hanging(result)

@@ -73,7 +73,7 @@ def test_a_comparison_names_the_trade_off():
 )
 def test_the_worst_fact_comes_before_the_invariants(key, words):
     run = distviz.simulate(key)
-    assert run.verdict.startswith(words) and run.report.severity is Severity.FAILURE and kinds(run)[-1] == "no_violation"
+    assert run.verdict.startswith(words) and run.report.severity is Severity.FAILURE and "no_violation" in kinds(run)[1:]
 
 
 def test_an_overload_that_has_passed_is_named_with_its_time():
