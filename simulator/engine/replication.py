@@ -11,7 +11,7 @@ class Order:
 
     warm_ns: requests sent before it do not count. actions: engine Actions in order of time. inputs: recordings by key.
     beat: called now and then; it may raise to end the replication. objective: what its clients are promised, or None.
-    levels_only: nobody looks at anything but the levels, so nothing else need be measured.
+    levels_only: nobody looks at anything but the levels, so nothing else need be measured. late_ns: the age at which an open request is overdue.
     """
 
     duration_ns: int
@@ -22,6 +22,7 @@ class Order:
     beat: Callable[[], None] = lambda: None
     objective: Any = None
     levels_only: bool = False
+    late_ns: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,6 +34,7 @@ class Replication:
                second), offered_per_s, utilisation, server_hours, worst_ns and worst_in_system (when, after the warm-up,
                most requests were in the system, and how many), unanswered (that failed, or that hang at the end). Where there
                is an objective: asked (requests of which one knows whether they were in time), timely (those that were).
+               Where the Order has late_ns: overdue (open requests that are older than that at the end).
     outcomes:  how requests failed -> how many.
     extras:    what else this system measures: name -> number.
     stable:    the judge's verdict; template and values are its sentence.

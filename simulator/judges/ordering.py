@@ -19,6 +19,8 @@ from typing import NamedTuple
 
 MARGIN = 0.1
 """A difference matters if it exceeds this fraction of the smaller value."""
+MAX_RIVALS = 50
+"""An experiment may have a thousand setups. Only this many, those with the best values, are related to each other."""
 
 
 class Verdict(StrEnum):
@@ -97,16 +99,18 @@ def rank(measures: Sequence[Scores], setups: Sequence[int]) -> Standing:
     Setups with equal values keep their order.
     """
     exact = [scores._replace(noise=lambda _first, _second: 0.0) for scores in measures]
-    superiors = {setup: {other for other in setups if relate(exact, other, setup).verdict is Verdict.BETTER} for setup in setups}
     by_tier = sorted(measures, key=lambda scores: scores.tier)
 
     def list_costs(setup: int) -> list[float]:
         return [inf if (value := scores.values[setup]) is None else -scores.better * value for scores in by_tier]
 
-    remaining, order = sorted(setups, key=list_costs), []
+    by_values = sorted(setups, key=list_costs)
+    remaining, order = by_values[:MAX_RIVALS], []
+    superiors = {setup: {other for other in remaining if relate(exact, other, setup).verdict is Verdict.BETTER} for setup in remaining}
     while remaining:
         order.append(min(remaining, key=lambda setup: len(superiors[setup].intersection(remaining))))
         remaining.remove(order[-1])
+    order += by_values[MAX_RIVALS:]
     leader, *others = order
     return Standing(order, {other: relate(measures, leader, other) for other in others})
 

@@ -9,6 +9,7 @@ from simulator.moved import forward
 from simulator.python_api.experiment_summary import Summary
 from simulator.python_api.tables import Table
 from simulator.reports import model
+from simulator.reports.experiment_standings import FAILED_OR_LATE
 from simulator.reports.experiment_tables import BRIEF, FURTHER_ESTIMATES, MAIN_ESTIMATES, brief
 from simulator.scenarios.experiments.results import LatencyPoint, MetricPoint, PairedDifference, Position
 from simulator.standalone.experiment_report.labels import shown_in
@@ -46,7 +47,7 @@ def quantities(summary: Summary, cells: Table) -> dict[str, Quantity]:
             metric["key"]: Quantity(f"metrics.{metric['key']}", metric["title"], *shown_in(metric["unit"])) for metric in summary["metrics"]
         }
     known = {}
-    for of in (*BRIEF, *MAIN_ESTIMATES, *FURTHER_ESTIMATES):
+    for of in (*BRIEF, *MAIN_ESTIMATES, *FURTHER_ESTIMATES, FAILED_OR_LATE):
         name = f"{of.key.partition('.')[2]}_ms" if of.unit == "ms" else of.key
         known[name] = Quantity(name, of.title, *(("requests/s", 1) if of.unit == "1/s" else shown_in(of.unit)))
     return known | {name: Quantity(name, name) for name in cells.columns if f"{name}_half" in cells.columns and name not in known}

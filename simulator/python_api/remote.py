@@ -17,6 +17,7 @@ from simulator.python_api.pool import Progress
 from simulator.python_api.remote_client import CONNECT_S, Client, ServerError
 from simulator.python_api.remote_recordings import upload_recordings
 from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.experiments.late_requests import without_late_limit
 from simulator.scenarios.recordings.recording import Recording
 from simulator.standalone.experiments.tables import CELL_FIELDS
 
@@ -49,7 +50,11 @@ def remote_experiment(
     """Fill a new experiment with the cells that the server computes, and return the URL of its page there."""
     document = parse(experiment.document)
     # `config` overrides the resampling that the server would otherwise turn on.
-    body = {"document": experiment.document, **({"config": document.config} if document.replays() else {}), **experiment.plan}
+    body = {
+        "document": experiment.document,
+        **({"config": document.config} if document.replays() else {}),
+        **without_late_limit(experiment.plan),
+    }
     if sizing := experiment.plan["sizing"]:
         body["sizing"] = {name: value for name, value in sizing.items() if value is not None}
     with Client(server, token) as client:

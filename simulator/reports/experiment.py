@@ -2,77 +2,91 @@
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from functools import reduce
-from typing import cast
 
 from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.reports import assumptions
 from simulator.reports.experiment_grid import Claim, Grid
-from simulator.reports.experiment_latency import MEASURES, latency_claims
-from simulator.reports.experiment_metrics import metric_claims
+from simulator.reports.experiment_latency import latency_claims
+from simulator.reports.experiment_metrics import describe_mean, metric_claims
+from simulator.reports.experiment_ranking import claims_by, ranking_claims
 from simulator.reports.experiment_sizing import lost_servers, sizing_claims
+from simulator.reports.experiment_standings import Criterion, Line, list_criteria, list_metrics, rank_lines
 from simulator.reports.experiment_tables import experiment_tables
 from simulator.reports.headline import headline
 from simulator.reports.limits import has_unknown_limits
-from simulator.reports.model import Report, Severity, worst_first
+from simulator.reports.model import Report, Severity, Value, worst_first
 from simulator.reports.result import Result
 from simulator.reports.sentences import Statement, counted, joined, listed, quoted
-from simulator.reports.units import number, time
+from simulator.reports.units import duration, number, time
+from simulator.scenarios.experiments.findings import RANKED
 from simulator.scenarios.mistake import Phrase
 
-RANKING = N_(
-    "Latencies are compared only between configurations that are stable and within the error limit. "
-    "The percentiles given are pooled over all seeds; significance is tested on each seed's own."
-)
+LATE = N_("A request counts as late after {time}, which an SLO can change.")
+LATE_BY_SLO = N_("A request counts as late after {time}, as in the SLO.")
 PRELIMINARY = N_("Preliminary results: the confidence intervals narrow as more seeds finish.")
 
 
 def experiment_report(grid: Grid, warnings: Sequence[str] = ()) -> Report:
     """The verdict so far. A problem that some configuration is free of makes it a warning, unless it is a violation."""
-    claims, (general, faults), tables = _claims(grid), _assumptions(grid), tuple(experiment_tables(grid))
-    findings = worst_first(claim.finding() for claim in claims if claim.kind)
+    lines, (general, faults) = rank_lines(grid), _assumptions(grid)
+    claims, tables = _claims(grid, lines), tuple(experiment_tables(grid, lines))
+    findings = worst_first(claim.finding() for claim in claims)
     has_sound_cell = any(cell.severity is Severity.OK for row in tables[0].rows for cell in row.cells)
     is_partial = int(findings[0].evidence.get("configurations") or len(grid.cells)) < len(grid.cells)
+    severity = Severity.OK if findings[0].severity is Severity.NOTE else findings[0].severity
     return Report(
         "experiment",
-        Severity.WARNING if findings[0].severity is Severity.FAILURE and is_partial and has_sound_cell else findings[0].severity,
-        _headline(general, claims, next(iter(_metrics(grid)), "")),
+        Severity.WARNING if severity is Severity.FAILURE and is_partial and has_sound_cell else severity,
+        headline(general, _leading(claims)),
         _basis(grid),
         tuple(assumptions.all_assumptions(general, faults)),
         findings,
         tables,
         (*warnings, *([Phrase(PRELIMINARY)] if grid.unfinished and grid.answer else [])),
         outcome=findings[0].kind,
+        late_ms=grid.plan.get("late_ms"),
     )
 
 
 def headlines(grid: Grid) -> dict[str, str]:
-    """The headline of a grid as it would be for each metric. That of the report is the first."""
-    (general, _faults), claims = _assumptions(grid), _claims(grid)
-    return {metric: _headline(general, claims, metric) for metric in _metrics(grid)}
+    """The headline of a grid as it would be if one metric decided, for each metric."""
+    (general, _faults), lines = _assumptions(grid), rank_lines(grid, 1)
+    claims = _claims(grid, lines)
+    declared = {criterion.key: criterion for criterion in list_criteria(grid)}
+
+    def list_claims(metric: Criterion) -> Sequence[str]:
+        if claims[0].severity is Severity.VIOLATION or not (lines or grid.of_metrics):
+            return _leading(claims)
+        is_ranked = lines and metric.measure.better
+        return claims_by(grid, lines[0], declared.get(metric.key, metric)) if is_ranked else [describe_mean(grid, metric)]
+
+    metrics = list_metrics(grid) if grid.of_metrics else (declared[key] for key in RANKED if key in declared)
+    return {metric.key: headline(general, list_claims(metric)) for metric in metrics}
 
 
-def _metrics(grid: Grid) -> Sequence[str]:
-    return cast(list[str], (grid.answer or {}).get("measures", [])) if grid.of_metrics else [*MEASURES]
+def _leading(claims: Sequence[Claim]) -> list[str]:
+    """The alternatives for the headline."""
+    claim = min(claims, key=lambda claim: (not claim.leads, claim.kind == "no_violation"))
+    return [claim.text, *claim.shorter]
 
 
-def _headline(general: Sequence[str], claims: Sequence[Claim], metric: str) -> str:
-    leading = [claim.text for claim in claims if claim.leads and claim.metric in ("", metric)] or [claims[0].text]
-    return headline(general, [reduce(lambda first, second: Phrase(N_("{first}; {second}"), first=first, second=second), leading)])
-
-
-def _claims(grid: Grid) -> list[Claim]:
-    """In the order of the headline. There is at least one that is not a note."""
+def _claims(grid: Grid, lines: Sequence[Line]) -> list[Claim]:
+    """There is at least one. Any violation is the first."""
+    claims = list(_invariants(grid, lines))
     if grid.answer is None:
         waiting = N_("the result is shown once every configuration has run with two seeds")
         ended = N_("the experiment ended before every configuration had run with two seeds")
-        return [*_invariants(grid), Claim("undecided", Severity.UNDECIDED, Phrase(waiting if grid.unfinished else ended))]
-    target = grid.plan["sizing"]
-    return [*_invariants(grid), *(sizing_claims(grid, target) if target else (metric_claims if grid.of_metrics else latency_claims)(grid))]
+        return [*claims, Claim("undecided", Severity.UNDECIDED, Phrase(waiting if grid.unfinished else ended))]
+    if target := grid.plan["sizing"]:
+        return [*claims, *sizing_claims(grid, target)]
+    facts = list(metric_claims(grid, bool(lines)) if grid.of_metrics else latency_claims(grid))
+    has_values = bool(lines) and any(value is not None for scores in lines[0].contest.scores[1:] for value in scores.values)
+    return [*claims, *(ranking_claims(grid, lines) if has_values else ()), *facts]
 
 
-def _invariants(grid: Grid) -> Iterator[Claim]:
+def _invariants(grid: Grid, lines: Sequence[Line]) -> Iterator[Claim]:
+    """A violation is the headline. Where it tells the compared values apart, the ranking says so."""
     cells = [cell for cell in grid.cells if cell.metrics.get("broken")]
     if cells:
         statements = {check.key: check.sentence for check in grid.document.facts.properties}
@@ -84,10 +98,12 @@ def _invariants(grid: Grid) -> Iterator[Claim]:
             total=number(total),
             invariants=listed(quoted(Statement(statements.get(key, key))) for key, _count in keys.most_common()),
         )
-        text = Phrase(N_("an invariant was violated {where}"), where=grid.where(cells))
-        yield Claim("violation", Severity.VIOLATION, text, detail=detail, evidence={"configurations": len(cells), "replications": broken})
+        text, brief = (Phrase(N_("an invariant was violated {where}"), where=grid.where(cells, named)) for named in (True, False))
+        is_ranked = bool(lines) and len({bool(setup.invariant) for setup in lines[0].contest.setups}) > 1 and not lines[0].contest.baselines
+        evidence: dict[str, Value] = {"configurations": len(cells), "replications": broken}
+        yield Claim("violation", Severity.VIOLATION, text, not is_ranked, [brief], detail, evidence)
     elif grid.of_metrics and grid.answer:
-        yield Claim("no_violation", Severity.OK, Phrase(N_("no invariant was violated")), leads=False)
+        yield Claim("no_violation", Severity.OK, Phrase(N_("no invariant was violated")))
 
 
 def _assumptions(grid: Grid) -> tuple[list[str], list[assumptions.Fault]]:
@@ -112,4 +128,6 @@ def _basis(grid: Grid) -> str:
     warm_up_s = 0 if grid.of_metrics else grid.plan.get("warm_up_s", 0)
     warm_up = Phrase(N_("That includes a warm-up of {time}, which is not measured."), time=time(warm_up_s * S)) if warm_up_s else ""
     pilots = Phrase(N_("Pilot runs and warm-ups are not counted.")) if warm_up_s is None else ""
-    return joined(ran, warm_up, pilots, Phrase(RANKING) if not grid.of_metrics and (grid.answer or {}).get("points") else "")
+    late_ms = grid.plan.get("late_ms")
+    late = Phrase(LATE_BY_SLO if grid.slo and grid.slo.below_ms else LATE, time=duration(late_ms)) if late_ms else ""
+    return joined(ran, warm_up, pilots, late)

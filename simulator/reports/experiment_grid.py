@@ -41,16 +41,13 @@ class Configuration(NamedTuple):
 
 @dataclass(frozen=True)
 class Claim:
-    """A finding as a clause. leads: it belongs in the headline. metric: only in the headline about this metric, if one is given.
-
-    One without a kind is only for the headline about its metric.
-    """
+    """A finding as a clause. The first that `leads` is the headline. shorter: other wordings, in case `text` is too long for that."""
 
     kind: str
     severity: Severity
     text: str
-    leads: bool = True
-    metric: str = ""
+    leads: bool = False
+    shorter: Sequence[str] = ()
     detail: str = ""
     evidence: Mapping[str, Value] = field(default_factory=dict)
 
@@ -85,6 +82,11 @@ class Grid:
         """The results of a sizing."""
         return cast(list[Size], (self.answer or {}).get("sizes", []))
 
+    @property
+    def compared_axis(self) -> int:
+        """The axis whose values are ranked. Only for a grid whose answer has points."""
+        return cast(int, (self.answer or {})["compared"])
+
     def name(self, axis: int, index: int) -> Phrase:
         """A value of an axis, as it can be understood without the axis' title."""
         path, value = self.plan["axes"][axis]["path"], self.plan["axes"][axis]["values"][index]
@@ -100,14 +102,14 @@ class Grid:
 
     def compared(self, *indices: int) -> str:
         """Some values of the compared axis."""
-        return self.names(cast(int, (self.answer or {})["compared"]), indices)
+        return self.names(self.compared_axis, indices)
 
     def place(self, at: Sequence[int | None]) -> str:
         """A position, without the axes whose index is None or that have only one value."""
         axes = self.plan["axes"]
         return dotted([self.name(axis, index) for axis, index in enumerate(at) if index is not None and axes[axis]["values"][1:]])
 
-    def where(self, cells: Sequence[Configuration]) -> Phrase:
+    def where(self, cells: Sequence[Configuration], named: bool = True) -> Phrase:
         """Such as "in 2 of 6 configurations (900 requests/s)". Cells that are all combinations of some values are named by those."""
         if len(cells) == len(self.cells):
             return Phrase(N_("in every configuration"))
@@ -117,7 +119,7 @@ class Grid:
             names = dotted([self.names(axis, values[axis]) for axis in some])
         else:
             names = "" if cells[2:] else listed(self.place(cell.at) for cell in cells)
-        template = N_("in {count} of {all} configurations ({names})") if names else N_("in {count} of {all} configurations")
+        template = N_("in {count} of {all} configurations ({names})") if names and named else N_("in {count} of {all} configurations")
         return Phrase(template, count=number(len(cells)), all=number(len(self.cells)), names=names)
 
 
@@ -135,9 +137,3 @@ def dotted(names: Sequence[str]) -> str:
 def at_place(place: str, claim: str) -> str:
     """`claim` for one point of the grid."""
     return Phrase(N_("for {place}, {claim}"), place=place, claim=claim) if place else claim
-
-
-def trade_off(first: str, metric: str, second: str, other: str) -> Phrase:
-    """Two configurations that each beat the other."""
-    template = N_("there is a trade-off: {first} is significantly better in {metric}, and {second} in {other}")
-    return Phrase(template, first=first, metric=metric, second=second, other=other)

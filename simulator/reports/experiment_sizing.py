@@ -28,11 +28,11 @@ def sizing_claims(grid: Grid, target: SizingTarget) -> Iterator[Claim]:
     found = [size for size in grid.sizes if size["servers"] is not None]
     best = (max if target.get("largest") else min)(found, key=lambda size: size["servers"] or 0, default=None)
     severity, text = _overall(grid, target, best)
-    yield Claim("sizing", severity, text, evidence={"servers": best["servers"] if best else None})
+    yield Claim("sizing", severity, text, leads=True, evidence={"servers": best["servers"] if best else None})
     for size in grid.sizes:
         if size["over"] and (grid.sizes[1:] or best):  # otherwise it repeats the overall result
             text = at_place(grid.place(size["at"]), _result(target, size))
-            yield Claim("size", Severity.NOTE, text, leads=False, detail=_notes(size), evidence={"servers": size["servers"]})
+            yield Claim("size", Severity.NOTE, text, detail=_notes(size), evidence={"servers": size["servers"]})
 
 
 def size_sentence(target: SizingTarget, size: Size) -> str:

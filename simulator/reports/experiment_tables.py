@@ -6,11 +6,13 @@ from itertools import islice
 from typing import cast
 
 from simulator.engine.words import N_
+from simulator.judges.ordering import Verdict
 from simulator.reports import columns
 from simulator.reports.columns import column
 from simulator.reports.experiment_grid import Configuration, Grid, dotted
 from simulator.reports.experiment_latency import state_of
-from simulator.reports.experiment_metrics import metrics_of
+from simulator.reports.experiment_ranking import RANKS, rank_of
+from simulator.reports.experiment_standings import ERRORS, FAILED_OR_LATE, PAIRED, Line, list_metrics
 from simulator.reports.model import Cell, Column, Row, Severity, Table
 from simulator.reports.sentences import joined
 from simulator.reports.units import UNKNOWN, estimate, number
@@ -27,7 +29,6 @@ MAX_LIVE_ROWS = 100
 """A larger table has no rows until the experiment is over, because a page asks for it every second."""
 
 GOODPUT = column("goodput_per_s", N_("Goodput"), "1/s", 1)
-ERRORS = column("failure_share", N_("Error rate"), "share", -1)
 TIMELY = columns.SLO[1]
 MAIN_ESTIMATES = (
     *(columns.LATENCIES[name] for name in LATENCIES),
@@ -39,7 +40,8 @@ MAIN_ESTIMATES = (
 FURTHER_ESTIMATES = (columns.THROUGHPUT, column("offered_per_s", N_("Offered load"), "1/s"))
 BRIEF = (columns.P99, columns.LATENCIES["mean"], GOODPUT, ERRORS)
 """The estimates of a latency experiment. A key is the dotted path of the estimate in the JSON of a cell."""
-PAIRED = {"mean_ms": columns.LATENCIES["mean"], "p99_ms": columns.P99, "failure_share": ERRORS}
+BRIEF_WITH_LATE = (FAILED_OR_LATE, columns.P99, columns.LATENCIES["mean"], ERRORS)
+RANK = column("rank", N_("Rank"), "text")
 RESULT = column("result", N_("Result"), "text")
 COST = column("cost", N_("Server-hours per million responses"), "", -1)
 SEEDS, NUMBER = column("done", N_("Seeds")), column("number", N_("Number"))
@@ -65,41 +67,57 @@ PER_SEED = N_(
 NOT_POOLED = N_("For a percentile these are means of each seed's own percentile, so they differ from the pooled percentiles above.")
 
 
-def experiment_tables(grid: Grid) -> Iterator[Table]:
-    """The configurations, and those of the other tables that have rows."""
-    metrics = metrics_of(grid) if grid.of_metrics else []
-    own = {metric["key"]: column(f"metrics.{metric['key']}", metric["title"], metric["unit"], metric["better"]) for metric in metrics}
-    yield _configurations(grid, own if grid.of_metrics else None)
-    yield from (table for table in (_differences(grid, own or PAIRED), _loads(grid)) if table.rows)
+def experiment_tables(grid: Grid, lines: Sequence[Line] = ()) -> Iterator[Table]:
+    """The configurations, in the order of `lines` if there are any, and those of the other tables that have rows."""
+    own = {metric.key: metric.column for metric in list_metrics(grid)} if grid.of_metrics else None
+    yield _configurations(grid, own, lines)
+    paired = own or {key: of for key, of in PAIRED.items() if of != FAILED_OR_LATE or "late_ms" in grid.plan}
+    yield from (table for table in (_differences(grid, paired), _loads(grid)) if table.rows)
 
 
 def brief(table: Table) -> Table:
-    """The configurations with their result and four main estimates, for a narrow screen."""
+    """The configurations with their rank, their result and four main estimates, for a narrow screen."""
     keys = [of.key for of in table.columns]
     labels = keys.index(RESULT.key)
-    main = [keys.index(of.key) for of in BRIEF] if ERRORS in table.columns else range(labels + 1, table.main)[: len(BRIEF)]
-    shown = [*range(labels), *main, labels]
+    estimates = BRIEF_WITH_LATE if FAILED_OR_LATE.key in keys else BRIEF
+    main = [keys.index(of.key) for of in estimates] if ERRORS in table.columns else range(labels + 1, table.main)[: len(BRIEF)]
+    shown = [*range(labels), *main, *([keys.index(RANK.key)] if RANK.key in keys else []), labels]
     rows = tuple(Row(row.name, tuple(replace(row.cells[index], best=False) for index in shown)) for row in table.rows)
     return replace(table, columns=tuple(table.columns[index] for index in shown), rows=rows, main=0)
 
 
-def _configurations(grid: Grid, own: Mapping[str, Column] | None) -> Table:
+def _configurations(grid: Grid, own: Mapping[str, Column] | None, lines: Sequence[Line]) -> Table:
     """A row's name is its value on the first axis, and the columns before RESULT have those on the others."""
-    main = [*own.values()] if own is not None else [*([TIMELY] if grid.slo else []), *MAIN_ESTIMATES, COST]
+    shares = [*([FAILED_OR_LATE] if "late_ms" in grid.plan else []), *([TIMELY] if grid.slo else [])]
+    main = [*own.values()] if own is not None else [*shares, *MAIN_ESTIMATES, COST]
     figures = [*main, *(FURTHER_ESTIMATES if own is None else ())]
     head, *titles = _titles(grid)
     labels = [Column(f"axis.{index}", title, "text") for index, title in enumerate(titles, 1)]
-    best, rows = set(_best(grid, own)), []
     is_shown = not grid.unfinished or len(grid.cells) <= MAX_LIVE_ROWS
-    for cell in sorted(grid.cells, key=lambda cell: (cell.at, cell.servers or 0)) if is_shown else ():
+    rows = []
+    for cell, rank, best in _list_in_order(grid, lines) if is_shown else ():
         name, *texts = _labels(grid, cell)
         found, done = _estimates(grid, cell), cell.latency.get("done", 0)
-        values = (_figure(of, found.get(of.key), done if own else 0, (cell.number, of.key) in best) for of in figures)
+        values = (_figure(of, found.get(of.key), done if own else 0, of.key in best) for of in figures)
+        ranks = [Cell(rank, Phrase(RANKS[rank]))] if lines else []
         counts = (Cell(count, number(count)) for count in (done, cell.number))
-        rows.append(Row(name, (*(Cell(text, text) for text in texts), _result(grid, cell), *values, *counts)))
+        rows.append(Row(name, (*(Cell(text, text) for text in texts), _result(grid, cell), *values, *ranks, *counts)))
     title, note = Phrase(N_("Configurations")), Phrase(POOLED if own is None else MEANS)
-    shown = (*labels, RESULT, *figures, SEEDS, NUMBER)
+    shown = (*labels, RESULT, *figures, *([RANK] if lines else []), SEEDS, NUMBER)
     return Table("configurations", title, shown, tuple(rows), head, note, main=len(labels) + 1 + len(main))
+
+
+def _list_in_order(grid: Grid, lines: Sequence[Line]) -> Iterator[tuple[Configuration, str, list[str]]]:
+    """(cell, its key in RANKS, the keys of the columns in which it wins), best first at each point."""
+    if not lines:
+        yield from ((cell, "", []) for cell in sorted(grid.cells, key=lambda cell: (cell.at, cell.servers or 0)))
+    for line in lines:
+        conclusion, deciding = line.contest.conclusion, [criterion.column.key for criterion in line.deciding]
+        for setup in line.order:
+            wins = deciding if setup in conclusion.winners and conclusion.evidence else []
+            if wins and conclusion.verdict is Verdict.TRADE_OFF:  # each side wins one
+                wins = [deciding[conclusion.winners.index(setup)]]
+            yield line.cells[setup], rank_of(line.contest, setup), wins
 
 
 def _titles(grid: Grid) -> list[str]:
@@ -159,18 +177,6 @@ def _result(grid: Grid, cell: Configuration) -> Cell:
 
 def _points(grid: Grid) -> Sequence[LatencyPoint | MetricPoint]:
     return cast(Sequence[LatencyPoint | MetricPoint], (grid.answer or {}).get("points", ()))
-
-
-def _best(grid: Grid, own: Mapping[str, Column] | None) -> Iterator[tuple[int, str]]:
-    """(cell, column key) of the values that are significantly better than another of their point, and not behind any."""
-    for point in _points(grid):
-        if own is None:
-            bests = cast(LatencyPoint, point)["bests"] if cast(LatencyPoint, point)["served"][1:] else {}
-            yield from ((point["cells"][index], PAIRED[name].key) for name, index in bests.items() if index is not None)
-            continue
-        for key, rank in cast(MetricPoint, point)["ranks"].items():
-            if own[key].better and rank["behind"]:
-                yield from ((point["cells"][index], own[key].key) for index in rank["best"])
 
 
 def _differences(grid: Grid, paired: Mapping[str, Column]) -> Table:

@@ -213,7 +213,7 @@ def _combine(measure: ClientMeasure, results: Sequence[Result], readings: Sequen
 
     column = _column(measure, results)
     if not measure.phrase:
-        measure = _with_plain_phrase(measure, column)
+        measure = with_plain_phrase(measure, column)
     return tabulate(measure, column, [reading.value for reading in readings], noise)
 
 
@@ -225,7 +225,7 @@ def _column(measure: ClientMeasure, results: Sequence[Result]) -> Column:
     return latency or Column(measure.at, Phrase(measure.title or measure.at), measure.unit, measure.better)
 
 
-def _with_plain_phrase(measure: ClientMeasure, column: Column) -> ClientMeasure:
+def with_plain_phrase(measure: ClientMeasure, column: Column) -> ClientMeasure:
     """A custom system's title is not a template, so its braces are escaped."""
     title = column.title.replace("{", "{{").replace("}", "}}")
     return replace(measure, phrase=f"“{title}” {{value}}")

@@ -1,6 +1,7 @@
 """What an Experiment takes for granted, a sentence each, so that whoever reads its table knows what it means."""
 
 from simulator.engine.words import N_
+from simulator.judges.ordering import MARGIN
 from simulator.judges.service import MAX_ERROR_RATE
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.plan import all_pairs, compared_axis, load_axis, needs_pilot, settles
@@ -56,17 +57,17 @@ LOST = N_("{lost} of these servers are down for the whole run: they crash at the
           "as warm-up.")
 SEEDS_SAME = N_("All configurations use the same seeds. Each replication is a complete run, and its metrics are taken at the end.")
 NO_VALUE = N_("The mean of a metric includes only the seeds that produced a value for it. If any seed produced no value, the "
-              "configuration is not ranked on that metric.")
+              "configuration cannot win on that metric.")
 PROMISES = N_("All invariants are checked in every replication. Replications that violate an invariant are counted, and their results "
               "are still included in the means.")
-AMONG_BEST = N_("Configurations are ranked by their means. Going down the ranking, configurations are tied for best until one is "
-                "significantly worse than another configuration.")
+AMONG_BEST = N_("One configuration is better than another if it is clearly ahead in a client measure and behind in none. Clearly means by "
+                "more than {margin} % and more than the 95 % interval of the paired difference.")
 
 
 def metric_assumptions(document: ScenarioDocument, plan: dict) -> list[Phrase]:
     """The assumptions of a metric experiment."""
-    ranked = () if compared_axis(document, plan) is None else (*_pairing(document, plan), AMONG_BEST)
-    return [Phrase(sentence) for sentence in (SEEDS_SAME, INTERVALS, NO_VALUE, PROMISES, *ranked)]
+    ranked = () if compared_axis(document, plan) is None else _pairing(document, plan)
+    return [*map(Phrase, (SEEDS_SAME, INTERVALS, NO_VALUE, PROMISES)), *ranked]
 
 
 def assumptions(document: ScenarioDocument, plan: dict) -> list[Phrase]:
@@ -76,14 +77,15 @@ def assumptions(document: ScenarioDocument, plan: dict) -> list[Phrase]:
     if plan["kind"] == "sizing":
         return said + _sizing(plan)
     if compared_axis(document, plan) is not None:
-        said += map(Phrase, _pairing(document, plan))
+        said += _pairing(document, plan)
     if load_axis(document, plan) is not None:
         said += [Phrase(LARGEST), Phrase(KNEE)]
     return said
 
 
-def _pairing(document: ScenarioDocument, plan: dict) -> tuple[str, ...]:
-    return (PAIRED,) if all_pairs(document, plan) else (PAIRED, LEADERS_ONLY)
+def _pairing(document: ScenarioDocument, plan: dict) -> list[Phrase]:
+    tests = (PAIRED,) if all_pairs(document, plan) else (PAIRED, LEADERS_ONLY)
+    return [Phrase(AMONG_BEST, margin=f"{100 * MARGIN:g}"), *map(Phrase, tests)]
 
 
 def _served(document: ScenarioDocument, plan: dict) -> Phrase:

@@ -5,7 +5,8 @@ FACTS, JSON values: {"done", "unstable": seeds, "stable": true | false | None (n
 "outcomes": {how requests failed: share}, "extras": {name: ESTIMATE}, "requests", "events", "worst": {"seed", "at_ns", "in_system"},
 "answered", "unanswered": requests of all seeds, where there is an objective "within": ESTIMATE of the share that was in time, "asked";
 where there are queues "messages": judges.messages.Queues of all seeds; with a closed loop "users": judges.service.Users of all seeds;
-where an invariant was violated "broken": in how many seeds, "breaches": the same by invariant}
+where an invariant was violated "broken": in how many seeds, "breaches": the same by invariant; where the records have it
+"failed_or_late": ESTIMATE}
 ESTIMATE: {"mean", "half" (95 %, None for fewer than two seeds; prediction_interval.py says of what), "count"}. Records are in the order of their seeds, so the same
 seeds make the same bytes, in whatever order they came.
 
@@ -43,7 +44,7 @@ def facts(records: Sequence[dict], tail: Tail) -> dict:
     sent, over = sum(record["sent"] for record in records), sum(record["ok"] + record["failed"] for record in records)
     outcomes = sorted({name for record in records for name in record["outcomes"]})
     violated = [record["breaches"] for record in records if "breaches" in record]
-    rates = estimates({name: [measure(record, name) for record in records] for name in (*RATES, "within")})
+    rates = estimates({name: [measure(record, name) for record in records] for name in (*RATES, "within", "failed_or_late")})
     return widened({
         "done": len(records), "unstable": len(unstable), "stable": stable,
         "stability": {name: unstable[0][name] for name in ("template", "values")} if unstable and not stable else None,
@@ -53,6 +54,7 @@ def facts(records: Sequence[dict], tail: Tail) -> dict:
         "extras": _extras(records), "requests": sent, "events": sum(record["events"] for record in records), "worst": worst(records),
         "answered": sum(record["ok"] for record in records), "unanswered": sum(_unanswered(record) for record in records),
         "within": rates["within"],
+        **({"failed_or_late": rates["failed_or_late"]} if rates["failed_or_late"] else {}),
         "asked": sum(record.get("asked", 0) for record in records),
         **({"messages": queued} if (queued := messages.total(record.get("messages", {}) for record in records)) else {}),
         **({"users": [*map(sum, zip(*users))]} if (users := [record["users"] for record in records if "users" in record]) else {}),

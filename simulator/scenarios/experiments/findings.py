@@ -2,13 +2,14 @@
 
 from collections.abc import Iterable, Sequence
 
+from simulator.engine.measure import OF_SYSTEM
 from simulator.judges.knee import load
 from simulator.moved import forward
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import verdicts
 from simulator.scenarios.experiments.cell import measure
 from simulator.scenarios.experiments.pairs import PackedColumn, diffs, lines, pairs_of
-from simulator.scenarios.experiments.plan import all_pairs, compared_axis, load_axis
+from simulator.scenarios.experiments.plan import all_pairs, cell_document, compared_axis, load_axis
 from simulator.scenarios.experiments.prediction_interval import widening_of_differences
 from simulator.scenarios.experiments.results import LatencyFacts
 
@@ -21,13 +22,15 @@ STABLE = {(True, True): "both", (True, False): "a", (False, True): "b", (False, 
 
 def answer(document: ScenarioDocument, plan: dict, cells: Iterable[dict]) -> dict:
     """The LatencyAnswer of all Cells in order, each {"facts", "records"} with two seeds or more. It keeps the records of one at a time."""
-    cells, every = [_packed(cell) for cell in cells], all_pairs(document, plan)
+    measures = [*MEASURES, *(["failed_or_late"] if "late_ms" in plan else [])]
+    extras = [measure.at.removeprefix(OF_SYSTEM) for measure in document.facts.client_measures]
+    cells, every = [_packed(cell, measures, extras) for cell in cells], all_pairs(document, plan)
     compared, loads = compared_axis(document, plan), load_axis(document, plan)
     objective = verdicts.objective_of(document, plan)
     able = [verdicts.served(cell["facts"], objective).served for cell in cells]
     met = [verdicts.meets(cell["facts"], objective) for cell in cells] if objective else None
     return {
-        "compared": compared, "measures": list(MEASURES),
+        "compared": compared, "measures": measures, "baselines": [] if compared is None else _baselines(document, plan, compared),
         "points": [] if compared is None else [_point(at, numbers, cells, able, every) for at, numbers in lines(plan, compared)],
         "loads": [] if loads is None else [_load(plan, loads, at, numbers, cells, able, met) for at, numbers in lines(plan, loads)],
         "served": sum(able),
@@ -40,9 +43,21 @@ def ranked(facts: Sequence[LatencyFacts], served: Iterable[int], name: str) -> d
     return dict(sorted(found.items(), key=lambda item: item[1]))
 
 
-def _packed(cell: dict) -> dict:
+def _baselines(document: ScenarioDocument, plan: dict, compared: int) -> list[int]:
+    """The values that make an ideal baseline, tried with the first value of each other axis."""
+    is_baseline = document.facts.is_baseline
+    if is_baseline is None:
+        return []
+    at, _numbers = next(lines(plan, compared))
+    positions = (tuple(index if fixed is None else fixed for fixed in at) for index in range(len(plan["axes"][compared]["values"])))
+    return [position[compared] for position in positions if is_baseline(cell_document(document, plan, position).options)]
+
+
+def _packed(cell: dict, measures: Sequence[str], extras: Sequence[str]) -> dict:
     return {"facts": cell["facts"], "widening": widening_of_differences(cell["records"]),
-            "columns": {name: PackedColumn(_column(cell, name)) for name in MEASURES}}
+            "columns": {name: PackedColumn(_column(cell, name)) for name in measures},
+            "extras": {name: PackedColumn({record["seed"]: record["extras"].get(name, 0) for record in cell["records"]})
+                       for name in extras if name in cell["facts"]["extras"]}}
 
 
 def _point(at: list, numbers: list[int], cells: Sequence[dict], able: Sequence[bool], every: bool) -> dict:
@@ -50,9 +65,13 @@ def _point(at: list, numbers: list[int], cells: Sequence[dict], able: Sequence[b
     served = [place for place, number in enumerate(numbers) if able[number]]
     leaders = [next(iter(ranked([cell["facts"] for cell in here], served, name)), 0) for name in RANKED]
     pairs = pairs_of(len(here), None if every else leaders)
-    found = {name: _differences(here, pairs, name) for name in MEASURES}
-    rows = [{"a": a, "b": b, **{name: found[name][place] for name in MEASURES},
+    found = {name: _differences(here, pairs, name) for name in here[0]["columns"]}
+    rows = [{"a": a, "b": b, **{name: found[name][place] for name in found},
              "stable": STABLE[here[a]["facts"]["stable"], here[b]["facts"]["stable"]]} for place, (a, b) in enumerate(pairs)]
+    for name in dict.fromkeys(name for cell in here for name in cell["extras"]):
+        columns = [cell["extras"][name].unpacked() if name in cell["extras"] else {} for cell in here]
+        for row, difference in zip(rows, diffs(columns, pairs, here[0]["widening"]), strict=True):
+            row.setdefault("extras", {})[name] = difference
     bests = {name: _best(served, here, rows, name) for name in RANKED}
     return {"at": at, "cells": numbers, "served": served, "best": bests["mean_ms"], "bests": bests, "pairs": rows}
 

@@ -27,6 +27,8 @@ def record(document: ScenarioDocument, seed: int, beat: Callable[[], None] = lam
     run.close()
     reported = {metric["key"]: metric for metric in summary["metrics"]}
     better = {measure.at: measure.better for measure in document.facts.measures}
+    deciding = {measure.at: measure.better for measure in document.facts.client_measures}
+    keys = dict.fromkeys([*document.facts.experiment_metrics, *(key for key in reported if OF_SYSTEM + key in deciding)])
     return {
         "seed": seed,
         "events": summary["events"],
@@ -36,9 +38,9 @@ def record(document: ScenarioDocument, seed: int, beat: Callable[[], None] = lam
                 "title": reported[key]["title"],
                 "unit": reported[key]["unit"],
                 "value": _number(reported[key]["value"]),
-                "better": better.get(OF_SYSTEM + key, 0),
+                "better": (deciding | better).get(OF_SYSTEM + key, 0),
             }
-            for key in document.facts.experiment_metrics
+            for key in keys
             if key in reported
         ],
         "breaches": sorted(violation["property"] for violation in summary["breaches"]),

@@ -4,7 +4,8 @@ RECORD: {"seed", "stable", "sent", "ok", "failed", "events", "span_s", "utilisat
 "throughput_per_s", "server_hours", "worst_ns", "worst_in_system", "outcomes", "extras"}, of a stable one "mean_ms" and each
 of PERCENTILES (null where nothing was answered), of an unstable one "template" and "values" of the judge's
 sentence; "unanswered": requests that failed, or that hang at the end; where a limit was asked for, "asked": those of which one
-knows whether they kept it, and "within": the share of these that did, 0 of an unstable one; "breaches": the keys of violated invariants, if any.
+knows whether they kept it, and "within": the share of these that did, 0 of an unstable one; "breaches": the keys of violated invariants, if any;
+"failed_or_late": where the plan has `late_ms`, the share of requests that failed, took longer, or are open and older.
 """
 
 from collections.abc import Callable, Mapping
@@ -46,17 +47,21 @@ def pilot(document: ScenarioDocument, seed: int, inputs: Mapping, beat: Callable
 
 
 def record(document: ScenarioDocument, seed: int, warm_ns: int, inputs: Mapping, limit_ms: float | None = None,
-           beat: Callable[[], None] = lambda: None) -> tuple[dict, Tail]:
+           beat: Callable[[], None] = lambda: None, late_ms: float | None = None) -> tuple[dict, Tail]:
     """(RECORD, latencies) of one seed; the latencies of an unstable one are left out.
 
-    limit_ms: how soon an answer must come, instead of what the document's objective says.
+    limit_ms: how soon an answer must come, instead of what the document's objective says. late_ms: that of the plan.
     """
     objective = document.objective if limit_ms is None else Objective(below_ms=float(limit_ms))
     estimated = fitted_recording(document, inputs) is not None
     document, inputs = drawn(document, inputs, seed)
-    found = replicated(document, seed, warm_ns, SAMPLES, inputs, beat, objective)
+    late_ns = None if late_ms is None else round(late_ms * MS)
+    found = replicated(document, seed, warm_ns, SAMPLES, inputs, beat, objective, late_ns=late_ns)
     tail = Tail(found.latencies, found.shortest, found.longest)
     made = {"seed": seed, "stable": found.stable, **found.scalars, "outcomes": found.outcomes, "extras": found.extras}
+    if late_ns is not None:
+        counted = made["ok"] + made["failed"] + made.pop("overdue", 0)
+        made["failed_or_late"] = (counted - tail.within(late_ns)) / counted if counted else None
     if any(how.get("resampled") for how in document.replays().values()):
         made[RESAMPLED] = True
     if estimated:
@@ -85,10 +90,11 @@ def least_warm_up(document: ScenarioDocument, lost: int = 0) -> int:
 
 
 def replicated(document: ScenarioDocument, seed: int, warm_ns: int, samples: int, inputs: Mapping, beat: Callable[[], None] = lambda: None,
-               objective: Objective | None = None, levels_only: bool = False) -> Replication:
+               objective: Objective | None = None, levels_only: bool = False, late_ns: int | None = None) -> Replication:
     """Run one seed for its numbers only."""
     actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
-    order = Order(document.duration_ns, warm_ns, samples, actions, replayed(document, inputs, seed, actions), beat, objective, levels_only)
+    order = Order(document.duration_ns, warm_ns, samples, actions, replayed(document, inputs, seed, actions), beat, objective, levels_only,
+                  late_ns)
     try:
         return document.facts.replicate(document.options, seed, order)
     except ActionRefused as refused:

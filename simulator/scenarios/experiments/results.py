@@ -35,7 +35,7 @@ class SizingTarget(TypedDict):
 
 
 class Plan(TypedDict):
-    """A validated experiment request, as plan.planned returns it."""
+    """A validated experiment request, as plan.planned returns it. late_ms: see late_requests.py. Older versions stored none."""
 
     kind: Literal["grid", "sizing"]
     axes: list[Axis]
@@ -43,6 +43,7 @@ class Plan(TypedDict):
     first_seed: int
     warm_up_s: float | None
     sizing: SizingTarget | None
+    late_ms: NotRequired[float]
 
 
 class OptionChoice(TypedDict):
@@ -121,6 +122,7 @@ class LatencyFacts(TypedDict):
     unanswered: NotRequired[int]
     asked: NotRequired[int]
     within: NotRequired[Estimate | None]
+    failed_or_late: NotRequired[Estimate]
     messages: NotRequired[dict[str, list[int]]]
     users: NotRequired[list[int]]
     broken: NotRequired[int]
@@ -128,13 +130,18 @@ class LatencyFacts(TypedDict):
 
 
 class LatencyPair(TypedDict):
-    """The differences between the values with indices `a` and `b` on the compared axis. stable: which of the two are."""
+    """The differences between the values with indices `a` and `b` on the compared axis. stable: which of the two are.
+
+    extras: those in the cells' `extras` that are client measures of the system, such as the cost.
+    """
 
     a: int
     b: int
     mean_ms: PairedDifference | None
     p99_ms: PairedDifference | None
     failure_share: PairedDifference | None
+    failed_or_late: NotRequired[PairedDifference | None]
+    extras: NotRequired[dict[str, PairedDifference | None]]
     stable: Literal["both", "a", "b", "neither"]
 
 
@@ -172,9 +179,13 @@ class LoadLimit(TypedDict):
 
 
 class LatencyAnswer(TypedDict):
-    """The result of a grid. compared: the axis whose values are compared. served: the number of cells that serve their load."""
+    """The result of a grid. compared: the axis whose values are compared. served: the number of cells that serve their load.
+
+    baselines: the indices of the compared values that are ideal baselines.
+    """
 
     compared: int | None
+    baselines: NotRequired[list[int]]
     points: list[LatencyPoint]
     loads: list[LoadLimit]
     served: int

@@ -1,6 +1,6 @@
 """The lines to change in a proxy configuration to get the best configurations of an experiment."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import cast
 
 from simulator.importers.deferred import proxies
@@ -18,12 +18,14 @@ MAX_CHOICES, MAX_CANDIDATES = 8, 40
 """How many of an experiment's configurations are offered, and among how many of the best."""
 
 
-def experiment_changes(row: ExperimentData, document: ScenarioDocument, answer: Mapping[str, object] | None) -> list[Choice]:
-    """The best configurations of a finished experiment, best first. Empty without a proxy configuration."""
+def experiment_changes(
+    row: ExperimentData, document: ScenarioDocument, answer: Mapping[str, object] | None, order: Sequence[int] = ()
+) -> list[Choice]:
+    """The best configurations of a finished experiment, best first. order: the cells that its report ranks. Empty without a proxy."""
     if document.proxy is None or row.unfinished or not answer:
         return []
     sizes = answer.get("sizes")
-    ranked = _sized(row, sizes) if isinstance(sizes, list) else _ranked(row, document)
+    ranked = _sized(row, sizes) if isinstance(sizes, list) else _ranked(row, document, order)
     found: list[Choice] = []
     for cell, suitable in ranked[:MAX_CANDIDATES]:
         wanted = cell_document(document, dict(row.plan), tuple(cell.at), cell.servers)
@@ -41,8 +43,8 @@ def _sized(row: ExperimentData, sizes: list[dict[str, object]]) -> list[tuple[Ce
     return [(cell, True) for cell in sorted(cells, key=lambda cell: (sign * (cell.servers or 0), _p99(cell), cell.number))]
 
 
-def _ranked(row: ExperimentData, document: ScenarioDocument) -> list[tuple[CellData, bool]]:
-    """One cell for each configuration of a grid: the highest suitable load first, then the lowest p99."""
+def _ranked(row: ExperimentData, document: ScenarioDocument, order: Sequence[int]) -> list[tuple[CellData, bool]]:
+    """One cell for each configuration of a grid: those in `order`, then the highest suitable load first, then the lowest p99."""
     load, slo = load_axis(document, row.plan), verdicts.objective_of(document, row.plan)
     ranked = []
     for cell in row.read_cells():
@@ -51,7 +53,8 @@ def _ranked(row: ExperimentData, document: ScenarioDocument) -> list[tuple[CellD
         service = verdicts.served(facts, slo)
         suitable = bool(service and service.served and (slo is None or verdicts.meets(facts, slo)))
         level = 0 if load is None else cast(float, row.plan["axes"][load]["values"][cell.at[load]])
-        ranked.append(((not suitable, -level if suitable else level, _p99(cell), cell.number), cell, suitable))
+        place = order.index(cell.number) if cell.number in order else len(order)
+        ranked.append(((place, not suitable, -level if suitable else level, _p99(cell), cell.number), cell, suitable))
     best: dict[tuple[int, ...], tuple[CellData, bool]] = {}
     for _rank, cell, suitable in sorted(ranked, key=lambda entry: entry[0]):
         best.setdefault(tuple(index for axis, index in enumerate(cell.at) if axis != load), (cell, suitable))

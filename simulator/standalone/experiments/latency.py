@@ -25,7 +25,7 @@ from simulator.standalone.experiments.data import CellData, ExperimentData, late
 from simulator.standalone.experiments.proxy_strategies import proxy_axis
 from simulator.standalone.told import told
 
-CELL_FIELDS = (*RATES, "outcomes", "extras", "requests", "worst")
+CELL_FIELDS = (*RATES, "failed_or_late", "outcomes", "extras", "requests", "worst")
 """Statistics that the JSON of a cell contains unchanged."""
 
 REPLICATION_FIELDS = (
@@ -40,6 +40,7 @@ REPLICATION_FIELDS = (
     "server_hours",
     "worst_ns",
     "worst_in_system",
+    "failed_or_late",
 )
 
 NO_FACTS: LatencyFacts = {
@@ -77,7 +78,7 @@ class LatencyExperiment:
         """Measure the time after the cell's warm-up. A sizing's latency threshold replaces that of the scenario's SLO."""
         limit_ms = plan["sizing"]["below_ms"] if plan["sizing"] else None
         assert cell.warm_ns is not None, "the pilot run comes first"
-        return replication.record(document, seed, cell.warm_ns, inputs, limit_ms, beat)
+        return replication.record(document, seed, cell.warm_ns, inputs, limit_ms, beat, plan.get("late_ms"))
 
     def summarise(self, cell: CellData, document: ScenarioDocument, tail: Tail) -> Mapping[str, object]:
         """Rates, stability, and the percentiles of the merged histogram."""
@@ -187,4 +188,6 @@ def _cell_row(cell: CellData, extras: Sequence[str], outcomes: Sequence[str], sl
         columns |= {"objective_met": result and result.met, "within": within and within["mean"], "within_half": within and within["half"]}
     columns |= {f"share_{name}": facts["outcomes"].get(name) for name in outcomes}
     worst = facts.get("worst")
-    return columns | {"worst_seed": worst and worst["seed"], "worst_at_ns": worst and worst["at_ns"]}
+    columns |= {"worst_seed": worst and worst["seed"], "worst_at_ns": worst and worst["at_ns"]}
+    share = facts.get("failed_or_late")
+    return columns | {"failed_or_late": share and share["mean"], "failed_or_late_half": share and share["half"]}

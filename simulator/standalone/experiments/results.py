@@ -9,6 +9,7 @@ from simulator.moved import forward
 from simulator.reports.experiment import experiment_report, headlines
 from simulator.reports.experiment_grid import Configuration, Grid
 from simulator.reports.experiment_sizing import size_sentence
+from simulator.reports.experiment_standings import rank_lines
 from simulator.reports.language import gettext
 from simulator.reports.model import Report
 from simulator.scenarios.document import ScenarioDocument, parse
@@ -75,7 +76,7 @@ def results_json(
         "recording": reading,
         "calibration": calibration_of(row.document),
         "warnings": all_warnings,
-        "changes": experiment_changes(row, document, answer),
+        "changes": experiment_changes(row, document, answer, _list_best_first(grid) if document.proxy else ()),
     }
 
 
@@ -123,6 +124,11 @@ def answer_of(row: ExperimentData) -> Json | None:
     if any([cell.facts is None or cell.facts["done"] in (0, 1) for cell in row.read_cells()]):
         return None
     return dict(kind_of(document).answer(row, document))
+
+
+def _list_best_first(grid: Grid) -> list[int]:
+    """The numbers of the cells that the headline is about."""
+    return [line.cells[setup].number for line in rank_lines(grid, 1) for setup in line.order]
 
 
 def _sizes(row: ExperimentData, document: ScenarioDocument) -> list[Json]:

@@ -3,18 +3,23 @@
 from collections import deque
 from contextlib import nullcontext, suppress
 from dataclasses import dataclass
+from typing import cast
 
 import numpy as np
 
 from simulator.engine.action import ActionRefused
+from simulator.engine.client_measure import UNPROCESSED_MESSAGES
 from simulator.engine.clock import MS, S
+from simulator.engine.measure import OF_SYSTEM
 from simulator.engine.replication import Order, Replication
 from simulator.engine.simulation import Plan
 from simulator.engine.system import System
 from simulator.judges.load import account
+from simulator.judges.messages import Messages, Queues
 from simulator.judges.tail import NOTHING
 from simulator.parts.jit.tables import Floats, Ints
 from simulator.systems.architecture.bottlenecks.usage import busy_ns, function_shares, functions_ns, presence, unready_ns
+from simulator.systems.architecture.comparison import CLIENT_MEASURES
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.invariants import violations
 from simulator.systems.architecture.kernel.enums import FAILURES, OUTCOME_NAMES, Outcome
@@ -22,6 +27,7 @@ from simulator.systems.architecture.kernel.layout import State, nodes_of
 from simulator.systems.architecture.results.summary import cost_per_h, mean_instances
 from simulator.systems.architecture.results.verdicts import Requests, assess, hanging_users, message_results, results_by_type, unanswered
 from simulator.systems.architecture.simulation import Architecture
+from simulator.systems.architecture.translation.attacks import threat_metrics
 
 HOUR_NS = 3600 * S
 
@@ -112,6 +118,8 @@ def _measure(run: Architecture, order: Order, times: Ints, levels: Ints, before:
         "worst_in_system": int(levels[worst]),
         "unanswered": missed,
     }
+    if order.late_ns is not None:
+        scalars["overdue"] = requests.open_longer_than(order.late_ns)
     if violated := violations(run):
         scalars["breaches"] = sorted(violated)
     if messages := message_results(run, assessment):
@@ -130,7 +138,7 @@ def _measure(run: Architecture, order: Order, times: Ints, levels: Ints, before:
     return Replication(
         scalars,
         failures,
-        _extras(run, requests, now, before, utilisations),
+        _extras(run, requests, now, before, utilisations) | _count_harm(run, messages),
         stability.stable,
         stability.template,
         stability.params,
@@ -140,6 +148,17 @@ def _measure(run: Architecture, order: Order, times: Ints, levels: Ints, before:
         times,
         levels,
     )
+
+
+def _count_harm(run: Architecture, queues: Queues) -> dict[str, float]:
+    """The client measures that requests do not show: successful attacks, and messages that were not processed."""
+    defects = {measure.at for measure in CLIENT_MEASURES if measure.noise == "defect"}
+    attacks = threat_metrics(run.config, run.state, run.now_ns / S)
+    counts = {row["key"]: cast(float, row["value"]) for row in attacks if OF_SYSTEM + row["key"] in defects}
+    if queues:
+        messages = [Messages(*row) for row in queues.values()]
+        counts[UNPROCESSED_MESSAGES.at] = sum(queue.failed + (queue.pending if queue.growing else queue.overdue) for queue in messages)
+    return counts
 
 
 def _utilisations(run: Architecture, cores: Floats, functions: Floats, unready: Floats) -> dict[str, float]:

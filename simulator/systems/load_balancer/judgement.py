@@ -98,6 +98,11 @@ def unanswered(run: Judged) -> int:
     return load.unanswered(Requests(run))
 
 
+def overdue(run: Judged, late_ns: int | None) -> int | None:
+    """The number of measured open requests that are older than `late_ns`; None without that limit."""
+    return None if late_ns is None else Requests(run).open_longer_than(late_ns)
+
+
 def served(run: Judged, stability: Stability) -> LoadVerdict:
     """Whether enough of the requests succeeded."""
     requests = Requests(run)

@@ -11,7 +11,7 @@ from simulator.engine.simulation import Plan
 from simulator.judges.tail import NOTHING
 from simulator.systems.load_balancer import graceful_stop, series
 from simulator.systems.load_balancer.config.workload import only_told_apart
-from simulator.systems.load_balancer.judgement import account, tail, unanswered, verdict
+from simulator.systems.load_balancer.judgement import account, overdue, tail, unanswered, verdict
 from simulator.systems.load_balancer.kernel.workspace import release
 from simulator.systems.load_balancer.layout import COUNTED, OK
 from simulator.systems.load_balancer.replication_result import EXTRAS, Measured, replication
@@ -38,7 +38,7 @@ def replicate(config, seed: int, order: Order) -> Replication:
     if order.levels_only:
         found = Replication({}, {}, {}, True, "", {}, NOTHING, 0, 0, stops, levels)
     else:
-        found = _measured(run, stops, levels, before, grace_ns, order.beat)
+        found = _measured(run, stops, levels, before, grace_ns, order)
     release(run.state)
     return found
 
@@ -91,17 +91,18 @@ def _counted(run: LoadBalancer) -> np.ndarray:
     return np.array([run.state.nodes["left"].sum(), *(cells[name] for name in EXTRAS)])
 
 
-def _measured(run: LoadBalancer, times: np.ndarray, levels: np.ndarray, before: np.ndarray, grace_ns: int, beat) -> Replication:
+def _measured(run: LoadBalancer, times: np.ndarray, levels: np.ndarray, before: np.ndarray, grace_ns: int, order: Order) -> Replication:
     run.recorder.touch(run.state, run.now_ns)
     # The beginning counts here: a queue that grows has grown from the first request on, and the longer the look, the surer.
     stability = verdict(run, 0)
     finished, answered, present = int((_counted(run) - before)[0]), int(run.state.outcomes[COUNTED, OK]), present_ns(run)
     busy = utilisation(run, present)
     if grace_ns:
-        graceful_stop.finish_requests(run, grace_ns, beat)
+        graceful_stop.finish_requests(run, grace_ns, order.beat)
     missed, several = unanswered(run), (_counted(run) - before)[1:].tolist()
     found = Measured(
         run.now_ns - run.warm_ns, run.events, sent(run.state) - run.recorder.sent_before, run.state.outcomes[COUNTED].tolist(), finished,
         several if run.state.rules["several"][0] else None, busy, float(present.sum()), missed, tail(run.state),
-        account(run, run.objective, missed) if run.objective else None, int(run.state.outcomes[COUNTED, OK]) - answered)
+        account(run, run.objective, missed) if run.objective else None, int(run.state.outcomes[COUNTED, OK]) - answered,
+        overdue(run, order.late_ns))
     return replication(found, stability, times, levels, int(times.searchsorted(run.warm_ns)))

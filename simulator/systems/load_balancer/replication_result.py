@@ -23,7 +23,7 @@ class Measured:
 
     outcomes: completed requests by outcome. finished: attempts that servers finished. extra_attempts: the EXTRAS, if a request may have
     several attempts. server_ns: total server time. unanswered: requests that failed or are stuck. late: requests in `outcomes` that
-    succeeded during the graceful stop; they are excluded from all rates.
+    succeeded during the graceful stop; they are excluded from all rates. overdue: see Replication.
     """
 
     span_ns: int
@@ -38,6 +38,7 @@ class Measured:
     latencies: Tail
     account: RequestCounts | None
     late: int = 0
+    overdue: int | None = None
 
 
 def replication(measured: Measured, stability: Stability, times: NDArray[np.int64], levels: NDArray[np.int64], warm: int) -> Replication:
@@ -75,6 +76,8 @@ def _scalars(measured: Measured, times: NDArray[np.int64], levels: NDArray[np.in
         "worst_in_system": int(levels[worst]),
         "unanswered": measured.unanswered,
     }
+    if measured.overdue is not None:
+        scalars["overdue"] = measured.overdue
     return scalars | {"asked": measured.account.total, "timely": measured.account.timely} if measured.account else scalars
 
 

@@ -16,7 +16,7 @@ from simulator.judges.tail import NOTHING, Tail
 from simulator.parts.load.histogram import BUCKETS
 from simulator.systems.load_balancer import measurement as index
 from simulator.systems.load_balancer.config import Config
-from simulator.systems.load_balancer.judgement import account, departure_ns, verdict
+from simulator.systems.load_balancer.judgement import account, departure_ns, overdue, verdict
 from simulator.systems.load_balancer.kernel.workspace import release
 from simulator.systems.load_balancer.layout import OK, State
 from simulator.systems.load_balancer.offered import impossible
@@ -95,7 +95,7 @@ def run_replication(series: Series, order: Order) -> Replication:
         series.measure(run.address, run.now_ns, service.HANG_FACTOR, series.thresholds, _buckets, after)
         counts = after.tolist()
         stable = _verdict(series, levels, counts)
-        result = replication(_measured(run, counts, (after - before).tolist()), stable, stops, levels[:, 0], warm)
+        result = replication(_measured(run, counts, (after - before).tolist(), order.late_ns), stable, stops, levels[:, 0], warm)
     release(run.state)
     if run.untouched and not run.state.recorded.size:
         _latest[:] = [series]
@@ -110,7 +110,7 @@ def _verdict(series: Series, levels: NDArray[np.int64], counts: list[int]) -> St
     return verdict(series.run, 0)
 
 
-def _measured(run: LoadBalancer, counts: list[int], since: list[int]) -> Measured:
+def _measured(run: LoadBalancer, counts: list[int], since: list[int], late_ns: int | None) -> Measured:
     """counts: the result of `measure` at the end. since: the same minus its result at the end of the warm-up."""
     outcomes, nodes, span_ns = counts[index.BY_OUTCOME :], run.state.nodes, run.now_ns - run.warm_ns
     latencies = (
@@ -131,4 +131,5 @@ def _measured(run: LoadBalancer, counts: list[int], since: list[int]) -> Measure
         unsuccessful,
         latencies,
         account(run, run.objective, unsuccessful, latencies) if run.objective else None,
+        overdue=overdue(run, late_ns),
     )

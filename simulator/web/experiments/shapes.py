@@ -188,6 +188,7 @@ class CellShape(s.Serializer):
     goodput_per_s = Estimate(allow_null=True, help_text=N_("Successful requests."))
     offered_per_s = Estimate(allow_null=True)
     failure_share = Estimate(allow_null=True)
+    failed_or_late = Estimate(allow_null=True, help_text=N_("Fraction of requests that failed or took longer than the report's `late_ms`."))
     utilisation = Estimate(allow_null=True)
     server_hours = Estimate(allow_null=True, help_text=N_("Per replication, excluding the warm-up."))
     outcomes = s.DictField(child=s.FloatField(), allow_null=True, help_text=N_("Failures by cause, as fractions of all finished requests."))
@@ -218,6 +219,7 @@ class ReplicationShape(SeedLatencies):
     server_hours = s.FloatField()
     worst_ns = s.IntegerField()
     worst_in_system = s.IntegerField()
+    failed_or_late = s.FloatField(allow_null=True)
 
 
 class WholeCell(CellShape):
@@ -242,6 +244,7 @@ class AnswerShape(s.Serializer):
     broken = s.IntegerField(required=False, help_text=N_("Replications that violated an invariant."))
     compared = s.IntegerField(allow_null=True, required=False, help_text=N_("The axis whose values are compared."))
     measures = s.ListField(child=s.CharField(), required=False)
+    baselines = s.ListField(child=s.IntegerField(), required=False, help_text=N_("Indices of the compared values that are ideal baselines."))
     points = either("AnyPoint", PointShape, MetricPoint, many=True, required=False)
     loads = LoadShape(many=True, required=False)
     sizes = SizeShape(many=True, required=False)
