@@ -85,7 +85,7 @@ def rank_line(grid: Grid, point: Point, criteria: Sequence[Criterion]) -> Line:
 
 
 def main_position(grid: Grid) -> list[int | None]:
-    """The point that the headline is about: on each axis that is not compared, the scenario's own value or the nearest."""
+    """The point of the headline: on each axis that is not compared, the scenario's own value or the nearest."""
     compared = (grid.answer or {}).get("compared")
     return [
         None if number == compared else _find_nearest(axis["values"], value_at(grid.document, axis["path"]))

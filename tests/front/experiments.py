@@ -67,7 +67,7 @@ def _with_report(made: dict) -> dict:
     """The report is the real one of these numbers."""
     axes = [{"path": axis["path"], "values": [value["value"] if axis["load"] else value["label"] for value in axis["values"]]} for axis in made["axes"]]
     cells = [Configuration(cell["number"], cell["at"], cell | {"outcomes": {}} if cell["done"] else None, cell["servers"]) for cell in made["cells"]]
-    document, plan = parse({"format": FORMAT, "system": "load_balancer"}), {"axes": axes, "sizing": made["sizing"]}
+    document, plan = parse({"format": FORMAT, "system": "load_balancer"}), {"axes": axes, "seeds": SEEDS, "sizing": made["sizing"]}
     return made | {"report": experiment_report(Grid(document, plan, cells, made["answer"], made["state"] == "running")).document()}
 
 

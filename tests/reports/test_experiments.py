@@ -1,4 +1,4 @@
-"""The report of a latency experiment: the worst fact first, errors apart from overload, trade-offs, and differences that add up."""
+"""The report of a latency experiment: which configuration is best, errors apart from overload, and differences that add up."""
 
 import re
 import subprocess
@@ -40,64 +40,64 @@ def report(cells: list[dict], *axes: dict, **scenario):
     return report_of(document, plan, findings.answer(document, plan, cells), cells)
 
 
+def ranks(found) -> dict[str, str]:
+    """The rank of each row of the configurations, in their order."""
+    table = found.table("configurations")
+    index = [column.key for column in table.columns].index("rank")
+    return {row.name: row.cells[index].value for row in table.rows}
+
+
+def finding(found, kind: str):
+    return next(finding for finding in found.findings if finding.kind == kind)
+
+
 @pytest.mark.parametrize(
-    ("cells", "severity", "headline"),
+    ("cells", "severity", "order"),
     [
-        (
-            [(300,), (200,), (100,)],
-            "ok",
-            "Least connections has the lowest p99 latency (100 ms), significantly below all others (up to 300 ms with Random).",
-        ),
-        (
-            [(300,), (110, 0, 30), (100,)],
-            "ok",
-            "Least connections and Round robin tie for the lowest p99 latency (100 ms to 110 ms), against up to 300 ms with Random.",
-        ),
-        (
-            [(GROWS,), (110, 0, 30), (100,)],
-            "warning",
-            "A queue keeps growing in 1 of 3 configurations (Random); "
-            "there is no significant difference in p99 latency between Least connections (100 ms) and Round robin (110 ms).",
-        ),
-        (
-            [(50, 500), (200,), (100,)],
-            "warning",
-            "The error limit of 0.1 % is exceeded in 1 of 3 configurations (Random); Least connections has the lowest p99 latency "
-            "(100 ms), significantly below all others within the error limit (up to 200 ms with Round robin); "
-            "there is a trade-off: Random is significantly better in p99 latency, and Least connections in error rate.",
-        ),
-        ([(GROWS,)] * 3, "failure", "A queue keeps growing in every configuration."),
-        ([(0, 0)] * 3, "undecided", "There are no requests to measure in every configuration."),
+        ([(300,), (200,), (100,)], "ok", {"Least connections": "best", "Round robin": "worse", "Random": "worse"}),
+        ([(300,), (110, 0, 30), (100,)], "ok", {"Least connections": "leads", "Round robin": "noisy", "Random": "worse"}),
+        ([(GROWS,), (200, 20), (100, 20)], "failure", {"Least connections": "best", "Round robin": "worse", "Random": "worse"}),
+        ([(50, 500), (200,), (100,)], "warning", {"Least connections": "best", "Round robin": "worse", "Random": "worse"}),
+        ([(102,), (101,), (100,)], "ok", {"Least connections": "same", "Round robin": "same", "Random": "same"}),
+        ([(130, 0, 90), (120, 0, 60), (100,)], "undecided", {"Least connections": "noisy", "Round robin": "noisy", "Random": "noisy"}),
     ],
 )
-def test_headline_at_one_load(cells, severity, headline):
+def test_records_of_earlier_releases_are_ranked_by_errors_and_then_latency(cells, severity, order):
     found = report([cell(*row) for row in cells])
-    assert (found.severity, found.headline) == (severity, headline)
+    assert (found.severity, [*ranks(found).items()], found.late_ms) == (severity, [*order.items()], None)
+    assert found.headline.startswith("Least connections") == (order["Least connections"] in ("best", "leads"))
 
 
-@pytest.mark.parametrize(
-    ("cells", "start"),
-    [
-        ([(300,), (400,)] * 3, "The system keeps up with the load up to 120 requests/s (the highest load tested); no configuration has"),
-        (
-            [(GROWS,), (GROWS,), (300,), (GROWS,), (100,), (GROWS,)],
-            "The system keeps up with the load up to 80 requests/s with Round robin and Least connections, but does not keep up even at "
-            "80 requests/s with Random; for 80 requests/s, Least connections has the lowest p99 latency (100 ms)",
-        ),
-        (
-            [(300,), (300, 500), (300,), (300, 500), (100,), (100,)],
-            "The system is stable and within the error limit up to 120 requests/s (the highest load tested) with Least connections, "
-            "but only up to 80 requests/s with Random and Round robin;",
-        ),
-    ],
-)
-def test_headline_of_a_load_sweep(cells, start):
-    assert report([cell(*row) for row in cells], RATES).headline.startswith(start)
+def test_more_seeds_are_suggested_only_against_noise():
+    assert finding(report([cell(130, 0, 90), cell(120, 0, 60), cell(100)]), "undecided").evidence["more_seeds"] == 16
+    assert finding(report([cell(300), cell(200), cell(100)]), "ranking").evidence["more_seeds"] is None
+
+
+@pytest.mark.parametrize(("ms", "severity", "words"), [(GROWS, "failure", "growing"), (0, "undecided", "no requests")])
+def test_no_winner_without_latencies(ms, severity, words):
+    found = report([cell(ms)] * 3)
+    assert found.severity == severity and words in found.findings[0].title and not {"best", "leads"} & {*ranks(found).values()}
+
+
+@pytest.mark.parametrize(("rate", "winner", "place"), [(80, "Least connections", 80), (110, "Random", 120)])
+def test_a_load_sweep_answers_at_the_scenarios_load_or_the_nearest(rate, winner, place):
+    cells = [cell(ms) for ms in (300, 150, 200, GROWS, 100, 400)]
+    found = report(cells, RATES, config={"arrivals": {"law": "poisson", "rate_per_s": rate}})
+    assert found.headline.startswith(f"For {place} requests/s, {winner} ") and found.tables[0].rows[0].name == winner
+    assert f"For {200 - place} requests/s" in finding(found, "ranking").detail
+    assert finding(found, "highest_load").evidence == {"best": 120, "worst": 80}
+
+
+def test_a_load_sweep_of_one_strategy_answers_with_its_highest_load():
+    document = parse({"format": FORMAT, "system": "load_balancer"})
+    plan, cells = {"kind": "grid", "axes": [RATES], "seeds": 4, "sizing": None}, [cell(100), cell(GROWS)]
+    found = report_of(document, plan, findings.answer(document, plan, cells), cells)
+    assert found.headline == "The system keeps up with the load up to 80 requests/s."
 
 
 def test_requests_lost_to_a_crash_are_errors_under_that_assumption_and_no_overload():
     found = report([cell(100, 20), cell(100, 30)] * 3, RATES, actions=[{"at_ns": 2 * 10**9, "kind": "crash", "target": "server-1"}])
-    assert found.headline == "With server-1 down from 2 s, the error limit of 0.1 % is exceeded in every configuration."
+    assert found.findings[0].title == "The error limit of 0.1 % is exceeded in every configuration" and "server-1 down" in found.conditions
     assert "lost in a crash" in found.findings[0].detail and not re.search("keep up|sustain|unstable", str(found.findings + found.tables))
 
 
@@ -105,8 +105,8 @@ def test_a_violation_comes_before_latency():
     broken = cell(100)
     broken["facts"] |= {"broken": 1, "breaches": {"some_invariant": 1}}
     found = report([cell(300), cell(200), broken])
-    assert found.severity == "violation"
-    assert found.headline.startswith("An invariant was violated in 1 of 3 configurations (Least connections); ")
+    assert found.severity == "violation" and found.headline.startswith("Least connections violates ")
+    assert [*ranks(found)] == ["Round robin", "Random", "Least connections"]
 
 
 def test_each_difference_is_that_of_the_means_beside_it():
@@ -119,7 +119,7 @@ def test_each_difference_is_that_of_the_means_beside_it():
     pooled, paired = found.report.tables
     text = paired.rows[0].cells[1].text
     assert text.startswith(f"{estimate(b - a, row['half'], 'ms', signed=True)} ({estimate(a, None, 'ms')} → {estimate(b, None, 'ms')})")
-    assert "is pooled" in pooled.note and "each seed's own percentile" in paired.note and "pooled" in found.report.basis
+    assert "is pooled" in pooled.note and "each seed's own percentile" in paired.note
     page = found.html().replace("&#x27;", "'")
     assert text in page and pooled.note in page and paired.note in page
     assert found.summary["report"] == found.report.document() and found.summary["answer"]["sentence"] == found.verdict in repr(found)

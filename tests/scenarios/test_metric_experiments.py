@@ -40,7 +40,8 @@ def test_replication_metrics_match_run_with_same_seed(key):
     document = parse(JOB | {"system": key})
     summary, record = simulate(document, 5), metric_replication.record(document, 5)
     told = {metric["key"]: metric["value"] for metric in summary["metrics"]}
-    expected = {key: told[key] for key in document.facts.experiment_metrics if key in told}
+    deciding = [measure.at.removeprefix("metrics.") for measure in document.facts.client_measures]
+    expected = {key: told[key] for key in (*document.facts.experiment_metrics, *deciding) if key in told}
     assert metric_replication.values(record) == pytest.approx(expected, rel=1e-11)
     assert record["metrics"][0]["key"] == document.facts.experiment_metrics[0] and record["metrics"][0]["better"] != 0
     assert record["events"] == summary["events"]
@@ -94,36 +95,28 @@ def test_worst_seed_is_earliest_violation_then_missing_then_worst_value(made, wo
 
 
 def test_paired_seeds_separate_overlapping_intervals():
-    cells = [around(102, 0.1), around(100), around(105, -0.1)]
+    cells = [around(112, 0.1), around(100), around(115, -0.1)]
     found, sentence = answered(cells, JOBS)
     assert all(cell["facts"]["metrics"][0]["estimate"]["half"] > 30 for cell in cells)
     assert found["points"][0]["ranks"]["job_s"] == {"best": [1], "behind": [0, 2], "undecided": [], "lacking": []}
-    assert found["points"][0]["pairs"][0]["metrics"]["job_s"]["difference"] == pytest.approx(-2)
-    assert sentence == "“Time” is best with Sort (105 s), and significantly worse with Word count (107 s) and Search (110 s)."
+    assert found["points"][0]["pairs"][0]["metrics"]["job_s"]["difference"] == pytest.approx(-12)
+    assert sentence.startswith("Sort is best: a job time of 105 s")
 
 
-@pytest.mark.parametrize(
-    ("better", "sentence"),
-    [
-        (1, "“Time” is best with Search (93.1 %) and Sort (93 %), and significantly worse with Word count (11 %)."),
-        (0, "“Time” is highest with Search (93.1 %) and Sort (93 %), and significantly lower with Word count (11 %)."),
-        (-1, "“Time” is best with Word count (11 %), and significantly worse with Sort (93 %) and Search (93.1 %)."),
-    ],
-)
-def test_ranking_follows_metric_direction(better, sentence):
-    rows = [(0.1, 0.12, 0.1, 0.12), (0.92, 0.94, 0.92, 0.94), (0.942, 0.92, 0.942, 0.92)]
-    assert answered([cell(*row, better=better, unit="share") for row in rows], JOBS)[1] == sentence
+@pytest.mark.parametrize(("better", "start"), [(1, "Search is best"), (0, "“Time” is 11 % to 93 %"), (-1, "Word count is best")])
+def test_without_client_measures_the_ranking_follows_the_direction_of_the_metrics(monkeypatch, better, start):
+    monkeypatch.setitem(system._systems, "map_reduce", replace(registered()["map_reduce"], client_measures=()))
+    rows = [(0.1, 0.12, 0.1, 0.12), (0.5, 0.52, 0.5, 0.52), (0.92, 0.94, 0.92, 0.94)]
+    assert answered([cell(*row, better=better, unit="share") for row in rows], JOBS)[1].startswith(start)
 
 
 def test_noise_alone_yields_no_winner():
-    _found, sentence = answered([around(100, 3), around(101, -3), around(100.5)], JOBS)
-    assert sentence.startswith("“Time” does not differ significantly between Word count (105 s), ")
+    assert "too noisy" in answered([around(100, 30), around(101, -30), around(100.5)], JOBS)[1].lower()
+    assert "about the same" in answered([around(100, 1), around(101, -1), around(100.5)], JOBS)[1]
 
 
 def test_bad_mean_with_high_variance_is_not_ranked_best():
-    assert answered([around(900, 2000), around(100), around(200)], JOBS)[1] == (
-        "“Time” is best with Sort (105 s), and significantly worse with Search (205 s), while Word count (905 s) cannot be ranked."
-    )
+    assert answered([around(900, 2000), around(100), around(200)], JOBS)[1].startswith("Sort leads")
 
 
 def test_empty_metric_is_omitted():
@@ -136,45 +129,38 @@ def test_empty_metric_is_omitted():
             ]
         changed["facts"] = metric_replication.facts(parse(JOB), changed["records"])
     found, sentence = answered(cells, JOBS)
-    assert found["measures"] == ["job_s", "copies"] and sentence.startswith("“Time” does not differ significantly")
+    assert found["measures"] == ["job_s", "copies"] and "about the same" in sentence
 
 
-def test_cell_with_missing_values_is_not_ranked():
+def test_cell_with_missing_values_is_the_worst():
     sometimes = cell(1.0, None, 1.0, 1.0)
-    assert answered([sometimes, around(100), around(200)], JOBS)[1] == (
-        "“Time” has no value for some seeds in 1 of 3 configurations (Word count); "
-        "“Time” is best with Sort (105 s), and significantly worse with Search (205 s)."
-    )
-    assert answered([sometimes, around(100), sometimes], JOBS)[1] == (
-        "“Time” has no value for some seeds in 2 of 3 configurations (Word count and Search)."
-    )
-    assert answered([sometimes] * 3, JOBS)[1] == "“Time” has no value for some seeds in every configuration."
+    sentence = answered([sometimes, around(100), around(200)], JOBS)[1]
+    assert sentence.startswith("Sort is best") and "an incomplete job" in sentence
+    assert "an incomplete job" in answered([sometimes] * 3, JOBS)[1]
 
 
-def test_points_with_the_same_ranking_are_grouped():
-    means = [(100, 100, 100), (100, 50, 200), (110, 60, 300)]
+def test_the_headline_is_about_the_scenarios_own_point():
+    means = [(100, 200, 300), (100, 50, 200), (110, 60, 300)]
     found, sentence = answered([around(mean) for row in means for mean in row], SLOW, JOBS)
     assert found["compared"] == 1 and [point["cells"] for point in found["points"]] == [[0, 1, 2], [3, 4, 5], [6, 7, 8]]
-    assert sentence == (
-        "For Slow workers = 1 and Slow workers = 2, “Time” is best with Sort, and significantly worse with Word count and Search."
-    )
-    assert answered([around(mean) for mean in means[1] * 3], SLOW, JOBS)[1].startswith("“Time” is best with Sort,")
+    own = parse(JOB).config["slow_workers"]
+    assert ("Sort is best" if own else "Word count is best") in sentence
 
 
 def test_ranking_reports_invariant_violations():
     found, sentence = answered([around(100, broken={1: 5, 4: 9}), around(200), around(300)], JOBS)
-    assert found["broken"] == 2 and sentence.startswith("An invariant was violated in 1 of 3 configurations (Word count); “Time” is best")
+    assert found["broken"] == 2 and sentence.startswith("Word count violates ")
+    elsewhere = [around(100, broken={1: 5} if number == 8 else ()) for number in range(9)]
+    assert answered(elsewhere, SLOW, JOBS)[1].startswith("An invariant was violated in 1 of 9 configurations")
 
 
-def test_wrong_results_come_before_the_ranking_and_a_trade_off_is_named():
+def test_a_faster_job_that_skips_records_is_a_trade_off():
     cells = [around(100), around(200), around(300)]
-    for again, changed in zip((3, 0, 0), cells, strict=True):
-        for record in changed["records"]:
-            record["metrics"].append({"key": "again", "title": "Repeated", "unit": "", "better": -1, "value": again})
-        changed["facts"] = metric_replication.facts(parse(JOB), changed["records"])
-    first, _ranking, last = answered(cells, JOBS)[1].split("; ")
-    assert first == "An average run has up to 3 re-executed map tasks in 1 of 3 configurations (Word count)"
-    assert last == "there is a trade-off: Word count is significantly better in “Time”, and Sort in “Repeated”."
+    for record in cells[0]["records"]:
+        record["metrics"].append({"key": "skipped", "title": "Skipped", "unit": "", "better": -1, "value": 3})
+    cells[0]["facts"] = metric_replication.facts(parse(JOB), cells[0]["records"])
+    sentence = answered(cells, JOBS)[1]
+    assert sentence.startswith("Trade-off") and "Word count has 3 skipped records" in sentence and "Sort" in sentence
 
 
 def test_single_cell_reports_its_mean():

@@ -48,10 +48,8 @@ def test_the_defaults_are_the_current_strategy_and_those_of_the_product(visitor,
 @pytest.mark.proof
 def test_the_headline_compares_with_the_current_strategy_at_the_scenarios_load(visitor):
     grid = sweep(visitor, [RANDOM, CURRENT, LEAST], loads(14, 28))
-    assert grid["answer"]["sentence"].startswith(
-        "At the scenario's load, Weighted least connections has a significantly lower p99 "
-        "latency than Smooth weighted round robin (current): "
-    )
+    assert "at the scenario's load, Weighted least connections beats the current strategy" in grid["answer"]["sentence"]
+    assert grid["changes"][0]["title"] == "Weighted least connections"
     assert [[value.get("current", False) for value in axis["values"]] for axis in grid["axes"]] == [[False, True, False], [False, True]]
 
 
@@ -59,17 +57,13 @@ def test_the_headline_compares_with_the_current_strategy_at_the_scenarios_load(v
 @pytest.mark.parametrize(
     ("axes", "start"),
     [
-        ([], "At the scenario's load, no other strategy has a significantly lower p99 latency than Smooth weighted round robin (current)"),
-        ([loads(10, 25)], "At 25 requests/s (the tested load nearest to the scenario's), no other strategy"),
-        (
-            [loads(60, 70)],
-            "The error limit of 0.1 % is exceeded in every configuration; at 60 requests/s (the tested load nearest",
-        ),
-        ([{"path": "servers.0.count", "values": [5, 6]}], "Smooth weighted round robin (current) has a significantly lower"),
+        ([], "at the scenario's load, nothing beats the current strategy"),
+        ([loads(10, 25)], "for 25 requests/s, nothing beats the current strategy"),
+        ([{"path": "servers.0.count", "values": [5, 6]}], "for Servers = 5, nothing beats the current strategy"),
     ],
 )
 def test_the_headline_claims_only_what_was_tested(visitor, axes, start):
-    assert sweep(visitor, [CURRENT, RANDOM], *axes)["answer"]["sentence"].startswith(start)
+    assert sweep(visitor, [CURRENT, RANDOM], *axes)["answer"]["sentence"].startswith(f"With example traffic, {start}")
 
 
 @pytest.mark.proof

@@ -10,8 +10,9 @@ import { Head } from "./header.js";
 import { Lines } from "./load_curves.js";
 import { MetricLines } from "./metric_chart.js";
 import { firstPlace, merged, modelOf } from "./model.js";
+import { Ranking } from "./ranking.js";
 import { Sizes } from "./sizing_results.js";
-import { Tables } from "./table.js";
+import { Differences, Tables } from "./table.js";
 import { Tails } from "./latency_tails.js";
 import { Guard } from "../controls/error_boundary.js";
 import { Findings } from "../results/report.js";
@@ -34,14 +35,18 @@ function Result({ state, urls }) {
   const view = (View, title, more = {}) => html`<${Guard} View=${View} given=${{ ...given, ...more }} title=${title} />`;
   const cells = Boolean(measure) && experiment.cells.length > 0;
   const numbers = cells && experiment.cells.some(({ done }) => done > 0);
+  const isListed = model.ranking && model.rowsAt(place).length === experiment.cells.length; // the ranking has every cell
   return html`<div class="experiment stack">
     <${Head} experiment=${experiment} url=${url} put=${(news) => (state.value = merged(state.value, news))} />
     ${experiment.kind === "sizing" && view(Sizes, t("Number of servers"))}
+    ${model.ranking && numbers && view(Ranking, t("Ranking"))}
+    ${model.ranking && numbers && view(Tables, t("Results"))}
     ${experiment.kind === "grid" && numbers && model.load !== null && (model.studied ? view(MetricLines, measure.title()) : view(Lines, t("Latency vs load")))}
-    ${experiment.kind === "grid" && cells && view(Grid, t("All configurations"))}
+    ${experiment.kind === "grid" && cells && !isListed && view(Grid, t("All configurations"))}
     ${chosen !== null && view(model.studied ? MetricCell : CellView, t("Configuration details"), { close: () => setChosen(null) })}
-    ${experiment.kind === "grid" && numbers && view(Tables, t("Results"))}
+    ${experiment.kind === "grid" && numbers && !model.ranking && view(Tables, t("Results"))}
     ${experiment.answer && html`<div class="report"><${Findings} report=${experiment.report} /></div>`}
+    ${experiment.kind === "grid" && numbers && view(Differences, t("Paired differences on the same seeds"))}
     ${numbers && !model.studied && view(Tails, t("Tail latency"))}
     ${experiment.changes?.length > 0 && html`<${Changes} choices=${experiment.changes} />`}
     <${ReadingNote} reading=${experiment.recording} />

@@ -1,6 +1,7 @@
 // An Experiment as its views need it: which axis is the load, which is compared, and the cell at a place of the grid.
 
 import { quantity } from "../lib/format.js";
+import { t } from "../lib/text.js";
 import { marksOf } from "./line_styles.js";
 import { measuresOf } from "./measures.js";
 
@@ -8,7 +9,8 @@ import { measuresOf } from "./measures.js";
  *  studied: whether the measures are the system's own metrics, and not those of requests under load.
  *  compared: index of the axis whose values are told apart by lines; load: of the axis along x; rest: those between. null where there is none.
  *  reported(number): a cell's row in the report's table; resultOf(number): its entry in the column "result".
- *  marks: how the line of each compared value is drawn. */
+ *  marks: how the line of each compared value is drawn. ranking: the evidence of the finding that ranks, if there is one.
+ *  ranked: the axis whose values are listed in tables; unranked: the others. rowsAt(place): [{index, cell, title}] along it, best first. */
 export function modelOf(experiment) {
   const { axes, cells } = experiment;
   const byPlace = new Map(cells.map((cell) => [cell.at.join(), cell]));
@@ -18,7 +20,15 @@ export function modelOf(experiment) {
   const [{ columns, rows }] = experiment.report.tables;
   const result = columns.findIndex(({ key }) => key === "result");
   const reported = new Map(rows.map((row) => [row.cells.at(-1).value, row.cells]));
+  const rank = columns.findIndex(({ key }) => key === "rank");
+  const ranked = experiment.answer?.compared ?? compared;
+  const order = new Map([...reported.keys()].map((number, index) => [number, index]));
+  const rowsAt = (place) => (ranked === null ? [{ index: null, cell: byPlace.get(place.join()), title: t("all") }]
+    : axes[ranked].values.map((value, index) => ({ index, cell: byPlace.get(with_(place, ranked, index).join()), title: labelOf(axes[ranked], value) })))
+    .filter(({ cell }) => cell).sort((a, b) => order.get(a.cell.number) - order.get(b.cell.number));
   return {
+    ranking: experiment.report.findings.find(({ evidence }) => evidence.verdict)?.evidence ?? null, rankOf: (number) => reported.get(number)?.[rank],
+    ranked, unranked: axes.map((axis, index) => index).filter((index) => index !== ranked), rowsAt,
     reported: (number) => reported.get(number) ?? [], resultOf: (number) => reported.get(number)?.[result],
     axes, cells, load, compared, sizing: experiment.sizing, studied, measures: measuresOf(experiment.report),
     rest: axes.map((axis, index) => index).filter((index) => index !== load && index !== compared),
@@ -100,9 +110,10 @@ export function isFlawed(cell) {
   return (cell.stable === true && cell.served === false) || cell.broken > 0;
 }
 
-/** Where the tables begin: the current load of a proxy's scenario, else the largest load that most of what is compared serves. */
+/** Where the tables begin: the point of the headline, else the current load of a proxy's scenario, else the largest load that most of what is compared serves. */
 export function firstPlace(model) {
   const { axes, load, compared } = model;
+  if (model.ranking) return model.byNumber.get(model.ranking.cell).at;
   const fixed = axes.map(() => 0);
   if (load === null) return fixed;
   const current = axes[load].values.findIndex((value) => value.current);

@@ -48,8 +48,8 @@ function NewExperiment({ data, form }) {
   return html`<form class="experiment-form" noValidate onSubmit=${submit}>
     ${loaded && html`<${Kinds} form=${form} kind=${kind} />`}
     <div class="stack" ...${loaded ? { role: "tabpanel", id: "kind-panel", "aria-labelledby": `kind-${kind}` } : {}}>
-      <${Axes} form=${form} schema=${system.schema} sizing=${kind === "sizing"} />
       ${kind === "sizing" && html`<${Sizing} form=${form} schema=${system.schema} />`}
+      <${Axes} form=${form} schema=${system.schema} sizing=${kind === "sizing"} />
       ${loaded && kind !== "sizing" && html`<section class="panel"><${ObjectiveFields} form=${form} /></section>`}
       <${SetUp} form=${form} system=${system} />
       <section class="panel" aria-labelledby="seeds-title"><h2 id="seeds-title">${t("Seeds and duration")}</h2>
@@ -193,13 +193,13 @@ function offered(document, data) {
   const { schema } = data.system;
   const { before, proposal } = data;
   const fields = fieldsOf(schema, schema, document.config);
-  const asked = new URLSearchParams(window.location.search).get("kind");
-  const kind = (asked ?? before?.kind) === "sizing" && !isStudied(data.system) ? "sizing" : "grid";
+  const query = new URLSearchParams(window.location.search);
+  const kind = (query.get("kind") ?? before?.kind) === "sizing" && !isStudied(data.system) ? "sizing" : "grid";
   const other = kind === "sizing" ? "grid" : "sizing";
   return {
     ...document, duration_s: before ? before.duration_ns / 1e9 : proposal?.duration_s ?? document.duration_s,
     kind, axes: firstAxes(fields, document, data, kind), others: firstAxes(fields, document, { ...data, before: null }, other),
-    seeds: (before?.kind === "grid" ? before.seeds : null) ?? proposal?.seeds ?? SEEDS.seeds.default, probe_seeds: before?.kind === "sizing" ? before.seeds : PROBE_SEEDS.default, first_seed: before?.first_seed ?? proposal?.first_seed ?? 1, warm_up: before?.warm_up_s ?? null,
+    seeds: (Number(query.get("seeds")) || (before?.kind === "grid" ? before.seeds : null)) ?? proposal?.seeds ?? SEEDS.seeds.default, probe_seeds: before?.kind === "sizing" ? before.seeds : PROBE_SEEDS.default, first_seed: before?.first_seed ?? proposal?.first_seed ?? 1, warm_up: before?.warm_up_s ?? null,
     sizing: before?.sizing ?? newSizing(fields, document.config, data.recordings, proposal?.sizing, document.objective),
   };
 }

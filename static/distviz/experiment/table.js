@@ -5,42 +5,58 @@ import { t } from "../lib/text.js";
 import { ResultTag } from "./cell.js";
 import { LineSample } from "./line_styles.js";
 import { difference, ofSeeds } from "./measures.js";
+import { RankTag } from "./ranking.js";
 import { PlacePick } from "./selectors.js";
 
-/** {others: the axes that are not compared, rows: [{index, cell, title}] along the one that is, point: the answer there} at `place`. */
-function rowsAt(experiment, model, place) {
-  const { axes, compared } = model;
-  const others = axes.map((axis, index) => index).filter((index) => index !== compared);
-  const rows = (compared === null ? [null] : axes[compared].values.map((value, index) => index))
-    .map((index) => ({ index, cell: model.cellAt(place.map((one, axis) => (axis === compared ? index : one))), title: index === null ? t("all") : model.title(compared, index) }));
-  const point = experiment.answer?.points?.find((one) => one.at.every((index, axis) => axis === compared || index === place[axis]));
-  return { others, rows, point };
-}
-
-export function Tables({ experiment, model, measure, place, setPlace, choose, chosen }) {
-  const [table, differences] = experiment.report.tables;
-  const { others, rows, point } = rowsAt(experiment, model, place);
-  const best = point?.ranks ? point.ranks[measure.name].best[0] : point?.bests.p99_ms ?? point?.best ?? point?.served[0];
+export function Tables({ experiment, model, place, setPlace, choose, chosen }) {
+  const [table] = experiment.report.tables;
+  const rows = model.rowsAt(place).map((row) => (model.ranked === model.compared ? row : { ...row, index: undefined }));
   return table.rows.length > 0 && html`<section class="panel">
-    <div class="experiment-caption"><h2 id="numbers-title">${t("Results")}</h2><div class="row"><${PlacePick} model=${model} place=${place} setPlace=${setPlace} which=${others} /></div></div>
-    <${Configurations} table=${table} model=${model} rows=${rows} label=${t("Results")} head=${model.axes[model.compared]?.title} choose=${choose} chosen=${chosen} />
-    ${point && differences?.key === "differences" && html`<${Pairs} rows=${rows} point=${point} first=${best ?? 0} note=${differences.note}
-      measures=${differences.columns.map(({ key }) => model.measures.find((one) => one.key === key))} />`}
+    <div class="experiment-caption"><h2 id="numbers-title">${t("Results")}</h2>
+      ${!model.ranking && html`<div class="row"><${PlacePick} model=${model} place=${place} setPlace=${setPlace} which=${model.unranked} /></div>`}</div>
+    <${Configurations} table=${table} model=${model} rows=${rows} label=${t("Results")} head=${model.axes[model.ranked]?.title} choose=${choose} chosen=${chosen} />
   </section>`;
 }
 
-/** Some rows of the report's table. rows: [{cell, title, index: its line in the charts, if it has one}]. */
+export function Differences({ experiment, model, place }) {
+  const differences = experiment.report.tables.find(({ key }) => key === "differences");
+  const point = experiment.answer?.points?.find((one) => one.at.every((index, axis) => index === null || index === place[axis]));
+  const rows = model.rowsAt(place);
+  return point && differences && html`<section class="panel"><${Pairs} rows=${rows} point=${point} first=${rows[0].index} note=${differences.note}
+    measures=${differences.columns.map(({ key }) => model.measures.find((one) => one.key === key))} /></section>`;
+}
+
+/** Some rows of the report's table, sortable by each figure. rows: [{cell, title, index: its line in the charts, if it has one}]. */
 export function Configurations({ table, model, rows, label, head, choose, chosen }) {
+  const [sort, setSort] = useState(null);
   const result = table.columns.findIndex(({ key }) => key === "result");
   const figures = (all) => all.slice(result + 1, table.main);
+  const column = table.columns.findIndex(({ key }) => key === sort?.key);
+  const shown = column < 0 ? rows : sorted(rows, ({ cell }) => model.reported(cell.number)[column]?.value ?? null, sort.sign);
   return html`<div class="table-wrap" tabindex="0" role="region" aria-label=${label}><table class="table experiment-table">
-      <thead><tr><th scope="col">${head ?? t("Configuration")}</th>${figures(table.columns).map(({ key, title }) => html`<th scope="col" class="number" key=${key}>${title}</th>`)}</tr></thead>
-      <tbody>${rows.filter(({ cell }) => cell).map(({ cell: { number }, title, index }) => html`<tr key=${number} class=${number === chosen ? "chosen" : ""}>
+      <thead><tr><th scope="col">${head ?? t("Configuration")}</th>
+        ${figures(table.columns).map((of) => html`<${SortHead} key=${of.key} of=${of} sort=${sort} setSort=${setSort} />`)}</tr></thead>
+      <tbody>${shown.map(({ cell: { number }, title, index }) => html`<tr key=${number} class=${number === chosen ? "chosen" : ""}>
         <th scope="row">${index !== undefined && html`<${LineSample} mark=${model.marks[index ?? 0]} />`} <button type="button" class="link-button" onClick=${() => choose(number)}>${title}</button>
-          ${" "}<${ResultTag} result=${model.resultOf(number)} /></th>
+          ${" "}<${ResultTag} result=${model.resultOf(number)} />${model.rankOf(number)?.value === "baseline" && html` <${RankTag} rank=${model.rankOf(number)} />`}</th>
         ${figures(model.reported(number)).map(({ text, best }, at) => html`<td class="number" key=${at}>${best && html`<span class="comparison-star" title=${t("among the best")}>★ </span>`}${text}</td>`)}</tr>`)}</tbody>
     </table></div>
-    <p class="comparison-note">${table.note} ${table.rows.some(({ cells }) => cells.some(({ best }) => best)) && t("★ marks the best, where the difference is significant.")}</p>`;
+    <p class="comparison-note">${table.note} ${table.rows.some(({ cells }) => cells.some(({ best }) => best)) && t("★ marks the winners, in the measure that decides.")}</p>`;
+}
+
+/** The first click puts the best value first, the second the worst, and the third restores the report's order. */
+function SortHead({ of: { key, title, better }, sort, setSort }) {
+  const first = better > 0 ? -1 : 1;
+  const sign = sort?.key === key ? sort.sign : 0;
+  const next = sign === -first ? null : { key, sign: sign === first ? -first : first };
+  return html`<th scope="col" class="number" aria-sort=${sign === 0 ? undefined : sign > 0 ? "ascending" : "descending"}>
+    <button type="button" class="experiment-sort" onClick=${() => setSort(next)}>${title}</button></th>`;
+}
+
+/** Rows without a value come last in both directions. */
+function sorted(rows, valueOf, sign) {
+  const known = rows.filter((row) => valueOf(row) !== null);
+  return [...known.sort((a, b) => sign * (valueOf(a) - valueOf(b))), ...rows.filter((row) => valueOf(row) === null)];
 }
 
 /** What each differs from one of them by, on the same seeds. `first`: that one, until another is chosen. */
@@ -50,7 +66,7 @@ function Pairs({ rows, point, measures, first, note }) {
   const base = [chosen, first, bases[0]?.index].find((one) => bases.some(({ index }) => index === one)) ?? first;
   const title = (index) => rows.find((row) => row.index === index).title;
   return html`<div class="experiment-pairs">
-    <div class="experiment-caption"><h3 id="pairs-title">${t("Paired differences on the same seeds")}</h3>
+    <div class="experiment-caption"><h2 id="pairs-title">${t("Paired differences on the same seeds")}</h2>
       <label class="experiment-pick"><span>${t("compared with")}</span><select class="chart-choice" value=${base} onChange=${(event) => setBase(Number(event.target.value))}>
         ${bases.map((row) => html`<option key=${row.index} value=${row.index} selected=${row.index === base}>${row.title}</option>`)}</select></label></div>
     <div class="table-wrap" tabindex="0" role="region" aria-labelledby="pairs-title"><table class="table experiment-table">

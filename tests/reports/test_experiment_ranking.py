@@ -1,0 +1,58 @@
+"""Which strategy is best for six servers: healthy, with a crash and with a slow server. Real runs, recounted from their requests."""
+
+import pytest
+
+import distviz
+from simulator.reports.headline import MAX_WORDS, count_words
+from tests.reports.test_experiments import finding, ranks
+
+SIX_SERVERS = {"servers.0.count": 6, "arrivals.rate_per_s": 42}
+CRASH = {"at_ns": 15 * 10**9, "kind": "crash", "target": "server-0"}
+SLOW = {"at_ns": 15 * 10**9, "kind": "slow", "target": "server-0", "params": {"factor": 5}}
+STRATEGIES = ["random", "round_robin", "least_work_left", "join_idle_queue", "peak_ewma", "least_connections", "least_response_time"]
+pytestmark = pytest.mark.slow
+
+
+def run(strategies, *actions, **more):
+    return distviz.experiment("calm", {"strategy.name": strategies}, options=SIX_SERVERS, actions=actions, jobs=1, **more)
+
+
+@pytest.mark.parametrize("actions", [(), (CRASH,), (SLOW,)], ids=["healthy", "crash", "slow"])
+def test_the_headline_names_a_deployable_winner(actions):
+    found = run(STRATEGIES, *actions)
+    *ranked, baseline = ranks(found.report).items()
+    (winner, rank), shares = ranked[0], dict(zip(found.cells["strategy.name"], found.cells["failed_or_late"], strict=True))
+    assert winner in ("Least connections", "Least response time") and rank in ("best", "leads")
+    assert found.verdict.startswith(winner) and count_words(found.verdict) <= MAX_WORDS and "keeps up" not in found.verdict
+    assert baseline == ("Least work left", "baseline") and "Least work left" not in found.verdict
+    assert "Least work left" in finding(found.report, "ranking").detail
+    assert ranked[-1] == ("Random", "worse") and shares["random"] == max(shares.values())
+    assert found.overview["Strategy"][0] == winner and found.report.late_ms == 1000 and "late after 1 s" in found.report.basis
+
+
+def test_a_noisy_straggler_does_not_tie_for_first():
+    found = run(["client_side_weighted_round_robin", "peak_ewma", "least_response_time"], SLOW)
+    assert [*ranks(found.report).values()] == ["best", "worse", "worse"] and found.verdict.startswith("Least response time is best")
+    assert [*ranks(found.report)][-1] == "Client-side weighted round robin"
+
+
+def test_the_default_error_limit_does_not_disqualify():
+    found = run(["join_idle_queue", "least_connections"], CRASH)
+    assert found.cells["served"] == [True, False] and found.verdict.startswith("Least connections is better")
+
+
+@pytest.mark.parametrize("actions", [(), (SLOW,)], ids=["fast path", "unstable"])
+def test_the_share_of_a_seed_equals_a_recount_of_its_run(actions):
+    found = run(["round_robin"], *actions, seeds=2, duration_s=40, warm_up_s=0)
+    options = SIX_SERVERS | {"strategy.name": "round_robin", "duration_s": 40, "warm_up_s": 0}
+    requests, seed = distviz.simulate("calm", options, seed=1, actions=actions).requests, found.replications[0]
+    in_time = sum(row["outcome"] == "ok" and row["latency_ms"] <= 1000 for row in requests)
+    known = sum(row["done_ns"] is not None or row["sent_ns"] < 39 * 10**9 for row in requests)
+    assert seed["stable"] == (not actions) and 0 < seed["failed_or_late"] == pytest.approx(1 - in_time / known, abs=1 / known)
+
+
+def test_all_cells_share_the_highest_default_limit_or_that_of_the_slo():
+    axes, short = {"service.mean_ms": [50, 150]}, {"seeds": 2, "duration_s": 5, "warm_up_s": 0, "jobs": 1}
+    assert distviz.experiment("calm", axes, **short).report.late_ms == 2000
+    found = distviz.experiment("calm", axes, objective="p99 <= 300 ms", **short)
+    assert found.report.late_ms == 300 and found.cells["failed_or_late"] == pytest.approx([1 - share for share in found.cells["within"]])
