@@ -8,6 +8,7 @@ from simulator.former.experiments import grid_headlines
 from simulator.moved import forward
 from simulator.reports.experiment_grid import MAX_NAMED as MAX_NAMED
 from simulator.reports.experiment_grid import shortlist
+from simulator.reports.experiment_standings import PAIRED
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.results import LatencyAnswer, LatencyFacts, Plan
 from simulator.scenarios.mistake import Phrase
@@ -16,6 +17,7 @@ forward(__name__, "simulator.reports.experiment_latency")
 
 THEN, AND = "{this} {that}", "{this}, {that}"
 LatencyMetric = Literal["p99_ms", "mean_ms"]
+MEASURES = {name: PAIRED[name].title for name in ("p99_ms", "mean_ms")}
 
 
 class LatencyCell(TypedDict):

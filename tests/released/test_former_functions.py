@@ -37,8 +37,8 @@ def test_latency_grid():
     assert results.grid_conclusion(row) == conclusion and results.grid_answer(None) is None
     assert results.grid_answer(conclusion)["sentences"] == found.summary["answer"]["sentences"]
     cells, headlines = [{"facts": cell.facts} for cell in row.cells], former("scenarios.experiments.headlines")
-    assert former("scenarios.experiments.findings").sentence(document, row.plan, answer, cells).say(str) == found.verdict
-    assert headlines.headline(document, row.plan, answer, cells, "mean_ms") == sentences["mean_ms"] != found.verdict
+    assert former("scenarios.experiments.findings").sentence(document, row.plan, answer, cells).say(str) == sentences["p99_ms"]
+    assert headlines.headline(document, row.plan, answer, cells, "mean_ms") == sentences["mean_ms"] != sentences["p99_ms"]
     assert (headlines.joined(["a", "b"], headlines.AND), headlines.listed([*"abcde"])) == ("a, b", "a, b, c and 2 more")
     tables = former("python_api.experiment_tables")
     assert list(tables.overview(found.summary, found.cells, [[0], [1]])) == list(found.overview)
