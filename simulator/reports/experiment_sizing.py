@@ -1,6 +1,6 @@
 """The claims about a sizing: the fewest servers, or the highest load, that meet the SLO."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from simulator.engine.words import N_
 from simulator.reports.experiment_grid import Claim, Grid, at_place, shortlist
@@ -24,11 +24,16 @@ def lost_servers(grid: Grid) -> list[str]:
 
 
 def sizing_claims(grid: Grid, target: SizingTarget) -> Iterator[Claim]:
-    """The best result, then that of each combination of the axes' values."""
-    found = [size for size in grid.sizes if size["servers"] is not None]
+    """The best result that can be deployed, then that of each combination of the axes' values."""
+    candidates = [size for size in grid.sizes if not size.get("baseline")] or grid.sizes
+    found = [size for size in candidates if size["servers"] is not None]
     best = (max if target.get("largest") else min)(found, key=lambda size: size["servers"] or 0, default=None)
-    severity, text = _overall(grid, target, best)
-    yield Claim("sizing", severity, text, leads=True, evidence={"servers": best["servers"] if best else None})
+    if best and all(size["over"] for size in grid.sizes):
+        text, *shorter = _describe_best(grid, target, [size for size in found if size["servers"] == best["servers"]])
+        yield Claim("sizing", Severity.OK, text, leads=True, shorter=shorter, evidence={"servers": best["servers"]})
+    else:
+        severity, text = _describe_failure(grid, target, candidates)
+        yield Claim("sizing", severity, text, leads=True, evidence={"servers": best["servers"] if best else None})
     for size in grid.sizes:
         if size["over"] and (grid.sizes[1:] or best):  # otherwise it repeats the overall result
             text = at_place(grid.place(size["at"]), _result(target, size))
@@ -40,36 +45,45 @@ def size_sentence(target: SizingTarget, size: Size) -> str:
     return joined(sentence(_result(target, size)), _notes(size))
 
 
-def _overall(grid: Grid, target: SizingTarget, best: Size | None) -> tuple[Severity, str]:
-    goal = Phrase(
-        N_("serve {share} % of requests within {below} ms"),
-        share=number(100 * target["percentile"], 6),
-        below=number(target["below_ms"], 6),
-    )
-    what, is_load = _sized(grid, target), target.get("largest")
+def _describe_goal(target: SizingTarget) -> Phrase:
+    percentile = f"p{number(100 * target['percentile'], 6)}"
+    return Phrase(N_("keep {percentile} below {below} ms"), percentile=percentile, below=number(target["below_ms"], 6))
+
+
+def _describe_failure(grid: Grid, target: SizingTarget, candidates: Sequence[Size]) -> tuple[Severity, str]:
     if not all(size["over"] for size in grid.sizes):
-        return Severity.UNDECIDED, Phrase(SEARCHING if grid.unfinished else N_("the search ended without a result"), goal=goal)
-    if best is None or best["servers"] is None:
-        if values := [value for size in grid.sizes if (value := _inconclusive(target, size)) is not None]:
-            return Severity.UNDECIDED, Phrase(NONE_PROVEN, value=values[0])
-        if is_load:
-            lowest = amount(grid.document, target["servers"], target["low"])
-            return Severity.FAILURE, Phrase(N_("the system cannot {goal} even at {load}"), goal=goal, load=lowest)
-        template = N_("the system cannot {goal} even with the maximum number of {what} ({high})")
-        return Severity.FAILURE, Phrase(template, goal=goal, what=what, high=target["high"])
-    text: str
-    if is_load:
-        load = amount(grid.document, target["servers"], best["servers"])
-        load = Phrase(N_("{load} or more"), load=load) if best["servers"] == target["high"] else load
-        text = Phrase(N_("the maximum load at which the system can {goal} is {load}"), goal=goal, load=load)
+        template = SEARCHING if grid.unfinished else N_("the search ended without a result")
+        return Severity.UNDECIDED, Phrase(template, goal=_describe_goal(target))
+    if values := [value for size in candidates if (value := _inconclusive(target, size)) is not None]:
+        return Severity.UNDECIDED, Phrase(NONE_PROVEN, value=values[0])
+    if target.get("largest"):
+        lowest = amount(grid.document, target["servers"], target["low"])
+        return Severity.FAILURE, Phrase(N_("the SLO is missed even at {load}"), load=lowest)
+    template = N_("the SLO is missed even with the maximum number of {what} ({high})")
+    return Severity.FAILURE, Phrase(template, what=_sized(grid, target), high=target["high"])
+
+
+def _describe_best(grid: Grid, target: SizingTarget, winners: Sequence[Size]) -> Iterator[str]:
+    """The alternatives for the headline, the fullest first."""
+    best, servers = winners[0], winners[0]["servers"] or 0
+    if target.get("largest"):
+        load = amount(grid.document, target["servers"], servers)
+        load = Phrase(N_("{load} or more"), load=load) if servers == target["high"] else load
+        values: dict[str, object] = {"load": load}
+        templates = N_("the system can {goal} up to {load}"), N_("the SLO is met up to {load}")
     else:
-        text = Phrase(N_("the minimum number of {what} needed to {goal} is {servers}"), what=what, goal=goal, servers=best["servers"])
+        values = {"what": _sized(grid, target), "servers": servers}
+        templates = N_("the minimum number of {what} to {goal} is {servers}"), N_("the minimum number of {what} is {servers}")
+    texts = [Phrase(template, goal=_describe_goal(target), **values) for template in templates]
     if pool := best.get("pool"):
-        text = Phrase(N_("{claim} in group {group}, or {total} in total (now: {today})"), claim=text, **pool)
+        texts = [Phrase(N_("{claim} in group {group}, or {total} in total (now: {today})"), claim=text, **pool) for text in texts]
     if "cost_per_h" in best and len(grid.sizes) == 1:
-        text = Phrase(N_("{claim}, at a total cost of {cost} per hour"), claim=text, cost=number(best["cost_per_h"], 4))
-    names = shortlist([grid.place(size["at"]) for size in grid.sizes if size["servers"] == best["servers"]])
-    return Severity.OK, Phrase(N_("{claim}, with {names}"), claim=text, names=names) if names else text
+        cost = number(best["cost_per_h"], 4)
+        texts = [*(Phrase(N_("{claim}, at a total cost of {cost} per hour"), claim=text, cost=cost) for text in texts), *texts]
+    places = [place for size in winners if (place := grid.place(size["at"]))]
+    for text in texts:
+        yield from (Phrase(N_("{claim}, with {names}"), claim=text, names=names) for names in (shortlist(places), *places[:1]) if names)
+    yield from texts
 
 
 def _result(target: SizingTarget, size: Size) -> Phrase:

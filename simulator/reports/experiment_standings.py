@@ -164,7 +164,7 @@ def _read(cell: Configuration, found: Estimate | None, measure: ClientMeasure) -
         return found["mean"]
     if measure.noise != "none":  # a design in which it cannot happen has no such metric
         return 0.0
-    is_never = measure.never and (measure not in common.UNDER_LOAD or _is_unstable(cell))
+    is_never = measure.never and (measure.at.startswith(OF_SYSTEM) or _is_unstable(cell))
     return -measure.better * inf if is_never else None
 
 

@@ -102,7 +102,10 @@ def opens_the_worst_cell(page: Page, said: dict) -> None:
     """From the cell with most requests in the system to its worst seed at that very moment."""
     worst = max(said["cells"], key=lambda cell: cell["worst"]["in_system"])
     *row, column = worst["at"]
-    page.get_by_role("grid", name="All configurations").get_by_role("row").nth(1 + sum(row)).get_by_role("button").nth(column).click()
+    if row:
+        page.get_by_role("grid", name="All configurations").get_by_role("row").nth(1 + sum(row)).get_by_role("button").nth(column).click()
+    else:
+        page.get_by_role("region", name="Ranking").get_by_role("button", name=said["axes"][0]["values"][column]["label"]).click()
     page.get_by_role("button", name="Open this run at its worst moment").click()
     page.wait_for_url(re.compile(r"/runs/[0-9a-f-]{36}/\?t="))
     run = page.request.get(f"/api{re.sub(r'[?].*', '', page.url.removeprefix(page.stack.url))}").json()
@@ -127,7 +130,6 @@ def test_a_drawn_rate_is_the_load_of_an_experiment_of_four_strategies(page):
     said = result(page)
     assert [tuple(point) for point in said["config"]["arrivals"]["points"]] == points
     expect(page.locator(".report-verdict h2")).to_have_text(re.sub(r"\s", " ", said["answer"]["sentence"]))
-    assert "p99 latency" in said["answer"]["sentence"]
     rows = page.locator(".experiment-table").first.locator("tbody tr")
     expect(rows).to_have_count(4)
     for row, cell in zip(rows.all(), said["cells"], strict=True):

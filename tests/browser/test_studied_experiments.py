@@ -20,13 +20,13 @@ def test_speculative_execution_experiment_and_opening_worst_seed(page):
     page.get_by_role("button", name="Start the experiment").click()
     said = result(page)
     sentence = page.locator(".report-verdict h2")
-    expect(sentence).to_contain_text("for Slow workers = 0, “Job duration” is best with Enable speculative execution = yes")
+    expect(sentence).to_contain_text("Enable speculative execution = yes is better")
     expect(page.locator(".experiment-line")).to_have_count(2)
     page.get_by_role("combobox", name="Slow workers").select_option(label="0")
     expect(page.get_by_role("region", name="Results", exact=True).get_by_role("row").filter(has_text="yes")).to_contain_text("★")
     expect(page.get_by_role("region", name="Paired differences").get_by_role("cell").first).to_contain_text("significantly worse")
     page.get_by_label("Metric").select_option(label="Data shuffled")
-    expect(page.locator(".report-finding").filter(has_text="“Data shuffled” is best")).to_have_count(1)
+    expect(page.get_by_role("heading", name=re.compile("^Data shuffled.* vs "))).to_be_visible()
     page.get_by_role("grid").get_by_role("button").last.click()
     page.get_by_text("Results by seed").click()
     expect(page.get_by_role("region", name="Results by seed").get_by_role("row")).to_have_count(5)
@@ -46,4 +46,7 @@ def test_nullable_option_accepts_none_as_axis_value(page):
     said = result(page)
     raw, summarised = (cell["metrics"]["uplink_b_s"]["mean"] for cell in said["cells"])
     assert [value["value"] for value in said["axes"][0]["values"]] == [None, 5] and raw > 2 * summarised
-    expect(page.get_by_role("grid").get_by_role("columnheader")).to_have_text(["none", "5"])
+    assert sorted(page.get_by_role("region", name="Ranking").get_by_role("listitem").get_by_role("button").all_inner_texts()) == [
+        "5 s",
+        "none",
+    ]

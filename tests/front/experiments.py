@@ -49,8 +49,8 @@ def axes() -> list[dict]:
     ]
 
 
-def grid(done: int = SEEDS, **more) -> dict:
-    """An EXPERIMENT of four strategies and eight loads; `done`: seeds of each cell so far."""
+def grid(done: int = SEEDS, baselines: list[int] = (), noise: float = 1, **more) -> dict:
+    """An EXPERIMENT of four strategies and eight loads; `done`: seeds of each cell so far; `noise`: widens the paired intervals."""
     cells = [cell(row * len(LOADS) + column, [row, column], load, STRENGTH[row], done) for row in range(len(STRATEGIES)) for column, load in enumerate(LOADS)]
     going = done < SEEDS
     return _with_report({
@@ -58,7 +58,7 @@ def grid(done: int = SEEDS, **more) -> dict:
         "title": "Round robin with one slow server", "system": "load_balancer", "scenario": "one-slow", "config": {}, "duration_ns": 60_000_000_000, "warm_up_s": None,
         "first_seed": 1, "seeds": SEEDS, "axes": axes(), "sizing": None, "objective": None, "cells_total": len(cells), "done": len(cells) * done, "total": len(cells) * SEEDS,
         "events": 9_000_000, "requests": len(cells) * done * COUNTED, "seconds": 12.3, "stamp": 40 + done, "error": None, "visibility": "private", "mine": True,
-        "created": "2026-01-01T10:00:00+00:00", "cells": cells, "answer": _answer(cells) if done > 1 else None,
+        "created": "2026-01-01T10:00:00+00:00", "cells": cells, "answer": _answer(cells, noise) | {"baselines": [*baselines]} if done > 1 else None,
         "assumptions": ["Arrivals are an open stream: nobody waits for an answer before asking again.", "The first part of each run, found by MSER-5, is left out."],
     } | more)
 
@@ -71,29 +71,29 @@ def _with_report(made: dict) -> dict:
     return made | {"report": experiment_report(Grid(document, plan, cells, made["answer"], made["state"] == "running")).document()}
 
 
-def _answer(cells: list[dict]) -> dict:
+def _answer(cells: list[dict], noise: float) -> dict:
     return {
-        "compared": 0, "measures": ["mean_ms", "p99_ms", "failure_share"], "points": [_point(cells, column) for column in range(len(LOADS))],
+        "compared": 0, "measures": ["mean_ms", "p99_ms", "failure_share"], "points": [_point(cells, column, noise) for column in range(len(LOADS))],
         "loads": [{"at": [row, None], "axis": 1, "largest_stable": 900, "open": False, "largest_served": 900 if row else None, "served_open": False, "knee": 700 if row else 800, "knee_open": False, "power": []} for row in range(len(STRATEGIES))],
     }
 
 
-def _point(cells: list[dict], column: int) -> dict:
+def _point(cells: list[dict], column: int, noise: float) -> dict:
     row = [cells[place * len(LOADS) + column] for place in range(len(STRATEGIES))]
     stable = row[0]["stable"]
     pairs = []
     for a in range(len(row)):
         for b in range(a + 1, len(row)):
-            said = [_diff(row[a]["latency_ms"][name]["mean"], row[b]["latency_ms"][name]["mean"]) if stable else None for name in ("mean", "p99")]
+            said = [_diff(row[a]["latency_ms"][name]["mean"], row[b]["latency_ms"][name]["mean"], noise) if stable else None for name in ("mean", "p99")]
             pairs.append({"a": a, "b": b, "mean_ms": said[0], "p99_ms": said[1], "failure_share": _diff(0.0, 0.0), "stable": "both" if stable else "neither"})
     return {"at": [None, column], "cells": [one["number"] for one in row], "served": [0, 1, 2, 3] if stable else [],
             "best": 3 if stable else None, "bests": {"p99_ms": 3 if stable else None, "mean_ms": 3 if stable else None}, "pairs": pairs}
 
 
-def _diff(a: float, b: float) -> dict:
+def _diff(a: float, b: float, noise: float = 1) -> dict:
     gap = b - a
     significant = abs(gap) > 1
-    return {"difference": gap, "half": 0.8 if gap else 0.0, "count": SEEDS, "p": 0.001 if significant else 0.4, "significant": significant, "mean_a": a,
+    return {"difference": gap, "half": 0.8 * noise if gap else 0.0, "count": SEEDS, "p": 0.001 if significant else 0.4, "significant": significant, "mean_a": a,
             "lower": ("a" if gap > 0 else "b") if significant else None}
 
 

@@ -152,6 +152,7 @@ def test_what_is_over_budget_is_said_before_it_is_asked(shown):
 def test_the_question_of_a_sizing_is_a_sentence(shown):
     page, asked = form(shown)
     page.get_by_role("tab", name="Sizing").click()
+    expect(page.get_by_label("Latency threshold", exact=True)).to_be_in_viewport()
     page.get_by_label("Latency threshold", exact=True).fill("250")
     page.get_by_label("Percentile", exact=True).select_option("p99.9")
     expect(page.get_by_text("How many servers are needed to keep p99.9 below 250 ms with one server down?")).to_be_visible()
@@ -211,6 +212,35 @@ def test_the_sentence_stands_on_top_and_the_chart_is_read_with_the_keys(shown):
 
 
 @pytest.mark.proof
+def test_the_page_opens_with_the_ranking_and_a_table_that_sorts(shown):
+    page, _asked = result(shown, made.grid(baselines=[3]))
+    order = ["Power of two", "Round robin", "Random", "Least connections"]
+    bars = page.get_by_role("region", name="Ranking").get_by_role("listitem")
+    expect(bars.get_by_role("button")).to_have_text(order)
+    expect(bars.locator(".tag")).to_have_text(["best", "worse", "worse", "ideal baseline"])
+    expect(bars.first).to_be_in_viewport()
+    expect(bars.last.locator(".experiment-bar")).to_have_count(0)
+    expect(bars.first.locator(".experiment-bound")).to_have_count(1)
+    expect(page.get_by_role("link", name="seeds…")).to_have_count(0)
+    table = page.get_by_role("region", name="Results", exact=True)
+    by_latency = [order[3], *order[:3]]
+    for expected in (by_latency, by_latency[::-1], order):
+        table.get_by_role("button", name="p99 latency").click()
+        expect(table.get_by_role("rowheader").get_by_role("button")).to_have_text(expected)
+
+
+@pytest.mark.proof
+def test_a_noisy_verdict_leads_to_the_form_with_more_seeds(shown):
+    noisy = made.grid(noise=1000)
+    page, _asked = result(shown, noisy)
+    expect(page.locator(".report-verdict h2")).to_contain_text("too noisy", ignore_case=True)
+    link = page.get_by_role("link", name="Run with 40 seeds…").get_attribute("href")
+    assert link == f"/experiments/new/?experiment={made.ID}&seeds=40"
+    page, _asked = form(shown, query=link[link.index("?"):], before=noisy | {"axes": noisy["axes"][1:]})
+    expect(page.get_by_label("Seeds", exact=True)).to_have_value("40")
+
+
+@pytest.mark.proof
 def test_the_chart_offers_the_columns_of_the_report(shown):
     page, _asked = result(shown, made.grid())
     page.get_by_label("Metric").select_option("p99.9 latency")
@@ -261,6 +291,7 @@ def test_an_unstable_cell_never_gets_a_latency(shown):
 @pytest.mark.proof
 def test_differences_are_told_from_whichever_side_one_looks(shown):
     page, _asked = result(shown, made.grid())
+    page.get_by_role("combobox", name="Rate").select_option("900/s")
     pairs = page.get_by_role("region", name="Paired differences on the same seeds")
     expect(pairs.get_by_role("row", name="Random")).to_contain_text("+70.2 ± 0.8 ms 29.8 ms → 100 ms")
     expect(pairs.get_by_role("row", name="Random").get_by_text("significantly worse")).to_have_count(2)

@@ -4,7 +4,10 @@ import pytest
 
 import distviz
 from simulator.reports.headline import MAX_WORDS, count_words
+from simulator.runs import service
+from simulator.runs.access import Who
 from tests.reports.test_experiments import finding, ranks
+from tests.runs.conftest import who  # noqa: F401 (a fixture)
 
 SIX_SERVERS = {"servers.0.count": 6, "arrivals.rate_per_s": 42}
 CRASH = {"at_ns": 15 * 10**9, "kind": "crash", "target": "server-0"}
@@ -56,3 +59,13 @@ def test_all_cells_share_the_highest_default_limit_or_that_of_the_slo():
     assert distviz.experiment("calm", axes, **short).report.late_ms == 2000
     found = distviz.experiment("calm", axes, objective="p99 <= 300 ms", **short)
     assert found.report.late_ms == 300 and found.cells["failed_or_late"] == pytest.approx([1 - share for share in found.cells["within"]])
+
+
+@pytest.mark.django_db
+def test_the_proposed_sizing_reaches_an_answer_that_can_be_deployed(who: Who):  # noqa: F811
+    scenario = distviz.load_scenario("calm", {"servers.0.count": 4, "arrivals.rate_per_s": 24})
+    sizing = service.proposed_experiment(scenario.to_dict(), who)["sizing"] | {"low": 2, "lost": 1}
+    found = distviz.experiment(scenario, {"strategy.name": ["least_work_left", "round_robin"]}, sizing=sizing, jobs=1)
+    ideal, needed = found.sizes["servers"]
+    assert 4 <= ideal <= needed < sizing["high"] and count_words(found.verdict) <= MAX_WORDS
+    assert found.verdict.endswith(f"keep p99 below 1,000 ms is {needed}, with Round robin.")

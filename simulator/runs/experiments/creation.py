@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from simulator.engine.clock import S
 from simulator.engine.words import N_
+from simulator.judges.lateness import default_limit_ms
 from simulator.judges.objective import Objective
 from simulator.runs import Mistake, Phrase
 from simulator.runs.scheduling import task_queue
@@ -33,6 +34,7 @@ from simulator.scenarios.experiments.design import LATENCY, design_of
 from simulator.scenarios.experiments.late_requests import add_late_limit
 from simulator.scenarios.experiments.plan import changed
 from simulator.scenarios.experiments.server_groups import main_group
+from simulator.scenarios.late_limit import late_limit_ms
 from simulator.scenarios.program_replay import refuse_program
 from simulator.scenarios.questions import plan as question_plan
 
@@ -152,7 +154,7 @@ def proposed_experiment(document: dict, who: Who) -> dict:
     pace = speed.expected() if design_of(whole) == LATENCY else None  # workers measure their speed only for requests under load
     return {
         "kind": "grid", "axes": axes, "sizing_axes": few, "seeds": experiments.SEEDS["grid"], "first_seed": 1,
-        "duration_s": whole.duration_s, "warm_up_s": None, "sizing": _usual_sizing(whole, found), "paths": found,
+        "duration_s": whole.duration_s, "warm_up_s": None, "sizing": _usual_sizing(whole, found, who), "paths": found,
         "pace": pace and asdict(pace),
         "budget": {"cells": CELLS_AT_MOST, "replications": who.budget.experiment_replications, "requests": who.budget.experiment_requests},
     }
@@ -170,8 +172,8 @@ def run_cell(cell: ExperimentCell, who: Who, seed: int | None = None) -> tuple[R
     return create_run(document.document(), who, seed, experiment.scenario, older=older), at_ns
 
 
-def _usual_sizing(document: ScenarioDocument, found: list[dict]) -> dict | None:
-    """Looks among one to four times the servers there are, or a few more."""
+def _usual_sizing(document: ScenarioDocument, found: list[dict], who: Who) -> dict | None:
+    """Looks among one to four times the servers there are, or a few more, so that few requests are late."""
     if document.facts.lose_servers is None:
         return None
     counts = [option for option in found if document.facts.lose_servers(document.options, option["path"], 0) is not None]
@@ -180,7 +182,15 @@ def _usual_sizing(document: ScenarioDocument, found: list[dict]) -> dict | None:
         return None
     promised = document.objective or Objective()
     return {"servers": servers["path"], "low": 1, "high": min(1000, max(LEAST_HIGH, 4 * servers["value"])), "lost": 0, **promised.model_dump(),
-            "below_ms": promised.below_ms or 100}
+            "below_ms": promised.below_ms or _default_limit_ms(document, who)}
+
+
+def _default_limit_ms(document: ScenarioDocument, who: Who) -> float:
+    """Well above the p99 of the idle system. Close to that, no number of servers is clearly enough."""
+    try:
+        return late_limit_ms(document, inputs_for(document, who)) or default_limit_ms(0)
+    except Mistake:  # the form can still choose another recording
+        return default_limit_ms(0)
 
 
 def _check_size(document: ScenarioDocument, plan: dict, who: Who) -> float:

@@ -217,12 +217,16 @@ class Probe(TypedDict):
 
 
 class Size(TypedDict):
-    """The fewest servers, or the highest load, at one point of the axes. over: whether the search has ended. said: as a sentence."""
+    """The fewest servers, or the highest load, at one point of the axes. over: whether the search has ended. said: as a sentence.
+
+    baseline: it is that of an ideal baseline, which never is the answer.
+    """
 
     at: list[int]
     servers: int | None
     pool: NotRequired[PoolSize]
     cost_per_h: NotRequired[float]
+    baseline: NotRequired[bool]
     over: bool
     said: str
     probes: list[Probe]

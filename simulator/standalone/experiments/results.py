@@ -132,11 +132,12 @@ def _list_best_first(grid: Grid) -> list[int]:
 
 
 def _sizes(row: ExperimentData, document: ScenarioDocument) -> list[Json]:
-    known = probes(row)
+    known, is_baseline = probes(row), document.facts.is_baseline
     return [
         {
             **size,
             **({"pool": pool} if (pool := pool_size(document, row.plan, size["at"], size["servers"])) else {}),
+            **({"baseline": True} if is_baseline and is_baseline(cell_document(document, dict(row.plan), size["at"]).options) else {}),
             "probes": [probe | _probe(row, known[tuple(size["at"])][probe["servers"]]) for probe in size["probes"]],
         }
         for size in sizing.sizes(dict(row.plan), known)

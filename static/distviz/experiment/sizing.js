@@ -9,7 +9,7 @@ import { Field } from "../controls/fields.js";
 import { sloFields } from "../setup/objective.js";
 import { offered } from "../setup/offered_load.js";
 
-const GENEROUS = 6; // times the mean service: what an exponential one alone exceeds in 1 of 400 requests
+const GENEROUS = 10; // times the mean service; the server proposes the same, but does not know a draft's changes
 const COUNT = /^(servers\.\d+\.count|parts\.\d+\.instances)$/;
 const LOAD = /(^|\.)arrivals\.rate_per_s$/;
 const PERCENTILES = { 0.5: "p50", 0.9: "p90", 0.95: "p95", 0.99: "p99", 0.999: "p99.9" };
@@ -66,7 +66,7 @@ export function newSizing(fields, config, recordings, proposed, objective) {
   const [first] = fields.filter(({ path }) => COUNT.test(path));
   const count = Number((first && get(config, first.path)) ?? 10);
   const lost = first && soughtBy({ servers: first.path }) === "instances" ? 0 : 1;
-  return { servers: first?.path ?? "servers.0.count", high: Math.min(1000, Math.max(16, 4 * count)), percentile: 0.99, failure_share: 0.001, ...proposed, below_ms: objective?.below_ms ?? limitOf(config, recordings), lost, low: Math.max(1 + lost, proposed?.low ?? 1 + lost) };
+  return { servers: first?.path ?? "servers.0.count", high: Math.min(1000, Math.max(16, 4 * count)), percentile: 0.99, failure_share: 0.001, ...proposed, below_ms: objective?.below_ms ?? Math.max(proposed?.below_ms ?? 0, limitOf(config, recordings)), lost, low: Math.max(1 + lost, proposed?.low ?? 1 + lost) };
 }
 
 function limitOf(config, recordings) {
