@@ -78,7 +78,7 @@ def test_sizing_finds_maximum_load(page):
         page.get_by_label(name, exact=True).fill(value)
     page.get_by_role("button", name="Find the maximum load").click()
     assert [size["servers"] for size in result(page)["answer"]["sizes"]] == [107]
-    expect(page.locator(".report-verdict h2")).to_contain_text("within 80 ms is 107 requests/s or more, at")
+    expect(page.locator(".report-verdict h2")).to_contain_text("up to 107 requests/s or more, at")
 
 
 def test_cache_crash_shows_impact_by_request_type(page):

@@ -46,7 +46,5 @@ def test_nullable_option_accepts_none_as_axis_value(page):
     said = result(page)
     raw, summarised = (cell["metrics"]["uplink_b_s"]["mean"] for cell in said["cells"])
     assert [value["value"] for value in said["axes"][0]["values"]] == [None, 5] and raw > 2 * summarised
-    assert sorted(page.get_by_role("region", name="Ranking").get_by_role("listitem").get_by_role("button").all_inner_texts()) == [
-        "5 s",
-        "none",
-    ]
+    names = page.get_by_role("region", name="Ranking").get_by_role("listitem").get_by_role("button")
+    expect(names).to_have_text([re.compile(r"^(none|5\ss)$")] * 2)

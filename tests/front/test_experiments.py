@@ -316,7 +316,7 @@ def test_a_line_is_taken_out_of_the_picture_and_a_point_opens_its_cell(shown):
     page, _asked = result(shown, made.grid())
     lines = page.locator(".experiment-line")
     expect(lines).to_have_count(4)
-    page.get_by_role("button", name="Random", exact=True).first.click()
+    page.locator(".experiment-legend").get_by_role("button", name="Random", exact=True).first.click()
     expect(lines).to_have_count(3)
     page.get_by_role("slider", name="p99 latency vs Rate").locator("svg").click(position={"x": 70, "y": 310})
     expect(page.get_by_role("heading", name="Least connections · 400/s")).to_be_visible()

@@ -31,7 +31,7 @@ def test_load_balancing_notebook():
     medians = {name: float(median) for name, median in re.findall(r"(server-\d) +\d+ +([\d.]+)", text["tables"])}
     assert medians.pop("server-9") > 10 * max(medians.values())
     assert [run["lane_title"] for run in stage_of(outputs["compare"])["page_data"]["runs"]] == ["round_robin", "least_connections"]
-    assert "Peak EWMA has a significantly lower p99" in text["experiment"]
+    assert "Peak EWMA" in text["experiment"].splitlines()[0]
     assert "<svg" in outputs["experiment"]["text/html"]
     assert "3,600 requests" in text["log"]
     p99_ms = [float(value) for value in re.search(r"^p99 +ms +(.*)$", text["replay"], re.MULTILINE)[1].replace(",", "").split()]

@@ -306,7 +306,7 @@ def test_no_number_is_enough():
                         sizing={"low": 5, "high": 8, "below_ms": 50}, seeds=5)
     assert [(size["servers"], size["over"]) for size in found] == [(None, True), (None, True)]
     assert report_of(scenario(config(4, [{"count": 1}]), 500), plan, {"sizes": found}).headline == (
-        "The system cannot serve 99 % of requests within 50 ms even with the maximum number of servers (8).")
+        "The SLO is missed even with the maximum number of servers (8).")
 
 
 # What they say

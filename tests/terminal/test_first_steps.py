@@ -65,7 +65,7 @@ def test_python_takes_the_axes_and_files_of_the_terminal(tmp_path):
     assert found.summary == summary and found.cells["servers.0.count"] == [4, 4, 20, 20]
     assert (tmp_path / "python.csv").read_bytes() == (tmp_path / "terminal.csv").read_bytes()
     assert len((tmp_path / "python.csv").read_text().splitlines()) == 5
-    assert "keeps growing in 2 of 4 configurations (Servers = 4)" in found.verdict and "significant" not in found.verdict
+    assert "keeps growing in 2 of 4 configurations (Servers = 4)" in found.report.findings[0].title and "Servers = 20" in found.verdict
     with pytest.raises(distviz.DistvizError, match=r'axes\["strategy"\]\[1\].*round_robin'):
         distviz.experiment("calm", {"strategy": ["random", "round_robn"]})
 

@@ -64,6 +64,8 @@ def _point(at: list, numbers: list[int], cells: Sequence[dict], able: Sequence[b
     here = [cells[number] for number in numbers]
     served = [place for place, number in enumerate(numbers) if able[number]]
     leaders = [next(iter(ranked([cell["facts"] for cell in here], served, name)), 0) for name in RANKED]
+    shares = {place: cell["facts"]["failed_or_late"]["mean"] for place, cell in enumerate(here) if "failed_or_late" in cell["facts"]}
+    leaders += sorted(shares, key=lambda place: (shares[place], place != leaders[0]))[:1]
     pairs = pairs_of(len(here), None if every else leaders)
     found = {name: _differences(here, pairs, name) for name in here[0]["columns"]}
     rows = [{"a": a, "b": b, **{name: found[name][place] for name in found},

@@ -64,7 +64,8 @@ function Pairs({ rows, point, measures, first, note }) {
   const [chosen, setBase] = useState(null);
   const bases = rows.filter(({ index }) => point.pairs.filter(({ a, b }) => a === index || b === index).length === rows.length - 1);
   const base = [chosen, first, bases[0]?.index].find((one) => bases.some(({ index }) => index === one)) ?? first;
-  const title = (index) => rows.find((row) => row.index === index).title;
+  const rowOf = (index) => rows.find((row) => row.index === index);
+  const title = (index) => rowOf(index).title;
   return html`<div class="experiment-pairs">
     <div class="experiment-caption"><h2 id="pairs-title">${t("Paired differences on the same seeds")}</h2>
       <label class="experiment-pick"><span>${t("compared with")}</span><select class="chart-choice" value=${base} onChange=${(event) => setBase(Number(event.target.value))}>
@@ -72,7 +73,7 @@ function Pairs({ rows, point, measures, first, note }) {
     <div class="table-wrap" tabindex="0" role="region" aria-labelledby="pairs-title"><table class="table experiment-table">
       <thead><tr><th scope="col">${t("vs {title}", { title: title(base) })}</th>${measures.map((measure) => html`<th scope="col" key=${measure.key}>${measure.title()}</th>`)}</tr></thead>
       <tbody>${rows.filter(({ index }) => index !== base).map(({ index }) => html`<tr key=${index}><th scope="row">${title(index)}</th>
-        ${measures.map((measure) => html`<${Difference} key=${measure.key} ...${{ point, measure }} base=${rows[base]} other=${rows[index]} />`)}</tr>`)}</tbody>
+        ${measures.map((measure) => html`<${Difference} key=${measure.key} ...${{ point, measure }} base=${rowOf(base)} other=${rowOf(index)} />`)}</tr>`)}</tbody>
     </table></div>
     <p class="comparison-note">${note} ${t("Significance is tested at the 5 % level, with Holm correction across all pairs in this row.")}</p>
   </div>`;
