@@ -70,7 +70,7 @@ def test_headlines_about_a_former_import_have_the_assumption_once():
     branch = record(parse(raw), 1, [])
     report = run_report(branch.result())
     assert AMPLE_LIMITS in report.conditions.lower() and not false_claims(report, [Trace(branch)])
-    assert distviz.experiment(raw, {"parts.1.cores": [2, 4]}, seeds=2).report.headline.count(AMPLE_LIMITS) == 1
+    assert distviz.experiment(raw, {"parts.1.cores": [2, 4]}, seeds=2).report.conditions.lower().count(AMPLE_LIMITS) == 1
 
 
 def test_an_experiment_names_the_unknown_limits():

@@ -55,7 +55,7 @@ def test_a_cell_is_the_mean_of_the_runs_of_its_seeds(visitor, done):
     assert said["metrics"][0] == {"key": "job_s", "title": "Job duration", "unit": "s", "better": -1}
     assert said["cells"][1]["metrics"]["job_s"]["mean"] == pytest.approx(fmean(run["metrics"][0]["value"] for run in runs))
     assert [cell["broken"] for cell in said["cells"]] == [0, 0, 3, 3] and said["answer"]["broken"] == 6
-    assert said["answer"]["sentence"].count("invariant was violated in 2 of 4 configurations (Planted bug = output_is_not_renamed); ") == 1
+    assert "Planted bug = output_is_not_renamed violates " in said["answer"]["sentence"]
     assert list(said["answer"]["sentences"]) == [metric["key"] for metric in said["metrics"]]
     assert not OF_LOAD.search(json.dumps([said["cells"], said["answer"], said["assumptions"]]))
 

@@ -28,7 +28,6 @@ def record(document: ScenarioDocument, seed: int, beat: Callable[[], None] = lam
     reported = {metric["key"]: metric for metric in summary["metrics"]}
     better = {measure.at: measure.better for measure in document.facts.measures}
     deciding = {measure.at: measure.better for measure in document.facts.client_measures}
-    keys = dict.fromkeys([*document.facts.experiment_metrics, *(key for key in reported if OF_SYSTEM + key in deciding)])
     return {
         "seed": seed,
         "events": summary["events"],
@@ -40,12 +39,18 @@ def record(document: ScenarioDocument, seed: int, beat: Callable[[], None] = lam
                 "value": _number(reported[key]["value"]),
                 "better": (deciding | better).get(OF_SYSTEM + key, 0),
             }
-            for key in keys
+            for key in recorded_keys(document)
             if key in reported
         ],
         "breaches": sorted(violation["property"] for violation in summary["breaches"]),
         "worst_ns": min((violation["at_ns"] for violation in summary["breaches"]), default=None),
     }
+
+
+def recorded_keys(document: ScenarioDocument) -> list[str]:
+    """The system's `experiment_metrics`, and any other metrics that decide which setup is better."""
+    deciding = (measure.at.removeprefix(OF_SYSTEM) for measure in document.facts.client_measures if measure.at.startswith(OF_SYSTEM))
+    return list(dict.fromkeys([*document.facts.experiment_metrics, *deciding]))
 
 
 def facts(document: ScenarioDocument, records: Sequence[MetricRecord]) -> MetricFacts:

@@ -121,7 +121,7 @@ def _replication_json(record: MetricRecord) -> dict[str, object]:
 
 def _metric_keys(row: ExperimentData, document: ScenarioDocument) -> list[str]:
     """The metrics that tables have columns for, even before the first seed."""
-    return list(dict.fromkeys([*document.facts.experiment_metrics, *(metric["key"] for metric in _measured(row, document))]))
+    return list(dict.fromkeys([*metric_replication.recorded_keys(document), *(metric["key"] for metric in _measured(row, document))]))
 
 
 def _cell_row(facts: MetricFacts, keys: Sequence[str]) -> dict[str, object]:
