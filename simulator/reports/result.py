@@ -140,13 +140,15 @@ class Result:
 
     @cached_property
     def stopped_nodes(self) -> dict[str, int]:
-        """The nodes that are down or paused at the end, and since when."""
-        from simulator.reports.assumptions import faults_of, lasting  # imports this module
-
+        """The nodes that are down or paused at the end, and since when. Random faults may end a pause, so none counts beside them."""
         outages = self.timeline.get("outages", ()) if self.timeline else ()
-        pauses = [fault for fault in lasting(faults_of(self)) if fault.kind == "pause" and fault.has_known_end]
         down = {node: from_ns for node, from_ns, until_ns in outages if until_ns is None}
-        return down | {node: fault.action.at_ns for fault in pauses for node in fault.targets}
+        if (self.document.config.get("nemesis") or {}).get("rate_per_s"):
+            return down
+        latest = {action.target: action for action in self.actions if action.kind in ("pause", "resume", "crash", "remove")}
+        paused = {node: action.at_ns for node, action in latest.items() if action.kind == "pause"}
+        crashed_ns = {node: from_ns for node, from_ns, _until_ns in outages}  # any crash ends a pause
+        return {node: at_ns for node, at_ns in paused.items() if crashed_ns.get(node, -1) < at_ns} | down
 
     @property
     def start_ns(self) -> int:
