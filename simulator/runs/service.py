@@ -10,6 +10,7 @@ from simulator.runs.challenges.presentation import action_kinds, challenge_json,
 from simulator.runs.challenges.secret import attempt_of, hides_bug
 from simulator.runs.challenges.repository import change_challenge, delete_challenge, export_challenge, save_challenge
 from simulator.runs.challenges.attempts import start_attempt, check_run, option_of, solved
+from simulator.scenarios.stories import inherited_texts
 from simulator.standalone.codec import version as version_of_segment
 from simulator.standalone.codec import written_out
 from simulator.runs.privacy.confirmations import needs_consent, deletion_warning, account_deletion_warnings, sharing_warning
@@ -46,7 +47,8 @@ __all__ = [
     "redact", "redacted_document", "draft", "endpoints_of", "engine_of_export", "experiment_entry", "experiment_json", "explained",
     "explanations", "export_cells", "export_challenge", "export_document", "export_history", "export_messages", "export_parquet",
     "export_replications", "export_requests", "export_results", "export_series", "export_text", "formats_of_logs", "create_assignment", "submit",
-    "hidden_names", "hunt_json", "import_document", "in_words", "judge_file", "judge_text", "check_run", "last_days", "lesson",
+    "hidden_names", "hunt_json", "import_document", "in_words", "inherited_texts", "judge_file", "judge_text", "check_run",
+    "last_days", "lesson",
     "like_replications", "load_builtin", "most_bytes", "needs_consent", "deletion_warning", "account_deletion_warnings", "sharing_warning", "option_of", "own_submissions",
     "action_kinds",
     "change_lanes", "parsed", "parsed_scenario", "preview_recording", "private_recordings", "save_challenge", "solved", "students", "attempt_of", "with_teachers",

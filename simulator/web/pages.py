@@ -101,7 +101,6 @@ from django.utils.translation import gettext as _
 
 from simulator.moved import forward
 from simulator.runs import Mistake, access, service
-from simulator.scenarios.stories import inherited_texts
 from simulator.standalone.stage.concept_links import with_concepts
 from simulator.standalone.stage.page_data import description, stage_data
 from simulator.standalone.stage.proposed_lanes import LANES_AT_MOST
@@ -161,7 +160,7 @@ def scenario_new(request: HttpRequest, key: str):
 
 def _setup_form(request: HttpRequest, card: dict, who, **more):
     system = shown.system(card["system"])
-    inherited = [] if card["builtin"] else inherited_texts(card["document"])
+    inherited = [] if card["builtin"] else service.inherited_texts(card["document"])
     return render(request, "scenario.html", {
         "scenario": card, "system": system, "tags": card["document"].get("concepts", []),
         "page_data": data_of(request, scenario=card, system=system, recordings=_recordings(who), inherited=inherited, **more),

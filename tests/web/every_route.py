@@ -18,7 +18,7 @@ QUERIES = ("run", "scenario", "experiment", "hunt", "recording", "assignment")
 """The query parameters that open a form for an existing object."""
 
 COLLECTIONS = {"compare": "comparisons"}
-NO_OBJECTS = ("accounts", "follow", "learn", "systems", "admin", "schema", "docs", "jsi18n")
+NO_OBJECTS = ("accounts", "follow", "learn", "new", "systems", "admin", "schema", "docs", "jsi18n")
 """Routes that show no stored object. A lesson (`follow`) redirects to the page of a run."""
 
 
