@@ -72,7 +72,8 @@ def _describe_best(grid: Grid, target: SizingTarget, winners: Sequence[Size]) ->
         values: dict[str, object] = {"load": load}
         templates = N_("the system can {goal} up to {load}"), N_("the SLO is met up to {load}")
     else:
-        values = {"what": _sized(grid, target), "servers": servers}
+        is_bottom = servers == target["low"] > target["lost"] + 1
+        values = {"what": _sized(grid, target), "servers": Phrase(N_("at most {count}"), count=servers) if is_bottom else servers}
         templates = N_("the minimum number of {what} to {goal} is {servers}"), N_("the minimum number of {what} is {servers}")
     texts = [Phrase(template, goal=_describe_goal(target), **values) for template in templates]
     if pool := best.get("pool"):

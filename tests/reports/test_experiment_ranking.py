@@ -6,8 +6,8 @@ import distviz
 from simulator.reports.headline import MAX_WORDS, count_words
 from simulator.runs import service
 from simulator.runs.access import Who
-from tests.reports.test_experiments import finding, ranks
 from tests.runs.conftest import who  # noqa: F401 (a fixture)
+from tests.scenarios.experiments import finding, ranks
 
 SIX_SERVERS = {"servers.0.count": 6, "arrivals.rate_per_s": 42}
 CRASH = {"at_ns": 15 * 10**9, "kind": "crash", "target": "server-0"}
@@ -69,3 +69,10 @@ def test_the_proposed_sizing_reaches_an_answer_that_can_be_deployed(who: Who):  
     ideal, needed = found.sizes["servers"]
     assert 4 <= ideal <= needed < sizing["high"] and count_words(found.verdict) <= MAX_WORDS
     assert found.verdict.endswith(f"keep p99 below 1,000 ms is {needed}, with Round robin.")
+
+
+@pytest.mark.django_db
+def test_the_proposed_sizing_keeps_the_targets_of_the_actions(who: Who):  # noqa: F811
+    scenario = distviz.load_scenario("calm", {"arrivals.rate_per_s": 10}, actions=[CRASH | {"target": "server-6"}])
+    sizing = service.proposed_experiment(scenario.to_dict(), who)["sizing"] | {"high": 8, "failure_share": 0.05, "percentile": 0.9}
+    assert sizing["low"] == 7 and distviz.experiment(scenario, sizing=sizing, jobs=1).verdict.endswith("is at most 7.")

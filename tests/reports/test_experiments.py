@@ -14,7 +14,7 @@ from simulator.reports.units import estimate
 from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.experiments import findings, verdicts
 from simulator.scenarios.experiments.cell import facts
-from tests.scenarios.experiments import report_of
+from tests.scenarios.experiments import finding, ranks, report_of
 from tests.stack import ROOT
 
 STRATEGIES = {"path": "strategy", "values": [{"name": name} for name in ("random", "round_robin", "least_connections")]}
@@ -38,17 +38,6 @@ def report(cells: list[dict], *axes: dict, **scenario):
     document = parse({"format": FORMAT, "system": "load_balancer", **scenario})
     plan = {"kind": "grid", "axes": [STRATEGIES, *axes], "seeds": 4, "sizing": None}
     return report_of(document, plan, findings.answer(document, plan, cells), cells)
-
-
-def ranks(found) -> dict[str, str]:
-    """The rank of each row of the configurations, in their order."""
-    table = found.table("configurations")
-    index = [column.key for column in table.columns].index("rank")
-    return {row.name: row.cells[index].value for row in table.rows}
-
-
-def finding(found, kind: str):
-    return next(finding for finding in found.findings if finding.kind == kind)
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ from simulator.engine.clock import ns_from_s
 from simulator.judges.tail import NOTHING, Tail
 from simulator.reports.experiment import experiment_report
 from simulator.reports.experiment_grid import Configuration, Grid
-from simulator.reports.model import Report
+from simulator.reports.model import Report, ReportFinding
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import cell as cells, sizing
 from simulator.scenarios.experiments.late_requests import add_late_limit
@@ -37,6 +37,18 @@ def report_of(document: ScenarioDocument, plan: dict, answer: dict, found: list[
     """The report of an answer and, for a grid, its Cells."""
     numbered = enumerate(zip(cells_of(plan["axes"]), found, strict=False))
     return experiment_report(Grid(document, plan, [Configuration(number, at, cell["facts"]) for number, (at, cell) in numbered], answer))
+
+
+def ranks(report: Report) -> dict[str, str]:
+    """The rank of each row of the configurations, in their order."""
+    table = report.table("configurations")
+    index = [column.key for column in table.columns].index("rank")
+    return {row.name: row.cells[index].value for row in table.rows}
+
+
+def finding(report: Report, kind: str) -> ReportFinding:
+    """The first of this kind."""
+    return next(found for found in report.findings if found.kind == kind)
 
 
 def sized(document: ScenarioDocument, **wanted) -> tuple[dict, list[dict]]:

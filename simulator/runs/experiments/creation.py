@@ -33,6 +33,7 @@ from simulator.scenarios.experiments.axes import CELLS_AT_MOST, options
 from simulator.scenarios.experiments.design import LATENCY, design_of
 from simulator.scenarios.experiments.late_requests import add_late_limit
 from simulator.scenarios.experiments.plan import changed
+from simulator.scenarios.experiments.proposal import fewest_servers
 from simulator.scenarios.experiments.server_groups import main_group
 from simulator.scenarios.late_limit import late_limit_ms
 from simulator.scenarios.program_replay import refuse_program
@@ -173,7 +174,7 @@ def run_cell(cell: ExperimentCell, who: Who, seed: int | None = None) -> tuple[R
 
 
 def _usual_sizing(document: ScenarioDocument, found: list[dict], who: Who) -> dict | None:
-    """Looks among one to four times the servers there are, or a few more, so that few requests are late."""
+    """Looks among up to four times the servers there are, or a few more, so that few requests are late."""
     if document.facts.lose_servers is None:
         return None
     counts = [option for option in found if document.facts.lose_servers(document.options, option["path"], 0) is not None]
@@ -181,8 +182,8 @@ def _usual_sizing(document: ScenarioDocument, found: list[dict], who: Who) -> di
     if servers is None:
         return None
     promised = document.objective or Objective()
-    return {"servers": servers["path"], "low": 1, "high": min(1000, max(LEAST_HIGH, 4 * servers["value"])), "lost": 0, **promised.model_dump(),
-            "below_ms": promised.below_ms or _default_limit_ms(document, who)}
+    return {"servers": servers["path"], "low": fewest_servers(document, servers), "high": min(1000, max(LEAST_HIGH, 4 * servers["value"])),
+            "lost": 0, **promised.model_dump(), "below_ms": promised.below_ms or _default_limit_ms(document, who)}
 
 
 def _default_limit_ms(document: ScenarioDocument, who: Who) -> float:

@@ -1,6 +1,8 @@
 """The axes that the form of a new experiment starts with."""
 
+from bisect import bisect_left
 from collections.abc import Iterator, Sequence
+from typing import cast
 
 from pydantic import JsonValue
 
@@ -56,6 +58,12 @@ def proposed_axes(document: ScenarioDocument, options: Sequence[AxisOption]) -> 
             axes.append(axis)
     choices = (_all_choices(option) for option in options if option["choices"])
     return axes or next(([axis] for axis in choices if len(axis["values"]) > 1 and _is_valid(document, [axis])), [])
+
+
+def fewest_servers(document: ScenarioDocument, option: AxisOption) -> int:
+    """The lowest value of a server count at which the scenario is valid: its actions need their targets."""
+    counts = range(1, cast(int, option["value"]))
+    return 1 + bisect_left(counts, True, key=lambda count: _is_valid(document, [{"path": option["path"], "values": [count]}]))
 
 
 def _all_choices(option: AxisOption) -> Axis:

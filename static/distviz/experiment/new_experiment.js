@@ -200,7 +200,7 @@ function offered(document, data) {
     ...document, duration_s: before ? before.duration_ns / 1e9 : proposal?.duration_s ?? document.duration_s,
     kind, axes: firstAxes(fields, document, data, kind), others: firstAxes(fields, document, { ...data, before: null }, other),
     seeds: (Number(query.get("seeds")) || (before?.kind === "grid" ? before.seeds : null)) ?? proposal?.seeds ?? SEEDS.seeds.default, probe_seeds: before?.kind === "sizing" ? before.seeds : PROBE_SEEDS.default, first_seed: before?.first_seed ?? proposal?.first_seed ?? 1, warm_up: before?.warm_up_s ?? null,
-    sizing: before?.sizing ?? newSizing(fields, document.config, data.recordings, proposal?.sizing, document.objective),
+    sizing: before?.sizing ?? newSizing(fields, document.config, data.recordings, proposal?.sizing, document.objective, document.actions),
   };
 }
 

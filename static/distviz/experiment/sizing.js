@@ -60,12 +60,12 @@ function soughtIn(schema, config) {
   return [...fields.filter(({ path }) => COUNT.test(path)), ...fields.filter(({ path }) => LOAD.test(path))];
 }
 
-/** A sizing as it is first offered: the scenario's objective, else a limit of a few times the mean service; one server lost.
+/** A sizing as it is first offered: the scenario's objective, else a limit of a few times the mean service; one server lost, unless it has its own actions.
  *  `proposed`: the server's, or nothing. */
-export function newSizing(fields, config, recordings, proposed, objective) {
+export function newSizing(fields, config, recordings, proposed, objective, actions = []) {
   const [first] = fields.filter(({ path }) => COUNT.test(path));
   const count = Number((first && get(config, first.path)) ?? 10);
-  const lost = first && soughtBy({ servers: first.path }) === "instances" ? 0 : 1;
+  const lost = actions.length > 0 || (first && soughtBy({ servers: first.path }) === "instances") ? 0 : 1;
   return { servers: first?.path ?? "servers.0.count", high: Math.min(1000, Math.max(16, 4 * count)), percentile: 0.99, failure_share: 0.001, ...proposed, below_ms: objective?.below_ms ?? Math.max(proposed?.below_ms ?? 0, limitOf(config, recordings)), lost, low: Math.max(1 + lost, proposed?.low ?? 1 + lost) };
 }
 
