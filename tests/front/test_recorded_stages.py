@@ -63,7 +63,7 @@ def test_stage_maelstrom(visitor):
 def test_stage_load_balancer(visitor):
     visitor.open_run("black-hole", 3, duration_s=6, objective={"percentile": 0.99, "below_ms": 100}, config={"balancers": {"count": 2}})
     look_around(visitor)
-    visitor.press_each(".view-results", "^$", 5)
+    visitor.press_each(".view-results", "^Compare", 5)
     visitor.press("Charts", ".tabs")
     visitor.press_each(".view-charts", "^$", 4)
     lanes = [{"title": name, "config": {"strategy": {"name": name}}} for name in ("round_robin", "least_connections")]

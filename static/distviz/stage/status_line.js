@@ -51,13 +51,13 @@ export const REQUESTS = {
 };
 
 /** The status line of the lanes on the stage. It depends on the past, so there is none while earlier segments are still loading.
- *  At the end it is the report's headline, and the next step is to view the results. */
+ *  At the end it is the report's headline and assumptions, and the next step is to view the results. */
 export function statusAt(lanes, t_ns, desk) {
   const status = lanes.length === 1 ? desk.kernel.standing(lanes[0], t_ns, desk) : comparisonStatus(lanes, t_ns, desk);
   const loading = lanes.some(({ store }) => store.contiguous < store.shownAt(t_ns));
   if (status && (t_ns >= desk.duration_ns || status.hasEnded)) {
     const { report, loading: request } = desk.report(lanes);
-    if (report) return { ...status, tone: TONES[report.severity] ?? "", words: report.headline, more: "", impact: "", level: DEGRADED, remedy: null };
+    if (report) return { ...status, tone: TONES[report.severity] ?? "", words: report.headline, more: report.conditions, impact: "", level: DEGRADED, remedy: null };
     if (request) return { tone: "", words: t("Loading the results…"), loading: request };
   }
   return status && loading ? { tone: "", words: t("Loading the run up to this moment…"), loading } : status;
