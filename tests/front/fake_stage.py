@@ -5,6 +5,7 @@ import threading
 import uuid
 from functools import cache
 
+from simulator.reports.causes import Causes
 from simulator.reports.comparison import comparison_report
 from simulator.reports.run import run_report
 from simulator.standalone.stage.system_modules import system_file
@@ -114,6 +115,8 @@ class FakeStage:
         parts = asked.path.removeprefix("/api/runs/").strip("/").split("/")
         if parts[-1] == "report":
             return told(self.report(parts[-2]))
+        if parts[-1] == "causes":
+            return told(Causes().document())
         if asked.path.startswith("/api/repeats/"):
             return self.repeats(asked)
         if parts[-1] == "cancel":

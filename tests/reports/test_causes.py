@@ -1,5 +1,7 @@
 """A fault or a mechanism is named as a cause only if the run without it is better, which these tests simulate themselves."""
 
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -18,6 +20,37 @@ from tests.terminal.screens import as_json, flat, piped, shown
 pytestmark = pytest.mark.slow
 
 INCIDENTS = Path(__file__).parents[1] / "cases" / "incidents"
+CUSTOM_SYSTEM = """
+from simulator.engine.actor import Node
+from simulator.engine.properties import Breach, always
+from simulator.engine.protocol import actors
+from simulator.engine.suspect import Suspect
+from simulator.parts.options import ActorConfig, quantity
+
+class Config(ActorConfig):
+    workers: int = quantity(2, "Workers", ge=1, le=5)
+
+class Worker(Node):
+    role = "worker"
+
+    def begin(self):
+        self.is_writing = False
+        self.set_timer("write", 1000)
+
+    def on_write_timeout(self):
+        self.is_writing = True
+
+@always("At most one worker writes.", watch=("is_writing",))
+def one_writer(world):
+    if sum(worker.is_writing for worker in world.of("worker")) > 1:
+        return Breach("Two write.")
+
+@actors(title="Pool", summary="Workers.", config=Config, roles={"worker": "Worker"}, timers=("write",), properties=(one_writer,),
+        sources=(), modelled=(), left_out=(),
+        suspects=lambda config: [Suspect("fewer", "With {count} worker", {"workers": 1}, {"count": "1"})])
+def cast(config):
+    return {f"worker-{number}": Worker for number in range(config.workers)}
+"""
 
 
 def act(at_s, kind, target="", **params):
@@ -134,6 +167,13 @@ def test_the_action_that_ends_a_fault_goes_with_it_unless_another_needs_it():
 def test_a_planted_bug_is_the_cause_of_its_violation():
     found = distviz.simulate("mapreduce-mean-combiner").causes
     assert [cause.sentence for cause in found.causes] == ["Without the planted bug, no invariant is violated."]
+
+
+def test_the_suspects_of_a_custom_system_are_tried(tmp_path):
+    (tmp_path / "pool.py").write_text(CUSTOM_SYSTEM)
+    command = [sys.executable, "-m", "distviz", "simulate", "pool", "--systems", tmp_path, "--causes"]
+    printed = subprocess.run(command, capture_output=True, text=True, check=True).stdout
+    assert printed.endswith("cause: With 1 worker, no invariant is violated.\n")
 
 
 def test_the_limits_hold_and_the_rest_is_named(prepared, monkeypatch):
