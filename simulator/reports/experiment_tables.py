@@ -172,7 +172,8 @@ def _result(grid: Grid, cell: Configuration) -> Cell:
         state = "undecided" if probe["undecided"] else {True: "met", False: "slo", None: "testing"}[probe["holds"]]
     elif state == "keeps_up" and check_slo(cell.latency, grid.slo):
         state = "met"
-    return Cell(state, Phrase(RESULTS[state][0]), severity=RESULTS[state][1])
+    is_default_limit = state == "errors" and not grid.slo  # nobody asked for it, and it decides no ranking
+    return Cell(state, Phrase(RESULTS[state][0]), severity=Severity.WARNING if is_default_limit else RESULTS[state][1])
 
 
 def _points(grid: Grid) -> Sequence[LatencyPoint | MetricPoint]:

@@ -64,7 +64,7 @@ function worstText({ seed, at_ns }) {
 
 /** A cell of the report's column "result". */
 export function ResultTag({ result }) {
-  const tone = { ok: "ok", undecided: "unknown", failure: "failed", violation: "failed" }[result?.severity] ?? "";
+  const tone = { ok: "ok", undecided: "unknown", warning: "unknown", failure: "failed", violation: "failed" }[result?.severity] ?? "";
   return result?.value && !["keeps_up", "no_violation"].includes(result.value) && html`<span class=${`tag ${tone}`}>${result.text}</span>`;
 }
 
