@@ -88,7 +88,7 @@ def test_sizing_finds_the_theoretical_maximum_load():
     document = tills(seconds=100, cores=3)
     plan, (size,) = sized(document, sizing={"servers": LOAD, "low": 150, "high": 300})
     assert 0.9 * theory < size["servers"] <= theory, "what is undecided does not count as carried"
-    assert report_of(document, plan, {"sizes": [size]}).headline.endswith(f"is {size['servers']} requests/s.")
+    assert report_of(document, plan, {"sizes": [size]}).headline.endswith(f"up to {size['servers']} requests/s.")
 
 
 @pytest.mark.proof
