@@ -48,7 +48,10 @@ def _texts_of_system(system: str) -> dict[str, list[object]]:
     files = json_files([folder for folder in system_folders() if folder.name == system])
     documents = [json.loads(file.read_bytes()) for file in files]
     written = {name: [document[name] for document in documents if name in document] for name in TEXTS}
-    return {name: [*texts, *(version for text in texts if isinstance(text, dict) for version in text.values())] for name, texts in written.items()}
+    return {
+        name: [*texts, *(version for text in texts if isinstance(text, dict) for version in text.values())]
+        for name, texts in written.items()
+    }
 
 
 def _in_order(setup: Setup) -> Setup:

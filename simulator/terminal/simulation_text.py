@@ -24,7 +24,11 @@ def as_json(inputs: "Inputs", summary: Summary, advice: "Advice", report: "Repor
 
 def as_lines(summary: Summary, advice: "Advice", report: "Report | None" = None) -> str:
     """The verdicts and single figures. Tables are only in the JSON. The report comes last, so that released lines keep their places."""
-    reported = [f"verdict: {report.headline}", *assumption_lines(report), *(f"finding: {finding.title}" for finding in report.findings)] if report else []
+    reported = (
+        [f"verdict: {report.headline}", *assumption_lines(report), *(f"finding: {finding.title}" for finding in report.findings)]
+        if report
+        else []
+    )
     tables = [*_classes(summary), *_connection_pools(summary)]
     lines = [*_verdicts(summary), *advice.beside_verdicts(), *tables, *_found(summary), *_lines(summary), *reported]
     return "\n\n".join(["\n".join(lines), *advice.sections])

@@ -58,7 +58,8 @@ def test_a_violation_fails_the_assertion_and_is_explained():
     assert (run.ok, first.invariant, first.at_ns) == (False, "leader_completeness", 4_120_000_000)
     with pytest.raises(
         AssertionError,
-        match=r"(?s)seed 1: With a planted bug.*\nInvariant leader_completeness violated at 4\.12 s: server-4 is leader in term 5",
+        match=r"(?s)seed 1: An invariant.*\nAssumptions: A planted bug.*"
+        r"\nInvariant leader_completeness violated at 4\.12 s: server-4 is leader in term 5",
     ):
         run.assert_ok()
     chain = run.explain()

@@ -26,7 +26,7 @@ def test_a_hunt_shows_its_verdict_and_schedule_and_its_commands_replay_it(tmp_pa
     monkeypatch.chdir(tmp_path)
     found, text = as_json(*HUNT, "--jobs", "1"), shown(*HUNT, "--jobs", "1")
     first, shrunk = found["earliest"][0], found["shrunk"]
-    assert flat(text).startswith(f"✗ With a planted bug and random faults, an invariant was violated in {found['violations']} of 60 seeds.")
+    assert flat(text).startswith(f"✗ An invariant was violated in {found['violations']} of 60 seeds.")
     assert f"{found['events']:,} events" in flat(text) and f"in {found['reached']['a_value_is_chosen']} seeds" in text
     assert shrunk["actions"] and all(f"{one['at_ns'] / 1e9:.6f} s: " in text for one in shrunk["actions"])
     save = next(words for words in suggested(text) if "--output" in words)
@@ -39,7 +39,7 @@ def test_a_hunt_shows_its_verdict_and_schedule_and_its_commands_replay_it(tmp_pa
 
 def test_a_hunt_without_a_violation_saves_nothing(tmp_path):
     text = shown("hunt", "paxos-one-proposer", "--seeds", "3", "--output", tmp_path / "minimal.json")
-    assert flat(text).startswith("✓ With random faults, no invariant was violated in 3 seeds.") and not list(tmp_path.iterdir())
+    assert flat(text).startswith("✓ No invariant was violated in 3 seeds. Assumptions: Random faults.") and not list(tmp_path.iterdir())
     assert suggested(text) == [["hunt", "paxos-one-proposer", "--first-seed", "4", "--seeds", "30"]]
 
 

@@ -76,7 +76,7 @@ def test_a_violation_comes_first_with_its_sentence_and_time():
     first = min(as_json("simulate", "raft-figure-8-broken")["breaches"], key=lambda one: one["at_ns"])
     text = shown("simulate", "raft-figure-8-broken")
     headline = flat(text).partition("”.")[0]
-    assert headline.startswith("✗ With a planted bug") and f"violated at {first['at_ns'] / 1e9:.2f} s: “Leader completeness" in headline
+    assert headline.startswith("✗ An invariant") and f"violated at {first['at_ns'] / 1e9:.2f} s: “Leader completeness" in headline
     assert first["template"].format(**first["values"]) in flat(text)
     assert ["simulate", "raft-figure-8-broken", "--open"] in suggested(text)
     assert flat(shown("simulate", "raft-figure-8-broken", "--no-causes", LINES="24")).endswith(f"{headline}”.")

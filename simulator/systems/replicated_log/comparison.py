@@ -15,4 +15,5 @@ CLIENT_MEASURES = (
     MEDIAN_LATENCY,
     ClientMeasure("metrics.stopped", N_("consumers stopped for {value}"), smallest=1),
     ClientMeasure("metrics.lag_age", N_("a consumer lag of {value} at the end"), smallest=5),
+    ClientMeasure("metrics.lag_peak", N_("a peak consumer lag of {value} records"), tier=2, smallest=100),
 )

@@ -10,4 +10,5 @@ CLIENT_MEASURES = (
     LONGEST_STALL,
     ClientMeasure("metrics.moved_mb", N_("{value} of data moved")),
     MEDIAN_LATENCY,
+    ClientMeasure("metrics.most_under_replicated", N_("up to {value} under-replicated blocks"), tier=2),
 )

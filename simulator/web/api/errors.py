@@ -30,7 +30,7 @@ def answer(exception: Exception, context: dict) -> Response | None:
         return said(exception.status, exception.say(_), exception.field)
     if isinstance(exception, Forbidden):
         refusal = said(403, exception.sentence.say(_))
-        if exception.sentence in (NO_CSRF_TOKEN, SIGN_IN_FIRST):
+        if exception.sentence in (NO_CSRF_TOKEN, SIGN_IN_FIRST) and "request" in context:  # an upload is refused before that exists
             refusal.data["hint"] = _how_to_authenticate(context["request"])
         return refusal
     if isinstance(exception, PermissionDenied):
