@@ -51,7 +51,7 @@ def ranking_claims(grid: Grid, lines: Sequence[Line]) -> Iterator[Claim]:
 def claims_by(grid: Grid, main: Line, criterion: Criterion) -> list[str]:
     """The headline's alternatives if `criterion` decided. A latency does not decide alone, because it is low if slow requests fail."""
     criteria = [criterion, *([] if grid.of_metrics else main.criteria[:1])]
-    level = [one._replace(measure=replace(one.measure, tier=1)) for one in criteria]
+    level = [entry._replace(measure=replace(entry.measure, tier=1)) for entry in criteria]
     return _locate(grid, main, rank_line(grid, main.point, level).contest.conclusion.claims)
 
 

@@ -81,7 +81,8 @@ def rank_line(grid: Grid, point: Point, criteria: Sequence[Criterion]) -> Line:
     ]
     violated = [bool(setup.invariant) for setup in setups]
     violation = tabulate(VIOLATION, column(VIOLATION.at, VIOLATION.title, VIOLATION.unit, -1), violated, lambda _first, _second: 0.0)
-    return Line(point, cells, criteria, Contest(setups, [violation, *(_measure(grid, point, cells, one) for one in criteria)]))
+    measures = [violation, *(_measure(grid, point, cells, criterion) for criterion in criteria)]
+    return Line(point, cells, criteria, Contest(setups, measures))
 
 
 def main_position(grid: Grid) -> list[int | None]:

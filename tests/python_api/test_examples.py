@@ -42,7 +42,7 @@ def test_load_balancing_notebook():
 def test_custom_protocol_notebook():
     outputs = executed("custom_protocol")
     text = {cell: output["text/plain"] for cell, output in outputs.items()}
-    assert "no invariant was violated" in text["healthy"]
+    assert "No invariant violated" in text["healthy"]
     seed = int(re.search(r"Failing seed (\d+), at ", text["hunt"])[1])
     assert re.search(r"Minimal fault schedule of seed \d+: [1-4] of", text["hunt"])
     shown = stage_of(outputs["stage"])
