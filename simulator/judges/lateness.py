@@ -30,7 +30,7 @@ def count_late(load: "Load", objective: Objective | None) -> list[tuple[float, i
 
     def count_at(limit_ms: float) -> tuple[float, int, int]:
         limit_ns = round(limit_ms * MS)
-        return limit_ms, load.ok - latencies.within(limit_ns), load.open_longer_than(limit_ns)
+        return limit_ms, latencies.count - latencies.within(limit_ns), load.open_longer_than(limit_ns)
 
     rows = [count_at(objective.below_ms)] if objective and objective.below_ms else []
     for step_ms in _list_steps_ms():
