@@ -53,7 +53,7 @@ def test_results_and_the_last_status_line_are_the_report(page, site):
     expect(page.locator(".verdict-strip, .transport, .story, .inspector")).to_have_count(0)
     page.get_by_role("button", name="Show me at 20 s").first.click()
     expect(page.locator(".transport-now")).to_have_text("20.00 s")
-    expect(page.locator(".verdict-strip.unknown p")).to_have_text(report["headline"])
+    expect(page.locator(".verdict-strip.unknown p")).to_have_text(f"{report['headline']} {report['conditions']}")
 
 
 def test_a_link_keeps_its_tab(page, site):

@@ -156,7 +156,7 @@ def test_drawn_digit_is_classified_before_and_after_attack(page, site):
     expect(before.locator("b")).to_have_text("4")
     expect(after).to_contain_text("After the attack round 10")
     expect(after.locator("b")).not_to_have_text("4")
-    expect(page.locator(".verdict-strip")).to_contain_text("With a poisoning attack, accuracy fell from ")
+    expect(page.locator(".verdict-strip")).to_contain_text("Accuracy fell from ")
     page.get_by_role("button", name="Erase").click()
     expect(page.locator(".digit-answer b")).to_have_text(["?", "?"])
 

@@ -113,7 +113,7 @@ def test_requests_lost_to_the_home_pages_crash_are_not_an_overload(page, site):
     assert [*contradictions(reports[1], said[0])], "the check must notice the status lines of another run"
     assert runs[1].result.totals.failed and not any("cannot keep up" in line["words"] for line in said[1].values())
     assert assert_contrast_agrees(page, site, runs).startswith("“A” cannot keep up, “B” can:")
-    assert comparison_report({"A": runs[0].result, "B": runs[1].result}).headline.endswith("B keeps up and A does not.")
+    assert comparison_report({"A": runs[0].result, "B": runs[1].result}).headline.startswith("B keeps up, unlike A: ")
 
 
 @pytest.mark.parametrize("key", sample_scenarios(every=12))

@@ -82,7 +82,7 @@ def test_work_goes_from_the_site_through_a_file_to_a_server_with_its_digests(rea
     for command in ("crash server-0", "crash server-1"):
         act(reader, command)
         headline = Worker().ask("GET", f"runs/{linked_id(reader)}/report/")["headline"]
-        expect(listing.locator(".work-verdict")).to_have_text(headline)
+        expect(listing.locator(".work-verdict")).to_contain_text(headline)
         fetch = "async (id) => (await (await import('../static/distviz/lib/rest.js')).ask('GET', `/api/runs/${id}/document.json`)).digest"
         digests.add(reader.evaluate(fetch, linked_id(reader)))
     reader.get_by_role("button", name="Go to the parent run").click()

@@ -50,5 +50,5 @@ def test_custom_protocol_notebook():
     assert (run["seed"], run["summary"]["breaches"][0]["property"]) == (seed, "no_lost_update")
     assert any(why["broken_rule"] and why["broken_rule"]["node"] == "storage-0" for why in shown["explanations"][0].values())
     assert text["check"].startswith("The history violates linearizability.")
-    assert "no invariant was violated in 200 seeds." in text["fix"].partition("\n")[0]
+    assert "No invariant was violated in 200 seeds." in text["fix"].partition("\n")[0]
     assert text["fixed-check"].startswith("The history satisfies linearizability")

@@ -62,7 +62,7 @@ def test_ways_to_name_lanes(words, alone):
 
 
 def test_a_lane_without_progress_is_not_called_good():
-    assert "! “Fixed retry interval” has an undecided value, and “Randomised backoff” does not." in flat(shown("compare", "paxos-duel"))
+    assert "! “Randomised backoff” is better: a value chosen after 735 ms instead of no decision." in flat(shown("compare", "paxos-duel"))
 
 
 @pytest.mark.proof

@@ -54,7 +54,7 @@ def test_undecided_histories_are_counted_and_tallies_merge_in_any_order():
     tallies = [search.nothing() | {"done": 3}, *(search.nothing() | {"done": count, "unchecked": count} for count in (1, 4))]
     for order in permutations(tallies):
         mixed = Hunt(undecided.scenario, "causal", reduce(search.merged, order), None)
-        assert mixed.ok and mixed.verdict.endswith("causal consistency was not violated in 3 seeds, and 5 more could not be checked.")
+        assert mixed.ok and mixed.verdict.endswith("Causal consistency was not violated in 3 seeds, and 5 more could not be checked.")
     assert "unchecked" not in search.merged(tallies[0], tallies[0])
 
 

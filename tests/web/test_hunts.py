@@ -142,7 +142,7 @@ def test_a_consistency_model_can_be_hunted_for_and_stands_in_place_of_the_promis
     finish(Hunt.objects.get(pk=made["id"]))
     page = visitor.get(f"/hunts/{made['id']}/").content.decode()
     promises = page[page.index('id="invariants"'):page.index('id="coverage"')]
-    assert promises.count("<tr>") == 1 and "Linearizability" in promises and "linearizability was not violated in 5 seeds." in page
+    assert promises.count("<tr>") == 1 and "Linearizability" in promises and "Linearizability was not violated in 5 seeds." in page
     assert post(visitor, "/api/hunts/", {"scenario": "duel", "model": "fast"}).json()["field"] == "model"
 
 
@@ -176,7 +176,7 @@ def test_a_bug_can_be_named_in_the_link(visitor, protocol):
 def test_the_page_says_the_rate_the_interval_and_the_schedule(visitor, found):
     text = visitor.get(f"/hunts/{found.pk}/").content.decode()
     said = visitor.get(f"/api/hunts/{found.pk}/").json()
-    assert f"an invariant was violated in {said['violations']} of {SEEDS} seeds." in text and said["worst"]["sentence"] in text
+    assert f"An invariant was violated in {said['violations']} of {SEEDS} seeds." in text and said["worst"]["sentence"] in text
     assert said["run"] in text and said["worst_run"] in text and "95 % confidence interval: 11.5 % to 43.4 %" in text
     assert all(action["said"] in text for action in said["shrunk"]["actions"])
 
@@ -202,7 +202,7 @@ def test_a_page_of_a_hunt_that_goes_on_reloads_without_a_script(visitor, protoco
 def test_nothing_found_is_said_with_what_it_means(visitor):
     hunt = finish(service.create_hunt(PROTOCOL, who_of(visitor), SEEDS))
     text = visitor.get(f"/hunts/{hunt.pk}/").content.decode()
-    assert f"no invariant was violated in {SEEDS} seeds." in text and "fewer than 13.3 % of all possible seeds fail." in text
+    assert f"No invariant was violated in {SEEDS} seeds." in text and "fewer than 13.3 % of all possible seeds fail." in text
 
 
 def test_a_seed_can_be_run_at_its_moment(visitor, found):

@@ -66,6 +66,10 @@ def listed(client, **query) -> list[tuple[str, str, str]]:
     return [(row.lead.title, row.category, ", ".join(row.contents)) for row in rows(client, **query)]
 
 
+def verdict_of(report: dict) -> str:
+    return f"{report['headline']} {report['conditions']}".strip()
+
+
 def test_a_scenario_has_one_row_for_everything_made_from_it(visitor, scenario_of):
     key = scenario_of(who_of(visitor)).key
     run = post(visitor, "runs", {"scenario": key})
@@ -138,7 +142,7 @@ def test_the_row_has_the_verdict_of_the_branch_last_opened(visitor):
 
     def lead(**headers) -> str:
         entry = visitor.get("/runs/", headers=headers).context["rows"][0].lead
-        assert (entry.verdict, entry.severity) == (reports[entry.url]["headline"], reports[entry.url]["severity"])
+        assert (entry.verdict, entry.severity) == (verdict_of(reports[entry.url]), reports[entry.url]["severity"])
         return entry.url
 
     assert lead() == branch["url"]
@@ -148,7 +152,7 @@ def test_the_row_has_the_verdict_of_the_branch_last_opened(visitor):
     page = unescape(expanded(visitor))
     assert page.index("Run with seed 1") < page.index("Crash acceptor-1 at 1 ms") and Run.objects.first().digest[:10] not in page
     chinese = visitor.get("/runs/", headers={"accept-language": "zh-hans"}).context["rows"][0].lead.verdict
-    assert chinese == visitor.get(f"/api/runs/{branch['id']}/report/", headers={"accept-language": "zh-hans"}).json()["headline"]
+    assert chinese == verdict_of(visitor.get(f"/api/runs/{branch['id']}/report/", headers={"accept-language": "zh-hans"}).json())
 
 
 def test_a_branch_is_named_with_the_unit_of_its_action(visitor):
@@ -241,7 +245,7 @@ def test_an_error_is_not_kept_as_the_verdict(visitor, monkeypatch):
         patch.setattr(entries.shown.Visitor, "stored_report", lambda *_: None)
         page = visitor.get("/runs/", {"q": "three"}).content.decode()
     assert "cannot be read" in page and "data-pending" not in page
-    assert rows(visitor)[0].lead.verdict == visitor.get(f"/api/runs/{run['id']}/report/").json()["headline"]
+    assert rows(visitor)[0].lead.verdict == verdict_of(visitor.get(f"/api/runs/{run['id']}/report/").json())
 
 
 def test_a_renamed_row_leaves_the_built_in_scenario_to_later_runs(visitor):

@@ -58,7 +58,8 @@ def test_the_error_rate_is_shown_where_requests_fail(visitor):
     crashed = DOCUMENT | {"config": DOCUMENT["config"] | {"arrivals": {"law": "poisson", "rate_per_s": 200}}, "actions": actions}
     found = experiment(visitor, crashed, WANTED | {"axes": AXES[:1]})
     shown = rows(visitor)[0].lead.chart
-    assert shown["caption"].startswith("Error rate by Strategy") and shown["lines"][0]["has_failed"]
+    assert shown["caption"].startswith("Error rate by Strategy")
+    assert not shown["lines"][0]["has_failed"], "without an SLO, the error limit is only a warning"
     assert_to_scale(shown["lines"], [cell["failure_share"] for cell in found["cells"]])
 
 

@@ -66,6 +66,8 @@ def experiment_chart(experiment: Json) -> Chart | None:
     table = _all(cast(Json, experiment["report"]), "tables")[0]
     columns = {str(column["key"]): column for column in _all(table, "columns")}
     rows = [(str(row["name"]), dict(zip(columns, _all(row, "cells"), strict=True))) for row in _all(table, "rows")]
+    cells = {cell["number"]: cell for cell in _all(experiment, "cells")}
+    rows.sort(key=lambda row: cast(list[int], cells[row[1][NUMBER.key]["value"]]["at"]))  # a sweep shows its trend only in the axes' order
     if len(rows) > MAX_LINES:
         numbers = _one_point(cast(Json, experiment["answer"]))
         rows = [(name, row) for name, row in rows if row[NUMBER.key]["value"] in numbers]
@@ -78,7 +80,6 @@ def experiment_chart(experiment: Json) -> Chart | None:
     labels = [[name, *(str(cell["text"]) for of, cell in row.items() if of.startswith("axis."))] for name, row in rows]
     by_axis = list(zip(*labels, strict=True))
     varying = [axis for axis, texts in enumerate(by_axis) if len(set(texts)) > 1]
-    cells = {cell["number"]: cell for cell in _all(experiment, "cells")}
     shown = [cells[row[NUMBER.key]["value"]] for _name, row in rows]
     strategies = [strategy_at(_all(experiment, "axes"), cast(Sequence[int], cell["at"])) for cell in shown]
     distinct = list(dict.fromkeys(filter(None, strategies)))
