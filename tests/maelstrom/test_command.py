@@ -135,7 +135,7 @@ def test_hunt_finds_and_shrinks_a_failure_on_any_number_of_cores(tmp_path):
     assert found["valid"] is False and found["repeatable"] is True
     passing = processes.run(*words, "--nemesis", "duplication")
     passed = json.loads(passing.out)
-    assert passed.pop("report")["headline"] == "Valid: with random faults (duplication), no test failed in 2 seeds."
+    assert passed.pop("report")["headline"] == "Valid: no test failed in 2 seeds."
     assert passed.pop("exercised")["not_tried"] == ["partition", "kill", "pause", "loss", "delay"]
     assert (passing.code, passed) == (0, {"valid": True, "hunt": {"seeds": 2, "failed": 0, "undecided": 0}})
     assert [finding["kind"] for finding in found["report"]["findings"]][:2] == ["check", "schedule"]

@@ -176,10 +176,10 @@ def test_a_pass_names_the_nodes_without_a_client(tmp_path, clients, unused):
     assert [*report_of(run).warnings] == expected
 
 
-def test_a_headline_names_only_the_faults_that_occurred(tmp_path):
+def test_a_report_names_only_the_faults_that_occurred(tmp_path):
     nemesis = {"faults": ("loss", "pause"), "rate_per_s": 10}
     report = report_of(replayed(program(tmp_path), nemesis=nemesis, time_limit_s=2, deterministic=True))
-    assert report.headline.startswith("Valid: with random faults (pause), every check passed")
+    assert report.headline.startswith("Valid: every check passed") and report.conditions == "Assumptions: Random faults (pause)."
 
 
 def test_no_latency_target_is_met_while_elements_are_missing(tmp_path):

@@ -153,7 +153,7 @@ def test_every_interface_gives_the_same_report_of_a_program(visitor, imported): 
     result, file = distviz.simulate(path_of("lost_element")), path_of("lost_element")
     report = document(result)
     assert report == visitor.get(f"/api/runs/{imported(visitor).pk}/report/").json() == as_json("simulate", file)["report"]
-    assert (report["kind"], result.verdict) == ("program", "Invalid: with random faults (partition), the check “No lost elements” failed.")
+    assert (report["kind"], result.verdict) == ("program", "Invalid: the check “No lost elements” failed.")
     assert_shown(report, repr(result))
     assert_shown(report, shown("simulate", file))
     outcomes = Counter(result.operations["outcome"])

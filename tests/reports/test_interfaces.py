@@ -71,4 +71,4 @@ def test_a_run_stored_without_a_timeline_gets_a_report(visitor):  # noqa: F811
     Run.objects.update(summary=summary, engine_version="6")
     of_totals = visitor.get(address).json()
     assert of_totals["tables"] == report["tables"] and "only this run's totals" in of_totals["warnings"][0]
-    assert report["findings"][0]["kind"] == "outage" != of_totals["findings"][0]["kind"]
+    assert report["findings"][0]["chart"]["kind"] == "line" != of_totals["findings"][0]["chart"]["kind"]
