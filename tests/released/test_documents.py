@@ -15,6 +15,7 @@ from simulator.standalone import codec
 from tests.released.asking import post, upload
 from tests.released.compare import differences
 from tests.released.conftest import WITH_ONE_ARCHIVE, copies
+from tests.released.verdicts import report_differences
 
 pytestmark = pytest.mark.slow
 
@@ -119,7 +120,8 @@ def test_every_experiment_gives_the_same_results(server):
     if not any(server.release.folder.glob("*.experiment.json")):
         pytest.skip("this archive has no exported experiment")
     for name, before in server.release.documents("experiment").items():
-        assert differences(before, server.client().get(f"/api/experiments/{before['id']}/results.json").json()) == [], name
+        now = server.client().get(f"/api/experiments/{before['id']}/results.json").json()
+        assert (report_differences if before.get("report") else differences)(before, now) == [], name
 
 
 @copies(large=False)

@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.released.compare import differences
 from tests.released.conftest import copies
 from tests.released.my_work import read_rows, report_addresses
+from tests.released.verdicts import report_differences
 
 pytestmark = [pytest.mark.slow, copies(since="5c6fa7dc")]
 
@@ -17,4 +17,4 @@ def test_every_owner_keeps_their_rows_and_titles(server):
 def test_reports_keep_their_fields_and_numbers(server):
     release = server.release
     for name, address in report_addresses(release.kept, release.runs).items():
-        assert differences(release.document(name), server.client().get(address).json()) == [], name
+        assert report_differences(release.document(name), server.client().get(address).json()) == [], name
