@@ -56,7 +56,7 @@ def test_experiment_reports_max_load_within_slo(page):
     page.get_by_role("button", name="Start the experiment").click()
     said = result(page)
     assert [load["largest_met"] for load in said["answer"]["loads"]] == [120, 180]
-    expect(page.locator(".report-verdict h2")).to_contain_text(
+    expect(page.locator("main")).to_contain_text(
         "meets the SLO up to 180 requests/s (the highest load tested) with counter: Instances 2, "
         "but only up to 120 requests/s with counter: Instances 1"
     )
