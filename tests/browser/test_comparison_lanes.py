@@ -119,7 +119,7 @@ def test_results_repeat_the_lanes_and_the_crash_with_other_seeds(page):
     report = page.request.get(f"/api/comparisons/{comparison['id']}/report/").json()
     expect(page.locator(".report-verdict h2")).to_have_text(report["headline"])
     page.get_by_role("button", name="Repeat with 10 seeds").click()
-    expect(page.locator(".repeats h3")).to_contain_text("of 10 seeds")
+    expect(page.locator(".repeats h3")).to_contain_text(" 10 seeds")
     expect(page.locator(".repeats li")).to_have_text(["Round robin", "Random"])
     page.get_by_role("link", name="Open the experiment").click()
     expect(page.locator(".report-verdict")).to_contain_text("server-1 down")

@@ -83,6 +83,6 @@ def test_ingress_log_to_sizing_report_with_calibration_and_slo(page, tmp_path):
         hand.click("link", "report (HTML)")
     page.troubles[:] = [trouble for trouble in page.troubles if "409" not in trouble]  # the request for that confirmation
     report = Path(download.value.path()).read_text()
-    for told in ("Kubernetes ingress-nginx", "Calibration", "serve 99 % of requests within 400 ms"):
+    for told in ("Kubernetes ingress-nginx", "Calibration", "keep p99 below 400 ms"):
         assert told in report
     assert hand.done < MOST

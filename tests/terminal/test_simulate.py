@@ -79,7 +79,8 @@ def test_a_violation_comes_first_with_its_sentence_and_time():
     assert headline.startswith("✗ An invariant") and f"violated at {first['at_ns'] / 1e9:.2f} s: “Leader completeness" in headline
     assert first["template"].format(**first["values"]) in flat(text)
     assert ["simulate", "raft-figure-8-broken", "--open"] in suggested(text)
-    assert flat(shown("simulate", "raft-figure-8-broken", "--no-causes", LINES="24")).endswith(f"{headline}”.")
+    repeated, _label, assumptions = flat(shown("simulate", "raft-figure-8-broken", "--no-causes", LINES="24")).rpartition(" Assumptions: ")
+    assert repeated.endswith(f"{headline}”.") and assumptions.startswith("A planted bug")
 
 
 @pytest.mark.proof
