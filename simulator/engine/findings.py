@@ -78,6 +78,7 @@ class Observation:
     label: a noun phrase that completes "The lane has …". amount: how bad it is, against the same kind in another lane.
     metric, gauge: what to chart; by default the successful operations. lasts: it had not ended when the run did.
     window: (from_ns, until_ns) that it is about. at_ns: the moment that shows it.
+    extends_headline: if another finding leads, the first such claim follows it in the headline, where both fit into 20 words.
     """
 
     kind: str
@@ -92,6 +93,7 @@ class Observation:
     evidence: Mapping[str, float | str | None] = field(default_factory=dict)
     window: tuple[int, int] | None = None
     at_ns: int | None = None
+    extends_headline: bool = False
 
 
 class Totals(NamedTuple):

@@ -170,7 +170,8 @@ def _failures(result: Result, failed: int, is_down: bool) -> Fact:
             template = N_("{total}, between {start} and {end}") if failed == 1 else N_("{total}, all between {start} and {end}")
             claim = Phrase(template, total=total, **interval(*window))
     at_ns = main and (main["until_ns"] if failed < MIN_FAILURES else (main["from_ns"] + main["until_ns"]) // 2)
-    return Fact("failures", severity, claim, quantities.failures, _label(result, failed), failed, detail, evidence, window, at_ns)
+    label = _label(result, failed)
+    return Fact("failures", severity, claim, quantities.failures, label, failed, detail, evidence, window, at_ns, briefs=(total,))
 
 
 def _is_ongoing(result: Result, burst: Burst) -> bool:

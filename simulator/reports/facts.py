@@ -18,7 +18,7 @@ class Fact:
 
     amount: how bad it is, against facts with the same topic in other lanes. topic: by default its kind.
     quantity(results): what to chart for these lanes. window: (from_ns, until_ns).
-    briefs: shorter claims, for a headline into which the claim does not fit.
+    briefs: shorter claims, for a headline into which the claim does not fit. extends_headline: see Observation.
     """
 
     kind: str
@@ -34,6 +34,7 @@ class Fact:
     topic: str = ""
     title: str = ""
     briefs: Sequence[str] = ()
+    extends_headline: bool = False
 
     @property
     def subject(self) -> str:

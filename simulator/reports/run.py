@@ -162,7 +162,17 @@ def _list_claims(result: Result, facts: Sequence[Fact]) -> list[str]:
     """What the headline can say, the fullest first."""
     worst = facts[0]
     is_mild = keeps_up(facts) and worst.severity.rank > Severity.FAILURE.rank
-    return [*(with_latency(result, worst) if is_mild else ()), worst.title or _claim(result, facts), worst.claim, *worst.briefs]
+    fullest = worst.title or _claim(result, facts)
+    extended = _extend_claims([fullest, *worst.briefs], facts)
+    return [*extended, *(with_latency(result, worst) if is_mild else ()), fullest, worst.claim, *worst.briefs]
+
+
+def _extend_claims(claims: Sequence[str], facts: Sequence[Fact]) -> list[str]:
+    """The worst fact's claims, each followed by the first mechanism that the system wants in the headline. A violation stands alone."""
+    more = next((fact for fact in facts[1:] if fact.extends_headline), None)
+    if more is None or facts[0].severity is Severity.VIOLATION:
+        return []
+    return [Phrase(N_("{first}; {second}"), first=claim, second=more.claim) for claim in claims]
 
 
 def _claim(result: Result, facts: Sequence[Fact]) -> str:

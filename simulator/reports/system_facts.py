@@ -62,6 +62,7 @@ def _observed(result: Result, seen: Observation) -> Fact:
         seen.evidence,
         seen.window,
         seen.at_ns,
+        extends_headline=seen.extends_headline,
     )
 
 

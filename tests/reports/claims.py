@@ -129,5 +129,5 @@ class Audit:
 
 
 def _gist(text: str) -> str:
-    """A headline words a violation, or its absence, slightly differently, and may give only the name of the invariant."""
-    return re.sub(r": “.*|\ban (?=invariant)|(?<=invariant )was | in [\d.]+ \w+(?=,|$)", "", text.lower())
+    """A headline words a violation, or its absence, slightly differently, and may omit the invariant's text or the failures' times."""
+    return re.sub(r": “.*|(?:(?<= failed)|(?<= timed out)), (?:all between|between|at) .*?s(?=;|$)|\ban (?=invariant)|(?<=invariant )was | in [\d.]+ \w+(?=,|$)", "", text.lower())
