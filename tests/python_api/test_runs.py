@@ -149,14 +149,14 @@ def test_lanes_share_their_traffic_and_equal_single_runs():
     assert comparison["least_conn"].digest == distviz.simulate("one-slow-server", {"strategy.name": "least_conn"}, seed=4).digest
     p99 = dict(zip(comparison.table["lane"], comparison.table["latency_ms.p99"], strict=True))
     assert p99["round_robin"] is None and p99["least_conn"] < p99["peak_ewma"]
-    assert comparison.verdict.startswith("peak_ewma keeps up, unlike round_robin: ")
+    assert comparison.verdict.startswith("least_conn keeps up, unlike round_robin: ")
 
 
 @pytest.mark.proof
 def test_a_comparison_defaults_to_the_suggested_lanes_and_names_a_violating_one():
     assert list(distviz.compare("one-slow-server", options=SHORT).runs)[-1] == "Peak EWMA"
     comparison = distviz.compare("raft-figure-8-broken", np.array(["current", "none"]))
-    assert "“current” has a violation of “Leader completeness" in comparison.verdict and comparison.table["breaches"] == [5, 0]
+    assert "“current” violates “Leader completeness" in comparison.verdict and comparison.table["breaches"] == [5, 0]
 
 
 def test_the_list_has_every_builtin_scenario():

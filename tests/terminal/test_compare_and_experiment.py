@@ -79,9 +79,10 @@ def test_an_experiment_is_that_of_the_api_in_every_format(tmp_path):
     assert expected.verdict in flat(text)
     with (tmp_path / "cells.csv").open(newline="") as file:
         assert [float(one["p99_ms"]) for one in csv.DictReader(file)] == expected.cells["p99_ms"]
+    place = expected.overview["Count"].index("16")
     for output in (text, piped(*EXPERIMENT)):
-        assert row(output, "16")[0] == "Random"
-        assert row(output, "16")[1] == expected.overview["p99 latency"][0]
+        assert row(output, "16")[0] == expected.overview["Strategy"][place]
+        assert row(output, "16")[1:3] == [expected.overview[title][place] for title in ("Failed or late", "p99 latency")]
 
 
 @pytest.mark.proof

@@ -86,7 +86,7 @@ def test_a_violation_comes_first_with_its_sentence_and_time():
 @pytest.mark.proof
 def test_an_overload_has_no_latencies():
     servers, text = as_json("simulate", "one-slow-server")["servers"], shown("simulate", "one-slow-server")
-    assert flat(text).startswith("✗ With a slow server, the system does not keep up")
+    assert flat(text).startswith("✗ The system does not keep up") and "Assumptions: A slow server." in flat(text)
     assert figure(text, "p99 latency") == "keeps rising"
     assert [value(cell) for cell in row(text, "server-9")] == pytest.approx(
         [servers[9][name] for name in ("sent", "ok", "failed", "utilisation", "mean_queue", "max_queue")], rel=0.005
