@@ -43,6 +43,13 @@ def test_every_interface_has_the_same_causes_and_comparison(visitor):
     assert [worker.watch(lane["id"])[0]["digest"] for lane in linked["runs"]] == [lane["digest"] for lane in lanes]
 
 
+def test_configure_does_not_give_the_fault_to_the_lane_without_it(visitor):
+    run = start(visitor, "runs/", {"document": RAFT | {"actions": [CRASH]}})
+    comparison = start(visitor, f"runs/{run}/causes/compare/", {"key": "fault_0"})
+    data = visitor.get(f"/new/raft/?comparison={comparison}").context["page_data"]
+    assert [action["kind"] for action in data["scenario"]["document"]["actions"]] == ["crash"] and not data["edited_lanes"]
+
+
 def test_a_comparison_has_the_causes_of_its_worst_lane(visitor):
     lanes = [{"title": "Three", "config": {"servers": 3}}, {"title": "Two", "config": {}}]
     comparison = start(visitor, "comparisons/", {"document": RAFT | {"actions": [CRASH]}, "lanes": lanes})

@@ -15,8 +15,13 @@ class RunSetup(TypedDict):
 
 
 def setup_of(lanes: Sequence[RunData], comparison: ComparisonData | None) -> RunSetup:
-    """A setup that repeats `lanes` from the start: it has their seed, and the user's actions among the scheduled ones."""
+    """A setup that repeats `lanes` from the start: it has their seed, and the user's actions among the scheduled ones.
+
+    The form has one list of actions. If the lanes differ in theirs, like a run and its alternative without a fault, it has only the first.
+    """
     first = lanes[0]
+    if any(lane.document["actions"] != first.document["actions"] for lane in lanes):
+        return setup_of([first], None)
     written = (comparison or first).document
     configs = [cast(JsonObject, lane.document["config"]) for lane in lanes]
     names = dict.fromkeys(name for config in configs for name in config)
