@@ -15,15 +15,15 @@ from simulator.reports.experiment_standings import Criterion, Line, list_criteri
 from simulator.reports.experiment_tables import experiment_tables
 from simulator.reports.headline import headline
 from simulator.reports.limits import has_unknown_limits
+from simulator.reports.measures import define_late
 from simulator.reports.model import Report, Severity, Value, worst_first
 from simulator.reports.result import Result
 from simulator.reports.sentences import Statement, counted, joined, listed, quoted
-from simulator.reports.units import duration, number, time
+from simulator.reports.units import number, time
+from simulator.scenarios.experiments.action_axes import find_action_field, with_action_values
 from simulator.scenarios.experiments.findings import RANKED
 from simulator.scenarios.mistake import Phrase
 
-LATE = N_("A request counts as late after {time}, which an SLO can change.")
-LATE_BY_SLO = N_("A request counts as late after {time}, as in the SLO.")
 PRELIMINARY = N_("Preliminary results: the confidence intervals narrow as more seeds finish.")
 
 
@@ -112,11 +112,19 @@ def _assumptions(grid: Grid) -> tuple[list[str], list[assumptions.Fault]]:
     for axis in grid.plan["axes"]:
         if axis["values"][1:]:
             config.pop(axis["path"].partition(".")[0], None)
-        else:
+        elif not find_action_field(grid.document, axis["path"]):
             config[axis["path"]] = axis["values"][0]
     general = assumptions.conditions(Result(grid.document.model_copy(update={"config": config}), {"guess_note": grid.has_guesses}))
     general += [Phrase(assumptions.AMPLE_LIMITS)] if has_unknown_limits(grid.document) else []
-    return [*dict.fromkeys(general), *lost_servers(grid)], assumptions.faults_of(Result(grid.document, {}))
+    return [*dict.fromkeys(general), *lost_servers(grid)], _list_shared_faults(grid)
+
+
+def _list_shared_faults(grid: Grid) -> list[assumptions.Fault]:
+    """The faults of the first configuration that the last one has too, at the same time and with the same strength."""
+    axes = [axis for axis in grid.plan["axes"] if find_action_field(grid.document, axis["path"])]
+    ends = [with_action_values(grid.document, {axis["path"]: axis["values"][end] for axis in axes}) for end in (0, -1) if axes]
+    first, *others = [assumptions.faults_of(Result(document, {})) for document in ends or [grid.document]]
+    return [fault for fault in first if all(fault.text in [other.text for other in faults] for faults in others)]
 
 
 def _basis(grid: Grid) -> str:
@@ -128,6 +136,4 @@ def _basis(grid: Grid) -> str:
     warm_up_s = 0 if grid.of_metrics else grid.plan.get("warm_up_s", 0)
     warm_up = Phrase(N_("That includes a warm-up of {time}, which is not measured."), time=time(warm_up_s * S)) if warm_up_s else ""
     pilots = Phrase(N_("Pilot runs and warm-ups are not counted.")) if warm_up_s is None else ""
-    late_ms = grid.plan.get("late_ms")
-    late = Phrase(LATE_BY_SLO if grid.slo and grid.slo.below_ms else LATE, time=duration(late_ms)) if late_ms else ""
-    return joined(ran, warm_up, pilots, late)
+    return joined(ran, warm_up, pilots, define_late(grid.plan.get("late_ms"), [grid.slo]))

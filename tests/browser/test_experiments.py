@@ -37,6 +37,21 @@ def result(page: Page) -> dict:
     return page.request.get(f"/api{page.url.removeprefix(page.stack.url)}").json()
 
 
+def test_a_scheduled_fault_can_be_varied(page):
+    page.goto("/experiments/new/?scenario=retry-storm")
+    page.get_by_role("button", name="Stop varying Arrivals › Rate").click()
+    choose(page, "Least connections", "Random")
+    page.get_by_label("Vary another option").select_option("actions.0.params.factor")
+    axis = page.get_by_role("region", name=re.compile("action 1 › "))
+    axis.get_by_label("a list").check()
+    axis.get_by_label("Values", exact=True).fill("1 3")
+    page.get_by_label("Seeds", exact=True).fill("2")
+    page.get_by_role("button", name="Start the experiment").click()
+    found = result(page)
+    calm, spiked = ([cell["failed_or_late"]["mean"] for cell in found["cells"] if cell["at"][1] == index] for index in (0, 1))
+    assert max(calm) < min(spiked)
+
+
 def test_four_strategies_are_compared_under_many_seeds_and_the_worst_cell_is_opened(page):
     page.goto("/")
     page.get_by_role("link", name="Configure: Round robin with one slow server", exact=True).click()

@@ -20,6 +20,35 @@ def run(strategies, *actions, **more):
     return distviz.experiment("calm", {"strategy.name": strategies}, options=SIX_SERVERS, actions=actions, jobs=1, **more)
 
 
+def vary(axes, *actions):
+    return distviz.experiment("calm", axes, options=SIX_SERVERS, actions=actions, duration_s=30, seeds=3, jobs=1)
+
+
+@pytest.mark.parametrize(
+    "path, value, changed", [("params.factor", 20, {"params": {"factor": 20}}), ("at_s", 2.5, {"at_ns": 2_500_000_000})]
+)
+def test_a_varied_fault_gives_the_numbers_of_the_scenario_that_has_it(path, value, changed):
+    strategies = {"strategy.name": ["random", "least_connections"]}
+    varied = vary({f"actions.0.{path}": [1, value], **strategies}, SLOW)
+    assert varied.cells["failed_or_late"][2:] == vary(strategies, SLOW | changed).cells["failed_or_late"]
+    assert varied.cells["failed_or_late"][:2] != varied.cells["failed_or_late"][2:]
+    assert varied.summary["answer"]["compared"] == 1 and varied.report.assumptions == ()
+
+
+@pytest.mark.parametrize(
+    "path, value, message",
+    [
+        ("actions.0.at_s", 30, "before the end of the run"),
+        ("actions.0.at_s", "soon", "must be a time in seconds"),
+        ("actions.0.params.factor", -1, "factor must be a number from"),
+        ("actions.1.at_s", 1, "is not an option of this scenario"),
+    ],
+)
+def test_a_wrong_value_of_a_fault_is_refused(path, value, message):
+    with pytest.raises(distviz.DistvizError, match=message):
+        vary({path: [1.5, value]}, SLOW)
+
+
 @pytest.mark.parametrize("actions", [(), (CRASH,), (SLOW,)], ids=["healthy", "crash", "slow"])
 def test_the_headline_names_a_deployable_winner(actions):
     found = run(STRATEGIES, *actions)
@@ -30,7 +59,7 @@ def test_the_headline_names_a_deployable_winner(actions):
     assert baseline == ("Least work left", "baseline") and "Least work left" not in found.verdict
     assert "Least work left" in finding(found.report, "ranking").detail
     assert ranked[-1] == ("Random", "worse") and shares["random"] == max(shares.values())
-    assert found.overview["Strategy"][0] == winner and found.report.late_ms == 1000 and "late after 1 s" in found.report.basis
+    assert found.overview["Strategy"][0] == winner and found.report.late_ms == 1000 and "Late means over 1 s" in found.report.basis
 
 
 def test_a_noisy_straggler_does_not_tie_for_first():

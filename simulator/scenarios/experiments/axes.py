@@ -1,6 +1,7 @@
 """The axes of a grid: paths into a Config, the values laid over it, the Cells between them, and how both are called.
 
 An axis is {"path": "servers.0.count", "values": [4, 8]}; a Cell is a tuple of indices, one into each axis' values.
+A path may also name a number of a scheduled action; see action_axes.py.
 """
 
 import json
@@ -11,6 +12,7 @@ from math import inf, prod
 from simulator.engine.words import N_
 from simulator.scenarios.checked import tidied
 from simulator.scenarios.document import ScenarioDocument, configured, merged, parse
+from simulator.scenarios.experiments.action_axes import action_fields, find_action_field, with_action_values
 from simulator.scenarios.experiments.current import is_current_strategy
 from simulator.scenarios.experiments.design import design_of
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -44,7 +46,7 @@ def check_axes(document: ScenarioDocument, axes: Sequence[dict]) -> list[Scenari
         field = f"axes.{number}"
         if axis["path"] in paths[:number]:
             raise Mistake(f"{field}.path", Phrase(N_("{field} is already used by an earlier axis. Choose a different option."), field=f"{field}.path"))
-        if axis["path"].split(".")[0] not in document.config:
+        if axis["path"].split(".")[0] not in document.config and not find_action_field(document, axis["path"]):
             raise _no_option(f"{field}.path", axis["path"].split("."))
         spelled = [json.dumps(value, sort_keys=True) for value in axis["values"]]
         twin = next((place for place, text in enumerate(spelled) if text in spelled[:place]), None)
@@ -58,15 +60,19 @@ def check_axes(document: ScenarioDocument, axes: Sequence[dict]) -> list[Scenari
 def with_cell(document: ScenarioDocument, axes: Sequence[dict], cell: Sequence[int], field: str = "axes",
               actions: Sequence[dict] = ()) -> ScenarioDocument:
     """`document` with the values of a Cell laid over its Config, and `actions` beside its own; Mistake at or below `field`."""
-    config, path = document.config, ""
+    config, path, of_actions = document.config, "", {}
     for number, (axis, index) in enumerate(zip(axes, cell, strict=True)):
         path = axis["path"]
+        if find_action_field(document, path):
+            of_actions[path] = axis["values"][index]
+            continue
         steps = path.split(".")
         config = _laid(config, steps, tidied(axis["values"][index], field, len(steps) + 1), f"axes.{number}.path")
         if steps[-1] in ("name", "law") and _alternatives_of(document, path):
             config = _without_foreign_options(document, config, steps[:-1])
     try:
         made = configured(document, config)
+        made = with_action_values(made, of_actions) if of_actions else made
         return _with_more(made, actions) if actions else made
     except Mistake as slip:
         raise _elsewhere(slip, f"config.{path}", field) from None
@@ -125,6 +131,8 @@ def _elsewhere(slip: Mistake, head: str, field: str) -> Mistake:
 
 def title_of(document: ScenarioDocument, path: str) -> Phrase:
     """What the option at `path` is called; of a group of several, with its name, or its place where it has none."""
+    if of_action := find_action_field(document, path):
+        return of_action.title
     path = _alternatives_of(document, path) or path
     schema, _root = _schema_at(document, path)
     title = Phrase(schema.get("title") or path)
@@ -162,6 +170,8 @@ def unit_of(document: ScenarioDocument, path: str) -> str:
 
 def amount(document: ScenarioDocument, path: str, value: float) -> Phrase:
     """A value of a load with what it counts: "160 requests/s", "the recorded load × 1.5"."""
+    if find_action_field(document, path):
+        return setting_of(document, path, value)
     number, unit = f"{value:,.6g}", unit_of(document, path)
     if path == "arrivals.growth":
         return Phrase(N_("recorded load × {number}"), number=number)
@@ -248,6 +258,8 @@ def _alternatives_of(document: ScenarioDocument, path: str) -> str:
 def _schema_at(document: ScenarioDocument, path: str) -> tuple[dict, dict]:
     """(the JSON Schema of the option at `path`, {} where there is none in this Config; the whole schema)."""
     root = schema_of(document.facts.config)
+    if of_action := find_action_field(document, path):
+        return of_action.schema, root
     schema, here = root, document.config
     for step in path.split("."):
         schema = chosen(schema, root, here)
@@ -258,7 +270,8 @@ def _schema_at(document: ScenarioDocument, path: str) -> tuple[dict, dict]:
 
 def value_at(document: ScenarioDocument, path: str):
     """The value of the option at `path`; None where there is none."""
-    return _at(document.config, path.split("."))
+    of_action = find_action_field(document, path)
+    return of_action.value if of_action else _at(document.config, path.split("."))
 
 
 def called(document: ScenarioDocument, path: str) -> str:
@@ -279,11 +292,13 @@ def _at(config, path: Sequence):
 
 
 def options(document: ScenarioDocument) -> list[dict]:
-    """Every option of the Config that can be an axis or a size: {"path", "title" (Phrase), "unit", "value", "input", "choices",
+    """Every option of the Config and number of an action that can be an axis or a size:
+    {"path", "title" (Phrase), "unit", "value", "input", "choices",
     "minimum", "maximum", "load", "nullable"}; what is listed is what is there now: another strategy has other options."""
     root = schema_of(document.facts.config)
     leaves, skipped = _leaves(root, document.config, (), root), LOWER_BOUNDS if document.system == "architecture" else ()
-    return [_option(document, path, schema, value, root) for path, schema, value in leaves if path[-1] not in skipped]
+    of_actions = [(tuple(path.split(".")), found.schema, found.value) for path, found in action_fields(document).items()]
+    return [_option(document, path, schema, value, root) for path, schema, value in (*leaves, *of_actions) if path[-1] not in skipped]
 
 
 def _leaves(schema: dict, value, path: tuple, root: dict) -> Iterator[tuple[tuple, dict, object]]:

@@ -15,6 +15,7 @@ from simulator.engine.words import N_
 from simulator.judges.objective import Objective
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.document import MAX_SEED, Line, Part, ScenarioDocument, bare, parse, with_config
+from simulator.scenarios.experiments.action_axes import find_action_field
 from simulator.scenarios.experiments.axes import cells, check_axes, is_choice, with_cell
 from simulator.scenarios.experiments.design import design_of
 from simulator.scenarios.experiments.replication import LEAST_SHARE_OF_LOSS, least_warm_up
@@ -179,6 +180,8 @@ def compared_axis(document: ScenarioDocument, plan: Plan) -> int | None:
     """The axis whose values are compared: one that is not the load and has several values; None where there is none."""
     load = load_axis(document, plan)
     several = [number for number, axis in enumerate(plan["axes"]) if number != load and len(axis["values"]) > 1]
+    # Setups are compared under a fault. The fault's own values compete only if nothing else varies.
+    several = [number for number in several if not find_action_field(document, plan["axes"][number]["path"])] or several
     return design_of(document).compared_axis(several, lambda number: is_choice(document, plan["axes"][number]["path"]))
 
 

@@ -3,6 +3,8 @@
 import { t } from "../lib/text.js";
 import { number, quantity, roundStep, three } from "../lib/format.js";
 import { boundsText, changes, choiceTitle, chosen, complete, get, limits, said, same, union, unwrap, valueTitle } from "../lib/schema.js";
+import { isText } from "../stage/actions.js";
+import { paramNode } from "../setup/actions_editor.js";
 import { offered } from "../setup/offered_load.js";
 
 export const AXES_AT_MOST = 4;
@@ -27,6 +29,19 @@ export function fieldsOf(raw, root, config, path = "", titles = []) {
     fieldsOf(drawn(node.items, root, item), root, config, `${path}.${index}`, nameOf(item) && titles.length === 1 ? [nameOf(item)] : [...titles, nameOf(item) || (value.length > 1 ? number(index + 1) : "")].filter(Boolean)));
   if (node.enum || node.type === "boolean") return [{ path, titles, node, kind: "words" }];
   return ["number", "integer"].includes(node.type) ? [{ path, titles, node, kind: "number", nullable }] : [];
+}
+
+/** The fields of a scenario: those of its config, and the time and numeric parameters of each action. They carry their own `value`. */
+export function axisFields({ schema, actions: specs }, { config, actions = [], duration_s }) {
+  const ofActions = "actions" in config ? [] : actions.flatMap((action, index) => {
+    const spec = specs.find(({ kind }) => kind === action.kind);
+    const name = t("{title}, action {number}", { title: [spec.title, action.target].join(" ").trim(), number: index + 1 });
+    const field = (path, value, node) => ({ path: `actions.${index}.${path}`, titles: [name, node.title], kind: "number", node, value });
+    const time = field("at_s", action.at_ns / 1e9, { type: "number", title: t("Time"), unit: "s", minimum: 0, exclusiveMaximum: duration_s });
+    const params = spec.params.filter((param) => !isText(param));
+    return [time, ...params.map((param) => field(`params.${param.name}`, action.params?.[param.name] ?? param.default, paramNode(param)))];
+  });
+  return [...fieldsOf(schema, schema, config), ...ofActions];
 }
 
 /** What an item of a list is, such as a service among drawn parts, stays as it is: its own options can be varied. */
@@ -58,7 +73,7 @@ export function mainChoice(fields, root) {
 
 /** An axis as it is first offered for `field`; `proposed`: the values to begin with, or null. */
 export function newAxis(field, root, config, recordings, proposed = null) {
-  const value = get(config, field.path);
+  const value = field.value ?? get(config, field.path);
   if (field.kind === "choice") return { path: field.path, options: optionsOf(field, root, value, proposed) };
   const words = field.kind === "words" ? wordsOf(field.node) : [];
   if (field.kind === "words") return { path: field.path, some: words.map((word) => (proposed ? proposed.includes(word) : word === value || words.length <= 4)) };
@@ -143,8 +158,8 @@ function ranged({ from, to, steps }, node) {
 }
 
 function fit(node, value) {
-  const { low = -Infinity, high = Infinity } = limits(node);
-  const within = Math.min(Math.max(value, low), high);
+  const { low = -Infinity, high = Infinity, below = Infinity } = limits(node);
+  const within = Math.min(Math.max(value, low), high, value < below ? Infinity : 0.9 * below);
   return node.type === "integer" ? Math.round(within) : Number(within.toPrecision(6));
 }
 

@@ -11,7 +11,7 @@ import { Busy, Refusal } from "../controls/progress_button.js";
 import { FRAME, frameProblems, whole } from "../setup/scenario_document.js";
 import { withoutInherited } from "../setup/inherited_texts.js";
 import { Axis } from "./axis_editor.js";
-import { AXES_AT_MOST, axisProblems, fieldTitle, fieldsOf, isLoad, loadField, mainChoice, newAxis, valuesOf, withOwnLoad } from "./axes.js";
+import { AXES_AT_MOST, axisFields, axisProblems, fieldTitle, isLoad, loadField, mainChoice, newAxis, valuesOf, withOwnLoad } from "./axes.js";
 import { Amount } from "./workload.js";
 import { twinProblems } from "./option_checklist.js";
 import { Sizing, newSizing, soughtBy, sizingProblems } from "./sizing.js";
@@ -49,7 +49,7 @@ function NewExperiment({ data, form }) {
     ${loaded && html`<${Kinds} form=${form} kind=${kind} />`}
     <div class="stack" ...${loaded ? { role: "tabpanel", id: "kind-panel", "aria-labelledby": `kind-${kind}` } : {}}>
       ${kind === "sizing" && html`<${Sizing} form=${form} schema=${system.schema} />`}
-      <${Axes} form=${form} schema=${system.schema} sizing=${kind === "sizing"} />
+      <${Axes} form=${form} system=${system} sizing=${kind === "sizing"} />
       ${loaded && kind !== "sizing" && html`<section class="panel"><${ObjectiveFields} form=${form} /></section>`}
       <${SetUp} form=${form} system=${system} />
       <section class="panel" aria-labelledby="seeds-title"><h2 id="seeds-title">${t("Seeds and duration")}</h2>
@@ -66,7 +66,7 @@ function NewExperiment({ data, form }) {
       <div class="setup-do">
         <button type="submit" class="button primary" disabled=${!who.may_create || Boolean(task)}>${icon("play")}${kind === "sizing" ? FIND[soughtBy(form.document.value.sizing)]() : t("Start the experiment")}</button>
         ${!who.may_create && html`<a class="small" href="/accounts/login/?next=${encodeURIComponent(window.location.pathname + window.location.search)}">${t("Sign in to run experiments")}</a>`}
-        <${Amount} form=${form} schema=${system.schema} budget=${data.proposal?.budget} pace=${data.proposal?.pace} />
+        <${Amount} form=${form} system=${system} budget=${data.proposal?.budget} pace=${data.proposal?.pace} />
       </div>
     </div>
   </form>`;
@@ -105,16 +105,16 @@ function turn(form, kind) {
 }
 
 /** The axes one after the other, and a choice of what else is varied. A sizing asks its question for every choice of the first one. */
-function Axes({ form, schema, sizing }) {
+function Axes({ form, system, sizing }) {
   const { axes, config } = form.document.value;
-  const fields = fieldsOf(schema, schema, config);
+  const fields = axisFields(system, form.document.value);
   const rest = fields.filter((field) => !axes.some(({ path }) => path === field.path) && !(sizing && field.path === form.document.value.sizing.servers));
   const parts = Boolean(config.parts);
   const put = (next) => form.set("axes", next);
   const add = (event) => {
     const field = rest.find(({ path }) => path === event.target.value);
     event.target.value = "";
-    if (field) put([...axes, newAxis(field, schema, config, form.recordings)]);
+    if (field) put([...axes, newAxis(field, system.schema, config, form.recordings)]);
   };
   return html`${axes.map((axis, place) => {
     const field = fields.find(({ path }) => path === axis.path);
@@ -146,7 +146,7 @@ function Section({ form, schema, title, keys, about = "" }) {
 export function asked({ kind, axes, others, seeds, probe_seeds, first_seed, warm_up, sizing, duration_s, ...rest }, { system, scenario, document: saved }) {
   const known = whole(scenario?.document ?? saved, system);
   const document = { ...rest, duration_s: known.duration_s };
-  const fields = fieldsOf(system.schema, system.schema, document.config);
+  const fields = axisFields(system, document);
   const wanted = (kind === "sizing" ? axes.slice(0, 1) : axes).map((axis) => ({ path: axis.path, values: valuesOf(axis, fields.find(({ path }) => path === axis.path)) }));
   return {
     ...(scenario && alike(document, known) ? { scenario: scenario.key } : { document: withoutInherited(document, known, { system, scenario }) }),
@@ -168,7 +168,7 @@ function sorted(value) {
 function check(now, data) {
   const { schema } = data.system;
   const { kind, axes, others, seeds, probe_seeds, first_seed, warm_up, sizing, ...document } = now;
-  const fields = fieldsOf(schema, schema, document.config);
+  const fields = axisFields(data.system, document);
   const used = kind === "sizing" ? axes.slice(0, 1) : axes;
   return [
     ...used.flatMap((axis, place) => [...axisProblems(axis, fields.find(({ path }) => path === axis.path), place), ...twinProblems(axis, place)]),
@@ -190,9 +190,8 @@ function drafted(data) {
 
 /** The form as it is first offered: as the experiment before, else as the server proposes, else strategies against load. */
 function offered(document, data) {
-  const { schema } = data.system;
   const { before, proposal } = data;
-  const fields = fieldsOf(schema, schema, document.config);
+  const fields = axisFields(data.system, document);
   const query = new URLSearchParams(window.location.search);
   const kind = (query.get("kind") ?? before?.kind) === "sizing" && !isStudied(data.system) ? "sizing" : "grid";
   const other = kind === "sizing" ? "grid" : "sizing";

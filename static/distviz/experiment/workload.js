@@ -4,7 +4,7 @@ import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { number, short } from "../lib/format.js";
 import { set } from "../lib/schema.js";
-import { fieldsOf, valuesOf } from "./axes.js";
+import { axisFields, valuesOf } from "./axes.js";
 import { soughtBy } from "./sizing.js";
 import { offered } from "../setup/offered_load.js";
 
@@ -12,8 +12,8 @@ const FIRST_LOOK = 5; // seeds after which most numbers of servers are decided
 const WEIGHED_AT_MOST = 4000; // cells looked at one by one to count their requests
 
 /** {sizes (values on each axis), cells, replications, requests (null where it cannot be told)} of what the form holds. */
-export function amountOf(now, schema, recordings) {
-  const fields = fieldsOf(schema, schema, now.config);
+export function amountOf(now, system, recordings) {
+  const fields = axisFields(system, now);
   const sizing = now.kind === "sizing";
   const axes = (sizing ? now.axes.slice(0, 1) : now.axes).map((axis) => ({ path: axis.path, values: valuesOf(axis, fields.find(({ path }) => path === axis.path) ?? { node: {} }) }));
   const sizes = axes.map(({ values }) => values.length);
@@ -45,9 +45,9 @@ function sum(list) {
 }
 
 /** budget: {cells, replications, requests}, the most that this person may ask for; pace: {start_s, replication_s, request_s} as experiments take here, or null. */
-export function Amount({ form, schema, budget, pace }) {
+export function Amount({ form, system, budget, pace }) {
   const now = form.document.value;
-  const amount = amountOf(now, schema, form.recordings);
+  const amount = amountOf(now, system, form.recordings);
   const over = overOf(amount, budget);
   return html`<div class=${`experiment-amount ${over ? "over" : ""}`} role="status">
     <p><strong>${sentence(now, amount)}</strong> ${!over && lengthWords(now, amount, pace)}</p>

@@ -10,7 +10,7 @@ import { icon } from "../lib/icons.js";
 const SECOND = 1e9;
 
 /** A param of an Action, as the schema of a Config would say it. */
-function paramNode(param) {
+export function paramNode(param) {
   if (param.choices?.length) return { type: "string", title: param.title, default: param.default, enum: param.choices, labels: param.labels };
   if (param.pattern) return { type: "string", title: param.title, default: param.default };
   const type = param.integer ? "integer" : "number";
