@@ -38,7 +38,9 @@ def defects(metric: str, singular: str, plural: str) -> ClientMeasure:
     return ClientMeasure(f"metrics.{metric}", (singular, plural), noise="defect")
 
 
-FAILED_OR_LATE = ClientMeasure("failed_or_late", N_("{value} of requests failed or late"), title=N_("Failed or late"), unit="share")
+FAILED_OR_LATE = ClientMeasure(
+    "failed_or_late", N_("{value} of requests failed or late"), smallest=0.001, title=N_("Failed or late"), unit="share"
+)
 P99_LATENCY = ClientMeasure("latency_ms.p99", N_("a p99 latency of {value}"), tier=2, never=N_("a growing queue"), unit="ms")
 MEAN_LATENCY = ClientMeasure("latency_ms.mean", N_("a mean latency of {value}"), tier=2, never=N_("a growing queue"), unit="ms")
 UNDER_LOAD = (FAILED_OR_LATE, P99_LATENCY, MEAN_LATENCY)

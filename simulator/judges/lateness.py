@@ -12,8 +12,6 @@ if TYPE_CHECKING:  # loads NumPy
 
 SERVICE_TIMES = 10
 """Without an SLO, a request is late after this many mean service times, rounded up to a step."""
-SMALLEST_SHARE = 0.001
-"""No smaller difference in the share of failed or late requests matters."""
 
 
 def default_limit_ms(service_time_ms: float) -> int:

@@ -10,13 +10,13 @@ from simulator.judges.ordering import Relation, Verdict, rank, relate
 from simulator.reports.alternatives import ALL_FAULTS, Alternative
 from simulator.reports.assumptions import ADDITIONS, faults_of
 from simulator.reports.language import gettext
-from simulator.reports.measures import VIOLATION, Measured, late_limit_ms, measure_runs
+from simulator.reports.measures import VIOLATION, Measured, define_late, late_limit_ms, measure_runs
 from simulator.reports.model import as_json
 from simulator.reports.recovery_time import find_recovery_ns
 from simulator.reports.result import Result
 from simulator.reports.run import facts_of
 from simulator.reports.sentences import counted, joined
-from simulator.reports.units import duration, time
+from simulator.reports.units import time
 from simulator.scenarios.mistake import Phrase
 
 Json = str | float | Sequence[object] | Mapping[str, object] | None
@@ -116,11 +116,10 @@ def _order_best_first(result: Result, trials: Sequence[Trial]) -> list[Trial]:
 def _describe_basis(result: Result, trials: Sequence[Trial], has_cause: bool, has_untried: bool) -> str:
     if not trials:
         return "" if has_untried else Phrase(N_("This run has no fault to remove and no mechanism to change."))
-    limit_ms = late_limit_ms([result])
     return joined(
         "" if has_cause else Phrase(N_("No clear cause was found.")),
         counted(len(trials), SIMULATED),
-        Phrase(N_("A request is late after {time}."), time=duration(limit_ms)) if limit_ms else "",
+        define_late(late_limit_ms([result]), [result.document.objective]),
     )
 
 

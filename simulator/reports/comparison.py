@@ -12,14 +12,14 @@ from simulator.reports import assumptions
 from simulator.reports.headline import headline
 from simulator.reports.lane_findings import explain_distribution, merge_findings, summarise
 from simulator.reports.lanes import Lanes
-from simulator.reports.measures import VIOLATION, Measured, late_limit_ms
+from simulator.reports.measures import VIOLATION, Measured, define_late, late_limit_ms
 from simulator.reports.model import Cell, Chart, Report, ReportFinding, Row, Series, Severity, Table, worst_first
 from simulator.reports.repeated_charts import without_repeated_charts
 from simulator.reports.result import Result
 from simulator.reports.run import basis, warnings_of
 from simulator.reports.sentences import by_lanes, capitalised, joined, listed
 from simulator.reports.tables import totals_table
-from simulator.reports.units import duration, interval
+from simulator.reports.units import interval
 from simulator.scenarios.mistake import Phrase
 
 UNDECIDED = "undecided"
@@ -29,23 +29,31 @@ def comparison_report(results: Mapping[str, Result] | Lanes) -> Report:
     """The verdict on lanes that ran with the same seed and actions. A mapping has them by title."""
     lanes = results if isinstance(results, Lanes) else Lanes(list(results), list(results.values()))
     general, faults = _shared_assumptions(lanes.results)
-    doubt = _find_doubt(lanes)
-    ranking = () if doubt else [*_explain_ranking(lanes)]
-    findings = without_repeated_charts(worst_first([*merge_findings(lanes), *explain_distribution(lanes), *ranking]))
     is_sound = [facts[0].severity.rank > Severity.FAILURE.rank for facts in lanes.facts]
-    is_avoidable = findings[0].severity is Severity.FAILURE and any(is_sound)
+    findings = [*merge_findings(lanes), *explain_distribution(lanes)]
+    tables = [totals_table(lanes.results, lanes.titles, is_sound)]
+    if doubt := _find_doubt(lanes):
+        claims, caveats, outcome = [doubt], [], UNDECIDED
+    else:
+        claims, caveats, outcome = [*lanes.contest.conclusion.claims], [*_list_caveats(lanes)], lanes.contest.conclusion.outcome
+        findings += _explain_ranking(lanes)
+        tables.append(_tabulate_measures(lanes))
+    ordered = without_repeated_charts(worst_first(findings))
+    is_avoidable = ordered[0].severity is Severity.FAILURE and any(is_sound)
     is_late_counted = any(measured.measure == FAILED_OR_LATE for measured in lanes.contest.measures)
     late_ms = late_limit_ms(lanes.results) if is_late_counted else None
+    late = define_late(late_ms, (result.document.objective for result in lanes.results))
+    warnings = [(title, warnings_of(result)) for title, result in zip(lanes.titles, lanes.results, strict=True)]
     return Report(
         "comparison",
-        Severity.WARNING if is_avoidable else findings[0].severity,
-        headline(general, [doubt] if doubt else lanes.contest.conclusion.claims),
-        joined(*(() if doubt else _list_caveats(lanes)), _describe_period(lanes), _define_late(lanes, late_ms)),
+        Severity.WARNING if is_avoidable else ordered[0].severity,
+        headline(general, claims),
+        joined(*caveats, _describe_period(lanes), late),
         tuple(assumptions.all_assumptions(general, faults)),
-        findings,
-        (totals_table(lanes.results, lanes.titles, is_sound), *(() if doubt else [_tabulate_measures(lanes)])),
-        tuple(by_lanes([(title, warnings_of(result)) for title, result in zip(lanes.titles, lanes.results, strict=True)])),
-        UNDECIDED if doubt else lanes.contest.conclusion.outcome,
+        ordered,
+        tuple(tables),
+        tuple(by_lanes(warnings)),
+        outcome,
         tuple(lanes.titles),
         assumptions.marks(faults),
         late_ms,
@@ -81,14 +89,6 @@ def _describe_period(lanes: Lanes) -> str:
     return joined(Phrase(compared, **interval(*lanes.period)) if lanes.period else "", Phrase(whole))
 
 
-def _define_late(lanes: Lanes, late_ms: float | None) -> str:
-    if late_ms is None:
-        return ""
-    has_slo = any(result.document.objective and result.document.objective.below_ms == late_ms for result in lanes.results)
-    template = N_("Late means over {time}, as in the SLO.") if has_slo else N_("Late means over {time}, unless an SLO sets another limit.")
-    return Phrase(template, time=duration(late_ms))
-
-
 def _explain_ranking(lanes: Lanes) -> Iterator[ReportFinding]:
     """The values of all lanes in each measure that decides, unless another finding already shows them."""
     contest = lanes.contest
@@ -119,11 +119,8 @@ def _explain_ranking(lanes: Lanes) -> Iterator[ReportFinding]:
 def _list_caveats(lanes: Lanes) -> Iterator[str]:
     """What the headline leaves open."""
     contest = lanes.contest
-    if (
-        (unclear := contest.standing.others(Verdict.NOISY))
-        and contest.conclusion.verdict is not Verdict.NOISY
-        and contest.conclusion.evidence
-    ):
+    unclear = contest.standing.others(Verdict.NOISY)
+    if unclear and contest.conclusion.verdict is not Verdict.NOISY and contest.conclusion.evidence:
         template = N_("One seed is too noisy to separate {leader} from {others}.")
         yield Phrase(template, leader=lanes.names[contest.standing.leader], others=contest.named(unclear))
     for lane in contest.baselines:

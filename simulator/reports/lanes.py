@@ -6,7 +6,7 @@ from functools import cached_property
 
 from simulator.reports.conclusion import Contest, Setup, Trouble
 from simulator.reports.facts import Fact
-from simulator.reports.measures import common_period, measure_runs
+from simulator.reports.measures import common_period, have_equal_periods, measure_runs
 from simulator.reports.model import Severity
 from simulator.reports.result import Result
 from simulator.reports.run import facts_of
@@ -58,7 +58,7 @@ class Lanes:
     @property
     def has_equal_periods(self) -> bool:
         """Whether all lanes measured the same time."""
-        return all((result.start_ns, result.end_ns) == self.period for result in self.results)
+        return have_equal_periods(self.results)
 
     @cached_property
     def contest(self) -> Contest:

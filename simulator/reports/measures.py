@@ -1,29 +1,33 @@
 """The values of several runs in the measures that their system declares, each with the noise of a single seed."""
 
 from bisect import bisect_left
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from math import hypot, inf, isinf, sqrt
+from statistics import fmean
 from typing import NamedTuple
 
 from simulator.engine import client_measure as common
 from simulator.engine.client_measure import ClientMeasure
 from simulator.engine.clock import S
 from simulator.engine.measure import OF_SYSTEM
+from simulator.engine.metrics.timeline import Timeline
 from simulator.engine.system import System
 from simulator.engine.words import N_
-from simulator.judges.lateness import SMALLEST_SHARE
+from simulator.judges.objective import Objective
 from simulator.judges.ordering import Scores
 from simulator.reports.columns import LATENCIES, value_at
 from simulator.reports.model import Column
 from simulator.reports.result import Result
-from simulator.reports.units import quantity
+from simulator.reports.tables import latency_of
+from simulator.reports.units import duration, quantity
 from simulator.scenarios.mistake import Phrase
 
 VIOLATION = ClientMeasure("violation", N_("a violated invariant"), tier=0, title=N_("Invariant violated"), unit="yes")
 """Every system has this measure, and it outranks all others."""
-FAILED_SHARE = ClientMeasure("failed_share", N_("{value} of requests failed"), title=N_("Failed"), unit="share")
+FAILED_SHARE = replace(common.FAILED_OR_LATE, at="failed_share", phrase=N_("{value} of requests failed"), title=N_("Failed"))
 SUCCESSES = ClientMeasure("ok", (N_("{count} success"), N_("{count} successes")), better=1, noise="count", title=N_("Succeeded"))
+MEAN_QUEUE = ClientMeasure("mean_queue", N_("a mean queue length of {value}"), tier=2, title=N_("Mean queue length"))
 SPREADS = {common.P99_LATENCY.at: 4.3, common.MEAN_LATENCY.at: 2.0}
 """The relative half-width of the 95 % interval of a latency, times the root of the number of requests, for exponential latencies."""
 
@@ -81,9 +85,7 @@ def measures_of(system: System) -> tuple[ClientMeasure, ...]:
 
 def tabulate(measure: ClientMeasure, column: Column, values: Sequence[float | None], noise: Callable[[int, int], float]) -> Measured:
     """The values of a measure, ready to be compared. noise: see Scores."""
-    is_request_share = measure in (common.FAILED_OR_LATE, FAILED_SHARE)
-    smallest = SMALLEST_SHARE if is_request_share else measure.smallest
-    return Measured(measure, column, Scores(values, noise, measure.better, measure.tier, smallest, column.unit == "share"))
+    return Measured(measure, column, Scores(values, noise, measure.better, measure.tier, measure.smallest, column.unit == "share"))
 
 
 def measure_runs(results: Sequence[Result]) -> list[Measured]:
@@ -91,8 +93,7 @@ def measure_runs(results: Sequence[Result]) -> list[Measured]:
     period = common_period(results)
     if period is None:
         return []
-    is_whole = all((result.start_ns, result.end_ns) == period for result in results)
-    readings = _read_whole_runs(results) if is_whole else _read_until(results, period[1])
+    readings = _read_whole_runs(results) if have_equal_periods(results) else _read_until(results, period[1])
     measured = [_combine(measure, results, lanes) for measure, lanes in readings]
     return [entry for entry in measured if any(value is not None for value in entry.scores.values)]
 
@@ -110,10 +111,24 @@ def common_period(results: Sequence[Result]) -> tuple[int, int] | None:
     return (min(starts), max(ends)) if len(starts) == 1 and max(ends, default=0) > min(starts) else None
 
 
+def have_equal_periods(results: Sequence[Result]) -> bool:
+    """Whether all runs measured the same time."""
+    return len({(result.start_ns, result.end_ns) for result in results}) == 1
+
+
 def late_limit_ms(results: Sequence[Result]) -> float | None:
     """The limit for all of these runs: the highest of their own. None if lateness was not counted at that limit in each."""
     limit_ms = max((result.timeline.get("late_limit_ms", 0) if result.timeline else 0 for result in results), default=0)
     return limit_ms if limit_ms and all(_count_late(result, limit_ms) for result in results) else None
+
+
+def define_late(limit_ms: float | None, slos: Iterable[Objective | None]) -> str:
+    """The sentence that states the limit, and whether one of these SLOs set it. Empty without a limit."""
+    if not limit_ms:
+        return ""
+    has_slo = any(slo and slo.below_ms == limit_ms for slo in slos)
+    template = N_("Late means over {time}, as in the SLO.") if has_slo else N_("Late means over {time}, unless an SLO sets another limit.")
+    return Phrase(template, time=duration(limit_ms))
 
 
 def late_share(result: Result) -> float | None:
@@ -135,7 +150,7 @@ def _read_whole_runs(results: Sequence[Result]) -> Iterator[tuple[ClientMeasure,
 
 
 def _read_until(results: Sequence[Result], until_ns: int) -> Iterator[tuple[ClientMeasure, list[_Reading]]]:
-    """Only the timeline has values before the end of a run. A backlog shows as missing successes."""
+    """Only the timeline has values before the end of a run. By Little's law, the queue length stands in for latency."""
     violations = [[row for row in result.summary.get("breaches", ()) if row["at_ns"] <= until_ns] for result in results]
     yield VIOLATION, [_Reading(bool(rows)) for rows in violations]
     timelines = [(result.timeline, bisect_left(result.timeline["t_ns"], until_ns)) for result in results if result.timeline]
@@ -145,6 +160,13 @@ def _read_until(results: Sequence[Result], until_ns: int) -> Iterator[tuple[Clie
     else:
         yield common.FAILED_OPERATIONS, [_count(failed) for _ok, failed in counts]
     yield SUCCESSES, [_count(ok) for ok, _failed in counts]
+    yield MEAN_QUEUE, [_read_mean_queue(timeline, index) for timeline, index in timelines]
+
+
+def _read_mean_queue(timeline: Timeline, last: int) -> _Reading:
+    queues = [queue for queue in timeline.get("queues", ()) if not queue.get("holds_messages")]
+    counted = [queue for queue in queues if not queue["name"]] or queues  # the one without a name is the sum of the others
+    return _count(sum(fmean(queue["lengths"][: last + 1]) for queue in counted)) if counted else _Reading(None)
 
 
 def _count_late(result: Result, limit_ms: float) -> tuple[int, int] | None:
@@ -185,10 +207,9 @@ def _look_up(path: str, result: Result) -> float | None:
         return max((stall["pending_ns"] for stall in result.timeline["stalls"]), default=0) / S if result.timeline else None
     if path == common.UNPROCESSED_MESSAGES.at:
         return sum(queue["dead_letters"] + queue["lost"] + queue["pending"] for queue in result.summary.get("queues", ()))
-    if path.startswith("latency_ms.") and (result.summary.get("stable") is False or _ends_stalled(result)):
-        return None  # the slowest requests have not finished, so the others would flatter it
-    has_attackers = "users" in result.summary
-    value = value_at(result.raw, path.replace("latency_ms.", "users.") if has_attackers else path)
+    if path.startswith("latency_ms."):  # in a stall the slowest requests have not finished, so the others would flatter it
+        return None if _ends_stalled(result) else latency_of(result, Column(path, "", "ms"))
+    value = value_at(result.raw, path)
     return value if isinstance(value, int | float) else None
 
 

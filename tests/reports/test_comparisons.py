@@ -5,6 +5,7 @@ from dataclasses import replace
 from functools import cache
 from random import Random
 
+import numpy as np
 import pytest
 
 import distviz
@@ -20,6 +21,7 @@ from simulator.parts.options import ActorConfig
 from simulator.reports.comparison import comparison_report
 from simulator.reports.headline import MAX_WORDS, count_words
 from simulator.reports.lanes import Lanes
+from simulator.reports.measures import SPREADS
 from simulator.reports.result import Result
 from simulator.scenarios import library, play
 from simulator.scenarios.document import with_config
@@ -128,17 +130,34 @@ def test_a_few_requests_are_too_noisy_and_equal_lanes_are_about_the_same():
     assert distviz.compare(balancer(200, 5), {"a": {}, "b": {"timeout_ms": 60_000}}).report.outcome == "same"
 
 
-def test_lanes_are_compared_over_the_time_that_all_of_them_ran():
-    """The longer lane fails only after the other has stopped."""
-    crash = [{"at_ns": 25 * S, "kind": "crash", "target": f"server-{number}"} for number in range(6)]
-    document = distviz.load_scenario(balancer(actions=crash)).document
+def test_the_noise_of_a_latency_is_that_of_exponential_samples():
+    samples = np.random.default_rng(1).exponential(size=(1000, 2500))
+    for path, values in {"latency_ms.p99": np.quantile(samples, 0.99, axis=1), "latency_ms.mean": samples.mean(axis=1)}.items():
+        assert SPREADS[path] / 2500**0.5 == pytest.approx(1.96 * values.std() / values.mean(), rel=0.1)
+
+
+def stop_early(document) -> Result:
     playing = play.prepare(document)
     for segment in playing.segments():
         if segment.until_ns >= 20 * S:
             break
-    stopped = Result(document, playing.summary(), playing.timeline(), stopped_ns=playing.now_ns)
-    report = comparison_report({"stopped": stopped, "whole": run(document, None)})
+    return Result(document, playing.summary(), playing.timeline(), stopped_ns=playing.now_ns)
+
+
+def test_lanes_are_compared_over_the_time_that_all_of_them_ran():
+    """The longer lane fails only after the other has stopped."""
+    crash = [{"at_ns": 25 * S, "kind": "crash", "target": f"server-{number}"} for number in range(6)]
+    document = distviz.load_scenario(balancer(actions=crash)).document
+    report = comparison_report({"stopped": stop_early(document), "whole": run(document, None)})
     assert report.outcome in ("same", "noisy") and report.basis.startswith("The verdict compares the time that all lanes ran, 0 s to 20 s.")
+
+
+def test_a_backlog_counts_against_a_lane_that_was_stopped_early():
+    """Its successes are within 10 % of the other lane's."""
+    stopped = stop_early(distviz.load_scenario(balancer(62)).document)
+    ample = distviz.load_scenario(balancer(62), {"servers.0.count": 30}).document
+    report = comparison_report({"six": stopped, "thirty": run(ample, None)})
+    assert report.headline.startswith("“thirty” is better: a mean queue length of")
 
 
 def test_runs_that_were_stored_without_late_counts_are_compared_by_failures_and_latency():

@@ -10,7 +10,7 @@ import { LaneName } from "./report_lanes.js";
 const PROBLEMS = ["violation", "failure", "warning"];
 const NOT_OFFERED = 409;
 
-/** By the stage, then by URL: Results is rendered anew whenever its tab is opened. */
+/** By the stage, then by URL: Results is rendered again whenever its tab is opened. */
 const received = new WeakMap();
 
 /** Whether there can be causes to ask for. A saved file has none, and in a challenge they would give away the solution. */
