@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from itertools import pairwise
 from typing import TYPE_CHECKING, Generic, Literal, NamedTuple, Protocol, TypeVar
 
 from simulator.engine.action import Action
@@ -58,9 +59,9 @@ class Count(NamedTuple):
 
 
 class State(NamedTuple):
-    """A gauge that should be 0. severity: if it is not at the end. Otherwise it is a warning, or with `only_at_end` nothing.
+    """A gauge that should be 0. severity: if it is not at the end. Otherwise it has the severity `passed`.
 
-    detail: a sentence that explains the count.
+    only_at_end: it is then not reported at all. detail: a sentence that explains the count.
     """
 
     gauge: str
@@ -68,6 +69,7 @@ class State(NamedTuple):
     forms: Forms
     only_at_end: bool = False
     detail: str = ""
+    passed: Level = "warning"
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,6 +81,7 @@ class Observation:
     metric, gauge: what to chart; by default the successful operations. lasts: it had not ended when the run did.
     window: (from_ns, until_ns) that it is about. at_ns: the moment that shows it.
     extends_headline: if another finding leads, the first such claim follows it in the headline, where both fit into 20 words.
+        A tuple limits that to findings of these kinds, or counts of these metrics, whose window overlaps this one's.
     """
 
     kind: str
@@ -93,7 +96,7 @@ class Observation:
     evidence: Mapping[str, float | str | None] = field(default_factory=dict)
     window: tuple[int, int] | None = None
     at_ns: int | None = None
-    extends_headline: bool = False
+    extends_headline: bool | tuple[str, ...] = False
 
 
 class Totals(NamedTuple):
@@ -214,6 +217,11 @@ class Findings(Generic[Config]):
 def record_leader(world: World[object], node: str) -> None:
     """Add to `Timeline.leaders` that `node` has just become the leader."""
     world.ghost.setdefault(LEADERS, []).append((world.now_ns, node))
+
+
+def list_rises(readings: Sequence[tuple[int, float]]) -> list[int]:
+    """The times of the readings that are higher than the one before; the first is compared with 0."""
+    return [at_ns for (_before_ns, before), (at_ns, value) in pairwise([(0, 0.0), *readings]) if value > before]
 
 
 def find_episode(readings: Sequence[tuple[int, float]], least: float) -> Episode | None:

@@ -34,7 +34,7 @@ class Fact:
     topic: str = ""
     title: str = ""
     briefs: Sequence[str] = ()
-    extends_headline: bool = False
+    extends_headline: bool | tuple[str, ...] = False
 
     @property
     def subject(self) -> str:
@@ -45,6 +45,13 @@ class Fact:
     def outcome(self) -> str:
         """What must be equal for another seed to have the same verdict."""
         return f"lasting {self.subject}" if self.evidence.get("ended") is False else self.subject
+
+    def extends(self, worst: "Fact") -> bool:
+        """Whether it may follow that fact in the headline."""
+        if isinstance(self.extends_headline, bool):
+            return self.extends_headline
+        is_apart = self.window and worst.window and (self.window[1] < worst.window[0] or worst.window[1] < self.window[0])
+        return worst.subject in self.extends_headline and not is_apart
 
     def measured(self, results: Sequence[Result]) -> Quantity:
         """The quantity, for these lanes."""

@@ -169,7 +169,7 @@ def _list_claims(result: Result, facts: Sequence[Fact]) -> list[str]:
 
 def _extend_claims(claims: Sequence[str], facts: Sequence[Fact]) -> list[str]:
     """The worst fact's claims, each followed by the first mechanism that the system wants in the headline. A violation stands alone."""
-    more = next((fact for fact in facts[1:] if fact.extends_headline), None)
+    more = next((fact for fact in facts[1:] if fact.extends(facts[0])), None)
     if more is None or facts[0].severity is Severity.VIOLATION:
         return []
     return [Phrase(N_("{first}; {second}"), first=claim, second=more.claim) for claim in claims]

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from simulator.engine.findings import Count, Observation, State, find_episode
+from simulator.engine.findings import Count, Observation, State, find_episode, list_rises
 from simulator.engine.words import N_
 from simulator.reports import quantities
 from simulator.reports.client_facts import THERE_WERE
@@ -67,9 +67,8 @@ def _observed(result: Result, seen: Observation) -> Fact:
 
 
 def _count(result: Result, count: Count) -> Fact:
-    value, values = result.metric(count.metric) or 0, result.gauge(count.gauge)
+    value, rises = result.metric(count.metric) or 0, list_rises(result.gauge(count.gauge))
     label = counted(value, count.forms)
-    rises = [at_ns for (at_ns, now), (_before, before) in zip(values, [(0, 0.0), *values], strict=False) if now > before]
     window = (max(0, rises[0] - result.window_ns), rises[-1]) if rises else None
     return Fact(
         "count",
@@ -106,4 +105,5 @@ def _state(result: Result, state: State) -> Iterator[Fact]:
         course = Phrase(N_("That began after {start} and was over by {end}."), **interval(*window)) if over_ns else ""
         said = joined(course, Phrase(N_("The count is sampled, so it may have been higher in between.")), source)
         label, evidence = Phrase(N_("{what} for a while"), what=label), {"gauge": state.gauge, "count": peak}
-        yield Fact("passed_state", Severity.WARNING, claim, quantity, label, peak, said, evidence, window, peak_ns, f"state {state.gauge}")
+        severity, topic = Severity(state.passed), f"state {state.gauge}"
+        yield Fact("passed_state", severity, claim, quantity, label, peak, said, evidence, window, peak_ns, topic)

@@ -13,6 +13,7 @@ from simulator.engine.findings import Count, Duration, Findings, Observation, St
 from simulator.engine.protocol import actors
 from simulator.engine.system import exchange
 from simulator.parts.options import ActorConfig
+from simulator.reports.model import Report
 from tests.tools import status_thresholds
 
 SIMULATOR = Path(__file__).parents[2] / "simulator"
@@ -53,6 +54,10 @@ class Clock(Node[Config]):
 
 
 def findings_of(findings: Findings) -> list[tuple[str, str, str]]:
+    return [(finding.kind, finding.severity, finding.title) for finding in report_of(findings).findings if finding.kind != "unchecked"]
+
+
+def report_of(findings: Findings) -> Report:
     def ticks(world) -> int:
         return world.nodes["clock-0"].ticks
 
@@ -70,8 +75,7 @@ def findings_of(findings: Findings) -> list[tuple[str, str, str]]:
         metrics=lambda world: [("ticks", "Ticks", ticks(world), "")],
         findings=findings,
     )(lambda _config: {"clock-0": Clock})
-    report = distviz.simulate({"format": "distviz-scenario/1", "system": "declaring_clock", "duration_s": 4.5}).report
-    return [(finding.kind, finding.severity, finding.title) for finding in report.findings if finding.kind != "unchecked"]
+    return distviz.simulate({"format": "distviz-scenario/1", "system": "declaring_clock", "duration_s": 4.5}).report
 
 
 @pytest.fixture(autouse=True)
@@ -93,6 +97,16 @@ def test_a_custom_system_declares_counts_states_and_observations():
         ("passed_state", "warning", "There was 1 lull at 2.05 s"),
         ("pace", "ok", "It ticked every 1.12 s"),
     ]
+
+
+def test_a_finding_extends_only_the_headlines_that_it_names_and_overlaps():
+    def observe(_run):
+        yield Observation("jam", "failure", Text("it jammed"), window=(S, 2 * S))
+        yield Observation("other", "note", Text("it rained"), extends_headline=("outage",))
+        yield Observation("later", "note", Text("it rusted"), window=(3 * S, 4 * S), extends_headline=("jam",))
+        yield Observation("cause", "note", Text("a spring broke"), window=(0, S), extends_headline=("jam",))
+
+    assert report_of(Findings(observe=observe)).headline == "It jammed; a spring broke."
 
 
 def test_an_error_in_a_custom_finding_leaves_the_verdict_undecided():
