@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 
 from simulator.reports.model import Report, ReportFinding, Severity
-from tests.reports import claims_assumptions, claims_members, claims_pools, claims_purposes, claims_verdicts  # noqa: F401
+from tests.reports import claims_assumptions, claims_members, claims_pools, claims_purposes, claims_storage, claims_verdicts  # noqa: F401
 from tests.reports.claims_lanes import Lanes, about_same_lanes, check_clauses, lane_claim, numbered
 from tests.reports.claims_limits import check_warning
 from tests.reports.claims_omissions import important_facts

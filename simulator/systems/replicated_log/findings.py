@@ -7,6 +7,7 @@ from simulator.engine.findings import Count, Duration, Findings, FinishedRun, No
 from simulator.engine.words import N_
 from simulator.engine.world import World
 from simulator.systems.replicated_log.config import Config
+from simulator.systems.replicated_log.mechanisms import GAUGES, observe_mechanisms
 
 BEHIND_S = 8
 """Consumers are behind once their oldest unprocessed record is this old. The first rebalance of a healthy group takes about 6 s."""
@@ -44,10 +45,11 @@ WRITE = Noun(N_("write"), (N_("{count} write"), N_("{count} writes")))
 
 
 def observe(run: FinishedRun[Config]) -> Iterator[Observation]:
-    """Consumer lag, and consumers that could not help with it."""
+    """Consumer lag, consumers that could not help with it, and the mechanisms that were at work."""
     for lag in _observe_lag(run):
         yield lag
         yield from _observe_idle_consumers(run, lag)
+    yield from observe_mechanisms(run)
 
 
 def count_consumers(world: World[Config]) -> int:
@@ -123,6 +125,6 @@ FINDINGS = Findings(
     counts=COUNTS,
     states=STATES,
     observe=observe,
-    gauges={"running_consumers": count_consumers, "idle_consumers": count_idle_consumers},
+    gauges={"running_consumers": count_consumers, "idle_consumers": count_idle_consumers, **GAUGES},
     noun=WRITE,
 )

@@ -9,6 +9,7 @@ from simulator.engine.world import World
 from simulator.judges.leadership import is_overdue, observe_elections
 from simulator.systems.replicated_store.config import Config
 from simulator.systems.replicated_store.designs import design_of
+from simulator.systems.replicated_store.mechanisms import observe_mechanisms, read_oldest_prepared
 
 COUNTS = (  # a transaction is counted for one anomaly, even if it is part of several
     Count("lost", "failure", (N_("{count} lost write"), N_("{count} lost writes"))),
@@ -20,12 +21,13 @@ COUNTS = (  # a transaction is counted for one anomaly, even if it is part of se
 
 
 def observe(run: FinishedRun[Config]) -> Iterator[Observation]:
-    """For the designs that have a leader: it is missing at the end, or was replaced."""
+    """For the designs that have a leader: it is missing at the end, or was replaced. Then the mechanisms that were at work."""
     design, readings = run.options.model_dump(include={"replication"})["replication"], run.gauge("leaderless")
     since_ns = max((at_ns for at_ns, is_leaderless in readings if not is_leaderless), default=0)
     if readings and is_overdue(run, since_ns, MS * (design.get("failure_timeout_ms") or design["election_timeout_max_ms"])):
         yield _observe_missing_leader(run, since_ns)
     yield from (seen for seen in observe_elections(run) if seen.kind != "leader")  # the first leader is no achievement here
+    yield from observe_mechanisms(run)
 
 
 def read_leaderless(world: World[Config]) -> float:
@@ -59,4 +61,5 @@ def find_unchecked(config: Config, metrics: Mapping[str, object]) -> set[str]:
     return {key for key, is_guaranteed in guaranteed.items() if not is_guaranteed}
 
 
-FINDINGS = Findings(counts=COUNTS, observe=observe, gauges={"leaderless": read_leaderless}, unchecked=find_unchecked)
+GAUGES = {"leaderless": read_leaderless, "oldest_prepared": read_oldest_prepared}
+FINDINGS = Findings(counts=COUNTS, observe=observe, gauges=GAUGES, unchecked=find_unchecked)

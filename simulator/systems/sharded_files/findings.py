@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from simulator.engine.findings import Count, Findings, FinishedRun, Observation, State, Text
 from simulator.engine.words import N_
 from simulator.systems.sharded_files.config import Config
+from simulator.systems.sharded_files.mechanisms import GAUGES, observe_mechanisms
 
 COUNTED_BY = N_("The metadata server counts these, and notices a crash only after a timeout.")
 COUNTS = (
@@ -18,8 +19,15 @@ STATES = (
         "warning",
         (N_("{count} block reported under-replicated"), N_("{count} blocks reported under-replicated")),
         detail=COUNTED_BY,
+        passed="note",  # it is how every repair and decommission begins
     ),
 )
+
+
+def observe(run: FinishedRun[Config]) -> Iterator[Observation]:
+    """A missing metadata server, and the mechanisms that were at work."""
+    yield from observe_metadata_server(run)
+    yield from observe_mechanisms(run)
 
 
 def observe_metadata_server(run: FinishedRun[Config]) -> Iterator[Observation]:
@@ -39,4 +47,4 @@ def observe_metadata_server(run: FinishedRun[Config]) -> Iterator[Observation]:
     )
 
 
-FINDINGS = Findings(counts=COUNTS, states=STATES, observe=observe_metadata_server, operations="long")
+FINDINGS = Findings(counts=COUNTS, states=STATES, observe=observe, gauges=GAUGES, operations="long")

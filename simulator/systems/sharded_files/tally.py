@@ -1,7 +1,7 @@
 """Counts over the whole run. A node's own counters start again at 0 when it restarts; these do not."""
 
 from simulator.engine.actor import Node
-from simulator.engine.cluster import Cluster
+from simulator.engine.world import World
 
 
 def count(node: Node, name: str, amount: float = 1) -> None:
@@ -10,7 +10,7 @@ def count(node: Node, name: str, amount: float = 1) -> None:
     totals[name] = totals.get(name, 0) + amount
 
 
-def total(world: Cluster, name: str) -> float:
+def total(world: World[object], name: str) -> float:
     """The run's total so far."""
     totals: dict[str, float] = world.ghost.get("totals", {})
     return totals.get(name, 0)

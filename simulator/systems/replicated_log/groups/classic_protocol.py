@@ -121,8 +121,13 @@ def leave(group: ClassicGroup, m: api.LeaveGroup, now_ns: int) -> Result:
 
 def expired(group: ClassicGroup, now_ns: int, settings: Settings) -> Result:
     """Remove members whose sessions have expired, and enforce the rebalance deadline."""
-    silent = tuple(name for name, member in group.members.items() if not member.waits_for and member.heard_ns + member.session_ns <= now_ns)
+    silent = find_silent(group, now_ns)
     return (_without(group, silent, now_ns) if silent else Outcome(group)).then(lambda rest: _deadline_passed(rest, now_ns, settings))
+
+
+def find_silent(group: ClassicGroup, now_ns: int) -> tuple[str, ...]:
+    """The members whose sessions have expired."""
+    return tuple(name for name, member in group.members.items() if not member.waits_for and member.heard_ns + member.session_ns <= now_ns)
 
 
 def due_ns(group: ClassicGroup) -> int | None:

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import NamedTuple, TypeVar
 
+from simulator.parts.run_totals import run_totals
 from simulator.systems.replicated_log.bootstrap import OFFSETS, partition_for
 from simulator.systems.replicated_log.broker.coordinator_runtime import write
 from simulator.systems.replicated_log.broker.fetch_sessions import complete_fetches
@@ -172,10 +173,19 @@ def on_group_timeout(broker: BrokerState, name: str) -> None:
         return
     shard.due_ns.pop(name, None)
     group, now_ns, settings = shard.groups[name], broker.clock(), _settings(broker)
+    if _has_silent_owner(group, now_ns, settings):
+        run_totals(broker.cluster)["expired_sessions"] += 1
     if isinstance(group, ClassicGroup):
         _apply(broker, shard, name, classic_protocol.expired(group, now_ns, settings))
     else:
         _apply(broker, shard, name, consumer_protocol.expired(group, now_ns, settings))
+
+
+def _has_silent_owner(group: Group, now_ns: int, settings: Settings) -> bool:
+    """Whether the session of a member with partitions has expired."""
+    if isinstance(group, ClassicGroup):
+        return any(group.members[name].partitions for name in classic_protocol.find_silent(group, now_ns))
+    return any(member.assigned and member.heard_ns + settings.session_ns <= now_ns for member in group.members.values())
 
 
 # Applying outcomes

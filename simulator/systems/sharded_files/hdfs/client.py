@@ -70,6 +70,8 @@ class HdfsClient(Writing):
             self._turn += m.reason == "standby"
             return self.set_timer("again", ns_from_ms(self.options.design.retry_ms))
         self._asked = None
+        if m.reason == "safe mode" and not self.doing.startswith("read "):
+            count(self, "safe_mode_rejections")
         if self.begun:
             return self.lost()
         self.over("fail", m.reason)
@@ -145,6 +147,7 @@ class HdfsClient(Writing):
         if m.request != self.request or not self.places or not self.doing.startswith("read "):
             return
         if not m.sound:
+            count(self, "corrupt_reads")
             self.broadcast(BadBlock(m.block, self.left[0].gen, src), self.roster["name_node"])
             return self._failed(m.request)
         self.cancel_timer("data", m.request)

@@ -8,6 +8,7 @@ from simulator.engine.actor import Node
 from simulator.engine.clock import S, ns_from_ms
 from simulator.systems.sharded_files.hdfs.messages import Fenced, JournalEdits, Journaled
 from simulator.systems.sharded_files.hdfs.namespace import Edit, reply
+from simulator.systems.sharded_files.tally import count
 
 
 class EditLog(Node):
@@ -136,4 +137,6 @@ class EditLog(Node):
     def on_fenced(self, m: Fenced, _src: str) -> None:
         """Another name node has taken over."""
         if m.epoch > self.epoch:
+            if self.active and any(node.active and node.state == "up" and node.epoch > self.epoch for node in self.cluster.of("name_node")):
+                count(self, "fenced")
             self.steps_down(m.epoch)

@@ -5,6 +5,7 @@ The classic protocol uses JoinGroup, SyncGroup and Heartbeat. The new protocol u
 
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
+from simulator.parts.run_totals import run_totals
 from simulator.systems.replicated_log.groups import messages as api
 from simulator.systems.replicated_log.groups.assignors import CLASSIC, Subscription, sticky
 from simulator.systems.replicated_log.groups.consumer.commits import commit, fetch_committed
@@ -99,6 +100,7 @@ def join(consumer: ConsumerState) -> None:
 def leave(consumer: ConsumerState) -> None:
     """Leave the group after exceeding max.poll.interval.ms. Processing continues."""
     consumer.note(N_("{node} has exceeded max.poll.interval.ms while processing records and leaves its group."), node=consumer.id)
+    run_totals(consumer.cluster)["slow_polls"] += 1
     announce_leave(consumer)
     lose_partitions(consumer)
     consumer.standing = OUT
