@@ -152,7 +152,8 @@ def outage(reading: Reading, start: Shown | None, stop: Shown | None, after: Sho
     successes = trace.all_requests.ok.ended(from_ns + 1, until_ns - 1)
     require(not successes, f"{len(successes)} succeeded, the first at {seconds(successes.done.min(initial=inf))}")
     waiting = trace.all_requests.where((trace.all_requests.sent < until_ns) & (trace.all_requests.done > from_ns))
-    require(waiting and start.low < trace.end_ns, "no client was waiting in that time")
+    at_edges = trace.all_requests.failed.ended(start.low, reading.period[1].high)  # rounded times may leave out the first and the last
+    require((waiting or at_edges) and start.low < trace.end_ns, "no client was waiting in that time")
 
 
 @claim("no {OPS} succeeded from {T} to {T} or after {T}")
