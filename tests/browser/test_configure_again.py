@@ -74,3 +74,16 @@ def test_a_new_scenario_runs_with_the_defaults_of_its_system(page):
     page.locator("#form").get_by_role("button", name="Run", exact=True).click()
     page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
     assert page.request.get(f"/api/runs/{run_id(page)}/").json()["title"] == NEUTRAL
+
+
+def test_a_comparison_begins_with_the_chosen_strategy_and_its_titles_follow_their_lanes(page):
+    page.goto("/new/load_balancer/")
+    page.locator("#field-config-strategy").select_option(label="Maglev")
+    page.get_by_role("button", name="Compare…").click()
+    expect(page.get_by_label("Title of lane 1")).to_have_value("Maglev")
+    second = page.get_by_role("region", name="Lane 2")
+    second.get_by_role("combobox").first.select_option(label="Peak EWMA")
+    expect(page.get_by_label("Title of lane 2")).to_have_value("Peak EWMA")
+    page.get_by_label("Title of lane 2").fill("Mine")
+    second.get_by_role("combobox").first.select_option(label="Random")
+    expect(page.get_by_label("Title of lane 2")).to_have_value("Mine")

@@ -11,10 +11,10 @@ def trial_lanes(document: ScenarioDocument, system: dict) -> dict:
     """{"suggested", "lanes": [{"title", "config": overrides}, ...]}: those that the scenario suggests, else its first choice by name, varied.
 
     A system without such a choice varies its first option that is one of some words: the protocol's variant,
-    say, or the bug. The scenario's own choice comes first, the others in the schema's order.
+    say, or the bug. The scenario's own choice comes first, then the system's `default_axes`, then the others in the schema's order.
     """
     suggested = _suggested(document)
-    return {"lanes": suggested or _first_choice(document.config, system), "suggested": bool(suggested)}
+    return {"lanes": suggested or _first_choice(document, system), "suggested": bool(suggested)}
 
 
 def _suggested(document: ScenarioDocument) -> list[dict]:
@@ -26,12 +26,12 @@ def _shortened(title: str) -> str:
     return title if len(title) <= TITLE_AT_MOST else f"{title[:TITLE_AT_MOST - 1].rstrip()}…"
 
 
-def _first_choice(config: dict, system: dict) -> list[dict]:
-    schema = system["schema"]
+def _first_choice(document: ScenarioDocument, system: dict) -> list[dict]:
+    config, schema = document.config, system["schema"]
     for name, raw in schema.get("properties", {}).items():
         node = resolved(raw, schema)
         if node.get("discriminator", {}).get("propertyName") == "name":
-            return _varied(name, config.get(name, {}), node, schema)
+            return _varied(name, config.get(name, {}), node, schema, document.facts.default_axes.get(name, ()))
     for name, raw in schema.get("properties", {}).items():
         node = resolved(raw, schema)
         if len(node.get("enum", ())) > 1:
@@ -46,14 +46,14 @@ def _worded(name: str, own: str, node: dict) -> list[dict]:
     return [{"title": titles[value], "config": {name: value}} for value in values][:LANES_AT_MOST]
 
 
-def _varied(name: str, own: dict, node: dict, schema: dict) -> list[dict]:
+def _varied(name: str, own: dict, node: dict, schema: dict, usual: tuple) -> list[dict]:
     lanes = []
     for choice in node["oneOf"]:
         variant = resolved(choice, schema)
         value = variant["properties"]["name"]["const"]
         chosen = value == own.get("name")
-        lanes.append((not chosen, {"title": _shortened(variant.get("title", value)),
-                                   "config": {name: own if chosen else {"name": value}}}))
+        lane = {"title": _shortened(variant.get("title", value)), "config": {name: own if chosen else {"name": value}}}
+        lanes.append(((not chosen, value not in usual), lane))
     lanes.sort(key=lambda lane: lane[0])
     return [lane for _order, lane in lanes][:LANES_AT_MOST]
 

@@ -54,8 +54,15 @@ function lanesFrom(proposal, document, system) {
   return proposal.map((lane) => {
     const overlaid = { ...document.config };
     for (const [key, value] of Object.entries(lane.config)) overlaid[key] = changesKind(system, key, overlaid[key], value) ? value : { ...overlaid[key], ...value };
-    return { title: lane.title, own: true, differs: Object.keys(lane.config), config: complete(system.schema, system.schema, overlaid) };
+    const config = complete(system.schema, system.schema, overlaid);
+    return { title: lane.title, titled: lane.title ? config : null, differs: Object.keys(lane.config), config };
   });
+}
+
+/** A typed title stays. A proposed one describes the config in `titled`, so it goes when that is changed. */
+function laneTitle(lane, index, system, shared) {
+  const holds = lane.titled ? same(lane.titled, lane.config) : lane.title !== "";
+  return holds ? lane.title : titleOf(lane, system, shared, t("Lane {number}", { number: index + 1 }));
 }
 
 /** Whether `value` replaces the old one as a whole: a list, a plain value, another choice. */
@@ -72,7 +79,7 @@ function NewComparison({ data, form }) {
   const colours = seriesColours(lanes.map(({ config }) => strategyOf(config)));
   const setLanes = (next) => form.set("lanes", next);
   const template = form.get("proxy") ? lanes[0] : lanes.at(-1); // the first lane has the proxy's current strategy
-  const add = () => setLanes([...lanes, { ...template, title: "", own: false }]);
+  const add = () => setLanes([...lanes, { ...template, title: "", titled: null }]);
   const submit = (event) => {
     event.preventDefault();
     attempt(t("Starting the comparison"), async ({ signal }) => {
@@ -102,7 +109,7 @@ function NewComparison({ data, form }) {
 
 function Lane({ form, system, lane, index, colour, remove }) {
   const path = `lanes.${index}`;
-  const title = lane.own ? lane.title : titleOf(lane, system, form.get("config"), t("Lane {number}", { number: index + 1 }));
+  const title = laneTitle(lane, index, system, form.get("config"));
   const rest = Object.keys(system.schema.properties).filter((key) => !lane.differs.includes(key) && applies(form, system.schema.properties[key], `${path}.config`));
   const differ = (event) => form.set(`${path}.differs`, [...lane.differs, event.target.value]);
   const shared = form.get("config");
@@ -110,7 +117,7 @@ function Lane({ form, system, lane, index, colour, remove }) {
   return html`<section class="lane" style=${{ "--lane": `var(${colour})` }} aria-label=${t("Lane {number}", { number: index + 1 })} data-path=${path}>
     <div class="lane-head">
       <input class="input lane-name" id="field-lanes-${index}-title" aria-label=${t("Title of lane {number}", { number: index + 1 })} maxlength=${MAX_TITLE} value=${title}
-        onInput=${(event) => form.set(path, { ...lane, title: event.target.value, own: event.target.value !== "" })} />
+        onInput=${(event) => form.set(path, { ...lane, title: event.target.value, titled: null })} />
       ${remove && html`<button type="button" class="button quiet icon" onClick=${remove} aria-label=${t("Remove lane {number}", { number: index + 1 })}>${icon("close")}</button>`}
     </div>
     ${form.errorAt(`${path}.title`) && html`<p class="field-error" role="alert">${form.errorAt(`${path}.title`)}</p>`}
@@ -130,7 +137,7 @@ function asked({ lanes, ...document }, { system, scenario, document: saved, base
   return {
     ...(scenario && !scenario.unsaved && same(rest, known) ? { scenario: scenario.key } : { document: withoutInherited(rest, known, { system, scenario }), based_on }),
     lanes: lanes.map((lane, index) => ({
-      title: (lane.own && lane.title) || titleOf(lane, system, document.config, t("Lane {number}", { number: index + 1 })),
+      title: laneTitle(lane, index, system, document.config),
       config: Object.fromEntries(lane.differs.flatMap((key) => withDrawn(key, system, lane, document.config))
         .map((key) => [key, effective(system.schema.properties[key], system.schema, lane.config[key])])),
     })),
@@ -158,18 +165,30 @@ function drafted(data) {
   return document.system === data.system.key ? document : data.document;
 }
 
-/** The lanes that the setup page handed over, else the proposed ones. */
-function firstLanes(data) {
+/** The lanes that the setup page handed over, else those of an uploaded document, else the proposed ones. */
+function firstLanes(data, document) {
   const drafted = new URLSearchParams(window.location.search).has("draft") ? JSON.parse(sessionStorage.getItem("distviz-draft-lanes")) : null;
   const fits = drafted?.length > 0 && drafted.every(({ config }) => Object.keys(config).every((key) => key in data.system.schema.properties));
-  return fits ? drafted : data.lanes.slice(0, data.lanes_at_most);
+  if (fits) return drafted;
+  const saved = whole(data.document, data.system);
+  const isUploaded = document.compare?.length > 0 && !same(document.compare, saved.compare);
+  const lanes = isUploaded ? document.compare.map(({ title, config }) => ({ title: title.en ?? title, config })) : withOwnChoice(data.lanes, document, saved);
+  return lanes.slice(0, data.lanes_at_most);
+}
+
+/** The proposal was made for the `saved` document. If it varies a choice that has been changed since, the new choice comes first. */
+function withOwnChoice(lanes, document, saved) {
+  const [key, ...others] = new Set(lanes.flatMap(({ config }) => Object.keys(config)));
+  const own = document.config[key];
+  if (!key || others.length > 0 || same(own, saved.config[key])) return lanes;
+  return [{ title: "", config: { [key]: own } }, ...lanes.filter(({ config }) => (config[key]?.name ?? config[key]) !== (own?.name ?? own))];
 }
 
 export function start(root, data) {
   const place = root.querySelector("#form");
   if (!place) return; // no scenario chosen yet: the page is a list of links
   const document = whole(drafted(data), data.system);
-  const all = { ...document, lanes: lanesFrom(firstLanes(data), document, data.system) };
+  const all = { ...document, lanes: lanesFrom(firstLanes(data, document), document, data.system) };
   const form = new FormState({
     root: data.system.schema, document: all, recordings: data.recordings, check: (now) => check(now, data.system),
     base: { ...all, lanes: undefined },
