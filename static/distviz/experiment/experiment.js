@@ -45,7 +45,7 @@ function Result({ state, urls }) {
     ${experiment.kind === "grid" && cells && !isListed && view(Grid, t("All configurations"))}
     ${chosen !== null && view(model.studied ? MetricCell : CellView, t("Configuration details"), { close: () => setChosen(null) })}
     ${experiment.kind === "grid" && numbers && !model.ranking && view(Tables, t("Results"))}
-    ${experiment.answer && html`<div class="report"><${Findings} report=${experiment.report} /></div>`}
+    ${experiment.answer && html`<div class="report"><${Findings} report=${withoutHeadline(experiment.report)} /></div>`}
     ${experiment.kind === "grid" && numbers && view(Differences, t("Paired differences on the same seeds"))}
     ${numbers && !model.studied && view(Tails, t("Tail latency"))}
     ${experiment.changes?.length > 0 && html`<${Changes} choices=${experiment.changes} />`}
@@ -54,6 +54,11 @@ function Result({ state, urls }) {
     <${Assumptions} sentences=${experiment.assumptions} />
     <${Files} experiment=${experiment} url=${url} />
   </div>`;
+}
+
+/** A finding that leads and has no detail would only repeat the verdict. */
+function withoutHeadline(report) {
+  return { ...report, findings: report.findings.filter(({ title, detail }) => detail || !report.headline.startsWith(title)) };
 }
 
 /** Only a scenario that came from a proxy configuration needs this module. */

@@ -196,20 +196,20 @@ function offered(document, data) {
   const kind = (query.get("kind") ?? before?.kind) === "sizing" && !isStudied(data.system) ? "sizing" : "grid";
   const other = kind === "sizing" ? "grid" : "sizing";
   return {
-    ...document, duration_s: before ? before.duration_ns / 1e9 : proposal?.duration_s ?? document.duration_s,
+    ...document, duration_s: before ? before.duration_ns / 1e9 : document.duration_s,
     kind, axes: firstAxes(fields, document, data, kind), others: firstAxes(fields, document, { ...data, before: null }, other),
     seeds: (Number(query.get("seeds")) || (before?.kind === "grid" ? before.seeds : null)) ?? proposal?.seeds ?? SEEDS.seeds.default, probe_seeds: before?.kind === "sizing" ? before.seeds : PROBE_SEEDS.default, first_seed: before?.first_seed ?? proposal?.first_seed ?? 1, warm_up: before?.warm_up_s ?? null,
     sizing: before?.sizing ?? newSizing(fields, document.config, data.recordings, proposal?.sizing, document.objective, document.actions),
   };
 }
 
-function firstAxes(fields, { config, proxy }, { system: { schema }, before, proposal, recordings }, kind) {
+function firstAxes(fields, { config }, { system: { schema }, before, proposal, recordings }, kind) {
   const axis = (field, values = null) => newAxis(field, schema, config, recordings, values);
   const offeredAxes = before?.axes ?? (kind === "sizing" ? proposal?.sizing_axes : null) ?? proposal?.axes;
   const known = offeredAxes?.map(({ path, values }) => [fields.find((field) => field.path === path), values]).filter(([field]) => field) ?? [];
   if (before) return known.map(([field, values]) => axis(field, values.map(({ value }) => value)));
   const load = loadField(fields);
-  const missing = load && !known.some(([field]) => isLoad(field.path)) ? [proxy ? withOwnLoad(axis(load), load, config) : axis(load)] : [];
+  const missing = load && !known.some(([field]) => isLoad(field.path)) ? [withOwnLoad(axis(load), load, config)] : [];
   if (known.length) return [...known.map(([field, values]) => axis(field, isLoad(field.path) ? null : values)), ...missing];
   const choice = mainChoice(fields, schema);
   if (kind === "sizing" && !choice && load) return []; // one answer, for the load as it is
