@@ -29,7 +29,8 @@ def sizing_claims(grid: Grid, target: SizingTarget) -> Iterator[Claim]:
     found = [size for size in candidates if size["servers"] is not None]
     best = (max if target.get("largest") else min)(found, key=lambda size: size["servers"] or 0, default=None)
     if best and all(size["over"] for size in grid.sizes):
-        text, *shorter = _describe_best(grid, target, [size for size in found if size["servers"] == best["servers"]])
+        winners = [size for size in found if size["servers"] == best["servers"]]
+        text, *shorter = _describe_best(grid, target, winners, candidates)
         yield Claim("sizing", Severity.OK, text, leads=True, shorter=shorter, evidence={"servers": best["servers"]})
     else:
         severity, text = _describe_failure(grid, target, candidates)
@@ -37,12 +38,12 @@ def sizing_claims(grid: Grid, target: SizingTarget) -> Iterator[Claim]:
     for size in grid.sizes:
         if size["over"] and (grid.sizes[1:] or best):  # otherwise it repeats the overall result
             text = at_place(grid.place(size["at"]), _result(target, size))
-            yield Claim("size", Severity.NOTE, text, detail=_notes(size), evidence={"servers": size["servers"]})
+            yield Claim("size", Severity.NOTE, text, detail=_notes(target, size), evidence={"servers": size["servers"]})
 
 
 def size_sentence(target: SizingTarget, size: Size) -> str:
     """What has been found for one combination of the axes' values."""
-    return joined(sentence(_result(target, size)), _notes(size))
+    return joined(sentence(_result(target, size)), _notes(target, size))
 
 
 def _describe_goal(target: SizingTarget) -> Phrase:
@@ -63,7 +64,7 @@ def _describe_failure(grid: Grid, target: SizingTarget, candidates: Sequence[Siz
     return Severity.FAILURE, Phrase(template, what=_sized(grid, target), high=target["high"])
 
 
-def _describe_best(grid: Grid, target: SizingTarget, winners: Sequence[Size]) -> Iterator[str]:
+def _describe_best(grid: Grid, target: SizingTarget, winners: Sequence[Size], candidates: Sequence[Size]) -> Iterator[str]:
     """The alternatives for the headline, the fullest first."""
     best, servers = winners[0], winners[0]["servers"] or 0
     if target.get("largest"):
@@ -82,8 +83,11 @@ def _describe_best(grid: Grid, target: SizingTarget, winners: Sequence[Size]) ->
         cost = number(best["cost_per_h"], 4)
         texts = [*(Phrase(N_("{claim}, at a total cost of {cost} per hour"), claim=text, cost=cost) for text in texts), *texts]
     places = [place for size in winners if (place := grid.place(size["at"]))]
+    if winners[1:] and len(winners) == len(candidates):  # no choice needs fewer than another
+        places = []
+    brief = [Phrase(N_("{name} and {count} more"), name=places[0], count=number(len(places) - 1))] if places[1:] else []
     for text in texts:
-        yield from (Phrase(N_("{claim}, with {names}"), claim=text, names=names) for names in (shortlist(places), *places[:1]) if names)
+        yield from (Phrase(N_("{claim}, with {names}"), claim=text, names=names) for names in (shortlist(places), *brief) if names)
     yield from texts
 
 
@@ -112,17 +116,33 @@ def _result(target: SizingTarget, size: Size) -> Phrase:
     )
 
 
-def _notes(size: Size) -> str:
+def _notes(target: SizingTarget, size: Size) -> str:
     cost = Phrase(N_("The total cost is {cost} per hour."), cost=number(size["cost_per_h"], 4)) if "cost_per_h" in size else ""
-    return joined(cost, Phrase(TOTAL, **size["pool"]) if "pool" in size else "")
+    return joined(_blame_errors(target, size), cost, Phrase(TOTAL, **size["pool"]) if "pool" in size else "")
+
+
+def _blame_errors(target: SizingTarget, size: Size) -> str:
+    """The chart shows only latency, so it cannot explain why a value that is clearly fast enough was rejected."""
+    value = _find_rejected(target, size)
+    share = next((probe.get("share") for probe in size["probes"] if probe["servers"] == value and probe["holds"] is False), None)
+    is_timely = share and share["mean"] - (share["half"] or 0) >= target["percentile"]
+    most = target.get("failure_share")
+    if not is_timely or most is None:
+        return ""
+    template = N_("At {value}, the latency meets the SLO, but the error rate was not shown to be within {limit} %.")
+    return Phrase(template, value=value, limit=number(100 * most, 6))
+
+
+def _find_rejected(target: SizingTarget, size: Size) -> int:
+    """The value just beyond the answer, or the end of the range if there is no answer."""
+    if size["servers"] is None:
+        return target["low"] if target.get("largest") else target["high"]
+    return size["servers"] + (1 if target.get("largest") else -1)
 
 
 def _inconclusive(target: SizingTarget, size: Size) -> int | None:
-    """The value just beyond the answer, or the end of the range if there is no answer, if its test was inconclusive."""
-    if size["servers"] is None:
-        value = target["low"] if target.get("largest") else target["high"]
-    else:
-        value = size["servers"] + (1 if target.get("largest") else -1)
+    """That value, if its test was inconclusive."""
+    value = _find_rejected(target, size)
     return value if any(probe["servers"] == value and probe["undecided"] for probe in size["probes"]) else None
 
 

@@ -221,7 +221,6 @@ def test_it_saves_by_suffix_and_the_json_reproduces_it(grid, tmp_path):
         ({"axes": {}}, "at least one axis"),
         ({"seeds": 1}, "seeds must be"),
         ({"warm_up_s": 1e6}, "warm_up_s must be shorter"),
-        ({"sizing": {"low": 2}}, "sizing.below_ms is missing"),
         ({"sizing": True}, "sizing must be a mapping"),
         ({"jobs": 0}, "jobs must be"),
         ({"token": "secret"}, "token is only used with server"),

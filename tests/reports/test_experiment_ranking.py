@@ -1,5 +1,7 @@
 """Which strategy is best for six servers: healthy, with a crash and with a slow server. Real runs, recounted from their requests."""
 
+import re
+
 import pytest
 
 import distviz
@@ -105,3 +107,18 @@ def test_the_proposed_sizing_keeps_the_targets_of_the_actions(who: Who):  # noqa
     scenario = distviz.load_scenario("calm", {"arrivals.rate_per_s": 10}, actions=[CRASH | {"target": "server-6"}])
     sizing = service.proposed_experiment(scenario.to_dict(), who)["sizing"] | {"high": 8, "failure_share": 0.05, "percentile": 0.9}
     assert sizing["low"] == 7 and distviz.experiment(scenario, sizing=sizing, jobs=1).verdict.endswith("is at most 7.")
+
+
+def test_a_sizing_has_a_default_threshold_and_names_no_strategy_if_all_tie():
+    found = distviz.experiment(
+        "calm", {"strategy.name": ["least_connections", "haproxy_leastconn"]}, options=SIX_SERVERS, sizing={}, jobs=1
+    )
+    assert re.fullmatch(r"The minimum number of servers to keep p99 below 1,000 ms is \d+\.", found.verdict)
+
+
+def test_a_sizing_says_when_the_error_rate_decides():
+    found = distviz.experiment("calm", options=SIX_SERVERS, actions=[CRASH], sizing={"high": 24, "failure_share": 0}, seeds=5, jobs=1)
+    assert (
+        "At 24, the latency meets the SLO, but the error rate was not shown to be within 0 %."
+        in found.summary["answer"]["sizes"][0]["said"]
+    )

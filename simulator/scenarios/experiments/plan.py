@@ -21,6 +21,7 @@ from simulator.scenarios.experiments.design import design_of
 from simulator.scenarios.experiments.replication import LEAST_SHARE_OF_LOSS, least_warm_up
 from simulator.scenarios.experiments.pairs import compares_all
 from simulator.scenarios.experiments.results import Plan
+from simulator.scenarios.late_limit import late_limit_ms
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.replayed import resampled
 from simulator.scenarios.size import expected_work
@@ -201,6 +202,8 @@ def _promised(document: ScenarioDocument, sizing: SizingWanted | None) -> dict |
         asked["largest"] = True
     for name in ("percentile", "below_ms", "failure_share"):
         asked[name] = getattr(objective, name) if asked[name] is None else asked[name]
+    if asked["below_ms"] is None and not document.recordings():  # with one, the default depends on its service times
+        asked["below_ms"] = late_limit_ms(document, {})
     if asked["below_ms"] is None:
         raise Mistake("sizing.below_ms", N_("sizing.below_ms is missing. Give a latency threshold in ms, or set one in the scenario's "
                                             "SLO."))
