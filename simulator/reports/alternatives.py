@@ -67,7 +67,8 @@ def list_other_changes(result: Result) -> Iterator[Alternative]:
     # Any change shifts the timing that a bug needs, and would pass for the cause of its violation.
     if system.suspects and not (has_bug and result.summary.get("breaches")):
         for suspect in system.suspects(result.document.options):
-            yield Alternative(suspect.key, "mechanism", Phrase(suspect.phrase, **suspect.values), actions, suspect.config)
+            brief = Phrase(suspect.lane) if suspect.lane else None
+            yield Alternative(suspect.key, "mechanism", Phrase(suspect.phrase, **suspect.values), actions, suspect.config, brief)
 
 
 def list_lanes(result: Result, key: str) -> list[tuple[Phrase, ScenarioDocument]]:

@@ -9,6 +9,7 @@ import pytest
 import distviz
 from simulator.engine.clock import S
 from simulator.reports.alternatives import list_single_faults
+from simulator.reports.recovery_time import find_recovery_ns
 from simulator.scenarios import play
 from simulator.scenarios.document import merged, with_config
 from simulator.scenarios.files import builtin_files
@@ -223,3 +224,28 @@ def test_every_suspect_of_a_built_in_scenario_is_a_valid_change():
         assert len({suspect.key for suspect in suspects}) == len(suspects), key
         for suspect in suspects:
             assert with_config(document, suspect.config).config != document.config, (key, suspect.key)
+
+
+@pytest.mark.parametrize(
+    "key, config",
+    [
+        ("more_servers", {"arrivals": {"law": "poisson", "rate_per_s": 260}}),
+        ("no_rate_limit", {"rate_limit": {"rate_per_s": 20, "burst": 1}}),
+        ("no_shedding", {"shedding": {"after_ms": 1}}),
+        ("no_queue_limit", {"servers": [{"count": 2, "queue_limit": 0}]}),
+    ],
+)
+def test_too_few_servers_or_a_limit_is_a_cause(key, config):
+    run = distviz.simulate(balancer(service={"law": "exponential", "mean_ms": 20}, **config))
+    best = run.causes.causes[0]
+    assert best.key == key and best.after < 0.01 < best.before
+    assert ("more_servers" in [cause.key for cause in (*run.causes.causes, *run.causes.others)]) == (key == "more_servers")
+
+
+def test_a_later_pause_does_not_delay_the_recovery():
+    """By chance, nothing succeeds for 50 ms, 9 s after the restart."""
+    config = {"arrivals": {"law": "poisson", "rate_per_s": 150}, "service": {"law": "exponential", "mean_ms": 30}, "detection_ms": 500}
+    config |= {"servers": [{"count": 5}, {"count": 2, "speed": 0.5}], "strategy": {"name": "least_connections"}}
+    run = distviz.simulate(balancer(act(10, "crash", "server-1"), act(18, "restart", "server-1"), **config) | {"duration_s": 40})
+    assert any(stall["from_ns"] > 20 * S for stall in run.result.timeline["stalls"])
+    assert find_recovery_ns(run.result, 18 * S) < 20 * S

@@ -2,10 +2,13 @@
 
 from collections.abc import Iterator
 
-from simulator.engine.clock import MS, text_s
+import numpy as np
+
+from simulator.engine.clock import MS, S, text_s
 from simulator.engine.suspect import Suspect
 from simulator.engine.words import N_
 from simulator.parts.balancing.strategies import named
+from simulator.parts.load.laws import mean_demand_ns
 from simulator.systems.load_balancer.config import Config
 
 AFFINITY_FAMILY = "Client affinity"
@@ -13,6 +16,7 @@ LEAST_CONNECTIONS = "least_connections"
 LONGER, MORE_OFTEN = 10, 4
 """The factors by which a timeout and the rate of health checks are raised."""
 MAX_TIMEOUT_MS, MAX_DETECTION_MS = 86_400_000, 3_600_000
+SERVER_LIMITS = {"queue_limit": N_("Without queue limits"), "max_connections": N_("Without connection limits")}
 EJECTION_SHARE = 0.5
 """The default of 10 % lets a small cluster eject nothing."""
 
@@ -21,6 +25,8 @@ def list_suspects(config: Config) -> Iterator[Suspect]:
     """The usual causes come first, because the number of runs is limited."""
     if config.retries.retries:
         yield Suspect("no_retries", N_("Without retries"), {"retries": {"retries": 0}})
+    yield from _list_capacity(config)
+    yield from _list_limits(config)
     yield from _list_strategies(config)
     if config.scaling.maximum:
         yield Suspect("no_autoscaler", N_("Without the autoscaler"), {"scaling": {"maximum": None}})
@@ -33,12 +39,39 @@ def list_suspects(config: Config) -> Iterator[Suspect]:
         yield Suspect("retries", N_("With one retry"), {"retries": {"retries": 1}})
 
 
+def _list_capacity(config: Config) -> Iterator[Suspect]:
+    """More servers ease almost any problem, so they are tried only if the mean load needs them."""
+    rate_per_s = getattr(config.arrivals, "rate_per_s", None)
+    if rate_per_s is None or config.service.law == "recorded":
+        return
+    active = [group for group in config.servers if not (group.backup or group.disabled)]
+    capacity = sum(group.count * group.slots * group.speed for group in active)
+    demand = rate_per_s * config.fan_out * mean_demand_ns(config.service, np.empty((2, 0))) / S
+    if capacity and demand >= capacity:
+        factor = int(demand / capacity) + 1
+        # New groups come last, so that the targets of the actions keep their names.
+        added = [group.model_dump(mode="json") | {"count": (factor - 1) * group.count} for group in active]
+        change = {"servers": [*(group.model_dump(mode="json") for group in config.servers), *added]}
+        counts = {"count": str(factor * sum(group.count for group in active)), "now": str(sum(group.count for group in active))}
+        yield Suspect("more_servers", N_("With {count} servers instead of {now}"), change, counts)
+
+
+def _list_limits(config: Config) -> Iterator[Suspect]:
+    if config.rate_limit.rate_per_s:
+        yield Suspect("no_rate_limit", N_("Without the rate limit"), {"rate_limit": {"rate_per_s": None}})
+    if config.shedding.after_ms is not None:
+        yield Suspect("no_shedding", N_("Without load shedding"), {"shedding": {"after_ms": None}})
+    for option, phrase in SERVER_LIMITS.items():
+        if any(getattr(group, option) is not None for group in config.servers):
+            yield Suspect(f"no_{option}", phrase, {"servers": [group.model_dump(mode="json") | {option: None} for group in config.servers]})
+
+
 def _list_strategies(config: Config) -> Iterator[Suspect]:
     change = {"strategy": {"name": LEAST_CONNECTIONS}}
     if named(config.strategy.name).family == AFFINITY_FAMILY:
-        yield Suspect("no_affinity", N_("With least connections instead of affinity"), change)
+        yield Suspect("no_affinity", N_("With least connections instead of affinity"), change, lane=N_("Least connections"))
     elif config.strategy.name != LEAST_CONNECTIONS:
-        yield Suspect("strategy", N_("With least connections"), change)
+        yield Suspect("strategy", N_("With least connections"), change, lane=N_("Least connections"))
 
 
 def _list_timeouts(config: Config) -> Iterator[Suspect]:
