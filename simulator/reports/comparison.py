@@ -119,6 +119,7 @@ def _explain_ranking(lanes: Lanes) -> Iterator[ReportFinding]:
 def _list_caveats(lanes: Lanes) -> Iterator[str]:
     """What the headline leaves open."""
     contest = lanes.contest
+    yield contest.concession
     unclear = contest.standing.others(Verdict.NOISY)
     if unclear and contest.conclusion.verdict is not Verdict.NOISY and contest.conclusion.evidence:
         template = N_("One seed is too noisy to separate {leader} from {others}.")

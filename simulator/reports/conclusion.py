@@ -3,12 +3,15 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import product
 from statistics import multimode
 from typing import Literal, NamedTuple
 
+from simulator.engine.client_measure import FAILED_OR_LATE
 from simulator.engine.words import N_
 from simulator.judges.ordering import Scores, Standing, Verdict, is_dominated, rank, relate
-from simulator.reports.measures import VIOLATION, Measured
+from simulator.judges.thresholds import SERIOUS_REQUESTS
+from simulator.reports.measures import FAILED_SHARE, VIOLATION, Measured
 from simulator.reports.sentences import listed
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
@@ -114,6 +117,17 @@ class Contest:
             return self._conclude_win()
         return self._conclude_draw()
 
+    @property
+    def concession(self) -> str:
+        """A sentence about the best setup that lost in an earlier tier, but is clearly ahead in a later one; or ""."""
+        leader = self.standing.leader
+        rivals = self.standing.others(Verdict.BETTER) if self.conclusion.verdict is Verdict.BETTER and self.conclusion.evidence else []
+        for rival, measured in product(rivals, self.measures):
+            if relate([measured.scores], rival, leader).verdict is Verdict.BETTER:
+                template = N_("{rival} is ahead in a lesser measure: {figure} instead of {other}.")
+                return Phrase(template, rival=self.named([rival]), figure=measured.figure(rival), other=measured.text(leader))
+        return ""
+
     def named(self, setups: Sequence[int]) -> str:
         """Their names, in the given order."""
         return listed(self.setups[setup].name for setup in setups)
@@ -191,9 +205,22 @@ class Contest:
             for names in self._list_names(winners)
         ]
         leader = self.named([standing.leader])
-        claims.append(Phrase(N_("{winner} leads: {figure}"), winner=leader, figure=measured.figure(standing.leader)))
-        claims.append(Phrase(N_("{winner} leads"), winner=leader))
-        return Conclusion(Verdict.BETTER, claims, winners, [index])
+        briefs = [
+            Phrase(N_("{winner} leads: {figure}"), winner=leader, figure=measured.figure(standing.leader)),
+            Phrase(N_("{winner} leads"), winner=leader),
+        ]
+        if harm := self._find_common_harm(tier):
+            harmed = [Phrase(N_("all have {harm}; {claim}"), harm=harm, claim=brief) for brief in briefs]
+            return Conclusion(Verdict.BETTER, [*harmed, Phrase(N_("all have {harm}"), harm=harm)], winners, [index])
+        return Conclusion(Verdict.BETTER, [*claims, *briefs], winners, [index])
+
+    def _find_common_harm(self, tier: int) -> str:
+        """The share of failed requests, if it is serious in every setup and only a later tier tells them apart. It matters more."""
+        for measured in self.measures:
+            if measured.measure in (FAILED_OR_LATE, FAILED_SHARE) and measured.measure.tier < tier:
+                is_serious = all((measured.scores.values[setup] or 0) >= SERIOUS_REQUESTS for setup in self.standing.order)
+                return measured.figure(*self.standing.order) if is_serious else ""
+        return ""
 
     def _list_wins(self, winners: Sequence[int], loser: int) -> Iterator[str]:
         """The keys of WINS that are true, the most telling first."""
@@ -215,6 +242,8 @@ class Contest:
         figure = self.measures[index].figure(*order)
         if all(self.setups[setup].trouble == "growing" for setup in order):
             template = N_("none keeps up with the load: {figure}")
+        elif unclear and len({self.measures[index].text(setup) for setup in order}) == 1:
+            template = N_("too noisy to tell which is better: all have {figure}")
         elif unclear:
             template = N_("too noisy to tell which is better: {figure}")
         else:

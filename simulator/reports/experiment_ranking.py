@@ -44,7 +44,7 @@ def ranking_claims(grid: Grid, lines: Sequence[Line]) -> Iterator[Claim]:
     }
     text, *shorter = _locate(grid, main, conclusion.claims)
     severity = Severity.UNDECIDED if conclusion.verdict is Verdict.NOISY else Severity.NOTE
-    detail = joined(*_describe_rivals(main), *_describe_other_winners(grid, main, others))
+    detail = joined(contest.concession, *_describe_rivals(main), *_describe_other_winners(grid, main, others))
     yield Claim(KINDS[conclusion.verdict], severity, text, leads=True, shorter=shorter, detail=detail, evidence=evidence)
 
 

@@ -35,9 +35,10 @@ def summarise(lanes: Lanes, problem: Problem) -> str:
     if is_everywhere and all(fact.kind == "growing" for fact in facts):
         return Phrase(N_("no lane keeps up"))
     if is_everywhere and all(fact.kind == "crash_losses" for fact in facts) and len({fact.amount for fact in facts}) > 1:
-        counts = listed(number(problem[lane].amount) for lane in sorted(problem))
+        least, *_between, most = (number(amount) for amount in sorted(fact.amount for fact in facts))
         within_ns = max(int(fact.evidence["within_ns"] or 0) for fact in facts)
-        return Phrase(N_("the crash cost {counts} requests, all within {time}"), counts=counts, time=time(within_ns))
+        template = N_("the crash cost {least} to {most} requests per lane, all within {time}")
+        return Phrase(template, least=least, most=most, time=time(within_ns))
     if len({fact.claim for fact in facts}) == 1 or not all(fact.label for fact in facts):
         same = [lane for lane, fact in problem.items() if fact.claim == _worst(problem).claim]
         where = Phrase(N_("every lane")) if len(same) == len(lanes.titles) else lanes.named(same)

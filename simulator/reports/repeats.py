@@ -2,13 +2,13 @@
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import combinations
+from itertools import combinations, permutations
 from math import isfinite
 from statistics import fmean
 from typing import NamedTuple, cast
 
 from simulator.engine.words import N_
-from simulator.judges.ordering import Verdict
+from simulator.judges.ordering import Verdict, relate
 from simulator.judges.paired import difference, holm
 from simulator.judges.statistics import mean_interval
 from simulator.reports.columns import THROUGHPUT, cell, column
@@ -99,6 +99,7 @@ def repeats_report(original: Lanes, repeats: Sequence[Repeat], columns: Sequence
     agreement = Phrase(N_("The verdict holds in {count} of {all} seeds."), count=number(held), all=total)
     # Where single seeds disagree or cannot tell, only all of them together answer the question.
     pooled = _pool(original, repeats) if others or outcome == Verdict.NOISY else None
+    estimates = _estimate_measures(pooled, repeats) if pooled else _estimates(columns, repeats)
     if pooled:
         severity = Severity.UNDECIDED if pooled.conclusion.verdict is Verdict.NOISY else Severity.OK
         claims = [Phrase(N_("over {seeds} seeds, {claim}"), seeds=total, claim=claim) for claim in pooled.conclusion.claims]
@@ -108,7 +109,7 @@ def repeats_report(original: Lanes, repeats: Sequence[Repeat], columns: Sequence
         headline((), claims) if pooled else agreement,
         joined(Phrase(N_("The original verdict: {verdict}"), verdict=base.headline), agreement if pooled else "", Phrase(MARKS)),
         base.assumptions,
-        (*([_other_verdict(others, Severity.NOTE if pooled else severity)] if others else []), *_estimates(columns, repeats)),
+        (*([_other_verdict(others, Severity.NOTE if pooled else severity)] if others else []), *estimates),
         (_by_seed(base.lanes, outcome, columns, repeats),),
         tuple(warnings),
         f"holds in {held}",
@@ -160,12 +161,27 @@ def _estimates(columns: Sequence[Column], repeats: Sequence[Repeat]) -> Iterator
     ps = [difference(ordered[0], ordered[-1]).p for ordered in extremes.values()]
     is_clear = dict(zip(extremes, holm(ps, untested=pairs - len(ps)), strict=True))
     for index, (of, lanes) in enumerate(zip(columns, samples, strict=True)):
-        intervals = {lane: mean_interval(values) for lane, values in lanes.items()}
-        if series := tuple(Series(lane, (), (found.mean, found.low, found.high)) for lane, found in intervals.items()):
-            clear = is_clear.get(index)
-            detail = "" if clear is None else Phrase(N_("clear difference") if clear else N_("no clear difference"))
-            evidence, chart = {"figure": of.key, "clear": clear}, Chart("intervals", of.title, of.unit, series)
-            yield ReportFinding("estimate", Severity.NOTE, of.title, detail, evidence, lanes=tuple(lanes), chart=chart)
+        if lanes:
+            yield _estimate(of, lanes, is_clear.get(index))
+
+
+def _estimate_measures(pooled: Contest, repeats: Sequence[Repeat]) -> Iterator[ReportFinding]:
+    """The evidence for the verdict of all seeds together: its own measures, the deciding ones first, and clear by its own rule."""
+    ordered = [pooled.measures[index] for index in dict.fromkeys([*pooled.conclusion.evidence, *range(len(pooled.measures))])]
+    for measured in [measured for measured in ordered if any(measured.scores.values)][:MAX_FIGURES]:
+        known = [lane for lane, mean in enumerate(measured.scores.values) if mean is not None and isfinite(mean)]
+        lanes = {lane: [cast(float, repeat.measures[measured.column.key][lane]) for repeat in repeats] for lane in known}
+        is_clear = any(relate([measured.scores], *pair).verdict is Verdict.BETTER for pair in permutations(known, 2))
+        if lanes:
+            yield _estimate(measured.column, lanes, is_clear if known[1:] else None)
+
+
+def _estimate(of: Column, lanes: Mapping[int, Sequence[float]], is_clear: bool | None) -> ReportFinding:
+    intervals = {lane: mean_interval(values) for lane, values in lanes.items()}
+    series = tuple(Series(lane, (), (found.mean, found.low, found.high)) for lane, found in intervals.items())
+    detail = "" if is_clear is None else Phrase(N_("clear difference") if is_clear else N_("no clear difference"))
+    evidence, chart = {"figure": of.key, "clear": is_clear}, Chart("intervals", of.title, of.unit, series)
+    return ReportFinding("estimate", Severity.NOTE, of.title, detail, evidence, lanes=tuple(lanes), chart=chart)
 
 
 def _by_seed(titles: Sequence[str], outcome: str, columns: Sequence[Column], repeats: Sequence[Repeat]) -> Table:

@@ -99,9 +99,8 @@ def test_a_violation_opens_with_its_causes(page, site):
     fake = FakeCluster("raft-figure-8-broken", why={"event": 1, "at_ns": 0, "node": None, "slice": []})
     report = open_results(page, site, fake)
     assert_shows(page, report)
-    further = page.get_by_role("list", name="Further assumptions").get_by_role("listitem")
-    named = ("A planted bug", "server-0 down from 3.8 s to 5.5 s")  # by the headline
-    expect(further).to_have_text([text for text in report["assumptions"] if text not in named])
+    for text in report["assumptions"]:
+        expect(page.locator(".report-verdict")).to_contain_text(text, ignore_case=True)
     page.get_by_role("button", name="Show me at").first.click()
     expect(page.get_by_role("region", name="Why?")).to_be_visible()
     expect(page.locator(".transport-now")).to_contain_text(f"{report['findings'][0]['at_ns'] / S:.3f}")
@@ -111,7 +110,7 @@ def test_a_violation_opens_with_its_causes(page, site):
 def test_tables_unfold_and_sort_and_nothing_overflows(page, site):
     titles = ("Round robin, with a title that is far too long for a chart", "Peak EWMA", "Least connections", "Random")
     report = open_results(page, site, strategies(*titles))
-    (totals,) = report["tables"]
+    totals, _measures = report["tables"]
     rows = page.get_by_role("region", name=totals["title"]).get_by_role("rowheader")
     expect(rows).to_have_count(totals["main"])
     page.get_by_role("button", name="more metrics").click()

@@ -7,7 +7,7 @@ from math import inf
 
 from simulator.engine.clock import S
 from tests.reports import claims_clients, claims_counts, claims_queues, claims_systems
-from tests.reports.claims_text import Checkers, Shown, claim, require, series
+from tests.reports.claims_text import Checkers, Shown, claim, require
 from tests.reports.claims_trace import EVERYWHERE, Reading, Trace
 
 Range = tuple[float, float]
@@ -217,13 +217,14 @@ def none_keeps_up(lanes: Lanes) -> None:
     in_lanes(lanes, None, "the system does not keep up")
 
 
-@lane_claim("the crash(?:es)? cost {TEXT} requests?, all within {T}")
+@lane_claim("the crash(?:es)? cost {TEXT} requests?(?: per lane)?, all within {T}")
 def crash_costs(lanes: Lanes, counts: str, span: Shown) -> None:
-    """A count for each lane in order, or one for all."""
-    numbers = [int(count.replace(",", "")) for count in series(counts)]
-    require(len(numbers) in (1, len(lanes.traces)), f"there are {len(lanes.traces)} lanes")
-    for number, reading in enumerate(lanes.about()):
-        claims_clients.require_crash_cost(reading.trace, numbers[number % len(numbers)], span)
+    """The least and the most of any lane, or one count for all."""
+    stated = [int(count.replace(",", "")) for count in counts.split(" to ")]
+    failed = [len(claims_clients.crash_losses(reading.trace)) for reading in lanes.about()]
+    require((stated[0], stated[-1]) == (min(failed), max(failed)), f"the lanes lost {failed}")
+    for trace, count in zip(lanes.traces, failed, strict=True):
+        claims_clients.require_crash_cost(trace, count, span)
 
 
 @lane_claim("{LANES} keeps? {NAME} below its capacity")

@@ -131,7 +131,16 @@ def _has_lasting_outage(trace: Trace) -> bool:
     return bool(trace.outages) and trace.outages[-1][1] == inf and trace.outages[-1][0] < 0.97 * trace.end_ns
 
 
-@lane_claim(SOME + " (?=ends? the outage|keeps? up|is |are |leads?){TEXT}: {TEXT}(?: instead of {TEXT}|, against {TEXT} for {LANES})?")
+@lane_claim("{LANES} is ahead in a lesser measure: {TEXT} instead of {TEXT}")
+def concession(lanes: Lanes, rival: list[int], text: str, other: str) -> None:
+    """It has that value, and another lane has the other, which is worse."""
+    figure = _require_figure(lanes, rival, text)
+    leaders = [lane for lane in range(len(lanes.traces)) if lane != rival[0] and figure.fits(lane, other)]
+    require(leaders, f"the lanes have {figure.ranges}")
+    figure.require_better(rival[0], leaders[0])
+
+
+@lane_claim(SOME + " (?=ends? the outage|keeps? up|is be|are be|leads?){TEXT}: {TEXT}(?: instead of {TEXT}|, against {TEXT} for {LANES})?")
 def wins(
     lanes: Lanes, winners: list[int], verb: str, text: str, instead: str | None, against: str | None, losers: list[int] | None
 ) -> None:
@@ -157,7 +166,9 @@ def all_unstable(lanes: Lanes) -> None:
     require(not any(trace.branch.summary.get("stable", True) for trace in lanes.traces), "a lane is stable")
 
 
-@lane_claim("(?:(?:both|all) are about the same|too noisy to tell which is better|none keeps up with the load): {TEXT}")
+@lane_claim(
+    "(?:(?:(?:both|all) are about the same|too noisy to tell which is better|none keeps up with the load):(?: all have)?|all have) {TEXT}"
+)
 def level(lanes: Lanes, text: str) -> None:
     """The values are those of all lanes."""
     _require_figure(lanes, [*range(len(lanes.traces))], text)

@@ -1,6 +1,7 @@
 """Which lane a comparison recommends: on the cases that once went wrong, and on seeded random scenarios with random faults."""
 
 import json
+import re
 from dataclasses import replace
 from functools import cache
 from random import Random
@@ -128,6 +129,18 @@ def test_a_few_requests_are_too_noisy_and_equal_lanes_are_about_the_same():
     few = distviz.compare(balancer(5, duration_s=10), ["round_robin", "least_connections"]).report
     assert few.outcome == "noisy" and few.headline.startswith("Too noisy to tell")
     assert distviz.compare(balancer(200, 5), {"a": {}, "b": {"timeout_ms": 60_000}}).report.outcome == "same"
+
+
+def test_latency_does_not_hide_an_outage_that_all_lanes_have():
+    crash = [{"at_ns": 10 * S, "kind": "crash", "target": f"server-{number}"} for number in range(6)]
+    comparison = distviz.compare(balancer(actions=crash), ["random", "least_connections"])
+    assert re.match(r"All have 6\d\.\d %.* of requests failed or late; least_connections leads", comparison.verdict)
+
+
+def test_a_loser_that_is_ahead_in_latency_is_named():
+    """Rejecting whatever would have to queue is fast."""
+    report = distviz.compare(balancer(45), {"queue": {}, "reject": {"servers": [{"count": 6, "queue_limit": 0}]}}).report
+    assert report.headline.startswith("“queue” is better") and report.basis.startswith("“reject” is ahead in a lesser measure: a")
 
 
 def test_the_noise_of_a_latency_is_that_of_exponential_samples():

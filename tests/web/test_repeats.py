@@ -99,6 +99,8 @@ def test_all_seeds_together_answer_what_one_is_too_noisy_for(visitor):
     report = repeated(visitor, service.create_comparison(document, lanes, who_of(visitor)))["report"]
     assert "The original verdict: Too noisy to tell" in report["basis"]
     assert report["headline"].startswith("Over 10 seeds, “Fast” is better: a p99 latency of")
+    estimate = next(finding["evidence"] for finding in report["findings"] if finding["kind"] == "estimate")
+    assert estimate == {"figure": "latency_ms.p99", "clear": True}
 
 
 def test_repeats_that_were_stored_under_the_former_rules_keep_their_figures():
