@@ -20,6 +20,9 @@ Level = Literal["failure", "warning", "undecided", "ok", "note"]
 """The severity of a finding. "ok": what the system achieved. "note": an explanation, which is never the verdict."""
 Forms = tuple[str, str]
 """Templates for a count of one and for any other, with the placeholder {count}."""
+LOAD_PROBLEMS = ("outage", "failures", "growing", "queue", "overdue")
+WHILE_SERVING = ("failures", "growing", "queue", "keeps_up")
+"""Values of `Observation.extends_headline` for a system under load. "queue" stands for an overload or a backlog."""
 LEADERS = "elected leaders"
 """The key of `Timeline.leaders` in `world.ghost`."""
 

@@ -170,8 +170,8 @@ def _failures(result: Result, failed: int, is_down: bool) -> Fact:
             template = N_("{total}, between {start} and {end}") if failed == 1 else N_("{total}, all between {start} and {end}")
             claim = Phrase(template, total=total, **interval(*window))
     at_ns = main and (main["until_ns"] if failed < MIN_FAILURES else (main["from_ns"] + main["until_ns"]) // 2)
-    label = _label(result, failed)
-    return Fact("failures", severity, claim, quantities.failures, label, failed, detail, evidence, window, at_ns, briefs=(total,))
+    label, briefs = _label(result, failed), () if "share" in evidence else (total,)  # the total would hide that they go on
+    return Fact("failures", severity, claim, quantities.failures, label, failed, detail, evidence, window, at_ns, briefs=briefs)
 
 
 def _is_ongoing(result: Result, burst: Burst) -> bool:

@@ -106,7 +106,7 @@ def _growing(result: Result, found: Growth | None) -> Fact:
     rate, length = found.per_s(queue["lengths"]), queue["lengths"][-1]
     template = N_("the queue at {place} grows by about {rate} a second") if name else N_("the queues grow by about {rate} a second")
     is_general = not name and "server" not in result.summary.get("stability_values", {})
-    served = found.per_s(queue["ok"]) if "ok" in queue else 0
+    served = _measure_service_rate(result, found)
     return Fact(
         "growing",
         Severity.FAILURE,
@@ -126,6 +126,15 @@ def _growing(result: Result, found: Growth | None) -> Fact:
         evidence={"place": name, "per_s": rate, "queued": length},
         window=(found.from_ns, found.until_ns),
     )
+
+
+def _measure_service_rate(result: Result, found: Growth) -> float:
+    """Per second; 0 if it is unknown. Requests of the warm-up are not counted, so it is measured from the first one that is."""
+    totals = found.queue.get("ok", [])
+    first = max(found.first, bisect_left(totals, 1) if result.start_ns else 0)
+    if not result.timeline or first >= len(totals) - 1:
+        return 0
+    return found._replace(first=first, from_ns=result.timeline["t_ns"][first]).per_s(totals)
 
 
 def _explain_growth(result: Result) -> str:
@@ -206,11 +215,13 @@ def _overload(result: Result, queue: Queue, backlogs: list[Backlog]) -> Fact:
     from_ns, until_ns, peak = backlog["from_ns"], backlog["until_ns"] or result.end_ns, backlog["peak"]
     cause, resource = backlog.get("cause", (queue["name"], "cores" if "sent" in result.summary else "slow"))
     is_paused = queue.get("pauses") or any(action.kind == "pause" and action.at_ns <= backlog["peak_ns"] for action in result.actions)
+    briefs = []
     if any(0 <= until_ns - down_ns <= result.window_ns for down_ns, _up_ns in _outages(result, queue)):
         template, cause = N_("a backlog at {place} lasted from {start} until it crashed, by {end}"), _place(queue)
     elif resource in STALLS or (is_paused and "cause" not in backlog):
         template, cause = N_("a backlog built up at {place} at {start} and lasted until {end}"), queue["name"]
         template = template if cause else N_("a backlog built up at {start} and lasted until {end}")
+        briefs = [Phrase(N_("a backlog built up at {place} at {start}"), place=cause, **interval(from_ns, until_ns))] if cause else []
     else:
         template = N_("{place} was overloaded from {start} to {end}") if cause else N_("the system was overloaded from {start} to {end}")
     is_serious = failed_during(result, from_ns, until_ns) >= max(SERIOUS_REQUESTS * result.totals.sent, result.totals.failed / 2)
@@ -227,6 +238,7 @@ def _overload(result: Result, queue: Queue, backlogs: list[Backlog]) -> Fact:
         (from_ns, until_ns),
         backlog["peak_ns"],
         topic="queue",
+        briefs=briefs,
     )
 
 

@@ -21,6 +21,8 @@ IDLE_INSTANCES = (
     N_("{count} of {all} instances of {name} was idle while others were overloaded"),
     N_("{count} of {all} instances of {name} were idle while others were overloaded"),
 )
+FEWER_INSTANCES = N_("during the failures, the autoscaler scaled {name} down from {before} to {after} at {time}")
+FEWER_SERVERS = N_("during the failures, the autoscaler scaled down from {before} servers to {after} at {time}")
 
 
 def member_facts(result: Result) -> Iterator[Fact]:
@@ -49,7 +51,7 @@ def _scale_down(result: Result) -> Iterator[Fact]:
     bursts, steps = (result.timeline["bursts"], result.timeline.get("scale_downs", [])) if result.timeline else ([], [])
     for at_ns, name, before, after in sorted(steps):
         if any(burst["from_ns"] < at_ns < burst["until_ns"] for burst in bursts):
-            template = N_("during the failures, the autoscaler scaled {name} down from {before} to {after} at {time}")
+            template = FEWER_INSTANCES if name else FEWER_SERVERS
             claim = Phrase(template, name=name, before=number(before), after=number(after), time=time(at_ns))
             label, evidence = Phrase(N_("a scale-down during failures")), {"before": before, "after": after}
             yield Fact("scale_down", Severity.WARNING, claim, quantities.successes(True), label, evidence=evidence, at_ns=at_ns)

@@ -59,6 +59,13 @@ class Bottleneck(TypedDict):
     target: NotRequired[str | None]  # of the link, if it is a connection pool of `component`
 
 
+class FailureOrigin(TypedDict):
+    """A component of an architecture at which requests failed, and why."""
+
+    component: str
+    reason: str
+
+
 class Messages(TypedDict):
     """The messages of an architecture's queue."""
 
@@ -96,6 +103,7 @@ class Summary(TypedDict, total=False):
     service_values: dict[str, str]
     objective: Slo | None
     bottleneck_details: Bottleneck | None
+    failure_origins: list[FailureOrigin]
     queues: list[Messages]
     servers: list[Server]
     breaches: list[Violation]

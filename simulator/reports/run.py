@@ -11,7 +11,8 @@ from simulator.reports.columns import P99, VIOLATED, value_at
 from simulator.reports.declared import declared_warnings, unpromised
 from simulator.reports.facts import Fact
 from simulator.reports.headline import headline
-from simulator.reports.latency_claims import with_latency
+from simulator.reports.latency_claims import with_late_share, with_percentiles
+from simulator.reports.limit_claims import name_limit
 from simulator.reports.load_facts import failed_during, load_facts
 from simulator.reports.member_facts import member_facts
 from simulator.reports.model import Report, Severity
@@ -163,16 +164,18 @@ def _list_claims(result: Result, facts: Sequence[Fact]) -> list[str]:
     worst = facts[0]
     is_mild = keeps_up(facts) and worst.severity.rank > Severity.FAILURE.rank
     fullest = worst.title or _claim(result, facts)
-    extended = _extend_claims([fullest, *worst.briefs], facts)
-    return [*extended, *(with_latency(result, worst) if is_mild else ()), fullest, worst.claim, *worst.briefs]
+    late, percentiles = ([*with_late_share(result, worst)], [*with_percentiles(result, worst)]) if is_mild else ([], [])
+    briefs = () if _main_failures(result, facts) else worst.briefs  # a mechanism must not displace what clients got
+    extended = _extend_claims(result, late or [worst.claim if is_mild else fullest, *briefs], facts)
+    return [*extended, *late, *percentiles, fullest, worst.claim, *worst.briefs]
 
 
-def _extend_claims(claims: Sequence[str], facts: Sequence[Fact]) -> list[str]:
-    """The worst fact's claims, each followed by the first mechanism that the system wants in the headline. A violation stands alone."""
-    more = next((fact for fact in facts[1:] if fact.extends(facts[0])), None)
-    if more is None or facts[0].severity is Severity.VIOLATION:
+def _extend_claims(result: Result, claims: Sequence[str], facts: Sequence[Fact]) -> list[str]:
+    """The worst fact's claims, each followed by the limit that was hit, or the first mechanism that the system wants in the headline."""
+    more = name_limit(result, facts[0]) or next((fact.claim for fact in facts[1:] if fact.extends(facts[0])), None)
+    if more is None or facts[0].severity is Severity.VIOLATION:  # which stands alone
         return []
-    return [Phrase(N_("{first}; {second}"), first=claim, second=more.claim) for claim in claims]
+    return [Phrase(N_("{first}; {second}"), first=claim, second=more) for claim in claims]
 
 
 def _claim(result: Result, facts: Sequence[Fact]) -> str:

@@ -9,11 +9,12 @@ from simulator.reports import quantities
 from simulator.reports.client_facts import THERE_WERE, has_queue_at_end, units
 from simulator.reports.columns import UTILISATION, column, value_at
 from simulator.reports.facts import Fact
+from simulator.reports.limit_claims import describe_limit
 from simulator.reports.load_facts import diagnosis_of, queue_quantity
 from simulator.reports.model import Column, Severity
 from simulator.reports.quantities import Points, Quantity
 from simulator.reports.result import Result
-from simulator.reports.sentences import counted, joined
+from simulator.reports.sentences import counted, joined, sentence
 from simulator.reports.units import interval, number, percent
 from simulator.scenarios.mistake import Phrase, restored
 
@@ -136,7 +137,8 @@ def _bottleneck(result: Result) -> Iterator[Fact]:
         template = of_pool if is_pool and subject == name else N_("{component} would saturate first, with a mean utilisation of {share}")
         claim, detail = Phrase(template, component=subject, share=share), ""
     elif period and period[1] < result.end_ns - result.window_ns:
-        claim, detail = Phrase(N_("{component} was the bottleneck between {start} and {end}"), component=subject, **interval(*period)), ""
+        claim = Phrase(N_("{component} was the bottleneck between {start} and {end}"), component=subject, **interval(*period))
+        detail = sentence(limit) if (limit := describe_limit(result)) else ""
     else:
         template = N_("{component} is the bottleneck") if diagnosis else N_("{component} is the bottleneck because of a fault")
         claim, detail, period = Phrase(template, component=subject), diagnosis, None

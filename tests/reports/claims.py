@@ -5,7 +5,15 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 
 from simulator.reports.model import Report, ReportFinding, Severity
-from tests.reports import claims_assumptions, claims_members, claims_pools, claims_purposes, claims_storage, claims_verdicts  # noqa: F401
+from tests.reports import (  # noqa: F401  # noqa: F401
+    claims_assumptions,
+    claims_members,
+    claims_pools,
+    claims_purposes,
+    claims_services,
+    claims_storage,
+    claims_verdicts,
+)
 from tests.reports.claims_lanes import Lanes, about_same_lanes, check_clauses, lane_claim, numbered
 from tests.reports.claims_limits import check_warning
 from tests.reports.claims_omissions import important_facts
@@ -130,4 +138,5 @@ class Audit:
 
 def _gist(text: str) -> str:
     """A headline words a violation, or its absence, slightly differently, and may omit the invariant's text or the failures' times."""
-    return re.sub(r": “.*|(?:(?<= failed)|(?<= timed out)), (?:all between|between|at) .*?s(?=;|$)|\ban (?=invariant)|(?<=invariant )was | in [\d.]+ \w+(?=,|$)", "", text.lower())
+    text = re.sub(r" and lasted until [\d.]+ \w+|(?:(?<= failed)|(?<= timed out)), (?:all between|between|at) .*?s(?=;|$)", "", text)
+    return re.sub(r": “.*|\ban (?=invariant)|(?<=invariant )was | in [\d.]+ \w+(?=,|$)", "", text.lower())

@@ -65,6 +65,18 @@ def scaled_down(reading: Reading, name: str, before: int, after: int, moment: Sh
     require(after < before <= len(stops) and soon >= before - after, f"{len(stops)} ran, of which {soon} stopped soon after")
 
 
+@claim("during the failures, the autoscaler scaled down from {N} servers to {N} at {T}")
+def scaled_servers_down(reading: Reading, before: int, after: int, moment: Shown) -> None:
+    """By the servers' states: those that it removes drain first."""
+    trace, failures = reading.trace, reading.trace.requests.failed
+    require(failures.ended(0, moment.high) and failures.ended(moment.low, inf), "requests did not fail both before and after")
+    servers = [rows for node, rows in trace.health.items() if node.startswith("server-")]
+    states = [[row["state"] for row in rows if row["at_ns"] < moment.low][-1:] for rows in servers]
+    present = sum(state not in ([], ["draining"], ["removed"]) for state in states)
+    drained = sum(any(row["state"] == "draining" and moment.fits(row["at_ns"]) for row in rows) for rows in servers)
+    require((before, after) == (present, present - drained), f"{drained} of {present} began to drain")
+
+
 @claim("calls to {NAME} have the default link timeout of {T}")
 def default_timeout(reading: Reading, name: str, timeout: Shown) -> None:
     """No link says otherwise."""

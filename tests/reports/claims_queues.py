@@ -116,6 +116,14 @@ def overloaded(reading: Reading, place: str | None, start: Shown, stop: Shown) -
     _require_backlog(reading, start, stop)
 
 
+@claim("a backlog built up at {NAME} at {T}")
+def backlog_built_up(reading: Reading, place: str, start: Shown) -> None:
+    """A headline's short form: the queue was at most half as long then as it became."""
+    queue = _queue(reading, place)
+    later = queue.between(start.high, reading.trace.end_ns).max()
+    require(later >= 10 and queue.near(start, reading.trace.step_ns).min() <= later / 2, f"at most {later} were queued from then on")
+
+
 @claim("a backlog at {TEXT} lasted from {T} until it crashed, by {T}")
 def backlog_until_crash(reading: Reading, place: str, start: Shown, stop: Shown) -> None:
     """One of its instances went down in the last window of the backlog."""

@@ -255,6 +255,7 @@ class Reading:
     levels: Levels | None = None
     amount: Shown | None = None
     subject: str = ""
+    values: tuple = ()
 
     @property
     def end(self) -> Shown:

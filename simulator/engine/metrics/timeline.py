@@ -83,13 +83,28 @@ class Anomaly(TypedDict):
     times_ns: list[int]
 
 
+class Effect(TypedDict):
+    """What a mechanism or a fault did to the node or component `name` in a period. Each system defines its own kinds.
+
+    before: the same figure until the period began. other: a second node, or a request type.
+    """
+
+    kind: str
+    name: str
+    from_ns: int
+    until_ns: int
+    value: NotRequired[float]
+    before: NotRequired[float]
+    other: NotRequired[str]
+
+
 class Timeline(TypedDict):
     """ok, failed: the totals so far. failure_times_ns: empty if there are many. outages: [node, from_ns, until_ns or null].
 
     operations: those that the other fields count. rejected: compare-and-sets that found another value, which count as ok.
     unknown: failed operations that may have taken effect. saturated: when each component first and last was the bottleneck.
     skipped: the actions that had no effect, by their index. late: see judges.lateness.count_late. late_limit_ms: this run's own limit.
-    leaders: [at_ns, node] of each election that was won. scale_downs: [at_ns, component, instances before, after].
+    leaders: [at_ns, node] of each election that was won. scale_downs: [at_ns, component or "", instances before, after].
     """
 
     t_ns: list[int]
@@ -102,6 +117,7 @@ class Timeline(TypedDict):
     skipped: NotRequired[list[int]]
     outages: NotRequired[list[tuple[str, int, int | None]]]
     scale_downs: NotRequired[list[tuple[int, str, int, int]]]
+    effects: NotRequired[list[Effect]]
     leaders: NotRequired[list[tuple[int, str]]]
     queues: NotRequired[list[Queue]]
     gauges: NotRequired[dict[str, list[float | None]]]
@@ -161,6 +177,11 @@ def from_counts(counts: Sequence[Counts], window_ns: int) -> Timeline:
         "failure_times_ns": [now.at_ns for before, now in steps for _ in range(now.failed - before.failed)],
         "stalls": [stall for stall in stalls if not stall["ended"] or stall in longest],
     }
+
+
+def list_effects(timeline: Timeline | None, kind: str) -> list[Effect]:
+    """Those of one kind. An earlier release stored none."""
+    return [effect for effect in timeline.get("effects", ()) if effect["kind"] == kind] if timeline else []
 
 
 def _bursts(counts: Sequence[Counts], gap_ns: int) -> list[Burst]:

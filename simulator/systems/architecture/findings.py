@@ -7,6 +7,7 @@ from simulator.engine.clock import MS
 from simulator.engine.findings import Count, Duration, Findings, FinishedRun, Observation, Share, Text
 from simulator.engine.words import N_
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.mechanisms import observe_mechanisms
 from simulator.systems.architecture.options.links import Link
 from simulator.systems.architecture.options.unknown_limits import GROUPS, UNRECORDED, has_unrecorded_limits
 
@@ -23,6 +24,12 @@ COUNTS = (
     Count("stolen", "failure", (N_("{count} request served with a stolen token"), N_("{count} requests served with stolen tokens"))),
     Count("twice", "failure", (N_("{count} duplicate side effect"), N_("{count} duplicate side effects"))),
 )
+
+
+def observe(run: FinishedRun[Config]) -> Iterator[Observation]:
+    """The mechanisms that were at work, then a default timeout."""
+    yield from observe_mechanisms(run)
+    yield from observe_default_timeout(run)
 
 
 def observe_default_timeout(run: FinishedRun[Config]) -> Iterator[Observation]:
@@ -72,4 +79,4 @@ def _warn_of_utilisation(run: FinishedRun[Config]) -> Iterator[Text]:
     yield Text(template, name=Text(GROUPS[option], names=component) if option else component, share=now, more=more, less=less)
 
 
-FINDINGS = Findings(counts=COUNTS, observe=observe_default_timeout, conditions=find_conditions, warnings=find_warnings)
+FINDINGS = Findings(counts=COUNTS, observe=observe, conditions=find_conditions, warnings=find_warnings)

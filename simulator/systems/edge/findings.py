@@ -23,9 +23,12 @@ TASK = Noun(N_("task"), (N_("{count} task"), N_("{count} tasks")))
 
 
 def observe(run: FinishedRun[Config]) -> Iterator[Observation]:
-    """Undelivered readings, then stale data."""
+    """Undelivered readings, stale data, and the mechanisms that were at work."""
     yield from _observe_undelivered(run)
     yield from _observe_stale_data(run)
+    yield from _observe_buffering(run)
+    yield from _observe_wills(run)
+    yield from _observe_placement(run)
 
 
 def _observe_undelivered(run: FinishedRun[Config]) -> Iterator[Observation]:
@@ -73,6 +76,31 @@ def _observe_stale_data(run: FinishedRun[Config]) -> Iterator[Observation]:
         window=(episode.first_ns, episode.last_ns),
         at_ns=episode.peak_ns,
     )
+
+
+def _observe_buffering(run: FinishedRun[Config]) -> Iterator[Observation]:
+    """An uplink was cut, and yet every reading was delivered."""
+    peak = run.metric("spool_most")
+    if not (peak and run.metric("delivered_share") == 1 and any(action.kind == "cut_uplink" for action in run.actions)):
+        return
+    forms = N_("a site buffered {count} message, losing no reading"), N_("a site buffered {count} messages, losing no reading")
+    yield Observation("buffering", "note", plural(peak, forms), evidence={"peak": peak}, extends_headline=("stale_data", "no_violation"))
+
+
+def _observe_wills(run: FinishedRun[Config]) -> Iterator[Observation]:
+    """Will messages were published, all for devices that were down."""
+    count = run.metric("wills")
+    if count and run.metric("false_wills") == 0:
+        forms = N_("{count} will message reported a failed device"), N_("{count} will messages reported failed devices")
+        yield Observation("wills", "note", plural(count, forms), evidence={"count": count}, extends_headline=("stale_data", "no_violation"))
+
+
+def _observe_placement(run: FinishedRun[Config]) -> Iterator[Observation]:
+    """Tasks ran in more than one kind of place."""
+    counts = {place: run.metric(f"tasks_{place}") or 0 for place in ("cloud", "edge", "device")}
+    if run.totals.ok and sum(map(bool, counts.values())) > 1:
+        claim = Text(N_("tasks ran in the cloud ({cloud}), at the edge ({edge}) and on devices ({device})"), **counts)
+        yield Observation("placement", "ok", claim, metric="task_ms", evidence=counts)
 
 
 FINDINGS = Findings(counts=COUNTS, observe=observe, noun=TASK, operations="long")

@@ -1,4 +1,4 @@
-"""What the report of a run says about a load balancer's setup: what it is exposed to without any action."""
+"""What the report of a run says about a load balancer: its mechanisms, and what it is exposed to without any action."""
 
 from collections.abc import Iterator
 from statistics import median_high
@@ -7,6 +7,7 @@ from simulator.engine.clock import S
 from simulator.engine.findings import Duration, Findings, FinishedRun, Text, plural
 from simulator.engine.words import N_
 from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.mechanisms import observe_mechanisms
 
 SLOW, PEAK = 0.5, 1.5
 """A server is slow up to this share of the median speed. A load has a peak from this multiple of its lowest rate on."""
@@ -30,4 +31,4 @@ def find_conditions(run: FinishedRun[Config]) -> Iterator[Text]:
             yield Text(N_("a load peak at {time}"), time=Duration(at_s * S))
 
 
-FINDINGS = Findings(conditions=find_conditions)
+FINDINGS = Findings(observe=observe_mechanisms, conditions=find_conditions)

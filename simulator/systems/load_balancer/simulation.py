@@ -274,7 +274,7 @@ class LoadBalancer:
 
     def probe(self) -> TimelineProbe:
         """A new probe for the run's timeline."""
-        return TimelineProbe(self, self.cut, self.step_ns)
+        return TimelineProbe(self, self.cut, self.step_ns, self._scaler.scale_downs if self._scaler else ())
 
     def open_and_failed(self) -> tuple[int, int]:
         """(requests that wait for their answer, requests that have failed so far)."""

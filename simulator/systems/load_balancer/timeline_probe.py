@@ -1,6 +1,7 @@
 """The probe of a load balancer: its requests at every sample, and the queues that matter most."""
 
 from bisect import bisect_left
+from collections.abc import Sequence
 
 import numpy as np
 from numpy.typing import NDArray
@@ -12,6 +13,7 @@ from simulator.judges.idle_members import find_idle_members
 from simulator.judges.lateness import count_late
 from simulator.systems.load_balancer import sample_rows
 from simulator.systems.load_balancer.actions import STATES
+from simulator.systems.load_balancer.effects import EffectProbe
 from simulator.systems.load_balancer.judgement import Judged, Requests, departure_ns
 from simulator.systems.load_balancer.layout import IN_SYSTEM, NOWHERE
 from simulator.systems.load_balancer.sample_rows import FAILED_AFTER_WARM_UP, OPEN, SUCCEEDED
@@ -22,12 +24,13 @@ MAX_SERVERS = 3
 class TimelineProbe:
     """A timeline.Probe. Failures of requests that were sent during the warm-up do not count."""
 
-    def __init__(self, run: Judged, cut: Plan, step_ns: int = 0) -> None:
-        """step_ns: a window, if the run does not stop at every sample."""
+    def __init__(self, run: Judged, cut: Plan, step_ns: int = 0, scale_downs: Sequence[tuple[int, str, int, int]] = ()) -> None:
+        """step_ns: a window, if the run does not stop at every sample. scale_downs: the list that its autoscaler keeps."""
         self._run, self._cut, self.step_ns = run, cut, step_ns or cut.sample_ns
         self._servers: list[NDArray[np.int64]] = []  # by window: [sent or ok, server]
         self._slots_up: list[int] = []
         self._in_service: list[NDArray[np.bool_]] = []
+        self._effects, self._scale_downs = EffectProbe(run), scale_downs
 
     def read(self) -> None:
         """Read the servers at the end of a window. The recorder samples the requests and the queues."""
@@ -37,6 +40,7 @@ class TimelineProbe:
             is_up = state.nodes["state"] == STATES.index("up")
             self._slots_up.append(int(state.nodes["slots"][is_up].sum()))
             self._in_service.append(is_up & (state.nodes["backup"] == 0) & (state.nodes["disabled"] == 0))
+            self._effects.read()
 
     def timeline(self) -> Timeline:
         """The timeline so far, with all queues together, and those of the servers at which requests waited longest."""
@@ -44,6 +48,9 @@ class TimelineProbe:
         timeline["late"] = count_late(Requests(self._run), self._run.objective)
         if not self._servers:
             return timeline
+        self._effects.add_to(timeline)
+        if self._scale_downs:
+            timeline["scale_downs"] = list(self._scale_downs)
         waiting = recorder.waiting(0, len(nodes))
         rows = [bisect_left(recorder.times, at_ns) for at_ns in timeline["t_ns"]]
 

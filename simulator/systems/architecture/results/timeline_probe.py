@@ -16,6 +16,7 @@ from simulator.systems.architecture.bottlenecks.bottleneck import Bottleneck
 from simulator.systems.architecture.kernel.enums import NodeState, Outcome, Phase
 from simulator.systems.architecture.kernel.layout import nodes_of
 from simulator.systems.architecture.results.backlog import open_requests
+from simulator.systems.architecture.results.effects import EffectProbe
 from simulator.systems.architecture.results.verdicts import Requests
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.tracing.state_copies import StateCopies
@@ -33,7 +34,7 @@ class TimelineProbe:
         self._run, self._cut, self.step_ns = run, cut, cut.sample_ns
         self._times: list[int] = []
         self._copies = StateCopies(run.state, ("cells", "clients", "outcomes"))
-        self._counts = [START]
+        self._counts, self._effects = [START], EffectProbe(run)
         self._lengths: list[Ints] = []
         self._windows: list[tuple[int, Ints, NDArray[np.bool_]]] = []  # (end, calls that each instance has ended, whether it is in service)
 
@@ -47,6 +48,7 @@ class TimelineProbe:
             nodes = state.nodes
             in_service = (nodes["state"] == NodeState.UP.value) & (nodes["phase"] == Phase.READY.value)
             self._windows.append((self._run.now_ns, nodes["responses"] + nodes["refusals"], in_service))
+            self._effects.read()
         if len(self._times) == MAX_COPIES:
             self._count_requests()
 
@@ -66,6 +68,7 @@ class TimelineProbe:
             timeline["oldest_pending_ns"] = int(self._run.state.tasks["sent"][rows].min())
         if steps := [step for replicas in self._run.replica_sets.values() for step in replicas.scale_downs]:
             timeline["scale_downs"] = steps
+        self._effects.add_to(timeline)
         if self._lengths:
             lengths = np.array(self._lengths)
             components = [number for number, part in enumerate(self._run.config.parts) if part.kind != "clients"]

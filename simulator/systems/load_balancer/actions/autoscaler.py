@@ -36,6 +36,7 @@ class Autoscaler:
         self._busy = self._slots = 0
         self._wanted: list[tuple[int, int]] = []
         self._leaving: set[int] = set()
+        self.scale_downs: list[tuple[int, str, int, int]] = []  # see Timeline
 
     def look(self, now_ns: int, servers: list[Seen]) -> tuple[int, list[int], list[int]]:
         """(servers to add, servers to drain, servers to remove) at `now_ns`, a multiple of EVERY_NS."""
@@ -50,6 +51,8 @@ class Autoscaler:
         self._busy = self._slots = 0
         drained = [one.index for one in reversed(there)][: max(0, -change)]
         self._leaving.update(drained)
+        if running := sum(one.index in drained and one.state == "up" for one in there):  # no other can be drained
+            self.scale_downs.append((now_ns, "", len(there), len(there) - running))
         return max(0, change), drained, removed
 
     def _change(self, now_ns: int, there: list[Seen], ready: list[Seen]) -> int:

@@ -1,0 +1,99 @@
+"""The findings that say which of an architecture's mechanisms was at work. All are notes: what clients got decides the verdict."""
+
+from collections.abc import Iterator, Mapping
+from typing import cast
+
+from simulator.engine.clock import S
+from simulator.engine.findings import LOAD_PROBLEMS, WHILE_SERVING, Duration, FinishedRun, Observation, Share, Text, plural
+from simulator.engine.metrics.timeline import Effect, list_effects
+from simulator.engine.words import N_
+from simulator.judges.cold_cache import observe_cold_cache
+from simulator.judges.thresholds import SERIOUS_REQUESTS
+from simulator.systems.architecture.config import Config
+
+SHORT_CIRCUITS = (
+    N_("an open circuit breaker made {count} call to {name} fail fast"),
+    N_("an open circuit breaker made {count} calls to {name} fail fast"),
+)
+
+
+def observe_mechanisms(run: FinishedRun[Config]) -> Iterator[Observation]:
+    """The most telling first."""
+    stores_keys = any(part.kind == "cache" and part.hit_share is None for part in run.options.parts)
+    flushes_ns = [action.at_ns for action in run.actions if action.kind == "flush" and stores_keys]
+    yield from map(_describe_failover, list_effects(run.timeline, "failover"))
+    yield from map(_describe_short_circuits, list_effects(run.timeline, "short_circuits"))
+    yield from map(_describe_retries, list_effects(run.timeline, "retries"))
+    yield from observe_cold_cache(run, flushes_ns, N_("cache hits fell from {before} to {after} after the flush"))
+    yield from _observe_slow_instance(run)
+    yield from _observe_attackers(run)
+    yield from _observe_cold_starts(run)
+
+
+def _describe_failover(effect: Effect) -> Observation:
+    claim = Text(N_("the primary {old} failed over to {new}"), old=effect["name"], new=effect["other"])
+    evidence, window = {"old": effect["name"], "new": effect["other"]}, (effect["from_ns"], effect["until_ns"])
+    return Observation("new_primary", "note", claim, evidence=evidence, window=window, extends_headline=(*LOAD_PROBLEMS, "keeps_up"))
+
+
+def _describe_short_circuits(effect: Effect) -> Observation:
+    claim = plural(effect["value"], SHORT_CIRCUITS, name=effect["name"])
+    evidence: dict[str, float | str] = {"component": effect["name"], "count": effect["value"]}
+    return Observation("short_circuits", "note", claim, evidence=evidence, extends_headline=WHILE_SERVING)
+
+
+def _describe_retries(effect: Effect) -> Observation:
+    claim = N_("with retries, there were {calls} calls to {name} per request")
+    return Observation(
+        "retry_amplification",
+        "note",
+        Text(claim, calls=round(effect["value"], 1), name=effect["name"]),
+        [Text(N_("That is the ratio from {start} to {end}."), start=Duration(effect["from_ns"]), end=Duration(effect["until_ns"]))],
+        evidence={"component": effect["name"], "calls_per_request": effect["value"]},
+        window=(effect["from_ns"], effect["until_ns"]),
+        extends_headline=(*LOAD_PROBLEMS, "keeps_up"),
+    )
+
+
+def _observe_slow_instance(run: FinishedRun[Config]) -> Iterator[Observation]:
+    """The request types whose latency rose most and least. Only successes have one, so it explains no failures."""
+    effects = list_effects(run.timeline, "latency")
+    if not effects:
+        return
+    rises = sorted((effect["value"] / effect["before"], effect["other"]) for effect in effects)
+    (least, spared), (most, affected), first = rises[0], rises[-1], effects[0]
+    if rises[1:]:
+        template = N_("while {name} was slow, {affected} took {most}× as long and {spared} {least}×")
+    elif len(cast(list[object], run.raw["requests"])) > 1:
+        template = N_("while {name} was slow, {affected} took {most}× as long")
+    else:
+        template = N_("while {name} was slow, requests took {most}× as long")
+    detail = N_("That compares the mean latency from {start} to {end} with that before.")
+    yield Observation(
+        "slow_instance",
+        "note",
+        Text(template, name=first["name"], affected=affected, most=f"{most:,.1f}", spared=spared, least=f"{least:,.1f}"),
+        [Text(detail, start=Duration(first["from_ns"]), end=Duration(first["until_ns"]))],
+        evidence={"instance": first["name"], "most": most, "least": least},
+        window=(first["from_ns"], first["until_ns"]),
+        extends_headline=("keeps_up",),
+    )
+
+
+def _observe_attackers(run: FinishedRun[Config]) -> Iterator[Observation]:
+    """Attackers finished more requests than legitimate clients."""
+    everyone = cast(Mapping[str, int], run.raw["operations"])
+    finished, legitimate = everyone["ok"] + everyone["fail"], run.totals.ok + run.totals.failed
+    if "users" in run.raw and finished > 2 * legitimate:
+        share = 1 - legitimate / finished
+        claim = Text(N_("attackers sent {share} of the finished requests"), share=Share(share, 0))
+        yield Observation("attack_traffic", "note", claim, evidence={"share": share}, extends_headline=WHILE_SERVING)
+
+
+def _observe_cold_starts(run: FinishedRun[Config]) -> Iterator[Observation]:
+    """The function with the highest share, if that reaches its p99. The metric includes the warm-up, so a run with one is left out."""
+    share, name = max(((run.metric(f"{part.name}_cold") or 0, part.name) for part in run.options.functions), default=(0, ""))
+    if share >= SERIOUS_REQUESTS and run.raw.get("span_s") == run.end_ns / S:
+        claim = Text(N_("{share} of the invocations of {name} had a cold start"), share=Share(share), name=name)
+        evidence: dict[str, float | str] = {"component": name, "share": share}
+        yield Observation("cold_starts", "note", claim, evidence=evidence, extends_headline=("keeps_up",))

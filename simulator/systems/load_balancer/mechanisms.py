@@ -1,0 +1,47 @@
+"""The findings that say which of a load balancer's mechanisms was at work. All are notes: what clients got decides the verdict."""
+
+from collections.abc import Iterator, Mapping
+from typing import cast
+
+from simulator.engine.clock import S
+from simulator.engine.findings import WHILE_SERVING, Duration, FinishedRun, Observation, Share, Text, plural
+from simulator.engine.metrics.timeline import Effect, list_effects
+from simulator.engine.words import N_
+from simulator.judges.cold_cache import observe_cold_cache
+from simulator.systems.load_balancer.config import Config
+
+DRAINED = N_("unlike crashes, draining {count} server caused no failure"), N_("unlike crashes, draining {count} servers caused no failure")
+
+
+def observe_mechanisms(run: FinishedRun[Config]) -> Iterator[Observation]:
+    """The most telling first."""
+    restarts_ns = [action.at_ns for action in run.actions if action.kind == "restart" and action.target.startswith("balancer-")]
+    yield from observe_cold_cache(run, restarts_ns, N_("cache hits fell from {before} to {after} after the restart"))
+    yield from map(_describe_traffic, list_effects(run.timeline, "traffic"))
+    yield from _observe_draining(run)
+
+
+def _describe_traffic(effect: Effect) -> Observation:
+    claim = N_("while slow, {name} got {share} of the traffic, against {before} before")
+    detail = N_("That is its share of all attempts from {start} to {end}.")
+    return Observation(
+        "slow_server",
+        "note",
+        Text(claim, name=effect["name"], share=Share(effect["value"]), before=Share(effect["before"])),
+        [Text(detail, start=Duration(effect["from_ns"]), end=Duration(effect["until_ns"]))],
+        evidence={"server": effect["name"], "share": effect["value"], "before": effect["before"]},
+        window=(effect["from_ns"], effect["until_ns"]),
+        extends_headline=WHILE_SERVING,
+    )
+
+
+def _observe_draining(run: FinishedRun[Config]) -> Iterator[Observation]:
+    """Crashes failed requests, and none failed from the first drain on. That must follow the warm-up, whose failures do not count."""
+    drains = [action for action in run.actions if action.kind == "drain"]
+    if not (drains and run.timeline) or drains[0].at_ns < run.end_ns - cast(float, run.raw["span_s"]) * S:
+        return
+    if any(burst["until_ns"] >= drains[0].at_ns for burst in run.timeline["bursts"]):
+        return
+    outcomes, count = cast(Mapping[str, int], run.raw["outcomes"]), len({action.target for action in drains})
+    if outcomes["crashed"] + outcomes["refused"]:
+        yield Observation("draining", "note", plural(count, DRAINED), evidence={"servers": count}, extends_headline=("failures",))
