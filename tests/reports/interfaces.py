@@ -43,7 +43,7 @@ def check_python_and_terminal(report: dict, file: Path) -> distviz.Run:
     assert json.loads(json.dumps(in_python.report.document())) == report
     assert in_python.verdict == report["headline"]
     assert_shown(report, repr(in_python))
-    assert_shown(report, shown("simulate", file))
+    assert_shown(report, shown("simulate", file, "--no-causes"))  # causes would simulate other scenarios
     return in_python
 
 
