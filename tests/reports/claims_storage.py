@@ -199,9 +199,10 @@ def re_replicated(reading: Reading, count: int, timeout: Shown, span: Shown) -> 
     require(timeout.fits((2 * design.recheck_s + 10 * design.heartbeat_s) * S), "the timeout differs")
     copied, periods = trace.gauge("moved_mb"), trace.gauge("under_replicated").above(0)
     lengths_ns = [stop - start for start, stop in periods if stop < inf and len(set(copied.between(start, stop))) > 1]
-    require(lengths_ns and max(lengths_ns) <= span.high, f"it took {lengths_ns}")
+    slack_ns = trace.sample_times[1] - trace.sample_times[0]  # a large cluster's gauges are only sampled
+    require(lengths_ns and max(lengths_ns) <= span.high + slack_ns, f"it took {lengths_ns}")
     is_interrupted = trace.gauge("lost").peak or any(rows[1:] for node, rows in trace.health.items() if node.startswith("name_node"))
-    is_whole = span.within(0, max(stop - start for start, stop in periods if stop < inf))
+    is_whole = span.within(0, max(stop - start for start, stop in periods if stop < inf) + slack_ns)
     require(is_whole or is_interrupted or trace.field("active"), f"it took only {lengths_ns}")
 
 
