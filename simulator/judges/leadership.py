@@ -1,11 +1,12 @@
-"""Findings about the leader of a protocol: it is missing, it was replaced, or it keeps changing."""
+"""Findings about the leader of a protocol: it is missing, it was replaced, it keeps changing, or it had to send a snapshot."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
 from simulator.engine.findings import Duration, FinishedRun, Observation, Text
 from simulator.engine.words import N_
+from simulator.parts.occurrences import observe_occurrences
 
 UNSTABLE_ELECTIONS = 3
 """Leadership is unstable from this many elections on that followed no fault or other action."""
@@ -15,6 +16,10 @@ LEADER_FAULTS = {
     "isolate": N_("{new} took over {time} after {old} was isolated"),
 }
 PARTITIONED = N_("{new} took over {time} after the network was partitioned")
+SNAPSHOTS = (
+    N_("a lagging replica installed {count} snapshot because the log was compacted"),
+    N_("lagging replicas installed {count} snapshots because the log was compacted"),
+)
 
 
 class Takeover(NamedTuple):
@@ -42,6 +47,18 @@ def observe_leadership(run: FinishedRun[object], timeout_ns: float) -> Iterator[
             window=(since_ns, run.end_ns),
         )
     yield from observe_elections(run)
+
+
+def observe_snapshots(run: FinishedRun[object], lag_gauge: str) -> Iterator[Observation]:
+    """For a system that records each installed snapshot as an occurrence of "snapshot"."""
+    return observe_occurrences(run, "snapshot", "ok", SNAPSHOTS, lag_gauge, extends_headline=False)
+
+
+def order_by_interest(leadership: Iterable[Observation], others: Iterable[Observation]) -> list[Observation]:
+    """A takeover after a fault says more than the protocol's other findings, and any other election less."""
+    found = list(leadership)
+    after_fault = [seen for seen in found if seen.evidence.get("after_ns") is not None]
+    return [*after_fault, *others, *(seen for seen in found if seen not in after_fault)]
 
 
 def is_overdue(run: FinishedRun[object], seen_ns: int, timeout_ns: float) -> bool:

@@ -5,8 +5,10 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 
 from simulator.reports.model import Report, ReportFinding, Severity
-from tests.reports import (  # noqa: F401  # noqa: F401
+from tests.reports import (  # noqa: F401
     claims_assumptions,
+    claims_batch,
+    claims_consensus,
     claims_members,
     claims_pools,
     claims_purposes,

@@ -207,6 +207,7 @@ def check_clauses(reading: Reading, text: str) -> None:
     """Check a sentence about one run that may join several claims."""
     joints = r"(?<=does not keep up): |; (?=otherwise)|(?<=keeps up) and |, (?:and|but) (?=[\d.]+ % of requests took)"
     joints += r"|, and (?=no |the |a value|accuracy |[\d,]+ \w+ failed)(?![^“]*”)"
+    joints += r"|; (?=a competing proposer|a polling learner)"
     for clause in re.split(joints, text):
         claim.check(reading, clause)
 

@@ -65,7 +65,10 @@ def test_a_comparison_names_the_trade_off():
     [
         pytest.param(key, words, id=key)
         for key, words in [
-            ("commit-crash-all-voted-yes", "A transaction was blocked in doubt for 4.06 s."),
+            (
+                "commit-crash-all-voted-yes",
+                "A transaction was blocked in doubt for 4.06 s; 4 transactions waited for locks and none succeeded for 3.76 s.",
+            ),
             ("store-cut-consistent", "69 of 461 operations failed"),
             ("log-group-slow-handler", "Consumers were "),
         ]

@@ -9,6 +9,7 @@ from simulator.engine import chance
 from simulator.engine.actor import Node
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
+from simulator.parts.occurrences import record_occurrence
 from simulator.systems.federated_learning import local, masking
 from simulator.systems.federated_learning.aggregation import clipped
 from simulator.systems.federated_learning.arithmetic import Floats
@@ -40,10 +41,15 @@ UNTRACED = ("meter",)
 
 @dataclass(slots=True)
 class Meter:
-    """A client's energy use and traffic. They are measured externally, so a crash does not reset them."""
+    """A client's energy use and traffic. They are measured externally, so a crash does not reset them.
+
+    updates, upload_s: the number of updates that it has uploaded, and the time that they took.
+    """
 
     energy_j: float = 0.0
     sent_bytes: int = 0
+    updates: int = 0
+    upload_s: float = 0.0
 
 
 class Session(NamedTuple):
@@ -150,6 +156,7 @@ class Client(Node[Config]):
         if self.attack != "none" and not self.lied_from:
             self.lied_from, self.before_attack = m.round, snapshot(m.round - 1, start)
             self.persist("lied_from", "before_attack")
+            record_occurrence(self.cluster, "poisoning", self.id)
             self.note(N_("{client} starts sending poisoned updates in round {round}."), client=self.id, round=m.round)
         change = None
         if result.control is not None:
@@ -162,6 +169,8 @@ class Client(Node[Config]):
         """Finish the upload and take the next request."""
         assert self._update is not None
         self._upload(self._masked(self._update) if self.options.secure.enabled else self._update)
+        self.meter.updates += 1
+        self.meter.upload_s += self._upload_s(self._update)
         self.doing = "idle"
         if self._waiting is not None:
             self._start_round(self._waiting)

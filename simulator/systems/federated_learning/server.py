@@ -10,6 +10,7 @@ from simulator.engine import chance
 from simulator.engine.actor import Node
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
+from simulator.parts.occurrences import record_occurrence
 from simulator.systems.federated_learning import masking, rounds
 from simulator.systems.federated_learning.arithmetic import Floats, total
 from simulator.systems.federated_learning.config import MAX_ROUNDS, Config
@@ -133,6 +134,7 @@ class Server(Node[Config]):
             self._releases = 0
         if self._open:
             self._count_repeat()
+            record_occurrence(self.cluster, "checkpoint", self.round)
             self.note(N_("Round {round} was lost in the crash and is restarted."), round=self.round + 1)
         self._start_round(self._answers if self._answers and self.lacks("answers_outlive_a_crash") else ())
 
@@ -298,6 +300,8 @@ class Server(Node[Config]):
         dropped = [client for client in self._by_number(self._shares) if client not in vectors]
         if dropped and self.lacks("masks_of_dropouts_stay"):
             dropped = []
+        for client in dropped:
+            record_occurrence(self.cluster, "unmasking", client)
         reveals = self._by_number(self._reveals)
         return masking.unmasked(vectors, dropped, self._by_number(self._keys), reveals)
 

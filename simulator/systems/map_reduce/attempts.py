@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from simulator.engine.clock import MS, ns_from_s
 from simulator.engine.words import N_
+from simulator.parts.occurrences import record_occurrence
 from simulator.systems.map_reduce import batched_shuffle, elision, heartbeats, rules
 from simulator.systems.map_reduce.messages import Heartbeat, Kill, MapOutput, MapOutputs, NoteMap, RunMap, RunReduce
 from simulator.systems.map_reduce.state import KINDS, REDUCE, Attempt, Host, Task
@@ -127,6 +128,7 @@ def fail(master: Master, attempt: Attempt, record: int) -> None:
     job, task, host = master.job, attempt.task, attempt.host
     task.failures, host.failures = task.failures + 1, host.failures + 1
     if record:
+        record_occurrence(master.cluster, "bad_record", attempt.id)
         task.crashes[record] = task.crashes.get(record, 0) + 1
         task.skip = rules.skipped(task, master.options)
     host.blacklisted = rules.should_blacklist(job, host)

@@ -9,6 +9,7 @@ from simulator.engine.clock import MS, ns_from_ms
 from simulator.engine.findings import record_leader
 from simulator.engine.words import N_
 from simulator.parts.ballot import Ballot, lower
+from simulator.parts.occurrences import record_occurrence
 from simulator.parts.records import without
 from simulator.parts.run_totals import run_totals
 from simulator.systems.multi_paxos.config import quorum
@@ -127,7 +128,7 @@ class Replica(Node):
     def apply(self, command: Command):
         """Execute a command, once only however often it is repeated, and answer if it is up to this server."""
         if command == NOOP:
-            return
+            return record_occurrence(self.cluster, "no_op", self.applied + 1)
         last = self.replies.get(command.client)
         if last is None or command.number > last.number or self.lacks("duplicates_are_executed"):
             if command.f == "write":
@@ -135,6 +136,8 @@ class Replica(Node):
             last = Reply(command.number, self.store.get(command.key))
             self.replies = {**self.replies, command.client: last}
             self.executed += 1
+        else:
+            record_occurrence(self.cluster, "deduplication", self.applied + 1)
         self.answer(command.client, last)
 
     def forget(self):
@@ -159,6 +162,7 @@ class Replica(Node):
         self.applied, self.store, self.replies, self.executed = m
         self.floor = max(self.floor, m.applied)
         self.copies += 1
+        record_occurrence(self.cluster, "snapshot", (self.id, m.applied))
         self.note(N_("{node} installs a snapshot from {other} up to slot {slot}."), node=self.id, other=src, slot=m.applied)
         self.forget()
         self.persist(*Replica.kept)

@@ -266,6 +266,8 @@ class Proposer(Learner):
             self.phase = "idle"
             return self.cancel_timer("retry")
         self.phase = "accepting"
+        if self.wanted not in (None, self.value) and self.value in self.cluster.ghost.get("chosen", ()):  # only for the report
+            self.cluster.ghost.setdefault("adopted_ns", self.cluster.now_ns)
         self.broadcast(Accept(self.ballot, self.value), self.acceptors)
         self.reach("asked")
 

@@ -64,11 +64,13 @@ class Committed:
     """Every entry that a server took for committed, in which term, and what the state machine makes of it.
 
     entries: index -> (Entry, term of the server that knew first). written: (key, value) -> index of the write.
+    configurations: the members after each change.
     """
 
     def __init__(self):
         self.entries: dict[int, tuple[Entry, int]] = {}
         self.written: dict[tuple, int] = {}
+        self.configurations: list[tuple[str, ...]] = []
         self._writes: dict[str, list[tuple]] = {}
         self._serials: dict[str, int] = {}
         self._known: dict[str, int] = {}
@@ -103,6 +105,8 @@ class Committed:
             if command.f == "write" and command.serial > self._serials.get(command.client, 0):
                 self.written[command.key, command.value] = self._applied
                 self._writes.setdefault(command.key, []).append((self._applied, command.value))
+            elif command.f == "configuration":
+                self.configurations.append(command.value)
             if command.client is not None and command.serial > self._serials.get(command.client, 0):
                 self._serials[command.client] = command.serial
 

@@ -4,6 +4,7 @@ from operator import attrgetter
 
 from simulator.engine.clock import ns_from_ms
 from simulator.engine.words import N_
+from simulator.parts.occurrences import record_occurrence
 from simulator.systems.raft import log as logs
 from simulator.systems.raft.election import FOLLOWER, LEADER
 from simulator.systems.raft.messages import NO_OP, AppendEntries, AppendEntriesReply, Command, InstallSnapshot
@@ -203,6 +204,8 @@ class Replication:
             return
         if removed:
             self.note(N_("truncates {count} entries that are not in the leader's log"), count=removed)
+            for entry in self.log[len(self.log) - removed:]:
+                record_occurrence(self.cluster, "log_repair", (self.id, entry.index, entry.term))
         self.log = merged
         if removed or "configuration" in map(_kind_of_command, entries):
             self.members, self.members_index = self.latest_servers()

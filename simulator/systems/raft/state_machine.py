@@ -6,6 +6,7 @@ A session remembers the serial of the client's last command and its result (pape
 from simulator.engine.clock import ns_from_ms
 from simulator.engine.log import Log
 from simulator.engine.words import N_
+from simulator.parts.occurrences import record_occurrence
 from simulator.systems.raft import log as logs
 from simulator.systems.raft.election import LEADER
 from simulator.systems.raft.messages import ClientReply, Command, InstallSnapshot, InstallSnapshotReply, Snapshot
@@ -75,6 +76,7 @@ class StateMachine:
             self.recover()
             self.save("log", "snapshot")
             self._installed += 1
+            record_occurrence(self.cluster, "snapshot", (self.id, index))
             self.note(N_("installs the snapshot from {leader} up to entry {index}"), leader=src, index=index)
         self.send(src, InstallSnapshotReply(self.term, index, m.round))
 

@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from simulator.engine.action import ActionRefused
 from simulator.engine.words import N_
+from simulator.parts.occurrences import record_occurrence
 from simulator.systems.two_phase_commit.coordinator import acknowledged
 from simulator.systems.two_phase_commit.locks import Lock
 from simulator.systems.two_phase_commit.log import without
@@ -166,6 +167,7 @@ class Participant(Worker):
         """Another participant knows more, or not."""
         if m.decision != "uncertain" and m.txn in self.in_doubt:
             self.note(N_("{src} reports the outcome of {txn}: {decision}"), src=src, txn=m.txn, decision=m.decision)
+            record_occurrence(self.cluster, "cooperative_termination", m.txn)
             self.learn(m.txn, m.decision, src)
 
     # Recovery

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.parts.records import replaced
+from simulator.parts.occurrences import record_occurrence
 from simulator.systems.two_phase_commit.locks import Waiting, free, granted, next_grantable, released
 from simulator.systems.two_phase_commit.log import Logging, latest, without
 from simulator.systems.two_phase_commit.messages import Ping, Refused, Worked
@@ -117,6 +118,7 @@ class Worker(Logging):
         """Perhaps a deadlock: nobody can know. It lets go what it has."""
         coordinator = self.branches[txn].coordinator
         self.note(N_("{txn} timed out waiting for {key} and is aborted"), txn=txn, key=self.waiting[txn].key)
+        record_occurrence(self.cluster, "lock_timeout", txn)
         self.finish(txn, "abort", self.id)
         self.send(coordinator, Refused(txn))
 
@@ -142,6 +144,7 @@ class Worker(Logging):
     def let_go(self, txn):
         """It has promised nothing, so it may abort by itself."""
         self.note(N_("{txn} is aborted locally because no Prepare arrived"), txn=txn)
+        record_occurrence(self.cluster, "unilateral_abort", txn)
         self.finish(txn, "abort", self.id)
 
     # The end of a branch
