@@ -93,6 +93,15 @@ def retry_period(reading: Reading, start: Shown, stop: Shown) -> None:
     require(any(abs(ratio - reading.amount.value) <= 0.051 for ratio in ratios), f"it was {ratios} then")
 
 
+@claim("an instance of {NAME} crashed, and its callers made {N} retr(?:y|ies)")
+def retried(reading: Reading, name: str, count: int) -> None:
+    """Each attempt has a row."""
+    trace = reading.trace
+    actual = ((trace.callees == name) & (trace.branch.exported["attempt"] > 1)).sum()
+    require(any(row["kind"] == "crash" and row["target"].startswith(f"{name}-") for row in trace.actions), "none crashed")
+    require(count == actual, f"they retried {actual} times")
+
+
 @claim("an open circuit breaker made {N} calls? to {NAME} fail fast")
 def short_circuited(reading: Reading, count: int, name: str) -> None:
     """Each has a row."""

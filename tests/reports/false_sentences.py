@@ -50,6 +50,7 @@ RUNS = {
         "Those are the hit rates in the windows that end at 7 s and 8 s",
         "With retries, there were 77 calls to database per request",
         "With retries, there were 20 calls to database per request. That is the ratio from 1 s to 2 s",
+        "An instance of database crashed, and its callers made 7 retries",
         "An open circuit breaker made 77 calls to database fail fast",
         "The primary database-0 failed over to database-0",
         "While web-0 was slow, requests took 77.0× as long",

@@ -41,6 +41,7 @@ def kinds(report: Report) -> set[str]:
     ("key", "duration_s", "words"),
     [
         ("architecture-three-layers", 14, "calls to database per request"),
+        ("architecture-shop-checkout", 14, "; an instance of payment crashed, and its callers made"),
         ("architecture-payment-failover", 16, "; the primary ledger-0 failed over to ledger-1"),
         ("architecture-circuit-breaker", 14, "calls to recommendations fail fast"),
         ("architecture-pool-deadlock", 20, "; the thread pool of orders deadlocked"),
@@ -62,6 +63,7 @@ def test_the_headline_names_the_mechanism(key, duration_s, words):
     [
         ("architecture-three-layers", 5, [], {"retry_amplification", "new_primary", "cold_cache", "attack_traffic", "cold_starts"}),
         ("architecture-payment-failover", 6, [(1, "crash", "ledger-0"), (2, "restart", "ledger-0")], {"new_primary"}),
+        ("architecture-three-layers", 9, None, {"masked_crash"}),
         ("architecture-circuit-breaker", 3, [], {"short_circuits"}),
         ("architecture-hotel-search", 3, [(1, "slower", "geo-0", 0.5)], {"slow_instance"}),
         ("rolling-update", 6, [(1, "drain", "server-0"), (3, "crash", "server-1")], {"draining", "slow_server", "cold_cache"}),

@@ -15,6 +15,10 @@ SHORT_CIRCUITS = (
     N_("an open circuit breaker made {count} call to {name} fail fast"),
     N_("an open circuit breaker made {count} calls to {name} fail fast"),
 )
+RETRIED = (
+    N_("an instance of {name} crashed, and its callers made {count} retry"),
+    N_("an instance of {name} crashed, and its callers made {count} retries"),
+)
 
 
 def observe_mechanisms(run: FinishedRun[Config]) -> Iterator[Observation]:
@@ -22,8 +26,9 @@ def observe_mechanisms(run: FinishedRun[Config]) -> Iterator[Observation]:
     stores_keys = any(part.kind == "cache" and part.hit_share is None for part in run.options.parts)
     flushes_ns = [action.at_ns for action in run.actions if action.kind == "flush" and stores_keys]
     yield from map(_describe_failover, list_effects(run.timeline, "failover"))
-    yield from map(_describe_short_circuits, list_effects(run.timeline, "short_circuits"))
+    yield from map(_describe_short_circuits, list_effects(run.timeline, "short_circuits")[:1])
     yield from map(_describe_retries, list_effects(run.timeline, "retries"))
+    yield from _observe_masked_crash(run)
     yield from observe_cold_cache(run, flushes_ns, N_("cache hits fell from {before} to {after} after the flush"))
     yield from _observe_slow_instance(run)
     yield from _observe_attackers(run)
@@ -53,6 +58,17 @@ def _describe_retries(effect: Effect) -> Observation:
         window=(effect["from_ns"], effect["until_ns"]),
         extends_headline=(*LOAD_PROBLEMS, "keeps_up"),
     )
+
+
+def _observe_masked_crash(run: FinishedRun[Config]) -> Iterator[Observation]:
+    """An instance of a component crashed, calls to the component were retried, and no request failed."""
+    crashed = {action.target.rpartition("-")[0] for action in run.actions if action.kind == "crash"}
+    for effect in list_effects(run.timeline, "retried"):
+        if effect["name"] in crashed and not run.totals.failed:
+            evidence: dict[str, float | str] = {"component": effect["name"], "count": effect["value"]}
+            claim = plural(effect["value"], RETRIED, name=effect["name"])
+            yield Observation("masked_crash", "note", claim, evidence=evidence, extends_headline=("keeps_up",))
+            return
 
 
 def _observe_slow_instance(run: FinishedRun[Config]) -> Iterator[Observation]:

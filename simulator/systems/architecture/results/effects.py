@@ -53,7 +53,9 @@ class EffectProbe:
     def add_to(self, timeline: Timeline) -> None:
         """Add the effects and the hit rates, if there are any."""
         add_hit_rates(timeline, [reading.lookups for reading in self._readings[1:]])
-        if effects := [*self._find_failovers(), *self._find_short_circuits(), *self._find_retries(), *self._find_slowdowns()]:
+        state = self._run.state
+        totals = [*self._count("short_circuits", state.breakers["short_circuits"]), *self._count("retried", state.links["retries"])]
+        if effects := [*totals, *self._find_failovers(), *self._find_retries(), *self._find_slowdowns()]:
             timeline["effects"] = effects
 
     def _read_totals(self) -> _Reading:
@@ -80,12 +82,12 @@ class EffectProbe:
                     yield Effect(kind="failover", name=instances[old].id, other=instances[new].id, from_ns=from_ns, until_ns=until_ns)
                     break
 
-    def _find_short_circuits(self) -> Iterator[Effect]:
-        """Those of the component that has most."""
-        state, names = self._run.state, self._run.program.names
-        if len(state.breakers) and state.breakers["short_circuits"].any():
-            counts = np.bincount(state.links["target"], state.breakers["short_circuits"])
-            yield Effect(kind="short_circuits", name=names[counts.argmax()], from_ns=0, until_ns=self._run.now_ns, value=int(counts.max()))
+    def _count(self, kind: str, by_link: Ints) -> Iterator[Effect]:
+        """The total of each component's incoming links over the whole run, highest first and without those of 0."""
+        counts = np.bincount(self._run.state.links["target"], by_link).tolist() if by_link.any() else []
+        for count, name in sorted(zip(counts, self._run.program.names, strict=False), reverse=True):
+            if count:
+                yield Effect(kind=kind, name=name, from_ns=0, until_ns=self._run.now_ns, value=int(count))
 
     def _find_retries(self) -> Iterator[Effect]:
         """The component and the period in which its retries outnumbered all requests by most. value: its calls for each request."""
