@@ -1,8 +1,10 @@
 """The few measures that a system's clients feel. They decide which of two setups is better; judges/ordering.py has the rule."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Literal
 
+from simulator.engine.findings import Count
 from simulator.engine.words import N_
 
 
@@ -33,9 +35,10 @@ class ClientMeasure:
     unit: str = ""
 
 
-def defects(metric: str, singular: str, plural: str) -> ClientMeasure:
-    """The measure for a metric that counts wrong results, such as lost writes."""
-    return ClientMeasure(f"metrics.{metric}", (singular, plural), noise="defect")
+def defects(counts: Iterable[Count], *metrics: str) -> list[ClientMeasure]:
+    """The measures for those of a system's `counts` that are wrong results, such as lost writes."""
+    forms = {count.metric: count.forms for count in counts}
+    return [ClientMeasure(f"metrics.{metric}", forms[metric], noise="defect") for metric in metrics]
 
 
 FAILED_OR_LATE = ClientMeasure(

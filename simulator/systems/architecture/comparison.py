@@ -7,14 +7,11 @@ from simulator.engine.client_measure import UNDER_LOAD, UNPROCESSED_MESSAGES, Cl
 from simulator.engine.words import N_
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.estimates.call_graph import CallGraph
+from simulator.systems.architecture.findings import COUNTS
 
 CLIENT_MEASURES = (
     *UNDER_LOAD,
-    defects("forged", N_("{count} spoofed response accepted"), N_("{count} spoofed responses accepted")),
-    defects("changed", N_("{count} tampered message accepted"), N_("{count} tampered messages accepted")),
-    defects("lying", N_("{count} forged value read"), N_("{count} forged values read")),
-    defects("stolen", N_("{count} request served with a stolen token"), N_("{count} requests served with stolen tokens")),
-    defects("twice", N_("{count} duplicate side effect"), N_("{count} duplicate side effects")),
+    *defects(COUNTS, "forged", "changed", "lying", "stolen", "twice"),
     UNPROCESSED_MESSAGES,
     ClientMeasure("metrics.cost_per_h", N_("a cost of {value} per hour"), tier=2),
 )

@@ -2,8 +2,9 @@
 
 from simulator.engine.client_measure import ClientMeasure, defects
 from simulator.engine.words import N_
+from simulator.systems.map_reduce.findings import COUNTS
 
 CLIENT_MEASURES = (
     ClientMeasure("metrics.job_s", N_("a job time of {value}"), never=N_("an incomplete job")),
-    defects("skipped", N_("{count} skipped record"), N_("{count} skipped records")),
+    *defects(COUNTS, "skipped"),
 )

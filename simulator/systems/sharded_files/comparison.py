@@ -2,10 +2,10 @@
 
 from simulator.engine.client_measure import FAILED_OPERATIONS, LONGEST_STALL, MEDIAN_LATENCY, ClientMeasure, defects
 from simulator.engine.words import N_
+from simulator.systems.sharded_files.findings import COUNTS
 
 CLIENT_MEASURES = (
-    defects("unavailable", N_("{count} unavailable block at the end"), N_("{count} unavailable blocks at the end")),
-    defects("twice", N_("{count} record appended twice"), N_("{count} records appended twice")),
+    *defects(COUNTS, "unavailable", "twice"),
     FAILED_OPERATIONS,
     LONGEST_STALL,
     ClientMeasure("metrics.moved_mb", N_("{value} of data moved")),
