@@ -11,7 +11,7 @@ from simulator.engine.client_measure import FAILED_OR_LATE
 from simulator.engine.words import N_
 from simulator.judges.ordering import Scores, Standing, Verdict, is_dominated, rank, relate
 from simulator.judges.thresholds import SERIOUS_REQUESTS
-from simulator.reports.measures import FAILED_SHARE, VIOLATION, Measured
+from simulator.reports.measures import VIOLATION, Measured
 from simulator.reports.sentences import listed
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
@@ -210,17 +210,17 @@ class Contest:
             Phrase(N_("{winner} leads"), winner=leader),
         ]
         if harm := self._find_common_harm(tier):
-            harmed = [Phrase(N_("all have {harm}; {claim}"), harm=harm, claim=brief) for brief in briefs]
-            return Conclusion(Verdict.BETTER, [*harmed, Phrase(N_("all have {harm}"), harm=harm)], winners, [index])
+            whole, short = Phrase(N_("all have {harm}"), harm=harm.figure(*standing.order)), harm.text(*standing.order)
+            full = Phrase(WINS["leads"][1][0], winner=leader, figure=measured.figure(standing.leader), other=values["other"])
+            pairs = product((full, *briefs), (whole, Phrase(N_("{share} failed or late"), share=short)))
+            claims, briefs = [Phrase(N_("{first}; {second}"), first=first, second=second) for second, first in pairs], [whole]
         return Conclusion(Verdict.BETTER, [*claims, *briefs], winners, [index])
 
-    def _find_common_harm(self, tier: int) -> str:
-        """The share of failed requests, if it is serious in every setup and only a later tier tells them apart. It matters more."""
-        for measured in self.measures:
-            if measured.measure in (FAILED_OR_LATE, FAILED_SHARE) and measured.measure.tier < tier:
-                is_serious = all((measured.scores.values[setup] or 0) >= SERIOUS_REQUESTS for setup in self.standing.order)
-                return measured.figure(*self.standing.order) if is_serious else ""
-        return ""
+    def _find_common_harm(self, tier: int) -> Measured | None:
+        """The failed or late requests, if every setup has many and only a later tier tells them apart. They matter more."""
+        measured = next((measured for measured in self.measures if measured.measure == FAILED_OR_LATE), None)
+        is_serious = measured and all((measured.scores.values[setup] or 0) >= SERIOUS_REQUESTS for setup in self.standing.order)
+        return measured if is_serious and FAILED_OR_LATE.tier < tier else None
 
     def _list_wins(self, winners: Sequence[int], loser: int) -> Iterator[str]:
         """The keys of WINS that are true, the most telling first."""

@@ -174,6 +174,12 @@ def level(lanes: Lanes, text: str) -> None:
     _require_figure(lanes, [*range(len(lanes.traces))], text)
 
 
+@lane_claim(r"(?=[\d.]+ %(?: to [\d.]+ %)? failed or late$){TEXT} failed or late")
+def common_harm(lanes: Lanes, share: str) -> None:
+    """The same as "all have …"."""
+    level(lanes, f"{share} of requests failed or late")
+
+
 @lane_claim("trade-off: {LANES} has {TEXT} instead of {TEXT}, but {TEXT}")
 def one_sided_trade_off(lanes: Lanes, own: list[int], gain: str, other: str, price: str) -> None:
     """Some lane has that other value, and is better in the price."""

@@ -276,6 +276,7 @@ COMPARISONS = {
         "In <0>, no request failed",
         "No request failed",
         "The crash cost 6 to 7 requests per lane, all within 2 s",
+        "50.0 % failed or late",
         "All have 50.0 % of requests failed or late",
         "<0> is ahead in a lesser measure: a p99 latency of 1 ms instead of 2 ms",
         "<0> has 7 failed requests",

@@ -134,7 +134,7 @@ def test_a_few_requests_are_too_noisy_and_equal_lanes_are_about_the_same():
 def test_latency_does_not_hide_an_outage_that_all_lanes_have():
     crash = [{"at_ns": 10 * S, "kind": "crash", "target": f"server-{number}"} for number in range(6)]
     comparison = distviz.compare(balancer(actions=crash), ["random", "least_connections"])
-    assert re.match(r"All have 6\d\.\d %.* of requests failed or late; least_connections leads", comparison.verdict)
+    assert re.match(r"(All have )?6\d\.\d %.* failed or late; least_connections leads", comparison.verdict)
 
 
 def test_a_loser_that_is_ahead_in_latency_is_named():
