@@ -29,7 +29,7 @@ def test_an_experiment_within_its_budget_lists_the_limits_that_exist(evaluate):
       const now = { kind: "grid", axes: [], seeds: 10, duration_s: 60, config: {} };
       const form = { document: { value: now }, recordings: [] };
       const budget = { replications: 500, requests: 1000 };  // the number of requests is unknown here
-      return shown(Amount, { form, schema: { properties: {} }, budget }).querySelector(".field-help").textContent;""")
+      return shown(Amount, { form, system: { schema: { properties: {} } }, budget }).querySelector(".field-help").textContent;""")
     assert text == "Within limits: 10 of 500 replications."
 
 

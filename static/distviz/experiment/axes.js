@@ -3,8 +3,6 @@
 import { t } from "../lib/text.js";
 import { number, quantity, roundStep, three } from "../lib/format.js";
 import { boundsText, changes, choiceTitle, chosen, complete, get, limits, said, same, union, unwrap, valueTitle } from "../lib/schema.js";
-import { isText } from "../stage/actions.js";
-import { paramNode } from "../setup/actions_editor.js";
 import { offered } from "../setup/offered_load.js";
 
 export const AXES_AT_MOST = 4;
@@ -29,19 +27,6 @@ export function fieldsOf(raw, root, config, path = "", titles = []) {
     fieldsOf(drawn(node.items, root, item), root, config, `${path}.${index}`, nameOf(item) && titles.length === 1 ? [nameOf(item)] : [...titles, nameOf(item) || (value.length > 1 ? number(index + 1) : "")].filter(Boolean)));
   if (node.enum || node.type === "boolean") return [{ path, titles, node, kind: "words" }];
   return ["number", "integer"].includes(node.type) ? [{ path, titles, node, kind: "number", nullable }] : [];
-}
-
-/** The fields of a scenario: those of its config, and the time and numeric parameters of each action. They carry their own `value`. */
-export function axisFields({ schema, actions: specs }, { config, actions = [], duration_s }) {
-  const ofActions = "actions" in config ? [] : actions.flatMap((action, index) => {
-    const spec = specs.find(({ kind }) => kind === action.kind);
-    const name = t("{title}, action {number}", { title: [spec.title, action.target].join(" ").trim(), number: index + 1 });
-    const field = (path, value, node) => ({ path: `actions.${index}.${path}`, titles: [name, node.title], kind: "number", node, value });
-    const time = field("at_s", action.at_ns / 1e9, { type: "number", title: t("Time"), unit: "s", minimum: 0, exclusiveMaximum: duration_s });
-    const params = spec.params.filter((param) => !isText(param));
-    return [time, ...params.map((param) => field(`params.${param.name}`, action.params?.[param.name] ?? param.default, paramNode(param)))];
-  });
-  return [...fieldsOf(schema, schema, config), ...ofActions];
 }
 
 /** What an item of a list is, such as a service among drawn parts, stays as it is: its own options can be varied. */

@@ -4,7 +4,8 @@ import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { number, short } from "../lib/format.js";
 import { set } from "../lib/schema.js";
-import { axisFields, valuesOf } from "./axes.js";
+import { axisFields } from "./action_fields.js";
+import { valuesOf } from "./axes.js";
 import { soughtBy } from "./sizing.js";
 import { offered } from "../setup/offered_load.js";
 
