@@ -249,3 +249,9 @@ def test_a_later_pause_does_not_delay_the_recovery():
     run = distviz.simulate(balancer(act(10, "crash", "server-1"), act(18, "restart", "server-1"), **config) | {"duration_s": 40})
     assert any(stall["from_ns"] > 20 * S for stall in run.result.timeline["stalls"])
     assert find_recovery_ns(run.result, 18 * S) < 20 * S
+
+
+def test_too_few_instances_are_a_cause_and_a_sizing_varies_them():
+    scenario = INCIDENTS / "overloaded-backend.json"
+    assert distviz.simulate(scenario).causes.causes[0].sentence.startswith("With 4 instances of price instead of 2: 0 %")
+    assert "instances of price" in distviz.experiment(scenario, sizing={"high": 6}, seeds=5, jobs=1).verdict

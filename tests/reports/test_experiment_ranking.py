@@ -107,6 +107,7 @@ def test_the_proposed_sizing_keeps_the_targets_of_the_actions(who: Who):  # noqa
     scenario = distviz.load_scenario("calm", {"arrivals.rate_per_s": 10}, actions=[CRASH | {"target": "server-6"}])
     sizing = service.proposed_experiment(scenario.to_dict(), who)["sizing"] | {"high": 8, "failure_share": 0.05, "percentile": 0.9}
     assert sizing["low"] == 7 and distviz.experiment(scenario, sizing=sizing, jobs=1).verdict.endswith("is at most 7.")
+    assert distviz.experiment(scenario, sizing=sizing | {"low": 1}, jobs=1).verdict.endswith("is at most 7.")
 
 
 def test_a_sizing_has_a_default_threshold_and_names_no_strategy_if_all_tie():

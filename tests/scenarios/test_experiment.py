@@ -62,7 +62,7 @@ def axis(path, *values):
     ({"axes": [RATE], "warm_up_s": 5}, "warm_up_s"), ({"axes": [RATE], "warm_up_s": -1}, "warm_up_s"),
     ({"axes": [RATE], "kind": "other"}, "kind"), ({"axes": [RATE], "more": 1}, "more"),
     ({"axes": [RATE], "sizing": SIZING}, "sizing"),
-    ({"kind": "sizing"}, "sizing"), ({"kind": "sizing", "sizing": {}}, "sizing.below_ms"),
+    ({"kind": "sizing"}, "sizing"),
     ({"kind": "sizing", "sizing": {**SIZING, "below_ms": 0}}, "sizing.below_ms"),
     ({"kind": "sizing", "sizing": {**SIZING, "percentile": 1}}, "sizing.percentile"),
     ({"kind": "sizing", "sizing": {**SIZING, "high": 1}}, "sizing.high"),

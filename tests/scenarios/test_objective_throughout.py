@@ -8,7 +8,6 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.experiments import findings, verdicts
 from simulator.scenarios.experiments.plan import planned
 from simulator.scenarios.experiments.replication import record
-from simulator.scenarios.mistake import Mistake
 from tests.scenarios.experiments import grid, report_of, sized
 from tests.systems.truth import config, scenario
 
@@ -52,8 +51,8 @@ def test_sizing_defaults_to_scenario_slo():
     assert (asked["percentile"], asked["below_ms"], asked["failure_share"]) == (0.9, 3000, 0.01)
     assert verdicts.objective_of(base, plan) == base.objective
     assert planned(base, {"kind": "sizing", "sizing": {"below_ms": 500}})["sizing"]["below_ms"] == 500
-    with pytest.raises(Mistake, match="below_ms"):
-        planned(scenario(config(4.0, [{"count": 10}]), 200), {"kind": "sizing", "sizing": {"high": 16}})
+    without_slo = scenario(config(4.0, [{"count": 10}]), 200)
+    assert planned(without_slo, {"kind": "sizing", "sizing": {"high": 16}})["sizing"]["below_ms"] == 10_000  # ten service times
 
 
 def test_slo_attainment_falls_back_to_latencies_without_counters(monkeypatch):

@@ -140,7 +140,7 @@ def test_in_chinese(visitor, done):
     ({"scenario": "four", "axes": AXES, "duration_s": 10**7}, "duration_s", 400),
     ({"scenario": "four", "axes": AXES, "duration_s": 10**6}, "duration_s", 413),
     ({"scenario": "four", "axes": AXES, "seeds": 1000, "duration_s": 2000}, "seeds", 413),
-    ({"scenario": "four", "kind": "sizing", "sizing": {"low": 3}}, "sizing.below_ms", 400),
+    ({"scenario": "four", "kind": "sizing", "sizing": {"below_ms": 0}}, "sizing.below_ms", 400),
     ({"scenario": "none", "axes": AXES}, "", 404),
 ])
 def test_a_slip_is_one_sentence_that_names_the_field(visitor, scenario, body, field, status):

@@ -34,7 +34,7 @@ from simulator.scenarios.experiments.design import LATENCY, design_of
 from simulator.scenarios.experiments.late_requests import add_late_limit
 from simulator.scenarios.experiments.plan import changed
 from simulator.scenarios.experiments.proposal import fewest_servers
-from simulator.scenarios.experiments.server_groups import main_group
+from simulator.scenarios.experiments.server_groups import default_sized
 from simulator.scenarios.late_limit import late_limit_ms
 from simulator.scenarios.program_replay import refuse_program
 from simulator.scenarios.questions import plan as question_plan
@@ -178,7 +178,7 @@ def _usual_sizing(document: ScenarioDocument, found: list[dict], who: Who) -> di
     if document.facts.lose_servers is None:
         return None
     counts = [option for option in found if document.facts.lose_servers(document.options, option["path"], 0) is not None]
-    servers = next((option for option in counts if option["path"] == main_group(document)), next(iter(counts), None))
+    servers = next((option for option in counts if option["path"] == default_sized(document)), next(iter(counts), None))
     if servers is None:
         return None
     promised = document.objective or Objective()

@@ -16,10 +16,12 @@ from simulator.judges.objective import Objective
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.document import MAX_SEED, Line, Part, ScenarioDocument, bare, parse, with_config
 from simulator.scenarios.experiments.action_axes import find_action_field
-from simulator.scenarios.experiments.axes import cells, check_axes, is_choice, with_cell
+from simulator.scenarios.experiments.axes import cells, check_axes, is_choice, value_at, with_cell
 from simulator.scenarios.experiments.design import design_of
 from simulator.scenarios.experiments.replication import LEAST_SHARE_OF_LOSS, least_warm_up
 from simulator.scenarios.experiments.pairs import compares_all
+from simulator.scenarios.experiments.proposal import fewest_servers
+from simulator.scenarios.experiments.server_groups import default_sized
 from simulator.scenarios.experiments.results import Plan
 from simulator.scenarios.late_limit import late_limit_ms
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -198,8 +200,12 @@ def _promised(document: ScenarioDocument, sizing: SizingWanted | None) -> dict |
     if sizing is None and objective.below_ms is None:
         return None
     asked = (sizing or SizingWanted()).model_dump(exclude={"largest"})
+    if "servers" not in document.config and not (sizing and "servers" in sizing.model_fields_set):
+        asked["servers"] = default_sized(document) or asked["servers"]
     if document.facts.is_load(asked["servers"]):
         asked["largest"] = True
+    elif document.actions and isinstance(count := value_at(document, asked["servers"]), int):
+        asked["low"] = max(asked["low"], fewest_servers(document, {"path": asked["servers"], "value": count}))
     for name in ("percentile", "below_ms", "failure_share"):
         asked[name] = getattr(objective, name) if asked[name] is None else asked[name]
     if asked["below_ms"] is None and not document.recordings():  # with one, the default depends on its service times

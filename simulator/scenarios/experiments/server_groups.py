@@ -19,6 +19,16 @@ def main_group(document: ScenarioDocument) -> str | None:
     return f"servers.{max(counts, key=counts.__getitem__)}.count" if counts else None
 
 
+def default_sized(document: ScenarioDocument) -> str | None:
+    """The path of the count that a sizing proposes to vary: the main group's, or that of an architecture's busiest service."""
+    if document.system != "architecture":
+        return main_group(document)
+    from simulator.systems.architecture.estimates.busiest import find_busiest_service  # loads that system
+
+    busiest = find_busiest_service(document.options)
+    return f"parts.{busiest.part}.instances" if busiest else None
+
+
 def pool_size(document: ScenarioDocument, plan: Plan, at: Sequence[int], count: int | None) -> PoolSize | None:
     """The pool of the sizing's cell `at` with `count` servers in the sized group. None if `count` is already the whole pool."""
     found = plan["sizing"] and re.fullmatch(r"servers\.([0-9]+)\.count", plan["sizing"]["servers"])

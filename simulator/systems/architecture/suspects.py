@@ -8,6 +8,7 @@ from simulator.engine.clock import MS, text_s
 from simulator.engine.suspect import Suspect
 from simulator.engine.words import N_
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.estimates.busiest import find_busiest_service
 from simulator.systems.architecture.options.diagram import Link
 from simulator.systems.architecture.options.wiring import calls, first_server, programs, routes_of
 
@@ -20,6 +21,7 @@ def list_suspects(config: Config) -> Iterator[Suspect]:
     """The usual causes come first, because the number of runs is limited."""
     if retrying := [link for link in config.links if link.tries > 1]:
         yield Suspect("no_retries", N_("Without retries"), {"links": _edit(config.links, retrying, tries=1)})
+    yield from _list_capacity(config)
     if scaled := [part for part in config.parts if part.kind == "service" and part.autoscaling]:
         yield Suspect("no_autoscaler", N_("Without the autoscaler"), {"parts": _edit(config.parts, scaled, autoscaling=None)})
     if pinning := [part for part in config.parts if part.kind == "balancer" and part.connection_s]:
@@ -27,6 +29,17 @@ def list_suspects(config: Config) -> Iterator[Suspect]:
     yield from _list_timeouts(config)
     if caches := [part for part in config.parts if part.kind == "cache" and part.target and not part.shared]:
         yield Suspect("single_flight", N_("With request coalescing (single-flight)"), {"parts": _edit(config.parts, caches, shared=True)})
+
+
+def _list_capacity(config: Config) -> Iterator[Suspect]:
+    """More instances ease almost any problem, so they are tried only if the mean load needs them."""
+    busiest = find_busiest_service(config)
+    part = config.parts[busiest.part] if busiest and busiest.utilisation >= 1 else None
+    if busiest and part and part.kind == "service" and not part.autoscaling:
+        count = (int(busiest.utilisation) + 1) * part.instances
+        values = {"count": str(count), "name": part.name, "now": str(part.instances)}
+        change = {"parts": _edit(config.parts, [part], instances=count)}
+        yield Suspect("more_instances", N_("With {count} instances of {name} instead of {now}"), change, values)
 
 
 def _list_timeouts(config: Config) -> Iterator[Suspect]:

@@ -36,14 +36,14 @@ FEWER_SIDE_EFFECTS = N_("use fewer side effects and write-and-publish steps in {
 def expected_events(config: Config, duration_ns: int, inputs: Mapping[str, object]) -> float:
     """Events of all requests and of every call and delivery that they cause, and one for each time slice."""
     graph = CallGraph(config, duration_ns / S)
-    flow = Flow(graph, _requests(config, graph, duration_ns, inputs), duration_ns / S)
+    flow = Flow(graph, expected_requests(config, graph, duration_ns, inputs), duration_ns / S)
     return EVENTS_PER_CALL * flow.calls() + flow.time_slices()
 
 
 def costs(config: Config, duration_ns: int, inputs: Mapping[str, object]) -> Iterator[Cost]:
     """Tasks that one request starts at once, and the arrays of state.py that can be large."""
     graph = CallGraph(config, duration_ns / S)
-    requests = _requests(config, graph, duration_ns, inputs)
+    requests = expected_requests(config, graph, duration_ns, inputs)
     task_bytes = Task.dtype.itemsize + 8 * (len(config.parts) * TIME_USES + len(LogColumn)) + 2 * Event.dtype.itemsize
     clients = {index: part for index, part in enumerate(config.parts) if part.kind == "clients"}
     for index, part in clients.items():
@@ -64,7 +64,7 @@ def costs(config: Config, duration_ns: int, inputs: Mapping[str, object]) -> Ite
     yield Cost("parts", ledgers * TRACKED_REQUESTS * SideEffect.dtype.itemsize, advice=FEWER_SIDE_EFFECTS)
 
 
-def _requests(config: Config, graph: CallGraph, duration_ns: int, inputs: Mapping[str, object]) -> dict[str, float]:
+def expected_requests(config: Config, graph: CallGraph, duration_ns: int, inputs: Mapping[str, object]) -> dict[str, float]:
     """Requests of each client."""
     replayed = float(np.searchsorted(recorded(config, inputs)[0], duration_ns, "right"))
 

@@ -30,6 +30,13 @@ class Flow:
         """Requests, calls and deliveries in all."""
         return min(HUGE, sum(self._arrived.values()))
 
+    def offered_work_s(self) -> dict[str, float]:
+        """The time on cores that the calls to each component would take."""
+        work_s: dict[str, float] = defaultdict(float)
+        for key, count in self._arrived.items():
+            work_s[key[0]] += count * self._graph.profiles[key].work_s
+        return work_s
+
     def time_slices(self) -> float:
         """The slices into which work is cut, which a component's cores bound."""
         work_s: dict[str, float] = defaultdict(float)
