@@ -58,6 +58,9 @@ FAILED_OPERATIONS = ClientMeasure(
 LONGEST_STALL = ClientMeasure(
     "longest_stall_s", N_("up to {value} without a success"), smallest=0.5, title=N_("Longest wait without a success"), unit="s"
 )
+HANGING_OPERATIONS = ClientMeasure(
+    "hanging", (N_("{count} hanging operation"), N_("{count} hanging operations")), noise="defect", title=N_("Hanging operations")
+)
 MEDIAN_LATENCY = ClientMeasure("latency_ms.p50", N_("a median latency of {value}"), worse=N_("higher latency"), unit="ms")
-OF_PROTOCOLS = (FAILED_OPERATIONS, LONGEST_STALL, MEDIAN_LATENCY)
+OF_PROTOCOLS = (FAILED_OPERATIONS, LONGEST_STALL, HANGING_OPERATIONS, MEDIAN_LATENCY)
 """Those of a protocol that declares none. Latency is what a protocol pays for its guarantees, so it is in the same tier."""

@@ -124,6 +124,10 @@ def _list_caveats(lanes: Lanes) -> Iterator[str]:
     if unclear and contest.conclusion.verdict is not Verdict.NOISY and contest.conclusion.evidence:
         template = N_("One seed is too noisy to separate {leader} from {others}.")
         yield Phrase(template, leader=lanes.names[contest.standing.leader], others=contest.named(unclear))
+    has_bug = [result.document.config.get("faulty", "none") != "none" for result in lanes.results]
+    for lane in contest.by_name:
+        if has_bug[lane] and not all(has_bug) and not contest.setups[lane].invariant:  # in all lanes, it is an assumption
+            yield Phrase(N_("{lane} has a planted bug that this run did not expose."), lane=lanes.names[lane])
     for lane in contest.baselines:
         yield Phrase(N_("{lane} is an ideal baseline that cannot be deployed, so it is not ranked."), lane=lanes.names[lane])
 

@@ -123,7 +123,7 @@ class Contest:
         leader = self.standing.leader
         rivals = self.standing.others(Verdict.BETTER) if self.conclusion.verdict is Verdict.BETTER and self.conclusion.evidence else []
         for rival, measured in product(rivals, self.measures):
-            if relate([measured.scores], rival, leader).verdict is Verdict.BETTER:
+            if self._is_ahead(measured, rival, leader):
                 template = N_("{rival} is ahead in a lesser measure: {figure} instead of {other}.")
                 return Phrase(template, rival=self.named([rival]), figure=measured.figure(rival), other=measured.text(leader))
         return ""
@@ -137,6 +137,10 @@ class Contest:
         known = [index for index, scores in enumerate(self.scores) if all(scores.values[setup] is not None for setup in setups)]
         known = [index for index in known if self.measures[index].measure != VIOLATION]
         return next((index for index in known if any(self.scores[index].values[setup] for setup in setups)), known[0] if known else 0)
+
+    def _is_ahead(self, measured: Measured, setup: int, other: int) -> bool:
+        """Clearly, in this measure alone."""
+        return relate([measured.scores], setup, other).verdict is Verdict.BETTER
 
     def _list_names(self, setups: Sequence[int]) -> Iterator[str]:
         """All names, and a shorter way to put them."""
@@ -194,6 +198,10 @@ class Contest:
         tier = min(self.scores[index].tier for index in won)
         index = min(multimode(index for index in won if self.scores[index].tier == tier))
         measured = self.measures[index]
+        # The leader was first in an earlier tier, if only within the noise, so this measure cannot be its evidence.
+        if rivals := [setup for setup in standing.others(Verdict.NOISY) if self._is_ahead(measured, setup, standing.leader)]:
+            names = {"leader": self.named([standing.leader]), "others": self.named(rivals[:1])}
+            return Conclusion(Verdict.NOISY, [Phrase(N_("it is too noisy to separate {leader} from {others}"), **names)], evidence=[index])
         loser = max(beaten, key=measured.cost)
         level = [setup for setup in standing.others(Verdict.SAME) if not is_dominated(self.scores, setup, standing.order)]
         winners = [standing.leader, *(setup for setup in level if relate(self.scores, setup, loser).verdict is Verdict.BETTER)]

@@ -205,6 +205,8 @@ def _look_up(path: str, result: Result) -> float | None:
         return result.totals.failed + result.totals.unknown
     if path == common.LONGEST_STALL.at:
         return max((stall["pending_ns"] for stall in result.timeline["stalls"]), default=0) / S if result.timeline else None
+    if path == common.HANGING_OPERATIONS.at:
+        return result.timeline.get("hanging") if result.timeline else None
     if path == common.UNPROCESSED_MESSAGES.at:
         return sum(queue["dead_letters"] + queue["lost"] + queue["pending"] for queue in result.summary.get("queues", ()))
     if path.startswith("latency_ms."):  # in a stall the slowest requests have not finished, so the others would flatter it
@@ -230,7 +232,7 @@ def _share(part: int, whole: int) -> _Reading:
 def _combine(measure: ClientMeasure, results: Sequence[Result], readings: Sequence[_Reading]) -> Measured:
     def noise(first: int, second: int) -> float:
         is_proof = measure.noise == "defect" and not (readings[first].value and readings[second].value)
-        return 0.0 if is_proof else hypot(readings[first].half, readings[second].half)
+        return 0.0 if is_proof or readings[first].value == readings[second].value else hypot(readings[first].half, readings[second].half)
 
     column = _column(measure, results)
     if not measure.phrase:

@@ -74,6 +74,12 @@ def _longest_stall(_lanes: Lanes, trace: Trace) -> Range:
     return longest, longest
 
 
+def _hanging(_lanes: Lanes, trace: Trace) -> Range:
+    requests = trace.requests
+    limit_ns = (requests.ok.done - requests.ok.sent).max(initial=1000 * MS)
+    return (int((trace.end_ns - requests.pending.sent > limit_ns).sum()),) * 2
+
+
 def _unprocessed(_lanes: Lanes, trace: Trace) -> Range:
     count = sum(queue["accepted"] - queue["processed"] for queue in trace.branch.summary.get("queues", ()))
     return count, count
@@ -86,6 +92,7 @@ RECOUNTS = {
     "latency_ms.mean": ("Mean latency", _latency("mean")),
     "failed": ("Failed or timed-out operations", lambda _lanes, trace: (len(trace.requests.failed),) * 2),
     "longest_stall_s": ("Longest wait without a success", _longest_stall),
+    "hanging": ("Hanging operations", _hanging),
     "unprocessed": ("Unprocessed messages", _unprocessed),
 }
 
@@ -232,7 +239,7 @@ def late_limit(lanes: Lanes, limit: Shown, source: str) -> None:
     require(not slo_ms or limit.fits(slo_ms * MS), f"the SLO's limit is {slo_ms} ms")
 
 
-@lane_claim("One seed is too noisy to separate {LANES} from {LANES}")
+@lane_claim("(?:One seed|it) is too noisy to separate {LANES} from {LANES}")
 def inseparable(lanes: Lanes, leader: list[int], others: list[int]) -> None:
     """Of load balancers, neither has far more failed or late requests than chance and the margin allow."""
     require(leader[0] not in others, "that is the same lane")
@@ -240,6 +247,13 @@ def inseparable(lanes: Lanes, leader: list[int], others: list[int]) -> None:
         sent = len(lanes.traces[0].requests)
         own, *counts = (sent * _share_failed_or_late(lanes, lanes.traces[lane])[0] for lane in (*leader, *others))
         require(all(abs(count - own) <= 3 * sqrt(count + own) + 0.11 * own + 0.0011 * sent for count in counts), f"{own} against {counts}")
+
+
+@lane_claim("{LANES} has a planted bug that this run did not expose")
+def hidden_bug(lanes: Lanes, numbers: list[int]) -> None:
+    """It violated no invariant."""
+    trace = lanes.traces[numbers[0]]
+    require(trace.document.config.get("faulty", "none") != "none" and not trace.rows("breaches"), "it has none, or a violation")
 
 
 @claim("{P} of requests took over {T}")

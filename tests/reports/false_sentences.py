@@ -277,6 +277,7 @@ COMPARISONS = {
         "No request failed",
         "The crash cost 6 to 7 requests per lane, all within 2 s",
         "50.0 % failed or late",
+        "<0> has a planted bug that this run did not expose",
         "All have 50.0 % of requests failed or late",
         "<0> is ahead in a lesser measure: a p99 latency of 1 ms instead of 2 ms",
         "<0> has 7 failed requests",

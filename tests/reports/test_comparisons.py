@@ -213,3 +213,22 @@ def test_a_custom_system_declares_its_measures(declared, headline):
         exchange({"counting"}, {})
         script_systems._definitions.pop("counting", None)
         hot_reload.clear_derived()
+
+
+def test_operations_that_never_finish_count_against_a_lane():
+    crash = [{"at_ns": 5 * S, "kind": "crash", "target": "broker-1"}]
+    scenario = {"format": "distviz-scenario/1", "system": "replicated_log", "duration_s": 25, "actions": crash}
+    scenario["config"] = {"producers": {"partitioner": "keys"}}
+    comparison = distviz.compare(scenario, {f"RF {count}": {"topics": {"replication_factor": count, "partitions": 3}} for count in (1, 3)})
+    assert re.fullmatch(r"Trade-off: .*“RF 1” has \d\d hanging operations\.", comparison.verdict)
+    assert comparison["RF 1"].causes.causes[0].key == "fault_0"
+
+
+def test_identical_lanes_are_about_the_same():
+    assert distviz.compare(balancer(5, duration_s=10), {"a": {}, "b": {}}).report.outcome == "same"
+
+
+def test_a_planted_bug_that_did_not_show_is_named():
+    scenario = {"format": "distviz-scenario/1", "system": "raft", "duration_s": 2}
+    report = distviz.compare(scenario, {"sound": {}, "bug": {"faulty": "reads_without_asking"}}).report
+    assert "“bug” has a planted bug that this run did not expose." in report.basis

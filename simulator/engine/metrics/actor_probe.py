@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from math import isfinite
 from typing import cast
 
+from simulator.engine.clock import S
 from simulator.engine.cluster import Cluster
 from simulator.engine.findings import LEADERS, Findings
 from simulator.engine.metrics.timeline import START, Counts, Timeline, from_counts
@@ -45,6 +46,9 @@ class ActorProbe:
             timeline["leaders"] = list(leaders)
         if pending:
             timeline["oldest_pending_ns"] = min(pending)
+            latencies = (operation.completed_ns - operation.invoked_ns for operation in operations if operation.outcome == "ok")
+            limit_ns = max(S, max(latencies, default=0))
+            timeline["hanging"] = sum(cluster.now_ns - invoked_ns > limit_ns for invoked_ns in pending)
         return timeline
 
 

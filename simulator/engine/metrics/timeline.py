@@ -105,6 +105,7 @@ class Timeline(TypedDict):
     unknown: failed operations that may have taken effect. saturated: when each component first and last was the bottleneck.
     skipped: the actions that had no effect, by their index. late: see judges.lateness.count_late. late_limit_ms: this run's own limit.
     leaders: [at_ns, node] of each election that was won. scale_downs: [at_ns, component or "", instances before, after].
+    hanging: a protocol's open operations that are older than a second, and than the latency of any success.
     """
 
     t_ns: list[int]
@@ -126,6 +127,7 @@ class Timeline(TypedDict):
     unknown: NotRequired[int]
     saturated: NotRequired[dict[str, list[int]]]
     oldest_pending_ns: NotRequired[int]
+    hanging: NotRequired[int]
     anomalies: NotRequired[dict[str, Anomaly]]
     late: NotRequired[list[tuple[float, int, int]]]
     late_limit_ms: NotRequired[float]
