@@ -140,5 +140,7 @@ class Audit:
 
 def _gist(text: str) -> str:
     """A headline words a violation, or its absence, slightly differently, and may omit the invariant's text or the failures' times."""
-    text = re.sub(r" and lasted until [\d.]+ \w+|(?:(?<= failed)|(?<= timed out)), (?:all between|between|at) [^;]*", "", text)
+    text = re.sub(
+        r" and lasted until [\d.]+ \w+|, down from [\d,]*\d|(?:(?<= failed)|(?<= timed out)), (?:all between|between|at) [^;]*", "", text
+    )
     return re.sub(r": “.*|\ban (?=invariant)|(?<=invariant )was | in [\d.]+ \w+(?=,|$)", "", text.lower())
