@@ -18,7 +18,8 @@ def with_late_share(result: Result, worst: Fact) -> Iterator[Phrase]:
     share, is_pass = late_share(result), worst.kind == "keeps_up"
     if share is not None and share >= SERIOUS_REQUESTS:
         but, also = N_("{claim}, but {share} of requests took over {time}"), N_("{claim}, and {share} of requests took over {time}")
-        yield Phrase(but if is_pass else also, claim=worst.claim, share=percent(share), time=duration(late_limit_ms([result])))
+        for claim in (worst.claim, *worst.briefs):
+            yield Phrase(but if is_pass else also, claim=claim, share=percent(share), time=duration(late_limit_ms([result])))
 
 
 def with_percentiles(result: Result, worst: Fact) -> Iterator[Phrase]:

@@ -268,4 +268,5 @@ def _still_queued(result: Result, queue: Queue, backlog: Backlog | None) -> Fact
         {"place": queue["name"], "queued": length, "peak": peak},
         (backlog["from_ns"] if backlog else result.start_ns, result.end_ns),
         topic="queue",
+        briefs=[claim] if is_draining else [],
     )

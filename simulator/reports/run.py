@@ -164,7 +164,9 @@ def _list_claims(result: Result, facts: Sequence[Fact]) -> list[str]:
     worst = facts[0]
     is_mild = keeps_up(facts) and worst.severity.rank > Severity.FAILURE.rank
     fullest = worst.title or _claim(result, facts)
-    late, percentiles = ([*with_late_share(result, worst)], [*with_percentiles(result, worst)]) if is_mild else ([], [])
+    is_only_queued = worst.kind == "backlog" and not _main_failures(result, facts)
+    late = [*with_late_share(result, worst)] if is_mild or is_only_queued else []
+    percentiles = [*with_percentiles(result, worst)] if is_mild else []
     briefs = () if _main_failures(result, facts) else worst.briefs  # a mechanism must not displace what clients got
     extended = _extend_claims(result, late or [worst.claim if is_mild else fullest, *briefs], facts)
     return [*extended, *late, *percentiles, fullest, worst.claim, *worst.briefs]
