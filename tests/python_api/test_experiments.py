@@ -206,7 +206,7 @@ def test_it_saves_by_suffix_and_the_json_reproduces_it(grid, tmp_path):
     assert "Paired differences" in (tmp_path / "a.html").read_text() and (tmp_path / "a.svg").read_text() == grid.chart()
 
 
-@pytest.mark.proof_rows("given15-no default axes")
+@pytest.mark.proof_rows("given14-no default axes")
 @pytest.mark.parametrize(
     ("given", "message"),
     [
