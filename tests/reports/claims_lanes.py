@@ -130,6 +130,11 @@ def _violation(_context: None, sentence: str) -> Problem:
     return _yes(lambda trace: claims_systems.violated(trace, sentence))
 
 
+@has("a planted bug that this run did not expose")
+def _hidden_bug(_context: None) -> Problem:
+    return _yes(lambda trace: trace.document.config.get("faulty", "none") != "none" and not trace.rows("breaches"))
+
+
 @has("a missing leader at the end")
 def _no_leader(_context: None) -> Problem:
     return _yes(lambda trace: all(stop < inf for _start, stop in claims_systems.leaderships(trace)))

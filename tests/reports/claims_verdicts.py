@@ -249,13 +249,6 @@ def inseparable(lanes: Lanes, leader: list[int], others: list[int]) -> None:
         require(all(abs(count - own) <= 3 * sqrt(count + own) + 0.11 * own + 0.0011 * sent for count in counts), f"{own} against {counts}")
 
 
-@lane_claim("{LANES} has a planted bug that this run did not expose")
-def hidden_bug(lanes: Lanes, numbers: list[int]) -> None:
-    """It violated no invariant."""
-    trace = lanes.traces[numbers[0]]
-    require(trace.document.config.get("faulty", "none") != "none" and not trace.rows("breaches"), "it has none, or a violation")
-
-
 @claim("{P} of requests took over {T}")
 def late_requests(reading: Reading, share: Shown, limit: Shown) -> None:
     """Those that succeeded late, or are still open and overdue."""
