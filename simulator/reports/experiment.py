@@ -11,7 +11,7 @@ from simulator.reports.experiment_latency import latency_claims
 from simulator.reports.experiment_metrics import describe_mean, metric_claims
 from simulator.reports.experiment_ranking import claims_by, ranking_claims
 from simulator.reports.experiment_sizing import lost_servers, sizing_claims
-from simulator.reports.experiment_standings import Criterion, Line, list_criteria, list_metrics, rank_lines
+from simulator.reports.experiment_standings import Criterion, Line, list_criteria, list_metrics, main_position, rank_lines
 from simulator.reports.experiment_tables import experiment_tables
 from simulator.reports.headline import headline
 from simulator.reports.limits import has_unknown_limits
@@ -20,6 +20,7 @@ from simulator.reports.model import Report, Severity, Value, worst_first
 from simulator.reports.result import Result
 from simulator.reports.sentences import Statement, counted, joined, listed, quoted
 from simulator.reports.units import number, time
+from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.action_axes import find_action_field, with_action_values
 from simulator.scenarios.experiments.findings import RANKED
 from simulator.scenarios.mistake import Phrase
@@ -120,9 +121,15 @@ def _assumptions(grid: Grid) -> tuple[list[str], list[assumptions.Fault]]:
 
 
 def _list_shared_faults(grid: Grid) -> list[assumptions.Fault]:
-    """The faults of the first configuration that the last one has too, at the same time and with the same strength."""
-    axes = [axis for axis in grid.plan["axes"] if find_action_field(grid.document, axis["path"])]
-    ends = [with_action_values(grid.document, {axis["path"]: axis["values"][end] for axis in axes}) for end in (0, -1) if axes]
+    """The faults at the point of the headline. One whose own values are compared there is the subject, and so no assumption."""
+    placed = zip(grid.plan["axes"], main_position(grid), strict=True)
+    axes = [(axis, index) for axis, index in placed if find_action_field(grid.document, axis["path"])]
+
+    def set_values(compared: int) -> ScenarioDocument:
+        values = {axis["path"]: axis["values"][compared if index is None else index] for axis, index in axes}
+        return with_action_values(grid.document, values)
+
+    ends = [set_values(0), set_values(-1)] if axes else []
     first, *others = [assumptions.faults_of(Result(document, {})) for document in ends or [grid.document]]
     return [fault for fault in first if all(fault.text in [other.text for other in faults] for faults in others)]
 

@@ -34,7 +34,12 @@ def test_a_varied_fault_gives_the_numbers_of_the_scenario_that_has_it(path, valu
     varied = vary({f"actions.0.{path}": [1, value], **strategies}, SLOW)
     assert varied.cells["failed_or_late"][2:] == vary(strategies, SLOW | changed).cells["failed_or_late"]
     assert varied.cells["failed_or_late"][:2] != varied.cells["failed_or_late"][2:]
-    assert varied.summary["answer"]["compared"] == 1 and varied.report.assumptions == ()
+    assert varied.summary["answer"]["compared"] == 1
+    assert varied.report.assumptions == {"params.factor": (), "at_s": ("server-0 5× slower from 2.5 s",)}[path]  # nearest to the own value
+
+
+def test_a_fault_whose_values_are_compared_is_no_assumption():
+    assert vary({"actions.0.params.factor": [2, 20]}, SLOW).report.assumptions == ()
 
 
 @pytest.mark.parametrize(
