@@ -4,6 +4,7 @@ import json
 import re
 
 from tests.released.compare import MISSING, differences
+from tests.released.verdicts import report_differences
 
 FIELD_LINE = re.compile(r"^(\S+): (.*)$", re.MULTILINE)
 BUILT_IN_TEXT = re.compile(r"document\.(title|text|summary|watch_for|beats|concepts|compare)\b")
@@ -37,7 +38,9 @@ def output_differences(name: str, before: str, now: str, same_engine: bool) -> l
     if not now:
         return ["it is empty"]
     if same_engine:
-        found = differences(json.loads(before), json.loads(now))
+        old, new = json.loads(before), json.loads(now)
+        is_ranked = isinstance(old, dict) and (old.get("report") or {}).get("kind") in ("run", "comparison", "experiment")
+        found = report_differences(old, new) if is_ranked else differences(old, new)
     elif re.search(r'"(digest|engine_version|events)"', before):
         found = lost_fields(json.loads(before), json.loads(now))
     else:

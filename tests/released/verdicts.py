@@ -11,9 +11,15 @@ def report_differences(before: dict, now: dict) -> list[str]:
 def _without_verdicts(before: dict, now: dict) -> tuple[dict, dict]:
     if before.get("report"):
         old, new = _without_verdicts(before["report"], now["report"])
-        return before | {"report": old}, now | {"report": new}
+        return before | {"report": old}, _without_new_measures(before, now) | {"report": new}
     kinds = {finding["kind"] for finding in now["findings"]}
     return _describe(before, kinds), _describe(now, kinds)
+
+
+def _without_new_measures(before: dict, now: dict) -> dict:
+    """An experiment may list further measures after those of the release."""
+    measures = (before.get("answer") or {}).get("measures")
+    return now | {"answer": now["answer"] | {"measures": now["answer"]["measures"][: len(measures)]}} if measures else now
 
 
 def _describe(report: dict, kinds: set[str]) -> dict:
@@ -26,8 +32,8 @@ def _describe(report: dict, kinds: set[str]) -> dict:
 
 
 def _by_keys(table: dict) -> dict:
-    """Columns may be added, and an experiment's configurations are listed best first, with their numbers."""
+    """Columns may be added, also to the `main` ones, and an experiment's configurations are listed best first, with their numbers."""
     keys = [column["key"] for column in table["columns"]]
     rows = [{key: cell | {"best": None} for key, cell in zip(keys, row["cells"], strict=True)} for row in table["rows"]]
     by_number = {str(row["number"]["value"] if "number" in row else place): row for place, row in enumerate(rows)}
-    return table | {"columns": dict(zip(keys, table["columns"], strict=True)), "rows": by_number}
+    return table | {"columns": dict(zip(keys, table["columns"], strict=True)), "rows": by_number, "main": None}
