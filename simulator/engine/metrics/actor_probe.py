@@ -46,7 +46,8 @@ class ActorProbe:
             timeline["leaders"] = list(leaders)
         if pending:
             timeline["oldest_pending_ns"] = min(pending)
-            latencies = (operation.completed_ns - operation.invoked_ns for operation in operations if operation.outcome == "ok")
+            successes = (operation for operation in operations if operation.outcome == "ok")
+            latencies = ((success.completed_ns or 0) - success.invoked_ns for success in successes)
             limit_ns = max(S, max(latencies, default=0))
             timeline["hanging"] = sum(cluster.now_ns - invoked_ns > limit_ns for invoked_ns in pending)
         return timeline

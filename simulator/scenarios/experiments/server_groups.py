@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from typing import cast
 
 from simulator.engine.words import N_
 from simulator.moved import forward
@@ -23,9 +24,10 @@ def default_sized(document: ScenarioDocument) -> str | None:
     """The path of the count that a sizing proposes to vary: the main group's, or that of an architecture's busiest service."""
     if document.system != "architecture":
         return main_group(document)
-    from simulator.systems.architecture.estimates.busiest import find_busiest_service  # loads that system
+    from simulator.systems.architecture.config import Config  # loads that system
+    from simulator.systems.architecture.estimates.busiest import find_busiest_service
 
-    busiest = find_busiest_service(document.options)
+    busiest = find_busiest_service(cast(Config, document.options))
     return f"parts.{busiest.part}.instances" if busiest else None
 
 
