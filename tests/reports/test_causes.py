@@ -2,7 +2,6 @@
 
 import subprocess
 import sys
-from pathlib import Path
 
 import pytest
 
@@ -16,11 +15,12 @@ from simulator.scenarios.files import builtin_files
 from simulator.scenarios.library import builtin_scenario
 from simulator.standalone import causes as search
 from tests.proof import seeds
+from tests.regressions import CASES
 from tests.terminal.screens import as_json, flat, piped, shown
 
 pytestmark = pytest.mark.slow
 
-INCIDENTS = Path(__file__).parents[1] / "cases" / "incidents"
+INCIDENTS = CASES / "incidents"
 CUSTOM_SYSTEM = """
 from simulator.engine.actor import Node
 from simulator.engine.properties import Breach, always

@@ -126,7 +126,7 @@ def test_an_ideal_baseline_is_only_a_bound():
 
 
 def test_a_few_requests_are_too_noisy_and_equal_lanes_are_about_the_same():
-    few = distviz.compare(balancer(5, duration_s=10), ["round_robin", "least_connections"]).report
+    few = distviz.compare(balancer(5, duration_s=10), ["random", "least_connections"]).report
     assert few.outcome == "noisy" and few.headline.startswith("Too noisy to tell")
     assert distviz.compare(balancer(200, 5), {"a": {}, "b": {"timeout_ms": 60_000}}).report.outcome == "same"
 
