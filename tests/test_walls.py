@@ -92,6 +92,7 @@ def test_a_sound_house_passes(house):
     ("simulator/systems/paxos/dice.py", "import random\n", "Time and chance"),
     ("simulator/engine/threads.py", "import threading\n", "Time and chance"),
     ("simulator/systems/paxos/roles.py", "from simulator.systems import ring\n", "No system imports another"),
+    ("simulator/reports/votes.py", "from simulator.systems import paxos\n", "Reports name no system"),
     ("simulator/web/short_cut.py", "from simulator.engine.chance import key\n", "The web asks runs"),
     ("simulator/web/short_cut.py", "from simulator.scenarios import document\n", "The web asks runs"),
     ("simulator/runs/project.py", "from distviz import settings\n", "The apps do not know the project"),

@@ -203,6 +203,7 @@ class Findings(Generic[Config]):
     conditions: noun phrases for what the options expose the whole run to, such as "a slow server".
     warnings:   sentences that give a reason to distrust the result.
     unchecked:  unchecked(config, metrics by key) -> the keys of the invariants that this config does not guarantee.
+    has_unknown_limits: whether an imported config lacks limits that the real system has. An experiment's headline is then marked.
     """
 
     counts: tuple[Count, ...] = ()
@@ -215,6 +216,7 @@ class Findings(Generic[Config]):
     conditions: Callable[[FinishedRun[Config]], Iterable[Text]] | None = None
     warnings: Callable[[FinishedRun[Config]], Iterable[Text]] | None = None
     unchecked: Callable[[Config, Mapping[str, object]], set[str]] | None = None
+    has_unknown_limits: Callable[[Config, Origin], bool] = lambda _config, _origin: False
 
 
 def record_leader(world: World[object], node: str) -> None:

@@ -7,20 +7,22 @@ from typing import TypedDict, cast
 from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.words import N_
-from simulator.reports import question, recovery, sentences
+from simulator.reports import sentences
 from simulator.reports.assumptions import fault_names
-from simulator.reports.question import AGREEMENT as AGREEMENT
-from simulator.reports.question import range_sentence as range_sentence
-from simulator.reports.recovery import EFFECTS as EFFECTS
-from simulator.reports.recovery import Rows
-from simulator.reports.recovery import row_result as row_result
-from simulator.reports.recovery import titles as titles
+from simulator.reports.result import Result
 from simulator.reports.units import time
 from simulator.scenarios.document import FORMAT, ScenarioDocument, parse
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.questions.answers import Tone
 from simulator.scenarios.questions.recovery_setup import Setup
 from simulator.scenarios.questions.trials import Trial, situation
+from simulator.standalone.what_if import question, recovery
+from simulator.standalone.what_if.question import AGREEMENT as AGREEMENT
+from simulator.standalone.what_if.question import range_sentence as range_sentence
+from simulator.standalone.what_if.recovery import EFFECTS as EFFECTS
+from simulator.standalone.what_if.recovery import Rows
+from simulator.standalone.what_if.recovery import row_result as row_result
+from simulator.standalone.what_if.recovery import titles as titles
 from simulator.systems.architecture.config import Config
 
 DESCRIBED = ("crash", "pause", "slower", "zone_fails", "isolate", "partition", "cut", "delay_link", "lose", "deploy")
@@ -75,3 +77,8 @@ def listed(items: Sequence[str], most: int = 3) -> str:
 
 def _document(config: dict[str, object]) -> ScenarioDocument:
     return parse({"format": FORMAT, "system": "architecture", "config": config})
+
+
+def has_unknown_limits(document: ScenarioDocument) -> bool:
+    """See `Findings.has_unknown_limits`."""
+    return document.facts.findings.has_unknown_limits(document.options, Result(document, {}).origin)

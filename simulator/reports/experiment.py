@@ -14,7 +14,6 @@ from simulator.reports.experiment_sizing import lost_servers, sizing_claims
 from simulator.reports.experiment_standings import Criterion, Line, list_criteria, list_metrics, main_position, rank_lines
 from simulator.reports.experiment_tables import experiment_tables
 from simulator.reports.headline import headline
-from simulator.reports.limits import has_unknown_limits
 from simulator.reports.measures import define_late
 from simulator.reports.model import Report, Severity, Value, worst_first
 from simulator.reports.result import Result
@@ -115,8 +114,10 @@ def _assumptions(grid: Grid) -> tuple[list[str], list[assumptions.Fault]]:
             config.pop(axis["path"].partition(".")[0], None)
         elif not find_action_field(grid.document, axis["path"]):
             config[axis["path"]] = axis["values"][0]
-    general = assumptions.conditions(Result(grid.document.model_copy(update={"config": config}), {"guess_note": grid.has_guesses}))
-    general += [Phrase(assumptions.AMPLE_LIMITS)] if has_unknown_limits(grid.document) else []
+    result = Result(grid.document.model_copy(update={"config": config}), {"guess_note": grid.has_guesses})
+    general = assumptions.conditions(result)
+    if result.declared.has_unknown_limits(grid.document.options, result.origin):
+        general.append(Phrase(assumptions.AMPLE_LIMITS))
     return [*dict.fromkeys(general), *lost_servers(grid)], _list_shared_faults(grid)
 
 

@@ -5,15 +5,17 @@ from math import log
 
 import pytest
 
-from simulator.reports.doubts import agree
-from simulator.reports.limits import is_unrecorded
-from simulator.reports.question import final_answer, question_report
-from simulator.reports.recovery_range import RecoveryMap
 from simulator.scenarios import library
 from simulator.scenarios.document import parse
+from simulator.scenarios.experiments import findings
 from simulator.scenarios.experiments.axes import options
 from simulator.scenarios.questions import guesses, plan
 from simulator.scenarios.questions.trials import situation
+from simulator.standalone.what_if.doubts import agree
+from simulator.standalone.what_if.limits import is_unrecorded
+from simulator.standalone.what_if.question import final_answer, question_report
+from simulator.standalone.what_if.recovery_range import RecoveryMap
+from tests.scenarios import experiments
 from tests.scenarios.questions import FORMER_CALIBRATION, answer, finished, pooled, report, scenario, service, single, users
 
 UNKNOWN_POOL = {"min_pool_size": 4}
@@ -270,3 +272,12 @@ def test_lower_bounds_are_no_axes():
     raw = pooled(pool=UNKNOWN_POOL, gateway={"min_threads": 9, "min_cores": 2, "guessed": ["cores"]})
     names = {option["path"].rpartition(".")[2] for option in options(parse(raw))}
     assert "cores" in names and not names & {"min_threads", "min_cores", "min_pool_size"}
+
+
+@pytest.mark.parametrize("pool, is_marked", [(UNKNOWN_POOL, True), ({"pool_size": 4}, False)])
+def test_an_experiment_assumes_that_unknown_limits_are_high_enough(pool, is_marked):
+    document = parse(pooled(2, pool) | {"duration_s": 5})
+    axes = [{"path": "parts.0.arrivals.rate_per_s", "values": [1, 2]}]
+    wanted, cells = experiments.grid(document, axes=axes, seeds=2, warm_up_s=0)
+    assumed = experiments.report_of(document, wanted, findings.answer(document, wanted, cells), cells).assumptions
+    assert ("Unknown limits assumed to be high enough" in assumed) == is_marked

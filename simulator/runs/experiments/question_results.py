@@ -8,13 +8,8 @@ from typing import cast
 from pydantic import JsonValue
 
 from simulator.engine.words import N_
-from simulator.reports import recovery
 from simulator.reports.assumptions import fault_names
 from simulator.reports.model import Report
-from simulator.reports.question import TONES as TONES
-from simulator.reports.question import Results as Results
-from simulator.reports.question import final_answer, guess_range, question_report, rows
-from simulator.reports.recovery_range import RecoveryMap
 from simulator.reports.sentences import listed
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who
@@ -30,6 +25,11 @@ from simulator.scenarios.questions.plan import Task
 from simulator.scenarios.questions.recovery_setup import TYPICAL_LENGTH, Setup, cell_trial, lasting_of, on_screen
 from simulator.scenarios.questions.trials import Trial, situation, trial_document
 from simulator.standalone.told import said
+from simulator.standalone.what_if import recovery
+from simulator.standalone.what_if.question import TONES as TONES
+from simulator.standalone.what_if.question import Results as Results
+from simulator.standalone.what_if.question import final_answer, guess_range, question_report, rows
+from simulator.standalone.what_if.recovery_range import RecoveryMap
 from simulator.systems.architecture.config import Config
 
 ENTRY_FIELDS = ("id", "state", "title", "done", "total", "compiled", "unattended", "events", "seconds", "error", "visibility", "mine")

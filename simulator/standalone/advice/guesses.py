@@ -1,9 +1,9 @@
 """The warnings about the guessed values and unknown limits of an imported diagram, in the reader's language."""
 
 from simulator.reports.language import gettext
-from simulator.reports.limits import grouped, unrecorded_warning
 from simulator.scenarios.document import ScenarioDocument
 from simulator.standalone.told import said, told
+from simulator.standalone.what_if.limits import grouped, unrecorded_warning
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.unknown_limits import by_option, unknown_limits
 from simulator.systems.architecture.results.guess_note import guesses

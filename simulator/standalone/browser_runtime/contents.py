@@ -19,7 +19,8 @@ _is_excluded = matcher("""
     parts/balancing/compiled_strategies parts/jit/compilation parts/jit/enum_folding parts/jit/state_view parts/jit/numba_*
     parts/backends/numba_kernel parts/backends/wasm_kernel parts/jit/wasm/cache parts/jit/wasm/wasmtime_host
     programs/hunt programs/jepsen_files programs/live programs/replay programs/search programs/store programs/store_browser programs/wasi
-    reports/answer_range reports/doubts reports/experiment* reports/question reports/recovery reports/recovery_range reports/repeats
+    reports/experiment* reports/repeats
+    standalone/what_if/answer_range standalone/what_if/doubts standalone/what_if/question standalone/what_if/recovery*
     standalone/advice/experiment_changes standalone/browser_runtime standalone/custom_systems/checking standalone/experiment_report
     standalone/experiments standalone/inputs/architectures standalone/inputs/import_inputs standalone/inputs/proxy_terms standalone/lessons
 """)

@@ -4,12 +4,12 @@ from collections.abc import Iterator, Mapping
 from typing import cast
 
 from simulator.engine.clock import MS
-from simulator.engine.findings import Count, Duration, Findings, FinishedRun, Observation, Share, Text
+from simulator.engine.findings import Count, Duration, Findings, FinishedRun, Observation, Origin, Share, Text
 from simulator.engine.words import N_
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.mechanisms import observe_mechanisms
 from simulator.systems.architecture.options.links import Link
-from simulator.systems.architecture.options.unknown_limits import GROUPS, UNRECORDED, has_unrecorded_limits
+from simulator.systems.architecture.options.unknown_limits import GROUPS, UNRECORDED, has_unrecorded_limits, unknown_limits
 
 NEARLY_FULL, MARGIN = 0.8, 0.05
 """Above this utilisation, an error of MARGIN in the service times changes a result noticeably."""
@@ -57,6 +57,11 @@ def find_warnings(run: FinishedRun[Config]) -> Iterator[Text]:
     yield from _warn_of_utilisation(run)
 
 
+def has_unknown_limits(config: Config, origin: Origin) -> bool:
+    """With lower bounds or without."""
+    return bool(unknown_limits(config)) or has_unrecorded_limits(config, origin.is_calibrated, origin.has_examined_limits)
+
+
 def _has_unrecorded_limits(run: FinishedRun[Config]) -> bool:
     return has_unrecorded_limits(run.options, run.origin.is_calibrated, run.origin.has_examined_limits)
 
@@ -79,4 +84,6 @@ def _warn_of_utilisation(run: FinishedRun[Config]) -> Iterator[Text]:
     yield Text(template, name=Text(GROUPS[option], names=component) if option else component, share=now, more=more, less=less)
 
 
-FINDINGS = Findings(counts=COUNTS, observe=observe, conditions=find_conditions, warnings=find_warnings)
+FINDINGS = Findings(
+    counts=COUNTS, observe=observe, conditions=find_conditions, warnings=find_warnings, has_unknown_limits=has_unknown_limits
+)

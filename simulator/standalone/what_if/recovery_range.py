@@ -6,12 +6,8 @@ from functools import cached_property
 from typing import cast
 
 from simulator.engine.words import N_
-from simulator.reports import doubts as doubt
-from simulator.reports import recovery
 from simulator.reports.assumptions import AMPLE_LIMITS, headline, with_doubts
-from simulator.reports.limits import inferred_assumption
 from simulator.reports.model import Report, ReportFinding, Severity
-from simulator.reports.recovery import Cells, Rows, Verdict
 from simulator.reports.sentences import Statement, capitalised, joined, listed
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
@@ -21,6 +17,10 @@ from simulator.scenarios.questions.guesses import AS_DRAWN, WORSE
 from simulator.scenarios.questions.plan import LiftedRow, Question, Task
 from simulator.scenarios.questions.recovery import Cell
 from simulator.scenarios.questions.recovery_setup import Setup
+from simulator.standalone.what_if import doubts as doubt
+from simulator.standalone.what_if import recovery
+from simulator.standalone.what_if.limits import inferred_assumption
+from simulator.standalone.what_if.recovery import Cells, Rows, Verdict
 from simulator.systems.architecture.config import Config
 
 Results = Mapping[Task, object]

@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from functools import reduce
 
 from simulator.engine.words import N_
+from simulator.moved import forward
 from simulator.reports.sentences import listed
 from simulator.reports.units import number
 from simulator.scenarios.document import ScenarioDocument
@@ -11,6 +12,8 @@ from simulator.scenarios.mistake import Phrase
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options import unknown_limits as traced
 from simulator.systems.architecture.options.unknown_limits import Limit
+
+forward(__name__, "simulator.former.questions")
 
 MAX_NAMED = 3
 
@@ -36,11 +39,6 @@ def is_unrecorded(document: ScenarioDocument) -> bool:
     config, calibration = document.options, document.calibration
     is_examined = bool(calibration and calibration.limits_examined)
     return isinstance(config, Config) and traced.has_unrecorded_limits(config, bool(calibration), is_examined)
-
-
-def has_unknown_limits(document: ScenarioDocument) -> bool:
-    """With lower bounds or without."""
-    return isinstance(document.options, Config) and (bool(traced.unknown_limits(document.options)) or is_unrecorded(document))
 
 
 def unrecorded_warning(document: ScenarioDocument) -> Phrase | None:

@@ -5,7 +5,6 @@ from typing import NamedTuple, cast
 
 from simulator.engine.words import N_
 from simulator.reports.assumptions import AMPLE_LIMITS
-from simulator.reports.limits import grouped, is_unrecorded, limit_name
 from simulator.reports.sentences import clause_of, joined, listed
 from simulator.reports.units import number
 from simulator.scenarios.document import ScenarioDocument
@@ -14,6 +13,7 @@ from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.answers import Result
 from simulator.scenarios.questions.guesses import AS_DRAWN, BETTER, KINDS, WORSE, Guess, unbounded
 from simulator.scenarios.questions.plan import Question
+from simulator.standalone.what_if.limits import grouped, is_unrecorded, limit_name
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.unknown_limits import Limit, by_option, unknown_limits
 

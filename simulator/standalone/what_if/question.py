@@ -6,20 +6,10 @@ from typing import cast
 from simulator.engine.words import N_
 from simulator.importers.report.rows import warnings_of
 from simulator.judges.objective import Objective
-from simulator.reports import answer_range, assumptions, recovery
-from simulator.reports.answer_range import SEVERITIES as SEVERITIES
+from simulator.reports import assumptions
 from simulator.reports.assumptions import fault_names, headline, with_doubts
 from simulator.reports.columns import cell, column
-from simulator.reports.doubts import AGREEMENT as AGREEMENT
-from simulator.reports.doubts import GUESSES as GUESSES
-from simulator.reports.doubts import Doubts, doubts_of, if_unsampled
-from simulator.reports.doubts import range_sentence as range_sentence
-from simulator.reports.limits import MAX_NAMED as MAX_NAMED
-from simulator.reports.limits import inferred_assumption, unrecorded_warning
 from simulator.reports.model import Cell, Report, ReportFinding, Row, Severity, Table
-from simulator.reports.recovery_range import RecoveryMap
-from simulator.reports.recovery_range import Results as Results
-from simulator.reports.recovery_range import rows as rows
 from simulator.reports.sentences import Statement, capitalised, joined, listed, sentence
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
@@ -29,6 +19,17 @@ from simulator.scenarios.questions.guesses import AS_DRAWN
 from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.trials import lasting_faults
 from simulator.scenarios.questions.wording import slo_text
+from simulator.standalone.what_if import answer_range, recovery
+from simulator.standalone.what_if.answer_range import SEVERITIES as SEVERITIES
+from simulator.standalone.what_if.doubts import AGREEMENT as AGREEMENT
+from simulator.standalone.what_if.doubts import GUESSES as GUESSES
+from simulator.standalone.what_if.doubts import Doubts, doubts_of, if_unsampled
+from simulator.standalone.what_if.doubts import range_sentence as range_sentence
+from simulator.standalone.what_if.limits import MAX_NAMED as MAX_NAMED
+from simulator.standalone.what_if.limits import inferred_assumption, unrecorded_warning
+from simulator.standalone.what_if.recovery_range import RecoveryMap
+from simulator.standalone.what_if.recovery_range import Results as Results
+from simulator.standalone.what_if.recovery_range import rows as rows
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.unknown_limits import unknown_limits
 

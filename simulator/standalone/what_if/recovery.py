@@ -7,7 +7,6 @@ from typing import NamedTuple, cast
 from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.words import N_
-from simulator.reports import doubts
 from simulator.reports.assumptions import NO_FAULTS, fault_names, headline, with_doubts
 from simulator.reports.model import Report, ReportFinding, Severity, worst_first
 from simulator.reports.sentences import Statement, capitalised, joined, listed
@@ -19,6 +18,7 @@ from simulator.scenarios.questions.answers import Result
 from simulator.scenarios.questions.recovery import GOODPUT, Cell, During
 from simulator.scenarios.questions.recovery_setup import Setup, fault_of, lasting_of
 from simulator.scenarios.questions.wording import load_text
+from simulator.standalone.what_if import doubts
 from simulator.systems.architecture.config import Config
 
 Cells = list[Cell]

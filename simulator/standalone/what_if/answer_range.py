@@ -4,8 +4,6 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple, cast
 
 from simulator.engine.words import N_
-from simulator.reports import doubts as doubt
-from simulator.reports.doubts import Doubts
 from simulator.reports.model import Severity
 from simulator.reports.sentences import clause_of, joined, listed, quoted
 from simulator.scenarios.mistake import Phrase
@@ -15,6 +13,8 @@ from simulator.scenarios.questions.capacity import AT_LEAST
 from simulator.scenarios.questions.guesses import AS_DRAWN, WORSE
 from simulator.scenarios.questions.plan import Question
 from simulator.scenarios.questions.wording import latency, load_text, number, significant
+from simulator.standalone.what_if import doubts as doubt
+from simulator.standalone.what_if.doubts import Doubts
 from simulator.systems.architecture.config import Config
 
 SEVERITIES = {"good": Severity.OK, "warning": Severity.WARNING, "bad": Severity.FAILURE}
