@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from math import isfinite
 
-from simulator.engine.client_measure import FAILED_OR_LATE
+from simulator.engine.client_measure import FAILED_OR_LATE, LONGEST_STALL
 from simulator.engine.measure import OF_SYSTEM
 from simulator.engine.words import N_
 from simulator.judges.ordering import Verdict
@@ -94,6 +94,8 @@ def _explain_ranking(lanes: Lanes) -> Iterator[ReportFinding]:
     contest = lanes.contest
     from_ns, until_ns = lanes.period or (0, 0)
     shown = {fact.measured(lanes.results).column.key for problem in lanes.problems for fact in problem.values()}
+    if any(fact.kind == "outage" for problem in lanes.problems for fact in problem.values()):
+        shown.add(LONGEST_STALL.at)  # an outage is charted by its successes, but its title has this value
     for index in contest.conclusion.evidence:
         measured, values = contest.measures[index], contest.scores[index].values
         if measured.column.key.removeprefix(OF_SYSTEM) in shown:

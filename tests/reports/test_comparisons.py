@@ -100,6 +100,12 @@ def test_the_cure_of_a_retry_storm_is_no_trade_off():
     assert report.conditions == "Assumptions: 2× the load from 20 s to 25 s."
 
 
+@pytest.mark.slow
+def test_an_outage_that_decides_has_one_card():
+    report = distviz.compare("log-silent-follower").report
+    assert "without a success" in report.headline and [finding.kind for finding in report.findings] == ["outage"]
+
+
 def test_overdue_requests_count_in_an_unstable_run():
     comparison = distviz.compare(balancer(90), ["round_robin", "random"])
     for title, row in ((row.name, row) for row in comparison.report.table("measures").rows):
