@@ -3,6 +3,7 @@
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { useWidth } from "../lib/width.js";
+import { SaveChart } from "../results/save_chart.js";
 import { LineSample, Point, UNCROWDED, featuredKeys } from "./line_styles.js";
 import { scaleOf } from "./scales.js";
 
@@ -15,8 +16,9 @@ const ABREAST = 48; // pixels that all crosses of a load may take
 
 /** lines: [{key, title, mark, points: [{x, y, low, high, unstable, cell}], knee (a point or null), last (the last one that is served, or null)}];
  *  xTitle, xTick(value), yTick(value), say(point), lowest (the lowest load tried): texts; pick(cell);
- *  loaded: whether cells can be unstable, and y begins at zero; names(room): xTick for choices, each at most `room` pixels wide. */
-export function Chart({ lines, log, title, xTitle, xTick, yTick, say, lowest, pick, chosen, loaded = true, names = null }) {
+ *  loaded: whether cells can be unstable, and y begins at zero; names(room): xTick for choices, each at most `room` pixels wide;
+ *  explanation: what the marks mean. A saved image repeats it, below `caption` and with the conditions of `report`. */
+export function Chart({ lines, log, title, xTitle, xTick, yTick, say, lowest, pick, chosen, report, caption, explanation, loaded = true, names = null }) {
   const [box, width] = useWidth(260, 640);
   const [at, setAt] = useState(null);
   const [picked, setPicked] = useState(new Map()); // key -> whether the reader wants the line
@@ -31,6 +33,10 @@ export function Chart({ lines, log, title, xTitle, xTick, yTick, say, lowest, pi
   const turn = (key) => setPicked(new Map([...picked, [key, hidden.has(key)]]));
   const place = at === null ? null : Math.min(at, scale.stops.length - 1);
   const spoken = place === null ? t("Hover over the chart or use the arrow keys to read values.") : spokenAt(shown, scale.stops[place], xTick, say);
+  const drawPicture = async () => {
+    const { linePicture } = await import("./chart_pictures.js");
+    return linePicture(caption, box.current.parentElement, explanation, report);
+  };
   return html`<div class=${`experiment-chart ${crowded ? "crowded" : ""}`}>
     <div class="experiment-plot" ref=${box} role="slider" tabindex="0" aria-label=${title} aria-valuemin="0" aria-valuemax=${scale.stops.length - 1} aria-valuenow=${place ?? 0} aria-valuetext=${spoken}
         onKeyDown=${(event) => step(event, place, scale.stops.length, setAt)}>
@@ -45,7 +51,9 @@ export function Chart({ lines, log, title, xTitle, xTick, yTick, say, lowest, pi
       ${crowded && html`<p class="field-help">${t("{shown} of {count} lines are highlighted; at first these are the two extremes and some between them. Point at a name to see its line, and click it to keep it.", { shown: lines.length - hidden.size, count: lines.length })}</p>`}
     </div>
     <${Legend} ...${{ lines, hidden, turn, say, xTick, lowest, setLit }} x=${place === null ? null : scale.stops[place]} />
-  </div>`;
+  </div>
+  <p class="field-help">${explanation} ${t("Click a point to see the details of its configuration.")}</p>
+  <${SaveChart} title=${title} draw=${drawPicture} />`;
 }
 
 function Axes({ scale, width, height, xTitle, xTick, yTick, loaded }) {

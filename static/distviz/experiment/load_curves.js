@@ -6,7 +6,7 @@ import { number, percent, quantity, span, three, unitName } from "../lib/format.
 import { Chart } from "./line_chart.js";
 import { interval } from "./measures.js";
 import { linesOf } from "./model.js";
-import { MeasurePick, PlacePick } from "./selectors.js";
+import { MeasurePick, PlacePick, withPlace } from "./selectors.js";
 
 export function Lines({ experiment, model, measure, setMeasure, chosen, choose, place, setPlace }) {
   const [logs, setLogs] = useState({});
@@ -24,8 +24,9 @@ export function Lines({ experiment, model, measure, setMeasure, chosen, choose, 
       </div>
     </div>
     <${Chart} lines=${lines} log=${log} title=${title} xTitle=${`${axis.title}${axis.unit ? ` (${unitName(axis.unit)})` : ""}`} chosen=${chosen} pick=${choose}
-      xTick=${(value) => quantity(number(value, 6), axis.unit)} yTick=${(value) => tick(measure, value)} say=${(point) => said(measure, point)} lowest=${quantity(number(Math.min(...axis.values.map(({ value }) => value)), 6), axis.unit)} />
-    <p class="field-help">${t("Bands and error bars show 95 % confidence intervals across seeds. A ring marks the knee, where the ratio of throughput to latency peaks. A vertical bar next to a point marks the highest load that is stable and within the error limit, or meets the SLO. A struck-through point is over the error limit. A cross above the plot marks an unstable configuration, which has no value to plot. Click a point to see the details of its configuration.")}</p>
+      xTick=${(value) => quantity(number(value, 6), axis.unit)} yTick=${(value) => tick(measure, value)} say=${(point) => said(measure, point)} lowest=${quantity(number(Math.min(...axis.values.map(({ value }) => value)), 6), axis.unit)}
+      report=${experiment.report} caption=${withPlace(title, model, place, model.rest)}
+      explanation=${t("Bands and error bars show 95 % confidence intervals across seeds. A ring marks the knee, where the ratio of throughput to latency peaks. A vertical bar next to a point marks the highest load that is stable and within the error limit, or meets the SLO. A struck-through point is over the error limit. A cross above the plot marks an unstable configuration, which has no value to plot.")} />
   </section>`;
 }
 

@@ -6,11 +6,11 @@ import { number, percent, quantity, short } from "../lib/format.js";
 import { Chart } from "./line_chart.js";
 import { cellInterval } from "./measures.js";
 import { isScale, linesOf } from "./model.js";
-import { MeasurePick, PlacePick } from "./selectors.js";
+import { MeasurePick, PlacePick, withPlace } from "./selectors.js";
 
 const CHARACTER_WIDTH = 6.5; // pixels; a Chinese character is twice as wide
 
-export function MetricLines({ model, measure, setMeasure, chosen, choose, place, setPlace }) {
+export function MetricLines({ experiment, model, measure, setMeasure, chosen, choose, place, setPlace }) {
   const axis = model.axes[model.load];
   const scaled = isScale(axis);
   const [[times, unit]] = measure.units;
@@ -26,8 +26,9 @@ export function MetricLines({ model, measure, setMeasure, chosen, choose, place,
       </div>
     </div>
     <${Chart} lines=${linesOf(model, place, measure, null)} log=${false} loaded=${false} title=${title} xTitle=${withUnit(axis.title, axis.unit)} chosen=${chosen} pick=${choose}
-      xTick=${xTick} yTick=${yTick} names=${scaled ? null : (room) => (x) => clipped(xTick(x), room)} say=${({ cell }) => cellInterval(measure, model.byNumber.get(cell))} />
-    <p class="field-help">${t("Bands and error bars show 95 % confidence intervals across seeds. A struck-through point marks a configuration that violated an invariant with at least one seed. Click a point to see the details of its configuration.")}</p>
+      xTick=${xTick} yTick=${yTick} names=${scaled ? null : (room) => (x) => clipped(xTick(x), room)} say=${({ cell }) => cellInterval(measure, model.byNumber.get(cell))}
+      report=${experiment.report} caption=${withPlace(title, model, place, model.rest)}
+      explanation=${t("Bands and error bars show 95 % confidence intervals across seeds. A struck-through point marks a configuration that violated an invariant with at least one seed.")} />
   </section>`;
 }
 

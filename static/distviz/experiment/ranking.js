@@ -3,8 +3,9 @@
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { number } from "../lib/format.js";
+import { SaveChart } from "../results/save_chart.js";
 import { cellInterval } from "./measures.js";
-import { MeasurePick, PlacePick } from "./selectors.js";
+import { MeasurePick, PlacePick, withPlace } from "./selectors.js";
 
 const FIRST_ROWS = 10;
 const TONES = { best: "ok", leads: "ok", trade_off: "unknown", same: "plain", noisy: "plain", worse: "stopped", baseline: "stopped" };
@@ -21,11 +22,17 @@ export function Ranking({ experiment, model, place, setPlace, chosen, choose }) 
   const baselines = all.filter(({ rank }) => rank?.value === "baseline");
   const rows = all.filter((row) => !baselines.includes(row));
   const shown = isOpen ? rows : rows.slice(0, FIRST_ROWS);
-  const x = scaleOf([...shown, ...baselines]);
+  const share = scaleOf([...shown, ...baselines]);
+  const x = (value) => `${(100 * share(value)).toFixed(2)}%`;
   const bounds = baselines.filter(({ estimate }) => estimate).map(({ estimate }) => x(estimate.mean));
   const draw = (row) => html`<${Bar} key=${row.cell.number} ...${{ row, measure, x, bounds, chosen, choose }} />`;
   const title = measure.better === 0 ? measure.title() : measure.better > 0
     ? t("{measure}, higher is better", { measure: measure.title() }) : t("{measure}, lower is better", { measure: measure.title() });
+  const drawPicture = async () => {
+    const { rankingPicture } = await import("./chart_pictures.js");
+    const labelled = [...shown, ...baselines].map((row) => ({ ...row, value: valueOf(row, measure), notes: notesOf(row) }));
+    return rankingPicture(withPlace(title, model, place, model.unranked), labelled, share, experiment.report);
+  };
   return html`<section class="panel experiment-ranking" aria-labelledby="ranking-title">
     <div class="experiment-caption"><h2 id="ranking-title">${t("Ranking")} <small>${title}</small></h2>
       <div class="row"><${PlacePick} model=${model} place=${place} setPlace=${setPlace} which=${model.unranked} />
@@ -34,6 +41,7 @@ export function Ranking({ experiment, model, place, setPlace, chosen, choose }) 
     <ol class="experiment-bars">${shown.map(draw)}${baselines.map(draw)}</ol>
     ${rows.length > FIRST_ROWS && html`<p><button type="button" class="link-button small" aria-expanded=${isOpen} onClick=${() => setOpen(!isOpen)}>
       ${isOpen ? t("Show the first {count}", { count: number(FIRST_ROWS) }) : t("Show all {count}", { count: number(all.length) })}</button></p>`}
+    <${SaveChart} title=${title} draw=${drawPicture} />
   </section>`;
 }
 
@@ -43,10 +51,18 @@ function MoreSeeds({ id, seeds, isNeeded }) {
     ${t("Run with {count} seeds…", { count: number(seeds) })}</a>`;
 }
 
-/** From a value to its position in a track, which starts at 0. */
+/** From a value to its position in a track, from 0 to 1. */
 function scaleOf(rows) {
   const most = Math.max(0, ...rows.map(({ estimate }) => (estimate ? estimate.mean + (estimate.half ?? 0) : 0)));
-  return (value) => `${most > 0 ? ((100 * Math.max(0, value)) / most).toFixed(2) : 0}%`;
+  return (value) => (most > 0 ? Math.max(0, value) / most : 0);
+}
+
+function valueOf({ cell, estimate }, measure) {
+  return estimate || cell.stable !== false ? cellInterval(measure, cell) : "";
+}
+
+function notesOf({ cell, rank }) {
+  return [rank?.text, cell.stable === false && t("unstable")];
 }
 
 function Bar({ row: { cell, title, estimate, rank }, measure, x, bounds, chosen, choose }) {
@@ -60,7 +76,7 @@ function Bar({ row: { cell, title, estimate, rank }, measure, x, bounds, chosen,
       ${low !== null && html`<span class="experiment-whisker" style=${{ left: x(low), width: x(estimate.mean + estimate.half - low) }}></span>`}
       ${bounds.map((left, index) => html`<span class="experiment-bound" key=${index} style=${{ left }}></span>`)}
     </span>
-    <span class="number">${estimate || !isUnstable ? cellInterval(measure, cell) : ""}</span>
+    <span class="number">${valueOf({ cell, estimate }, measure)}</span>
     <span class="experiment-rank"><${RankTag} rank=${rank} /> ${isUnstable && html`<span class="tag failed">${t("unstable")}</span>`}</span>
   </li>`;
 }

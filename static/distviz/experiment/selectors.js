@@ -10,6 +10,13 @@ export function MeasurePick({ model, measure, setMeasure, label = t("Metric") })
     </select></label>`;
 }
 
+/** `title` with what PlacePick shows beside it, for an image that has no selects. */
+export function withPlace(title, model, place, which) {
+  const varied = which.filter((axis) => model.axes[axis].values.length > 1);
+  const values = varied.map((axis) => `${model.axes[axis].title} ${model.title(axis, place[axis])}`);
+  return [title, ...values].join(" · ");
+}
+
 /** A select for each axis of `which` with more than one value. */
 export function PlacePick({ model, place, setPlace, which }) {
   const put = (axis, index) => setPlace(place.map((one, other) => (other === axis ? index : one)));

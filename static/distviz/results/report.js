@@ -3,7 +3,7 @@
 import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
-import { FindingChart, timeText } from "./finding_chart.js";
+import { FindingChart, isLoneFigure, timeText } from "./finding_chart.js";
 import { lanesOfReport } from "./report_lanes.js";
 import { ReportTable } from "./report_table.js";
 import { SaveChart } from "./save_chart.js";
@@ -67,6 +67,10 @@ export function Findings({ report, lanes = lanesOfReport(report), show, linkOf }
 function FindingCard({ finding, lanes, report, show, linkOf }) {
   const { severity, title, detail, steps, chart, at_ns } = finding;
   const link = show && at_ns !== null ? { title: t("Show me at {time}", { time: timeText(at_ns) }), run: () => show(finding) } : linkOf?.(finding);
+  const drawPicture = async () => {
+    const { findingPicture } = await import("./report_picture.js");
+    return findingPicture(finding, report, lanes);
+  };
   return html`<article class=${`report-card report-finding is-${severity} ${chart ? "has-chart" : "no-chart"}`}><div>
     <div class="report-finding-text">
       <${Sign} severity=${severity} />
@@ -76,7 +80,7 @@ function FindingCard({ finding, lanes, report, show, linkOf }) {
     </div>
     ${chart && html`<${FindingChart} chart=${chart} finding=${finding} lanes=${lanes} marks=${report.marks} />`}
     ${link && html`<button type="button" class="report-link" onClick=${() => link.run()}>${link.title}</button>`}
-    ${chart && html`<${SaveChart} finding=${finding} report=${report} lanes=${lanes} />`}
+    ${chart && !isLoneFigure(chart) && html`<${SaveChart} title=${finding.title} draw=${drawPicture} />`}
   </div></article>`;
 }
 

@@ -46,7 +46,8 @@ export function showsResults(desk) {
 export async function saveResults(desk, extension) {
   const { report } = desk.report();
   if (!report) return t("Results appear when the run has finished.");
-  const [{ reportPicture, savePicture }, { lanesOfReport }] = await Promise.all([import("../results/report_picture.js"), import("../results/report_lanes.js")]);
+  const modules = [import("../results/report_picture.js"), import("../results/picture.js"), import("../results/report_lanes.js")];
+  const [{ reportPicture }, { savePicture }, { lanesOfReport }] = await Promise.all(modules);
   const lanes = desk.lanes.peek();
   const title = desk.comparison.peek()?.title || lanes[0].run.title;
   await savePicture(reportPicture(report, lanesOfReport(report, lanes.map(({ colour }) => colour))), `${title} ${t("Results")}`, extension);
