@@ -206,7 +206,8 @@ def test_a_changed_document_is_sent_whole_though_its_scenario_is_known(shown):
 def test_the_sentence_stands_on_top_and_the_chart_is_read_with_the_keys(shown):
     page, _asked = result(shown, grid := made.grid())
     expect(page.locator(".report-verdict h2")).to_have_text(grid["report"]["headline"])
-    expect(page.locator(".report-finding h3")).to_have_text([finding["title"] for finding in grid["report"]["findings"]])
+    others = [finding["title"] for finding in grid["report"]["findings"] if finding["kind"] != "ranking"]  # that one is the headline
+    expect(page.locator(".report-finding h3")).to_have_text(others)
     chart = page.get_by_role("slider", name="p99 latency vs Rate")
     chart.press("ArrowRight")
     expect(chart).to_have_attribute("aria-valuetext", re.compile("^400/s; Power of two 52.8 ± 2.1 ms; Random 73 ± 3 ms|^400/s; Power of two 52.8"))
