@@ -1,0 +1,52 @@
+"""What a user can choose in a stress test. Everything is optional."""
+
+from collections.abc import Mapping
+from typing import Annotated
+
+from pydantic import Field, field_validator
+
+from simulator.judges.objective import Objective
+from simulator.scenarios.checked import checked, loaded
+from simulator.scenarios.content import Part, ScheduledAction
+from simulator.scenarios.document import MAX_ACTIONS, MAX_SEED
+from simulator.scenarios.proxy_origin import ProductKey
+
+MAX_TESTS, MAX_SEEDS = 20, 100
+
+
+class ChosenTest(Part):
+    """A test of the suite with other parameters, or a custom one with `actions`, whose times count from the start of the run."""
+
+    key: str = Field(pattern=r"^[a-z0-9_-]+$", max_length=40)
+    params: dict[str, Annotated[float, Field(allow_inf_nan=False)]] = Field(default_factory=dict, max_length=10)
+    title: str = Field("", max_length=40)
+    actions: list[ScheduledAction] = Field(default_factory=list, max_length=MAX_ACTIONS)
+
+
+class StressRequest(Part):
+    """tests: the columns; a key alone stands for a test with its defaults. strategies: names of rows to show besides the usual ones.
+
+    all_strategies: also compute the folded rows. proxy: recommend only what this product offers; by default that of the scenario.
+    objective: instead of the scenario's SLO. load: a factor for the scenario's load. fault_s: how long a fault lasts.
+    """
+
+    tests: list[ChosenTest] | None = Field(None, min_length=1, max_length=MAX_TESTS)
+    strategies: list[Annotated[str, Field(max_length=100)]] = Field(default_factory=list, max_length=100)
+    all_strategies: bool = False
+    proxy: ProductKey | None = None
+    objective: Objective | None = None
+    load: float = Field(1.0, ge=0.001, le=1000)
+    fault_s: Annotated[float, Field(ge=0.1, le=86_400)] | None = None
+    seeds: Annotated[int, Field(ge=2, le=MAX_SEEDS)] | None = None
+    first_seed: int = Field(1, ge=0, le=MAX_SEED - MAX_SEEDS - 1)
+
+    @field_validator("tests", mode="before")
+    @classmethod
+    def _expand_keys(cls, tests: object) -> object:
+        return [{"key": test} if isinstance(test, str) else test for test in tests] if isinstance(tests, list) else tests
+
+
+def read_request(raw: Mapping[str, object]) -> StressRequest:
+    """Raises Mistake, which names the first field that is wrong."""
+    request: StressRequest = checked(StressRequest, loaded(dict(raw)))
+    return request

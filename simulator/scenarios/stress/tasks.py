@@ -1,0 +1,66 @@
+"""A stress test is computed in stages of independent tasks: the setup, the cells, and whatever their results call for."""
+
+from collections.abc import Callable, Mapping
+from typing import Literal, NamedTuple, TypedDict
+
+from pydantic import JsonValue
+
+
+class Plan(TypedDict):
+    """What is decided before anything runs. It is stored as JSON, without texts. With the scenario, it fixes every number.
+
+    request: the StressRequest, as given. runs, requests: how many to expect in all. details: the subject's own.
+    """
+
+    subject: Literal["strategies", "components"]
+    request: dict[str, JsonValue]
+    runs: int
+    requests: float
+    details: dict[str, JsonValue]
+
+
+class Task(NamedTuple):
+    """The indices of a cell. Negative rows are other tasks. variant: of a diagram's guesses."""
+
+    row: int
+    test: int = 0
+    variant: int = 0
+
+
+SETUP = Task(-1)
+"""The only task of the first stage. All others get its result."""
+
+Results = Mapping[Task, JsonValue]
+"""Those of the finished tasks: plain JSON, without texts."""
+
+Beat = Callable[[], None]
+"""Is called often, and may raise to stop the work."""
+
+
+class Performed(NamedTuple):
+    """The result of a task, and what it cost."""
+
+    result: JsonValue
+    events: int
+    requests: int
+
+
+class Limits(NamedTuple):
+    """What the machine or the user's budget allows. A plan uses fewer seeds or shorter runs to stay within it, unless they were chosen.
+
+    cell_requests: in all runs of one cell. The default keeps the usual table within a minute on two cores.
+    """
+
+    seeds: int = 10
+    cell_requests: float = 1_200_000
+
+
+class Watched(NamedTuple):
+    """One of a cell's own runs. document: a scenario, with the seed. at_ns: the moment to open.
+
+    lanes: {"title", "config"} of a comparison, where `config` overrides the document's. Without lanes it is a single run.
+    """
+
+    document: dict[str, JsonValue]
+    lanes: list[dict[str, JsonValue]]
+    at_ns: int
