@@ -1,0 +1,63 @@
+"""The three measures of a stress test, its SLO, and how a cell is judged by them."""
+
+from collections.abc import Sequence
+from typing import cast
+
+from pydantic import JsonValue
+
+from simulator.engine.client_measure import FAILED_OR_LATE as FIRST_MEASURE
+from simulator.engine.words import N_
+from simulator.judges.objective import Objective
+from simulator.judges.ordering import Scores, Verdict, relate
+from simulator.judges.paired import difference
+from simulator.reports.stress.model import Measure, Slo, State
+from simulator.reports.units import duration, percent
+from simulator.scenarios.mistake import Phrase
+
+FAILED_OR_LATE, P99, RECOVERY = "failed_or_late", "p99", "recovery"
+MEASURES = (
+    Measure(FAILED_OR_LATE, Phrase(N_("Failed or late")), Phrase(N_("Requests that failed or were late")), "share"),
+    Measure(P99, Phrase(N_("p99")), Phrase(N_("p99 latency of the successful requests")), "ms"),
+    Measure(RECOVERY, Phrase(N_("Time to recover")), Phrase(N_("Time from the end of the fault until service is normal")), "s"),
+)
+NEAR_SHARE = 0.05
+"""A cell that misses the SLO is only shown as near if no more requests than this failed or were late."""
+LEGEND = {
+    "pass": Phrase(N_("meets the SLO")),
+    "near": Phrase(N_("misses it, up to {share}"), share=percent(NEAR_SHARE, 0)),
+    "fail": Phrase(N_("more")),
+}
+
+
+def choose_state(is_met: bool, share: float) -> State:
+    """share: of the requests that failed or were late."""
+    return "pass" if is_met else "near" if share <= NEAR_SHARE else "fail"
+
+
+def format_share(share: float, limit: float | None = None) -> str:
+    """With two or three digits, or as many as it takes to tell it from `limit`."""
+    decimals = 0 if round(share, 3) >= 0.1 else 1
+    while limit is not None and share != limit and decimals < 4 and percent(share, decimals) == percent(limit, decimals):
+        decimals += 1
+    return percent(share, decimals)
+
+
+def relate_shares(first: Sequence[float], second: Sequence[float]) -> Verdict:
+    """How one cell relates to another by the rule of all reports, from the failed or late shares of the same seeds."""
+    noise = difference(first, second).half
+    means = [sum(shares) / len(shares) for shares in (first, second)]
+    scores = Scores(means, lambda _first, _second: noise, smallest=FIRST_MEASURE.smallest, is_share=True)
+    return relate([scores], 0, 1).verdict
+
+
+def describe_slo(objective: Objective, is_default: bool) -> Slo:
+    """The error rate is named only where it is the stricter limit."""
+    values = {"share": f"{100 * objective.percentile:.6g}", "most": f"{100 * objective.failure_share:.6g}"}
+    if objective.below_ms is None:
+        template = N_("SLO: at most {most} % errors")
+    elif round(objective.failure_share + objective.percentile, 9) >= 1:
+        template = N_("SLO: {share} % succeed within {time}")
+    else:
+        template = N_("SLO: {share} % succeed within {time}, at most {most} % errors")
+    text = Phrase(template, time=duration(objective.below_ms), **values)
+    return Slo(text, cast(dict[str, JsonValue], objective.model_dump()), is_default)
