@@ -20,7 +20,7 @@ def prepare_plan(document: ScenarioDocument, plan: Plan, inputs_for: Callable[[S
     """Add the PREPARED fields that apply. `late_ms` is the limit of the SLO, or else the highest default of a grid's cells."""
     cells = list(documents(document, dict(plan)))
     if replay := next((cell for cell in cells if cell.recordings()), None):
-        plan["log"] = _examine_log(replay, cast(Mapping[str, Recording], inputs_for(replay)))
+        plan["log"] = examine_log(replay, cast(Mapping[str, Recording], inputs_for(replay)))
     if not plan["sizing"] and document.facts.service_time_ms is not None:
         plan["late_ms"] = max(late_limit_ms(cell, inputs_for(cell)) or 0 for cell in cells)
 
@@ -30,7 +30,7 @@ def requested_fields(plan: Plan) -> dict[str, object]:
     return {name: value for name, value in plan.items() if name not in PREPARED}
 
 
-def _examine_log(document: ScenarioDocument, recordings: Mapping[str, Recording]) -> LogFacts:
+def examine_log(document: ScenarioDocument, recordings: Mapping[str, Recording]) -> LogFacts:
     """Of several logs, the failures are those of the one with the most."""
     replayed = [recordings[key] for key in document.recordings()]
     failed, rows = max((0 if log.failures is None else int(np.count_nonzero(log.failures)), log.rows) for log in replayed)

@@ -70,6 +70,11 @@ def work(run) -> float:
     return run.config.arrivals.rate_per_s * run.config.fan_out * run.mean_demand_ns * _scale(run.config) / 1e9
 
 
+def mean_work_ns(run) -> float:
+    """The mean work of one request with all its parts, at a server of speed 1."""
+    return run.config.fan_out * run.mean_demand_ns * _scale(run.config)
+
+
 def _recorded(run) -> RecordedLoad:
     """The load of the recorded requests that come while the Run lasts; none where they are too few to be called one."""
     nodes, (times, demands) = run.state.nodes, run.state.recorded[:2]

@@ -1,0 +1,165 @@
+"""Explains a cell of a load balancer's stress test from what its runs measured."""
+
+from typing import NamedTuple
+
+from simulator.engine.words import N_
+from simulator.parts.outcomes import DECLARED
+from simulator.reports.sentences import joined
+from simulator.reports.stress.measures import format_share
+from simulator.reports.stress.strategies.grid import Grid, Judged
+from simulator.reports.stress.strategies.names import format_load
+from simulator.reports.stress.strategies.traffic import Traffic, measure_traffic
+from simulator.reports.units import duration, number
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.stress.strategies.faults import DEPLOY, SERVER_FAULTS, SPIKE
+from simulator.scenarios.stress.suite import NO_FAULT, PlannedTest
+
+ATTRACTS, KEEPS = 1.25, 0.75
+"""From these multiples of its usual share, a faulty server attracts traffic or keeps it."""
+VICTIMS = {
+    "crash": (N_("the crashed server"), N_("the group of crashed servers")),
+    "unreachable": (N_("the unreachable server"), N_("the group of unreachable servers")),
+    "hang": (N_("the hung server"), N_("the group of hung servers")),
+    "slow": (N_("the slow server"), N_("the group of slow servers")),
+    "errors": (N_("the failing server"), N_("the group of failing servers")),
+}
+FAILING_FAST = ("crash", "errors")
+
+
+class Cause(NamedTuple):
+    """title: a clause. detail: sentences. series: the one of observation.SERIES that shows it."""
+
+    title: str
+    detail: str
+    series: str
+
+
+def explain_cell(grid: Grid, row: int, test: int) -> Cause:
+    """The mechanism first, then what happened to the requests."""
+    cell, planned, calm = grid.cells[row, test], grid.details["tests"][test], grid.find_calm(row)
+    if not cell.counted:
+        return Cause(
+            Phrase(N_("no request finished")), Phrase(N_("The SLO cannot be evaluated. Raise the load or the fault's duration.")), "queued"
+        )
+    if planned["key"] != NO_FAULT and calm and not (calm.passes or cell.passes) and calm.share > cell.share / 2:
+        detail = Phrase(N_("Without any fault, {share} of the requests already fail or are late."), share=format_share(calm.share))
+        cause = Cause(Phrase(N_("it misses the SLO even without this fault")), detail, _choose_series(cell))
+    elif planned["key"] in SERVER_FAULTS:
+        cause = _explain_server_fault(grid, cell, planned)
+    else:
+        cause = _explain_load(grid, cell, planned)
+    return cause._replace(detail=joined(cause.detail, _count_harm(cell), _name_other_limit(cell)))
+
+
+def _explain_server_fault(grid: Grid, cell: Judged, test: PlannedTest) -> Cause:
+    traffic, held = measure_traffic(cell.result), cell.result["held"]
+    values = {
+        "victim": Phrase(VICTIMS[test["key"]][test["params"]["servers"] > 1]),
+        "share": format_share(traffic.during),
+        "usual": format_share(traffic.before),
+    }
+    if not traffic.before and not traffic.during:
+        return Cause(Phrase(N_("{victim} gets no traffic anyway"), **values), "", "watched")
+    if not cell.passes and _is_mostly_late(cell) and 2 * held["watched"] < held["total"]:
+        detail = Phrase(N_("Most late requests were not sent to {victim}, which got {share} of the traffic instead of {usual}."), **values)
+        return Cause(Phrase(N_("requests queue at the other servers")), detail, "queued")
+    if traffic.during >= KEEPS * traffic.before:
+        is_drawn = traffic.during >= ATTRACTS * traffic.before
+        title = N_("{victim} attracts {share} of the traffic") if is_drawn else N_("{victim} still gets {share} of the traffic")
+        looks_idle = is_drawn and test["key"] in FAILING_FAST
+        usual = N_("It fails at once, so it looks idle. Its usual share is {usual}.") if looks_idle else N_("Its usual share is {usual}.")
+        return Cause(Phrase(title, **values), joined(Phrase(usual, **values), _name_setting(grid, cell, test)), "watched")
+    return _explain_avoidance(cell, traffic, values)
+
+
+def _explain_avoidance(cell: Judged, traffic: Traffic, values: dict[str, str]) -> Cause:
+    if traffic.drop_s is None:
+        title = Phrase(N_("{victim} gets less traffic"), **values)
+    else:
+        title = Phrase(N_("traffic moves away from {victim} within {time}"), time=duration(1000 * traffic.drop_s), **values)
+    share = Phrase(N_("It gets {share} of the traffic during the fault, instead of {usual}."), **values)
+    return Cause(title, joined(share, "" if cell.passes else Phrase(N_("That is not enough to meet the SLO."))), "watched")
+
+
+def _name_setting(grid: Grid, cell: Judged, test: PlannedTest) -> str:
+    """What the setup does, or lacks, about a faulty server that stays in rotation."""
+    config, retries = grid.config, grid.config.retries
+    if test["key"] in FAILING_FAST and retries.retries and cell.passes:
+        return Phrase(N_("Retries hide the failures."))
+    if test["key"] == "errors":
+        status = int(test["params"]["status"])
+        is_ejected = config.outliers.on and status in config.outliers.statuses
+        is_noticed = status in retries.statuses or is_ejected or (config.health.on and config.health.sees_errors)
+        return (
+            ""
+            if is_noticed
+            else Phrase(N_("No retry, health check or ejection in this setup reacts to HTTP {status}."), status=str(status))
+        )
+    if test["key"] not in ("hang", "unreachable"):
+        return ""
+    connect_ms = retries.connect_timeout_ms if test["key"] == "unreachable" else None
+    timeouts_ms = [ms for ms in (connect_ms, retries.try_timeout_ms, config.timeout_ms) if ms]
+    if not timeouts_ms:
+        return Phrase(N_("No timeout ends a request that waits for it."))
+    return Phrase(N_("A request waits {time} for it before the first timeout."), time=duration(min(timeouts_ms)))
+
+
+def _explain_load(grid: Grid, cell: Judged, test: PlannedTest) -> Cause:
+    """Without a single faulty server, the place of the late requests is the cause."""
+    load = grid.setup["load"] * (test["params"]["factor"] if test["key"] == SPIKE else 1)
+    peak = max(cell.result["series"]["queued"])
+    queue = Phrase(N_("The queues reach {count} requests in total."), count=number(round(peak))) if peak >= 2 else ""
+    spike = Phrase(N_("The spike raises the load to {load} of the capacity."), load=format_load(load)) if test["key"] == SPIKE else ""
+    if cell.passes:
+        titles = {
+            NO_FAULT: N_("the servers keep up"),
+            SPIKE: N_("the servers absorb the spike"),
+            DEPLOY: N_("the deploy stays within the SLO"),
+        }
+        return Cause(Phrase(titles.get(test["key"], N_("it stays within the SLO"))), joined(spike, queue), _choose_series(cell))
+    if not _is_mostly_late(cell):
+        title = N_("requests fail as servers restart") if test["key"] == DEPLOY else N_("requests fail")
+        return Cause(Phrase(title), spike, "failed")
+    return Cause(_locate_lateness(grid, cell, load), joined(spike, queue), "queued")
+
+
+def _locate_lateness(grid: Grid, cell: Judged, load: float) -> Phrase:
+    held, servers = cell.result["held"], sum(group.count for group in grid.config.servers)
+    if load >= 1:
+        return Phrase(N_("the load exceeds the capacity"))
+    if 2 * held["in_service"] > held["total"]:
+        return Phrase(N_("most late requests are late in service, not in a queue"))
+    if servers > 2 and 2 * held["worst"] > held["total"]:
+        return Phrase(N_("most late requests wait for {server}"), server=f"server-{held['worst_server']}")
+    return Phrase(
+        N_("requests queue at busy servers") if max(cell.result["series"]["queued"]) >= 1 else N_("requests are late without queueing")
+    )
+
+
+def _is_mostly_late(cell: Judged) -> bool:
+    """A request that timed out was late before it failed."""
+    return 2 * (cell.result["failed"] - cell.result["failures"].get("timeout", 0)) <= sum(cell.result["harmed"])
+
+
+def _choose_series(cell: Judged) -> str:
+    return "queued" if _is_mostly_late(cell) else "failed"
+
+
+def _count_harm(cell: Judged) -> Phrase:
+    failures, late = cell.result["failures"], format_share((sum(cell.result["harmed"]) - cell.result["failed"]) / cell.counted)
+    if not failures:
+        return (
+            Phrase(N_("No request failed, and {late} were late."), late=late)
+            if cell.share
+            else Phrase(N_("No request failed or was late."))
+        )
+    name = max(sorted(failures), key=failures.__getitem__)
+    label = next((outcome.title for outcome in DECLARED if outcome.key == name), name)
+    template = N_("{failed} of the requests failed (most often: {outcome}), and {late} were late.")
+    return Phrase(template, failed=format_share(cell.failed_share), outcome=Phrase(label), late=late)
+
+
+def _name_other_limit(cell: Judged) -> str:
+    """The number in the cell does not show the SLO's error rate, or a growing queue."""
+    is_hidden = not cell.passes and (cell.share <= cell.allowance or cell.objective.below_ms is None)
+    return Phrase(cell.slo.template, **cell.slo.params) if is_hidden else ""

@@ -1,0 +1,76 @@
+"""What the verdict of a load balancer's stress test rests on: how it was measured, what was assumed, and what was cut short."""
+
+from collections.abc import Iterator
+
+from simulator.engine.words import N_
+from simulator.reports.assumptions import conditions
+from simulator.reports.result import Result
+from simulator.reports.sentences import counted, joined
+from simulator.reports.stress.strategies.grid import Grid
+from simulator.reports.stress.strategies.names import SERVERS
+from simulator.reports.stress.strategies.traffic import name_victims
+from simulator.reports.units import duration, number
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.stress.strategies.faults import DEPLOY, SPIKE, list_deployed
+from simulator.scenarios.stress.strategies.timing import STEPS, STEPS_DURING, find_reaction_s
+from simulator.scenarios.stress.suite import OWN
+from simulator.scenarios.stress.tasks import SETUP
+
+
+def write_basis(grid: Grid) -> str:
+    """The line below the table."""
+    details, servers = grid.details, counted(sum(group.count for group in grid.config.servers), SERVERS)
+    runs = Phrase(
+        N_("Each cell pools {count} runs of {time}, in which the fault lasts {fault}; all rows get the same requests."),
+        count=number(details["seeds"]),
+        time=duration(1000 * details["fault_s"] * STEPS / STEPS_DURING),
+        fault=duration(1000 * details["fault_s"]),
+    )
+    if SETUP not in grid.results:
+        return runs
+    template = N_("{servers}, {rate} requests/s from the log.") if grid.setup["log"] else N_("{servers}, {rate} requests/s.")
+    return joined(Phrase(template, servers=servers, rate=number(float(f"{grid.rate_per_s:.3g}"))), runs)
+
+
+def list_general(grid: Grid) -> list[str]:
+    """The conditions that a headline has to mark, such as example traffic."""
+    return conditions(Result(grid.document, {}))
+
+
+def list_assumptions(grid: Grid) -> Iterator[str]:
+    """Noun phrases."""
+    details, config = grid.details, grid.config
+    if details["has_default_slo"]:
+        yield Phrase(N_("a default SLO, because the scenario has none"))
+    if details["load"] != 1:
+        yield Phrase(N_("{factor}× the load"), factor=number(details["load"]))
+    if victims := max((name_victims(grid, test) for test in grid.tests), key=len):
+        yield Phrase(N_("faults on {victims}, whose loss hurts your setup most"), victims=victims)
+    if grid.setup["log"]:
+        yield Phrase(N_("traffic resampled from the busiest hour of the log"))
+    has_clients = config.sources.population or config.recorded_sources
+    if not has_clients and any(map(grid.keeps_affinity, grid.rows)):
+        yield Phrase(N_("a new client for each request, so hashing acts like a random choice"))
+    if config.retries.retries and config.retries.idempotent_only and not config.non_idempotent_share:
+        yield Phrase(N_("only idempotent requests, which may be retried"))
+
+
+def list_warnings(grid: Grid) -> Iterator[str]:
+    """What was left out or cut short."""
+    details, config, keys = grid.details, grid.config, [test["key"] for test in grid.details["tests"]]
+    fault = duration(1000 * details["fault_s"])
+    if details["is_shortened"]:
+        template = N_("To limit the number of requests, faults last {fault} instead of {wanted}.")
+        yield Phrase(template, fault=fault, wanted=duration(1000 * details["wanted_s"]))
+    if (reaction_s := find_reaction_s(config)) >= details["fault_s"]:
+        template = N_("A fault lasts {fault}, but the setup's slowest timeout or check needs {time}, so that was not exercised.")
+        yield Phrase(template, fault=fault, time=duration(1000 * reaction_s))
+    if config.arrivals.law == "closed" and SPIKE not in keys:
+        yield Phrase(N_("There is no load spike, because closed-loop clients have no rate to raise."))
+    deployed, enabled = sum(map(len, list_deployed(config))), sum(group.count for group in config.servers if not group.disabled)
+    if DEPLOY in keys and deployed < enabled:
+        yield Phrase(N_("The deploy restarts only the first {count} servers."), count=number(deployed))
+    if grid.document.actions and OWN not in keys:
+        yield Phrase(N_("The scenario's own actions are in none of the selected tests."))
+    if any(cell.result["has_skipped"] for cell in grid.cells.values()):
+        yield Phrase(N_("In some runs, an action was skipped because it did not apply at its time."))

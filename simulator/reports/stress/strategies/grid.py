@@ -1,0 +1,216 @@
+"""The results of a load balancer's stress test, judged: which cells pass, which row leads, and whether the load suits the test."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from typing import cast
+
+from simulator.judges.objective import Objective, RequestCounts, SloResult, judge
+from simulator.judges.ordering import Verdict
+from simulator.judges.statistics import mean_interval
+from simulator.parts.balancing.strategies import strategies
+from simulator.reports.stress.measures import relate_shares
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.experiments.cell import is_stable
+from simulator.scenarios.stress.strategies.cells import CellResult
+from simulator.scenarios.stress.strategies.pilots import BetterLoad, Setup, list_loads
+from simulator.scenarios.stress.strategies.plan import Details
+from simulator.scenarios.stress.strategies.rows import PRODUCT_NAMES
+from simulator.scenarios.stress.suite import NO_FAULT
+from simulator.scenarios.stress.tasks import SETUP, Results, Task
+from simulator.systems.load_balancer.comparison import BASELINE_FAMILY
+from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.suspects import AFFINITY_FAMILY
+
+OWN_ROW = 0
+LOWER_LOADS, HIGHER_LOADS = Task(-2), Task(-3)
+"""The tasks that search for a better load."""
+LIGHT_LOAD = 0.3
+"""Below this load, requests rarely queue under any strategy."""
+
+
+@dataclass(frozen=True)
+class Judged:
+    """A cell under an SLO. Its seeds are pooled, so each request counts once."""
+
+    result: CellResult
+    objective: Objective
+
+    @cached_property
+    def counted(self) -> int:
+        """The requests whose outcome is known."""
+        return sum(self.result["counted"])
+
+    @cached_property
+    def share(self) -> float:
+        """Of the requests that failed or were late."""
+        return sum(self.result["harmed"]) / max(1, self.counted)
+
+    @cached_property
+    def shares(self) -> list[float]:
+        """The same for each seed."""
+        return [harmed / max(1, counted) for harmed, counted in zip(self.result["harmed"], self.result["counted"], strict=True)]
+
+    @cached_property
+    def half(self) -> float:
+        """The half-width of the 95 % interval of `share`."""
+        return float(mean_interval(self.shares).half)
+
+    @property
+    def failed_share(self) -> float:
+        """The part of `share` that failed."""
+        return self.result["failed"] / max(1, self.counted)
+
+    @property
+    def is_stable(self) -> bool:
+        """By the rule of experiments."""
+        return is_stable(self.result["unstable"], len(self.shares))
+
+    @cached_property
+    def slo(self) -> SloResult:
+        """By the rule of a single run."""
+        timely = self.counted - sum(self.result["harmed"])
+        return judge(self.objective, self.is_stable, RequestCounts(self.counted, timely, self.result["unanswered"]))
+
+    @property
+    def passes(self) -> bool:
+        """Without requests there is no evidence."""
+        return self.slo.met and self.counted > 0
+
+    @property
+    def allowance(self) -> float:
+        """The share that the SLO allows to fail or be late."""
+        return round(1 - self.objective.percentile, 12) if self.objective.below_ms else self.objective.failure_share
+
+    @property
+    def is_borderline(self) -> bool:
+        """Whether other seeds might well put it on the other side of the SLO."""
+        return self.objective.below_ms is not None and abs(self.share - self.allowance) < self.half
+
+
+@dataclass(frozen=True)
+class Grid:
+    """Rows and tests are indices into the plan. Everything but `cells` needs the cells that it reads."""
+
+    document: ScenarioDocument
+    details: Details
+    results: Results
+
+    @property
+    def config(self) -> Config:
+        """The user's setup."""
+        return cast(Config, self.document.options)
+
+    @property
+    def setup(self) -> Setup:
+        """The result of the first task."""
+        return cast(Setup, self.results[SETUP])
+
+    @property
+    def better_load(self) -> BetterLoad | None:
+        """None if none was found or needed."""
+        return cast(BetterLoad | None, self.results.get(LOWER_LOADS) or self.results.get(HIGHER_LOADS))
+
+    @property
+    def product_name(self) -> str:
+        """That of the user's proxy; empty if it is not known."""
+        return PRODUCT_NAMES.get(self.details["product"], "")
+
+    @property
+    def rate_per_s(self) -> float:
+        """The given rate if it is constant, and otherwise that of the pilot run."""
+        given = getattr(self.config.arrivals, "rate_per_s", None)
+        return float(given * self.details["load"] if given else self.setup["rate_per_s"])
+
+    @cached_property
+    def objective(self) -> Objective:
+        """The SLO."""
+        return Objective.model_validate(self.details["objective"])
+
+    @property
+    def rows(self) -> range:
+        """All that are computed."""
+        return range(len(self.details["rows"]))
+
+    @property
+    def tests(self) -> range:
+        """All that are selected."""
+        return range(len(self.details["tests"]))
+
+    @cached_property
+    def cells(self) -> Mapping[tuple[int, int], Judged]:
+        """Those that are done, by row and test."""
+        done = {task: cast(CellResult, result) for task, result in self.results.items() if task.row >= 0}
+        return {(task.row, task.test): Judged(result, self.objective) for task, result in done.items()}
+
+    @property
+    def has_all_cells(self) -> bool:
+        """Whether the table is full."""
+        return len(self.cells) == len(self.rows) * len(self.tests)
+
+    def find_calm(self, row: int) -> Judged | None:
+        """The row's cell without a fault, if there is one."""
+        return next((self.cells.get((row, test)) for test in self.tests if self.details["tests"][test]["key"] == NO_FAULT), None)
+
+    def list_passed(self, row: int) -> list[int]:
+        """The tests that the row passes."""
+        return [test for test in self.tests if self.cells[row, test].passes]
+
+    def relate(self, row: int, test: int, other: int = OWN_ROW) -> Verdict:
+        """How a cell relates to that of the user's setup, or another row."""
+        return relate_shares(self.cells[row, test].shares, self.cells[other, test].shares)
+
+    def has_family(self, row: int, family: str) -> bool:
+        """False for a custom strategy that is no longer installed."""
+        strategy = strategies().get(str(self.details["rows"][row]["strategy"]["name"]))
+        return strategy is not None and strategy.family == family
+
+    def keeps_affinity(self, row: int) -> bool:
+        """Whether its strategy sends a client or a key to the same server."""
+        return self.has_family(row, AFFINITY_FAMILY)
+
+    def score(self, row: int) -> tuple[int, bool, float]:
+        """A key that sorts rows from best to worst. A near-duplicate has to pass more tests to come before a usual row."""
+        total = sum(self.cells[row, test].share for test in self.tests)
+        return -len(self.list_passed(row)), self.details["rows"][row]["is_folded"], total
+
+    @cached_property
+    def candidates(self) -> list[int]:
+        """The user's setup and the rows that can be recommended, best first."""
+        offered = [row for row in self.rows[1:] if self.details["rows"][row]["availability"] == "offered"]
+        return sorted([OWN_ROW, *(row for row in offered if not self.has_family(row, BASELINE_FAMILY))], key=self.score)
+
+    def beats_own(self, row: int) -> bool:
+        """Whether it passes more tests, and is clearly better in one that only it passes."""
+        passed, own = self.list_passed(row), self.list_passed(OWN_ROW)
+        return len(passed) > len(own) and any(self.relate(row, test) is Verdict.BETTER for test in passed if test not in own)
+
+    @cached_property
+    def leader(self) -> int:
+        """The best candidate that beats the user's setup, or else that setup."""
+        return next((row for row in self.candidates if self.beats_own(row)), OWN_ROW)
+
+    @cached_property
+    def is_heavy(self) -> bool:
+        """Whether no candidate meets the SLO even without a fault."""
+        calm = [self.find_calm(row) for row in self.candidates]
+        return not any(cell.passes for cell in calm if cell) and (any(calm) or self.setup["load"] >= 1)
+
+    @cached_property
+    def are_alike(self) -> bool:
+        """Whether all candidates pass the same tests."""
+        return len({tuple(self.list_passed(row)) for row in self.candidates}) == 1
+
+    @cached_property
+    def other_loads(self) -> list[float]:
+        """The loads to try because this one may be too heavy for any strategy, or too light to tell them apart."""
+        load, has_choice = self.setup["load"], sum(group.count for group in self.config.servers) > 1
+        if self.is_heavy:
+            return list_loads(load, is_higher=False)
+        all_cope = all(cell.passes for cell in map(self.find_calm, self.candidates) if cell)
+        return list_loads(load, is_higher=True) if has_choice and all_cope and (self.are_alike or load < LIGHT_LOAD) else []
+
+    @property
+    def load_search(self) -> Task | None:
+        """The task that tries `other_loads`, if there are any."""
+        return (LOWER_LOADS if self.is_heavy else HIGHER_LOADS) if self.other_loads else None

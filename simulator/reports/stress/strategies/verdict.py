@@ -1,0 +1,147 @@
+"""The answer of a load balancer's stress test: its headline, the caveat below it, and further findings."""
+
+from collections.abc import Iterator, Sequence
+
+from simulator.engine.words import N_
+from simulator.judges.ordering import Verdict
+from simulator.reports.model import ReportFinding, Severity
+from simulator.reports.sentences import capitalised, joined, listed, quoted, sentence
+from simulator.reports.stress.measures import FAILED_OR_LATE
+from simulator.reports.stress.model import Offer, StressRow, StressTest
+from simulator.reports.stress.strategies.grid import OWN_ROW, Grid
+from simulator.reports.stress.strategies.names import format_load, mention_row
+from simulator.reports.units import number
+from simulator.scenarios.mistake import Phrase
+
+
+def list_claims(grid: Grid) -> list[str]:
+    """Clauses for the headline, the fullest first."""
+    own, best, total = len(grid.list_passed(OWN_ROW)), grid.candidates[0], len(grid.tests)
+    values = {"own": mention_row(grid, OWN_ROW), "passed": number(own), "all": number(total), "load": format_load(grid.setup["load"])}
+    if grid.is_heavy and not grid.list_passed(best):
+        templates = [N_("at {load} load, no strategy meets the SLO even without a fault")]
+    elif grid.leader != OWN_ROW:
+        values |= {"leader": mention_row(grid, grid.leader), "most": number(len(grid.list_passed(grid.leader)))}
+        templates = [
+            N_("{leader} passes {most} of {all} tests, your {own} {passed}"),
+            N_("{leader} passes {most} of {all} tests, your setup {passed}"),
+        ]
+        templates = templates if total > 1 else [N_("{leader} passes the test, unlike your {own}")]
+    elif own == total:
+        templates = [N_("your {own} passes all {all} tests") if total > 1 else N_("your {own} passes the test")]
+    elif total == 1:
+        templates = [N_("your {own} fails the test, and no other strategy clearly passes it")]
+    elif len(grid.list_passed(best)) > own:
+        templates = [N_("your {own} passes {passed} of {all} tests, and no other strategy clearly passes more")]
+    else:
+        templates = [N_("your {own} passes {passed} of {all} tests, and no other strategy passes more")]
+    return [Phrase(template, **values) for template in templates]
+
+
+def write_caveat(grid: Grid, tests: Sequence[StressTest]) -> str:
+    """What must be known before acting on the headline. A loss of affinity is never left out."""
+    if grid.is_heavy:
+        return _describe_heavy_load(grid)
+    first = _describe_affinity(grid) or _describe_unsolved(grid, tests)
+    return joined(first, _describe_regressions(grid, tests), _describe_light_load(grid))
+
+
+def offer_load(grid: Grid) -> Offer | None:
+    """The load at which the choice matters, or at which the SLO can be met at all."""
+    better = grid.better_load
+    if better is None or not (grid.is_heavy or better["passing"] < better["tried"]):
+        return None
+    return Offer(Phrase(N_("Test at {rate} requests/s"), rate=_format_rate(better["rate_per_s"])), {"load": better["factor"]})
+
+
+def list_findings(grid: Grid, tests: Sequence[StressTest], own: StressRow) -> Iterator[ReportFinding]:
+    """Each test that the user's setup fails, and the rows that the headline leaves out."""
+    for test, cell in zip(tests, own.cells, strict=True):
+        if cell.state != "pass":
+            title = Phrase(N_("{lanes}: {warning}"), lanes=test.title, warning=cell.cause)
+            evidence = {"test": test.key, FAILED_OR_LATE: cell.values[FAILED_OR_LATE].value}
+            yield ReportFinding("failed_test", Severity.FAILURE, title, cell.detail, evidence)
+    if unsolved := _describe_affinity(grid) and _describe_unsolved(grid, tests):
+        yield ReportFinding("unsolved", Severity.NOTE, unsolved)
+    most = len(grid.list_passed(grid.leader))
+    if grid.leader != OWN_ROW and (equals := [row for row in grid.candidates if row != grid.leader and len(grid.list_passed(row)) == most]):
+        names = listed(mention_row(grid, row) for row in equals)
+        yield ReportFinding("tie", Severity.NOTE, Phrase(N_("As many tests are passed by {names}"), names=names))
+    for row in dict.fromkeys((OWN_ROW, grid.leader)):
+        if close := [test for test in grid.tests if grid.cells[row, test].is_borderline]:
+            title = Phrase(N_("{name} is close to the SLO in {tests}"), name=mention_row(grid, row), tests=_name_tests(tests, close))
+            yield ReportFinding("borderline", Severity.NOTE, capitalised(title), Phrase(N_("Other seeds may change the number of passes.")))
+
+
+def choose_focus(grid: Grid) -> tuple[int, int]:
+    """The cell to show first: where the recommendation does harm, or else where it gains most, or else the user's worst."""
+    leader = grid.leader
+    if regressions := _list_regressions(grid):
+        return leader, max(regressions, key=lambda test: grid.cells[leader, test].share)
+    if leader != OWN_ROW:
+        return leader, max(grid.tests, key=lambda test: grid.cells[OWN_ROW, test].share - grid.cells[leader, test].share)
+    return OWN_ROW, max(grid.tests, key=lambda test: 0 if grid.is_heavy else grid.cells[OWN_ROW, test].share)
+
+
+def _describe_affinity(grid: Grid) -> str:
+    if not grid.keeps_affinity(OWN_ROW) or grid.keeps_affinity(grid.leader):
+        return ""
+    keeper = next(row for row in grid.candidates if grid.keeps_affinity(row))
+    dropped = sentence(Phrase(N_("{leader} drops your affinity"), leader=mention_row(grid, grid.leader)))
+    if not grid.beats_own(keeper):
+        return dropped
+    kept = Phrase(N_("{name} keeps it and passes {count}"), name=mention_row(grid, keeper), count=number(len(grid.list_passed(keeper))))
+    return joined(dropped, sentence(kept))
+
+
+def _describe_unsolved(grid: Grid, tests: Sequence[StressTest]) -> str:
+    unsolved = [test for test in grid.tests if not any(grid.cells[row, test].passes for row in grid.candidates)]
+    if not unsolved or len(tests) == 1:
+        return ""
+    product = grid.product_name
+    template = N_("No strategy of {product} passes {tests}.") if product else N_("No strategy passes {tests}.")
+    return Phrase(template, tests=_name_tests(tests, unsolved), product=product)
+
+
+def _list_regressions(grid: Grid) -> list[int]:
+    return [test for test in grid.tests if grid.leader != OWN_ROW and grid.relate(grid.leader, test) is Verdict.WORSE]
+
+
+def _describe_regressions(grid: Grid, tests: Sequence[StressTest]) -> str:
+    if not (worse := _list_regressions(grid)):
+        return ""
+    clause = Phrase(
+        N_("{leader} is worse than your setup in {tests}"), leader=mention_row(grid, grid.leader), tests=_name_tests(tests, worse)
+    )
+    return sentence(clause)
+
+
+def _describe_light_load(grid: Grid) -> str:
+    if not (grid.better_load and offer_load(grid)):
+        return ""
+    if grid.are_alike:
+        template = N_("At {load} load, the tests do not tell the strategies apart. At {other} they differ even without a fault.")
+    else:
+        template = N_("At {load} load, only the faults tell the strategies apart. At {other} they differ even without one.")
+    return Phrase(template, load=format_load(grid.setup["load"]), other=format_load(grid.better_load["load"]))
+
+
+def _describe_heavy_load(grid: Grid) -> str:
+    better = grid.better_load
+    if better is None and grid.other_loads:
+        return Phrase(
+            N_("None meets it at {load} load either. Check the SLO against the service times."), load=format_load(min(grid.other_loads))
+        )
+    if better is None:
+        return Phrase(N_("The load is light, so check the SLO against the service times."))
+    values = {"rate": _format_rate(better["rate_per_s"]), "load": format_load(better["load"])}
+    template = N_("The load is too heavy for these servers. At {rate} requests/s ({load} load), {count} of {all} strategies meet the SLO.")
+    return Phrase(template, count=number(better["passing"]), all=number(better["tried"]), **values)
+
+
+def _name_tests(tests: Sequence[StressTest], indices: Sequence[int]) -> str:
+    return listed(quoted(tests[index].title) for index in indices)
+
+
+def _format_rate(rate_per_s: float) -> str:
+    return number(float(f"{rate_per_s:.2g}"))

@@ -1,0 +1,1 @@
+"""The stress test of a load balancer: its strategies as rows, and faults of its servers as columns."""

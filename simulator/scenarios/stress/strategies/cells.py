@@ -1,0 +1,122 @@
+"""Computes one cell of a load balancer's stress test: all its seeds, condensed to JSON."""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from typing import TypedDict, cast
+
+import numpy as np
+from numpy.typing import NDArray
+
+from simulator.engine.clock import MS, S
+from simulator.engine.replication import Order
+from simulator.judges.tail import together
+from simulator.scenarios.document import parse
+from simulator.scenarios.recordings.recording import Recording
+from simulator.scenarios.replayed import replayed
+from simulator.scenarios.stress.strategies.plan import Json
+from simulator.scenarios.stress.strategies.timing import STEPS
+from simulator.scenarios.stress.tasks import Beat
+from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.observation import SERIES, Observation, observe
+
+
+class Held(TypedDict):
+    """Where the samples found overdue requests: in all, first sent to a watched server or to the worst one, and in service."""
+
+    total: int
+    watched: int
+    worst: int
+    worst_server: int
+    in_service: int
+
+
+class CellResult(TypedDict):
+    """Lists with a value for each seed: counted (requests with a known outcome), harmed (failed or late), and recovery_s.
+
+    A recovery time is None if the run ended first. series: the means of observation.SERIES, one value every step_s.
+    from_s, until_s: the times of the first and the last action. All other counts are totals.
+    """
+
+    counted: list[int]
+    harmed: list[int]
+    recovery_s: list[float | None]
+    failed: int
+    unanswered: int
+    failures: dict[str, int]
+    unstable: int
+    p99_ms: float | None
+    held: Held
+    series: dict[str, list[float]]
+    step_s: float
+    from_s: float
+    until_s: float
+    has_skipped: bool
+
+
+class Runner:
+    """Runs the scenarios of one task, and counts what they cost."""
+
+    def __init__(self, late_ms: float, inputs: Mapping[str, Recording], beat: Beat) -> None:
+        self._late_ns, self._inputs, self._beat = round(late_ms * MS), inputs, beat
+        self.events = self.requests = 0
+
+    def observe(self, scenario: Json, seeds: Sequence[int], watched: Sequence[int] = ()) -> list[Observation]:
+        """One run for each seed."""
+        document = parse(scenario)
+        actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
+        observations = []
+        for seed in seeds:
+            inputs = replayed(document, self._inputs, seed, actions)
+            order = Order(document.duration_ns, document.warm_up_ns, STEPS, actions, inputs, self._beat, late_ns=self._late_ns)
+            observations.append(observe(cast(Config, document.options), seed, order, watched))
+            self.events, self.requests = self.events + observations[-1].events, self.requests + observations[-1].sent
+        return observations
+
+    def measure(self, scenario: Json, seeds: Sequence[int], watched: Sequence[int] = ()) -> CellResult:
+        """The result of a cell. watched: the servers that its fault hits."""
+        runs = self.observe(scenario, seeds, watched)
+        times_s = [cast(int, action["at_ns"]) / S for action in cast(list[Json], scenario["actions"])] or [0.0]
+        step_s, from_s, until_s = cast(float, scenario["duration_s"]) / STEPS, min(times_s), max(times_s)
+        counted = [run.latencies.count + run.failed + run.overdue for run in runs]
+        p99_ns = together(run.latencies for run in runs if run.is_stable).quantile(0.99)
+        means = np.mean([run.samples for run in runs], axis=0).round(2)
+        return CellResult(
+            counted=counted,
+            harmed=[count - run.latencies.within(self._late_ns) for count, run in zip(counted, runs, strict=True)],
+            recovery_s=[_find_recovery_s(run.samples, step_s, from_s, until_s) for run in runs],
+            failed=sum(run.failed for run in runs),
+            unanswered=sum(run.unanswered for run in runs),
+            failures=dict(sum((Counter(run.failures) for run in runs), Counter[str]())),
+            unstable=sum(not run.is_stable for run in runs),
+            p99_ms=None if p99_ns is None else p99_ns / MS,
+            held=_locate_overdue(runs, watched),
+            series=dict(zip(SERIES, means.T.tolist(), strict=True)),
+            step_s=step_s,
+            from_s=from_s,
+            until_s=until_s,
+            has_skipped=any(run.has_skipped for run in runs),
+        )
+
+
+def _find_recovery_s(samples: NDArray[np.int64], step_s: float, from_s: float, until_s: float) -> float | None:
+    """From the last action to the first step with no more failures and overdue requests than the worst step before the first action."""
+    harm = samples[:, [SERIES.index("failed"), SERIES.index("overdue")]]
+    usual = harm[: int(from_s / step_s + 1e-9)].max(axis=0, initial=0)
+    first = int(np.ceil(until_s / step_s - 1e-9))
+    normal = np.flatnonzero((harm[first:] <= usual).all(axis=1))
+    if not len(normal):
+        return None
+    return round(float(first + normal[0]) * step_s - until_s, 9) if normal[0] else 0.0
+
+
+def _locate_overdue(runs: Sequence[Observation], watched: Sequence[int]) -> Held:
+    by_server = np.zeros(max(len(run.held) for run in runs), np.int64)  # an autoscaler adds servers
+    for run in runs:
+        by_server[: len(run.held)] += run.held
+    return Held(
+        total=sum(run.held_total for run in runs),
+        watched=int(by_server[list(watched)].sum()),
+        worst=int(by_server.max()),
+        worst_server=int(by_server.argmax()),
+        in_service=sum(run.held_in_service for run in runs),
+    )

@@ -1,0 +1,110 @@
+"""The runs around a load balancer's table: before it, the load and the servers to hit; after it, a load at which strategies differ."""
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import TypedDict, cast
+
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.experiments.preparation import examine_log
+from simulator.scenarios.experiments.results import LogFacts
+from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.questions.wording import significant
+from simulator.scenarios.recordings.recording import Recording
+from simulator.scenarios.stress.request import MAX_SEEDS
+from simulator.scenarios.stress.strategies.cells import CellResult, Runner
+from simulator.scenarios.stress.strategies.faults import SERVERS
+from simulator.scenarios.stress.strategies.plan import CALM, Details, build_scenario
+from simulator.scenarios.stress.suite import PlannedTest
+from simulator.systems.load_balancer.config import Config
+
+MAX_GROUPS = 4
+"""Only the largest kinds of server are tried as victims."""
+CRASH = PlannedTest(key="crash", params={"servers": 1}, title="", actions=[])
+LOADS = (0.7, 0.8, 0.9, 0.95, 0.5, 0.3)
+"""The loads at which the strategies are compared again, in this order."""
+LOAD_STEP, SEARCH_SEEDS = 0.03, 3
+
+
+class Setup(TypedDict):
+    """load: as a share of the capacity. victims: servers, the one whose loss hurts most first. log: if a recording is replayed."""
+
+    load: float
+    rate_per_s: float
+    victims: list[int]
+    log: LogFacts | None
+
+
+class BetterLoad(TypedDict):
+    """factor: for the request. passing: how many rows met the SLO without a fault at that load, of `tried`."""
+
+    factor: float
+    load: float
+    rate_per_s: float
+    passing: int
+    tried: int
+
+
+def run_setup(document: ScenarioDocument, details: Details, runner: Runner, inputs: Mapping[str, Recording]) -> Setup:
+    """Its seed is none of the table's, so that the choice of the victim does not bias the user's row."""
+    seeds, own = [details["first_seed"] + MAX_SEEDS], details["rows"][0]["strategy"]
+    scenario = build_scenario(document, details, own, CALM, ())
+    (calm,) = runner.observe(scenario, seeds)
+
+    def measure_loss(server: int) -> float:
+        result = runner.measure(build_scenario(document, details, own, CRASH, [server]), seeds)
+        return result["harmed"][0] / max(1, result["counted"][0])
+
+    span_s = cast(float, scenario["duration_s"]) - cast(float, scenario["warm_up_s"])
+    victims = _rank_victims(cast(Config, document.options), calm.attempts.tolist(), measure_loss)
+    log = examine_log(document, inputs) if document.recordings() else None
+    return Setup(load=calm.load, rate_per_s=calm.sent / span_s, victims=victims[: int(SERVERS.most)], log=log)
+
+
+def _rank_victims(config: Config, attempts: Sequence[int], measure_loss: Callable[[int], float]) -> list[int]:
+    """Equal servers differ only in their traffic. Between kinds of server, a crash of the busiest of each decides."""
+    kinds: dict[tuple[object, ...], list[int]] = {}
+    groups = [(index, group) for index, group in enumerate(config.servers) for _server in range(group.count)]
+    routed = {kind.group for kind in config.classes}
+    most = max(1, *attempts)
+    for server in sorted(range(len(groups)), key=lambda server: -round(10 * attempts[server] / most)):  # small differences are noise
+        index, group = groups[server]
+        kind = (group.speed, group.slots, group.zone, group.backup or group.disabled, group.unchecked, index if routed - {None} else 0)
+        kinds.setdefault(kind, []).append(server)
+
+    def weigh(servers: list[int]) -> tuple[bool, float]:
+        group = groups[servers[0]][1]
+        return attempts[servers[0]] > 0, group.speed * group.slots
+
+    ranked = sorted(kinds.values(), key=weigh, reverse=True)
+    if ranked[1:]:
+        ranked[:MAX_GROUPS] = sorted(ranked[:MAX_GROUPS], key=lambda servers: -measure_loss(servers[0]))
+    return [server for servers in ranked for server in servers]
+
+
+def list_loads(load: float, is_higher: bool) -> list[float]:
+    """Those of LOADS that are noticeably higher or lower than `load`."""
+    return [other for other in LOADS if load and (other - load if is_higher else load - other) > LOAD_STEP]
+
+
+def find_better_load(
+    document: ScenarioDocument, details: Details, setup: Setup, runner: Runner, loads: Sequence[float], passes: Callable[[CellResult], bool]
+) -> BetterLoad | None:
+    """The first of `loads` at which some offered rows meet the SLO without a fault and others miss it; else the highest that any meets."""
+    rows = [row for row in details["rows"] if row["availability"] == "offered" and not row["is_folded"]]
+    seeds = range(details["first_seed"], details["first_seed"] + SEARCH_SEEDS)
+    bearable: list[BetterLoad] = []
+    for load in loads:
+        factor = significant(details["load"] * load / setup["load"], 2)
+        growth = factor / details["load"]
+        # Shorter runs keep a much higher load from costing more than the table did.
+        scaled = details | {"load": factor, "fault_s": max(min(details["fault_s"], 30), details["fault_s"] / max(1.0, growth))}
+        try:
+            passing = sum(passes(runner.measure(build_scenario(document, scaled, row["strategy"], CALM, ()), seeds)) for row in rows)
+        except Mistake:  # the load is beyond an option's range
+            continue
+        found = BetterLoad(
+            factor=factor, load=setup["load"] * growth, rate_per_s=setup["rate_per_s"] * growth, passing=passing, tried=len(rows)
+        )
+        if 0 < passing < len(rows):
+            return found
+        bearable += [found] if passing else []
+    return max(bearable, key=lambda found: found["load"], default=None)

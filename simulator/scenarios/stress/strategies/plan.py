@@ -1,0 +1,149 @@
+"""The plan of a load balancer's stress test, and the scenario of each of its cells."""
+
+from collections.abc import Mapping, Sequence
+from math import ceil
+from typing import TypedDict, cast
+
+from pydantic import JsonValue
+
+from simulator.engine.clock import ns_from_s
+from simulator.engine.words import N_
+from simulator.judges.objective import Objective
+from simulator.scenarios.action_validation import check_action
+from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.late_limit import late_limit_ms
+from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.recordings.recording import Recording
+from simulator.scenarios.size import expected_work
+from simulator.scenarios.stress.request import StressRequest
+from simulator.scenarios.stress.strategies.faults import Window, list_actions, list_suite
+from simulator.scenarios.stress.strategies.rows import Adapt, PlannedRow, Strategy, list_rows
+from simulator.scenarios.stress.strategies.timing import STEPS, STEPS_BEFORE, STEPS_DURING, choose_timing
+from simulator.scenarios.stress.suite import NO_FAULT, OWN, PlannedTest, select_tests
+from simulator.scenarios.stress.tasks import Limits, Plan
+from simulator.systems.load_balancer.config import Config
+
+Json = dict[str, JsonValue]
+CALM = PlannedTest(key=NO_FAULT, params={}, title="", actions=[])
+KEPT = ("format", "system", "title", "proxy")
+"""The fields that a cell's scenario takes over. The texts describe another run."""
+RATES = ("rate_per_s", "low_rate_per_s", "high_rate_per_s", "growth")
+
+
+class Details(TypedDict):
+    """rows: those to compute. folded: how many others there are. wanted_s: see Timing. product: the key of the user's proxy, or ""."""
+
+    rows: list[PlannedRow]
+    folded: int
+    tests: list[PlannedTest]
+    product: str
+    objective: Json
+    has_default_slo: bool
+    late_ms: float
+    load: float
+    fault_s: float
+    wanted_s: float
+    is_shortened: bool
+    seeds: int
+    first_seed: int
+
+
+def plan_strategies(
+    document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording], limits: Limits, adapt: Adapt
+) -> Plan:
+    """Raises Mistake."""
+    config = cast(Config, document.options)
+    servers = sum(group.count for group in config.servers)
+    if all(group.disabled for group in config.servers):
+        raise Mistake("config.servers", N_("All servers are disabled, so there is nothing to test."))
+    product = request.proxy or (document.proxy.product if document.proxy else "")
+    tests, every_row = select_tests(list_suite(document, config), request), list_rows(document, request, product, adapt)
+    rows = [row for row in every_row if request.all_strategies or not row["is_folded"]]
+    objective, late_ms = _choose_slo(document, request, inputs)
+    details = Details(
+        rows=rows,
+        folded=len(every_row) - len(rows),
+        tests=tests,
+        product=product,
+        objective=objective.model_dump(),
+        has_default_slo=not (request.objective or document.objective),
+        late_ms=late_ms,
+        load=request.load,
+        fault_s=0,
+        wanted_s=0,
+        is_shortened=False,
+        seeds=0,
+        first_seed=request.first_seed,
+    )
+
+    def count_requests(test: PlannedTest, fault_s: float) -> float:
+        cell = parse(build_scenario(document, details | {"fault_s": fault_s}, rows[0]["strategy"], test, range(servers)))
+        return expected_work(cell, cell.deeds(), inputs)
+
+    timing = choose_timing(config, document.duration_s, late_ms, request, limits, lambda fault_s: count_requests(CALM, fault_s))
+    details.update({"fault_s": timing.fault_s, "wanted_s": timing.wanted_s, "seeds": timing.seeds})
+    details["is_shortened"] = request.fault_s is None and timing.fault_s < timing.wanted_s
+    _check_custom_actions(document, details)
+    requests = sum(count_requests(test, timing.fault_s) for test in tests) * len(rows) * timing.seeds
+    given = request.model_dump(mode="json", exclude_unset=True)
+    runs = len(rows) * len(tests) * timing.seeds
+    return Plan(subject="strategies", request=given, runs=runs, requests=requests, details=cast(Json, details))
+
+
+def read_details(plan: Plan) -> Details:
+    """The part of a plan that this subject has written."""
+    return cast(Details, plan["details"])
+
+
+def list_victims(test: PlannedTest, ranked: Sequence[int]) -> Sequence[int]:
+    """The servers that a test hits, if it singles out any. ranked: the one whose loss hurts most first."""
+    return ranked[: int(test["params"].get("servers", 0))]
+
+
+def count_warm_up_steps(document: ScenarioDocument, fault_s: float) -> int:
+    """The scenario's warm-up comes first, in whole steps, and is at most as long as a fault."""
+    return min(STEPS_DURING, ceil(document.warm_up_s / fault_s * STEPS_DURING))
+
+
+def build_scenario(document: ScenarioDocument, details: Details, strategy: Strategy, test: PlannedTest, victims: Sequence[int]) -> Json:
+    """The scenario of a cell, without a seed. victims: see `list_actions`."""
+    raw, is_own = document.document(), test["key"] == OWN
+    arrivals = _scale_arrivals(raw["config"]["arrivals"], details["load"], is_own)
+    config = raw["config"] | {"strategy": strategy, "arrivals": arrivals}
+    scenario = {name: raw[name] for name in KEPT if name in raw} | {"config": config, "objective": details["objective"]}
+    if is_own:
+        return scenario | {name: raw[name] for name in ("duration_s", "warm_up_s", "actions")}
+    step_s, warm = details["fault_s"] / STEPS_DURING, count_warm_up_steps(document, details["fault_s"])
+    window = Window(*(ns_from_s(step_s * (warm + STEPS_BEFORE + steps)) for steps in (0, STEPS_DURING)))
+    faults = list_actions(test["key"], test["params"], cast(Config, document.options), victims, window)
+    actions = test["actions"] or [action.document() for action in faults]
+    times = {"duration_s": round(step_s * (warm + STEPS), 9), "warm_up_s": round(step_s * warm, 9)}
+    return scenario | times | {"actions": cast(JsonValue, actions)}
+
+
+def _choose_slo(document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording]) -> tuple[Objective, float]:
+    """The SLO and the late limit. The default has one budget for failed and late requests, so the number in a cell decides alone."""
+    given = request.objective or document.objective
+    late_ms = late_limit_ms(document.model_copy(update={"objective": given}), inputs)
+    assert late_ms is not None, "a load balancer has service times"
+    return given or Objective(percentile=0.99, below_ms=float(late_ms), failure_share=0.01), late_ms
+
+
+def _scale_arrivals(arrivals: Json, factor: float, is_whole: bool) -> Json:
+    """Each seed resamples a recording. Unless it `is_whole`, a run is shorter than most recordings, and so takes their busiest hour."""
+    scaled = arrivals | {name: float(f"{cast(float, arrivals[name]) * factor:.12g}") for name in RATES if name in arrivals}
+    match arrivals["law"]:
+        case "closed":
+            return scaled | {"clients": max(1, round(cast(int, arrivals["clients"]) * factor))}
+        case "curve":
+            return scaled | {"points": [[at_s, rate * factor] for at_s, rate in cast(list[list[float]], arrivals["points"])]}
+        case "recorded":
+            return scaled | {"resampled": True} | ({} if is_whole else {"part": "peak_hour", "repeated": True})
+    return scaled
+
+
+def _check_custom_actions(document: ScenarioDocument, details: Details) -> None:
+    duration_s = cast(float, build_scenario(document, details, details["rows"][0]["strategy"], CALM, ())["duration_s"])
+    for index, test in enumerate(details["tests"]):
+        for place, action in enumerate(test["actions"]):
+            check_action(document.facts, document.options, action, ns_from_s(duration_s), test["actions"], f"tests.{index}.actions.{place}")
