@@ -37,7 +37,7 @@ def choose_state(is_met: bool, share: float) -> State:
 def format_share(share: float, limit: float | None = None) -> str:
     """With two or three digits, or as many as it takes to tell it from `limit`."""
     decimals = 0 if round(share, 3) >= 0.1 else 1
-    while limit is not None and share != limit and decimals < 4 and percent(share, decimals) == percent(limit, decimals):
+    while limit is not None and share != limit and decimals < 3 and percent(share, decimals) == percent(limit, decimals):
         decimals += 1
     return percent(share, decimals)
 

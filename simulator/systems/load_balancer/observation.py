@@ -23,10 +23,9 @@ from simulator.systems.load_balancer.simulation import LoadBalancer
 from simulator.systems.load_balancer.standby import is_active
 from simulator.systems.load_balancer.summary import present_ns, utilisation
 
-SERIES = ("attempts", "watched", "failed", "queued", "overdue")
-"""The columns of the samples. Attempts, those of them that went to the watched servers, and failures count since the last sample."""
-STABILITY_SAMPLES = 2
-"""The stability check needs twice as many samples as a chart."""
+SERIES = ("attempts", "watched", "failed", "late", "queued")
+"""The columns of the samples. Since the last one: attempts, those of them that went to the watched servers, failures, and requests that
+have become late and are still open. Now: queued requests."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,8 +33,8 @@ class Observation:
     """All counts are of the requests sent after the warm-up.
 
     overdue: open at the end, and already late. unanswered: failed or hanging. load: the offered work as a share of the capacity.
-    attempts: by server. held: how often a sample found an overdue request that was first sent to each server. held_in_service: how
-    often one had been in service for longer than the limit. held_total: how often it found any. has_skipped: an action was refused.
+    attempts: by server. late_total: the late requests that the samples found; late_by_server: by the server of their first attempt;
+    late_in_service: those that had been in service for longer than the limit. has_skipped: an action was refused.
     """
 
     sent: int
@@ -49,49 +48,59 @@ class Observation:
     events: int
     samples: NDArray[np.int64]
     attempts: NDArray[np.int64]
-    held: NDArray[np.int64]
-    held_in_service: int
-    held_total: int
+    late_total: int
+    late_by_server: NDArray[np.int64]
+    late_in_service: int
     has_skipped: bool
 
 
 class _Sampler:
+    """A sample must cost little more than the requests between two of them, so it looks at single requests only if some are late."""
+
     def __init__(self, run: LoadBalancer, watched: Sequence[int], late_ns: int) -> None:
         self._run, self._watched, self._late_ns = run, list(watched), late_ns
-        self.rows: list[tuple[int, ...]] = []
-        self.held: list[NDArray[np.int64]] = [np.zeros(0, np.int64)]
-        self.held_in_service = 0
+        self._due_ns = run.warm_ns
+        self.rows: list[tuple[int, int, int, int]] = []
+        self.late_servers: list[NDArray[np.int64]] = [np.zeros(0, np.int64)]
+        self.late_in_service = 0
 
     def take(self) -> None:
-        state, due_ns = self._run.state, self._run.now_ns - self._late_ns
-        pool, attempts = state.pool, state.nodes["sent"].tolist()
-        old = np.flatnonzero((pool["sent"] < due_ns) & (pool["stage"] != NOWHERE))
-        if len(old):
-            old = old[(pool["attempt"][old] == 0) & (pool["outcome"][old] == IN_SYSTEM) & (pool["sent"][old] >= self._run.warm_ns)]
-            starts = pool["start"][old]
-            self.held.append(pool["server"][old])
-            self.held_in_service += int(((starts >= 0) & (starts < due_ns)).sum())
-        failed = sum(state.outcomes[COUNTED].tolist()[OK + 1 :])
-        watched = sum(attempts[server] for server in self._watched)
-        self.rows.append((sum(attempts), watched, failed, sum(queues.at_servers(state).tolist()), len(old)))
+        state = self._run.state
+        attempts, failed = state.nodes["sent"].tolist(), sum(state.outcomes[COUNTED].tolist()[OK + 1 :])
+        self.rows.append((sum(attempts), sum(attempts[server] for server in self._watched), failed, self._count_late()))
 
     def collect(self) -> NDArray[np.int64]:
         samples = np.array(self.rows, np.int64)
         samples[:, :3] = np.diff(samples[:, :3], axis=0, prepend=0)
-        return samples
+        queued = self._run.recorder.waiting(0, len(self._run.state.nodes)).sum(axis=1)
+        return np.column_stack([samples, queued[: len(samples)]])
+
+    def _count_late(self) -> int:
+        since_ns, self._due_ns = self._due_ns, max(self._due_ns, self._run.now_ns - self._late_ns)
+        pool = self._run.state.pool
+        sent_ns = pool["sent"]
+        (rows,) = ((sent_ns < self._due_ns) & (sent_ns >= since_ns)).nonzero()
+        if not len(rows):
+            return 0
+        rows = rows[(pool["outcome"][rows] == IN_SYSTEM) & (pool["stage"][rows] != NOWHERE) & (pool["attempt"][rows] == 0)]
+        if len(rows):
+            starts_ns = pool["start"][rows]
+            self.late_servers.append(pool["server"][rows])
+            self.late_in_service += int(np.count_nonzero((starts_ns >= 0) & (starts_ns < self._due_ns)))
+        return len(rows)
 
 
 def observe(config: Config, seed: int, order: Order, watched: Sequence[int]) -> Observation:
     """Run `order`, which needs `late_ns`. Its requests are exactly those of an ordinary run. watched: indices of servers."""
     assert order.late_ns is not None
-    sample_ns = max(1, order.duration_ns // (STABILITY_SAMPLES * order.samples))
+    sample_ns = -(-order.duration_ns // order.samples)
     run = LoadBalancer(
         config, seed, Plan(order.duration_ns, order.duration_ns, sample_ns), order.inputs, {"warm_up_ns": order.warm_ns}, False
     )
     grace_ns, run.grace_ns = run.grace_ns, 0  # the stability and the load are read before the graceful stop
     sampler, waiting, has_skipped = _Sampler(run, watched, order.late_ns), deque(order.actions), False
     for index in range(1, order.samples + 1):
-        until_ns = order.duration_ns * index // order.samples
+        until_ns = min(index * sample_ns, order.duration_ns)
         while waiting and waiting[0].at_ns < until_ns:
             has_skipped |= not _try_action(run, waiting.popleft())
         run.advance(until_ns)
@@ -101,7 +110,7 @@ def observe(config: Config, seed: int, order: Order, watched: Sequence[int]) -> 
     is_stable, load = verdict(run, 0).stable, _measure_load(run)
     if grace_ns:
         graceful_stop.finish_requests(run, grace_ns, order.beat)
-    requests, held = Requests(run), np.concatenate(sampler.held)
+    requests, late = Requests(run), np.concatenate(sampler.late_servers)
     observation = Observation(
         sent=sent(run.state) - run.recorder.sent_before,
         failed=requests.failed,
@@ -114,9 +123,9 @@ def observe(config: Config, seed: int, order: Order, watched: Sequence[int]) -> 
         events=run.events,
         samples=sampler.collect(),
         attempts=run.state.nodes["sent"].copy(),
-        held=np.bincount(held[held >= 0], minlength=len(run.state.nodes)),
-        held_in_service=sampler.held_in_service,
-        held_total=len(held),
+        late_by_server=np.bincount(late[late >= 0], minlength=len(run.state.nodes)),
+        late_in_service=sampler.late_in_service,
+        late_total=len(late),
         has_skipped=has_skipped,
     )
     release(run.state)

@@ -52,7 +52,7 @@ def explain_cell(grid: Grid, row: int, test: int) -> Cause:
 
 
 def _explain_server_fault(grid: Grid, cell: Judged, test: PlannedTest) -> Cause:
-    traffic, held = measure_traffic(cell.result), cell.result["held"]
+    traffic, late = measure_traffic(cell.result), cell.result["late"]
     values = {
         "victim": Phrase(VICTIMS[test["key"]][test["params"]["servers"] > 1]),
         "share": format_share(traffic.during),
@@ -60,7 +60,7 @@ def _explain_server_fault(grid: Grid, cell: Judged, test: PlannedTest) -> Cause:
     }
     if not traffic.before and not traffic.during:
         return Cause(Phrase(N_("{victim} gets no traffic anyway"), **values), "", "watched")
-    if not cell.passes and _is_mostly_late(cell) and 2 * held["watched"] < held["total"]:
+    if not cell.passes and _is_mostly_late(cell) and 2 * late["watched"] < late["total"]:
         detail = Phrase(N_("Most late requests were not sent to {victim}, which got {share} of the traffic instead of {usual}."), **values)
         return Cause(Phrase(N_("requests queue at the other servers")), detail, "queued")
     if traffic.during >= KEEPS * traffic.before:
@@ -124,13 +124,13 @@ def _explain_load(grid: Grid, cell: Judged, test: PlannedTest) -> Cause:
 
 
 def _locate_lateness(grid: Grid, cell: Judged, load: float) -> Phrase:
-    held, servers = cell.result["held"], sum(group.count for group in grid.config.servers)
+    late, servers = cell.result["late"], sum(group.count for group in grid.config.servers)
     if load >= 1:
         return Phrase(N_("the load exceeds the capacity"))
-    if 2 * held["in_service"] > held["total"]:
+    if 2 * late["in_service"] > late["total"]:
         return Phrase(N_("most late requests are late in service, not in a queue"))
-    if servers > 2 and 2 * held["worst"] > held["total"]:
-        return Phrase(N_("most late requests wait for {server}"), server=f"server-{held['worst_server']}")
+    if servers > 2 and 2 * late["worst"] > late["total"]:
+        return Phrase(N_("most late requests wait for {server}"), server=f"server-{late['worst_server']}")
     return Phrase(
         N_("requests queue at busy servers") if max(cell.result["series"]["queued"]) >= 1 else N_("requests are late without queueing")
     )

@@ -1,5 +1,6 @@
 """A cell of a load balancer's stress test, with its values in the three measures."""
 
+from collections.abc import Sequence
 from math import inf
 from statistics import fmean, median_high
 
@@ -26,8 +27,8 @@ RELATIONS = {
 ENDING = (*SERVER_FAULTS, DEPLOY, SPIKE)
 """The tests whose last action is known to end the fault."""
 BORDERLINE = N_("It is so close to the SLO that other seeds may change its verdict.")
-IMPROVED = 0.9
-"""In the second half of the time after the fault, as a multiple of the first."""
+HARM_FALLS, QUEUE_FALLS = 0.9, 0.99
+"""The second half of the time after the fault, as a multiple of the first. A queue varies less, and may take long to drain."""
 
 
 def describe_cell(grid: Grid, row: int, test: int) -> StressCell:
@@ -62,10 +63,15 @@ def never_recovers(grid: Grid, row: int, test: int) -> bool:
     if grid.details["tests"][test]["key"] not in ENDING or _find_recovery_s(grid.cells[row, test]) < inf:
         return False
     first = round(result["until_s"] / result["step_s"]) + 1
-    failed, overdue = result["series"]["failed"][first:], result["series"]["overdue"][first:]
-    half = len(failed) // 2
-    improves = all(fmean(series[half:]) <= IMPROVED * fmean(series[:half]) for series in (failed, overdue) if fmean(series[half:]) >= 1)
-    return not improves and (calm is None or calm.passes)
+    after = {name: values[first:] for name, values in result["series"].items()}
+    harm = [failed + late for failed, late in zip(after["failed"], after["late"], strict=True)]
+    is_improving = _has_fallen(harm, HARM_FALLS) or _has_fallen(after["queued"], QUEUE_FALLS)
+    return not is_improving and (calm is None or calm.passes)
+
+
+def _has_fallen(values: Sequence[float], factor: float) -> bool:
+    half = len(values) // 2
+    return fmean(values[half:]) < factor * fmean(values[:half])
 
 
 def _choose_mark(grid: Grid, row: int, test: int, is_worse: bool) -> str:

@@ -29,7 +29,7 @@ def write_basis(grid: Grid) -> str:
     if SETUP not in grid.results:
         return runs
     template = N_("{servers}, {rate} requests/s from the log.") if grid.setup["log"] else N_("{servers}, {rate} requests/s.")
-    return joined(Phrase(template, servers=servers, rate=number(float(f"{grid.rate_per_s:.3g}"))), runs)
+    return joined(Phrase(template, servers=servers, rate=number(float(f"{grid.setup['rate_per_s']:.3g}"))), runs)
 
 
 def list_general(grid: Grid) -> list[str]:

@@ -116,12 +116,6 @@ class Grid:
         """That of the user's proxy; empty if it is not known."""
         return PRODUCT_NAMES.get(self.details["product"], "")
 
-    @property
-    def rate_per_s(self) -> float:
-        """The given rate if it is constant, and otherwise that of the pilot run."""
-        given = getattr(self.config.arrivals, "rate_per_s", None)
-        return float(given * self.details["load"] if given else self.setup["rate_per_s"])
-
     @cached_property
     def objective(self) -> Objective:
         """The SLO."""

@@ -20,8 +20,8 @@ from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.observation import SERIES, Observation, observe
 
 
-class Held(TypedDict):
-    """Where the samples found overdue requests: in all, first sent to a watched server or to the worst one, and in service."""
+class LatePlaces(TypedDict):
+    """Where the samples found late requests: in all, first sent to a watched server or to the worst one, and in service."""
 
     total: int
     watched: int
@@ -45,7 +45,7 @@ class CellResult(TypedDict):
     failures: dict[str, int]
     unstable: int
     p99_ms: float | None
-    held: Held
+    late: LatePlaces
     series: dict[str, list[float]]
     step_s: float
     from_s: float
@@ -89,7 +89,7 @@ class Runner:
             failures=dict(sum((Counter(run.failures) for run in runs), Counter[str]())),
             unstable=sum(not run.is_stable for run in runs),
             p99_ms=None if p99_ns is None else p99_ns / MS,
-            held=_locate_overdue(runs, watched),
+            late=_locate_late(runs, watched),
             series=dict(zip(SERIES, means.T.tolist(), strict=True)),
             step_s=step_s,
             from_s=from_s,
@@ -99,8 +99,8 @@ class Runner:
 
 
 def _find_recovery_s(samples: NDArray[np.int64], step_s: float, from_s: float, until_s: float) -> float | None:
-    """From the last action to the first step with no more failures and overdue requests than the worst step before the first action."""
-    harm = samples[:, [SERIES.index("failed"), SERIES.index("overdue")]]
+    """From the last action to the first step with no more failures and late requests than the worst step before the first action."""
+    harm = samples[:, [SERIES.index("failed"), SERIES.index("late")]]
     usual = harm[: int(from_s / step_s + 1e-9)].max(axis=0, initial=0)
     first = int(np.ceil(until_s / step_s - 1e-9))
     normal = np.flatnonzero((harm[first:] <= usual).all(axis=1))
@@ -109,14 +109,14 @@ def _find_recovery_s(samples: NDArray[np.int64], step_s: float, from_s: float, u
     return round(float(first + normal[0]) * step_s - until_s, 9) if normal[0] else 0.0
 
 
-def _locate_overdue(runs: Sequence[Observation], watched: Sequence[int]) -> Held:
-    by_server = np.zeros(max(len(run.held) for run in runs), np.int64)  # an autoscaler adds servers
+def _locate_late(runs: Sequence[Observation], watched: Sequence[int]) -> LatePlaces:
+    by_server = np.zeros(max(len(run.late_by_server) for run in runs), np.int64)  # an autoscaler adds servers
     for run in runs:
-        by_server[: len(run.held)] += run.held
-    return Held(
-        total=sum(run.held_total for run in runs),
+        by_server[: len(run.late_by_server)] += run.late_by_server
+    return LatePlaces(
+        total=sum(run.late_total for run in runs),
         watched=int(by_server[list(watched)].sum()),
         worst=int(by_server.max()),
         worst_server=int(by_server.argmax()),
-        in_service=sum(run.held_in_service for run in runs),
+        in_service=sum(run.late_in_service for run in runs),
     )

@@ -46,7 +46,7 @@ class BetterLoad(TypedDict):
 def run_setup(document: ScenarioDocument, details: Details, runner: Runner, inputs: Mapping[str, Recording]) -> Setup:
     """Its seed is none of the table's, so that the choice of the victim does not bias the user's row."""
     seeds, own = [details["first_seed"] + MAX_SEEDS], details["rows"][0]["strategy"]
-    scenario = build_scenario(document, details, own, CALM, ())
+    config, scenario = cast(Config, document.options), build_scenario(document, details, own, CALM, ())
     (calm,) = runner.observe(scenario, seeds)
 
     def measure_loss(server: int) -> float:
@@ -54,9 +54,11 @@ def run_setup(document: ScenarioDocument, details: Details, runner: Runner, inpu
         return result["harmed"][0] / max(1, result["counted"][0])
 
     span_s = cast(float, scenario["duration_s"]) - cast(float, scenario["warm_up_s"])
-    victims = _rank_victims(cast(Config, document.options), calm.attempts.tolist(), measure_loss)
+    victims = _rank_victims(config, calm.attempts.tolist(), measure_loss)
+    rate_per_s, given = calm.sent / span_s, getattr(config.arrivals, "rate_per_s", 0) * details["load"]
+    luck = rate_per_s / given if given and rate_per_s and not config.attacks else 1.0  # this seed's share of the stated rate
     log = examine_log(document, inputs) if document.recordings() else None
-    return Setup(load=calm.load, rate_per_s=calm.sent / span_s, victims=victims[: int(SERVERS.most)], log=log)
+    return Setup(load=calm.load / luck, rate_per_s=rate_per_s / luck, victims=victims[: int(SERVERS.most)], log=log)
 
 
 def _rank_victims(config: Config, attempts: Sequence[int], measure_loss: Callable[[int], float]) -> list[int]:
