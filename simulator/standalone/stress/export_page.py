@@ -163,7 +163,7 @@ def _render_causes(result: StressResult, colours: Colours) -> SafeString:
             '<section class="cause{own}"><small>{place}</small>{cause}{detail}{chart}{comparison}</section>\n',
             id=name,
             place=f"{translate(row.title)} · {translate(test.title)}",
-            checked=mark_safe(" checked" * (name in focused or not focused and position == 0)),
+            checked=mark_safe(" checked" * (name in focused or (not focused and position == 0))),
             own=" own" * (cell.state in ("near", "fail") and (row.is_own or result.subject == "components")),
             cause=_tag("h3", cell.cause),
             detail=_tag("p", cell.detail),
