@@ -73,7 +73,7 @@ def create_experiment(document: dict, who: Who, wanted: dict, scenario: Scenario
     check_loadable(whole.document())
     plan, requests = web_jobs.call(_planned, whole, wanted, who)  # it checks and estimates every Cell
     try:
-        return _made(whole, plan, requests, who, scenario=scenario, visibility=visibility, **(asdict(attempt) if attempt else {}))
+        return store_experiment(whole, plan, requests, who, scenario=scenario, visibility=visibility, **(asdict(attempt) if attempt else {}))
     except IntegrityError:  # the same was asked at the same time, and that was first
         if attempt and (made := attempt.earlier(Experiment.objects)):
             return made
@@ -90,7 +90,7 @@ def create_question(document: dict, who: Who, key: str, component: str = "", mit
     _check_duration(whole, who)
     _inputs_that_fit(who, whole)
     requests = min(QUESTION_REQUESTS, who.budget.experiment_requests)
-    return _made(whole, questions.experiment_plan(question, whole.seed), requests, who, scenario=scenario)
+    return store_experiment(whole, questions.experiment_plan(question, whole.seed), requests, who, scenario=scenario)
 
 
 def create_repeats(original: Run | Comparison, who: Who) -> Experiment:
@@ -103,14 +103,19 @@ def create_repeats(original: Run | Comparison, who: Who) -> Experiment:
         sentence = N_("The repeats need about {count:,} events, but your limit is {most:,}. Reduce the load or duration_s.")
         raise Mistake("run", Phrase(sentence, count=events, most=who.budget.experiment_requests), status=413)
     web_jobs.call(_check_lanes, documents, who)
-    return _made(documents[0], repeats.experiment_plan(str(original.pk), lanes, runs[0].seed), events, who, scenario=original.scenario)
+    return store_experiment(documents[0], repeats.experiment_plan(str(original.pk), lanes, runs[0].seed), events, who, scenario=original.scenario)
 
 
 def _check_lanes(documents: list[ScenarioDocument], who: Who) -> None:
     for document in documents:
-        check_loadable(document.document())
-        _check_duration(document, who)
-        _inputs_that_fit(who, document)
+        check_runnable(document, who)
+
+
+def check_runnable(document: ScenarioDocument, who: Who) -> dict:
+    """The recordings of `document` by key. Raises Mistake unless `who` may run it, and one run fits this installation."""
+    check_loadable(document.document())
+    _check_duration(document, who)
+    return _inputs_that_fit(who, document)
 
 
 def _planned(whole: ScenarioDocument, wanted: dict, who: Who) -> tuple[dict, float]:
@@ -120,7 +125,8 @@ def _planned(whole: ScenarioDocument, wanted: dict, who: Who) -> tuple[dict, flo
     return plan, requests
 
 
-def _made(whole: ScenarioDocument, plan: dict, requests: float, who: Who, **more) -> Experiment:
+def store_experiment(whole: ScenarioDocument, plan: dict, requests: float, who: Who, **more) -> Experiment:
+    """Store and queue an experiment whose plan has been checked. requests: how many it expects. more: other fields of its row."""
     with transaction.atomic():
         _check_room(who)
         made = Experiment.objects.create(

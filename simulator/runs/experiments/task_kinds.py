@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from typing import Protocol
 
 from simulator.runs import Phrase
-from simulator.runs.experiments import questions, repeats
+from simulator.runs.experiments import questions, repeats, stress
 from simulator.runs.models import Experiment, ExperimentCell
 
 
@@ -21,7 +21,7 @@ class TaskKind(Protocol):
         """Compute a cell and return its record."""
 
 
-TASK_KINDS: dict[str, TaskKind] = {questions.KIND: questions, repeats.KIND: repeats}
+TASK_KINDS: dict[str, TaskKind] = {questions.KIND: questions, repeats.KIND: repeats, stress.KIND: stress}
 
 
 def task_kind(row: Experiment) -> TaskKind | None:

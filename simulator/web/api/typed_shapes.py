@@ -6,6 +6,7 @@ from functools import cache
 from types import NoneType, UnionType
 from typing import Literal, Union, get_args, get_origin, get_type_hints
 
+from pydantic import JsonValue
 from rest_framework import serializers
 
 SCALARS = {
@@ -25,6 +26,8 @@ def shape_of(kind: type, prefix: str = "") -> type[serializers.Serializer]:
 
 
 def _field(hint: object, prefix: str, **options: object) -> serializers.Field:
+    if hint is JsonValue:
+        return serializers.JSONField(**options | {"allow_null": True})
     origin, arguments = get_origin(hint), get_args(hint)
     if origin in (Union, UnionType):
         first, *others = (argument for argument in arguments if argument is not NoneType)

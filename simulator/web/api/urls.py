@@ -6,6 +6,7 @@ from simulator.web.api import docs, scenarios, systems
 from simulator.web.challenges import api as challenges
 from simulator.web.course import api as course
 from simulator.web.experiments import api as experiments, exports_api as experiment_exports, questions_api as questions, repeats_api as repeats
+from simulator.web.experiments import stress_api as stress
 from simulator.web.histories import api as histories
 from simulator.web.hunts import api as hunts
 from simulator.web.recordings import api as recordings, proxy_api
@@ -83,6 +84,12 @@ urlpatterns = [
     path("questions/<uuid:id>/compare/", questions.Compare.as_view()),
     path("questions/<uuid:id>/apply/", questions.Apply.as_view()),
     path("questions/<uuid:id>/results.csv", questions.ResultsCSV.as_view()),
+    path("stress-tests/", stress.StressTests.as_view()),
+    path("stress-tests/<uuid:id>/", stress.OneStressTest.as_view()),
+    path("stress-tests/<uuid:id>/watch/", stress.Watch.as_view()),
+    path("stress-tests/<uuid:id>/results.json", stress.ResultsJSON.as_view()),
+    path("stress-tests/<uuid:id>/results.csv", stress.ResultsCSV.as_view()),
+    path("stress-tests/<uuid:id>/report.html", stress.Report.as_view()),
     path("judge/", histories.Judge.as_view(), name="api-judge"),
     path("challenges/", challenges.Challenges.as_view()),
     path("challenges/<slug:key>/", challenges.OneChallenge.as_view()),

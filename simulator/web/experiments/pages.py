@@ -21,6 +21,9 @@ question.html           GET /experiments/<uuid>/         the same address, for a
 
 repeats.html            GET /experiments/<uuid>/         the same address, for repeats with other seeds
     repeats     as /api/repeats/<uuid>/ returns it; also in page_data
+
+stress.html             GET /experiments/<uuid>/         the same address, for a stress test
+    stress_test as /api/stress-tests/<uuid>/ returns it; also in page_data
 """
 
 from django.core.paginator import Paginator
@@ -37,6 +40,7 @@ from simulator.web.experiments import presentation as experiment_presentation
 from simulator.web.experiments.page_data import facts_of
 from simulator.web.experiments.questions_api import shown_question
 from simulator.web.experiments.repeats_api import shown_repeats
+from simulator.web.experiments.stress_api import show_stress_test
 from simulator.web.new_scenario import blank_document
 from simulator.web.page import page
 from simulator.web.pages import data_of
@@ -112,6 +116,9 @@ def experiment(request: HttpRequest, id):
     if row.plan["kind"] == "question":
         question = shown_question(row, who)
         return render(request, "question.html", {"question": question, "page_data": data_of(request, question=question)})
+    if row.plan["kind"] == "stress":
+        stress_test = show_stress_test(row, who)
+        return render(request, "stress.html", {"stress_test": stress_test, "page_data": data_of(request, stress_test=stress_test)})
     facts = experiment_presentation.experiment(row, who)
     card = shown.scenario_card(row, who)
     return render(request, "experiment.html", {

@@ -111,7 +111,7 @@ class RecoveryMap(s.Serializer):
 
 
 class TaskExperiment(s.Serializer):
-    """What questions and repeats have in common."""
+    """What questions, repeats and stress tests have in common."""
 
     id = s.UUIDField()
     url = s.CharField()

@@ -1,0 +1,53 @@
+"""A stress test's table as a viewer may see it, and the runs behind its cells."""
+
+from typing import NamedTuple
+
+from simulator.reports.stress.model import StressResult
+from simulator.runs.access import Who
+from simulator.runs.experiments.stress import get_plan, load_document, read_results
+from simulator.runs.models import Comparison, Experiment, Run
+from simulator.runs.privacy.redaction import Hidden, hidden_from, known_scenario, redact, redacted_document
+from simulator.runs.runs.creation import create_comparison, create_run
+from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.standalone.series_colours import series_colours
+from simulator.standalone.stress.subjects import describe_stress, watch_cell
+
+
+class Opened(NamedTuple):
+    """A new run or comparison, and the moment at which to open it."""
+
+    stage: Run | Comparison
+    at_ns: int
+
+
+def describe_result(row: Experiment, who: Who) -> StressResult:
+    """The table so far. It is made from the redacted scenario, because exports do not pass through JSON."""
+    return describe_stress(_load_visible_document(row, who), get_plan(row), read_results(row))
+
+
+def show_result(row: Experiment, who: Who) -> dict[str, object]:
+    """{"stress": the table so far, "document": its scenario, "colours": a CSS variable by the key of each row of a strategy}."""
+    result = describe_result(row, who)
+    shown = {"stress": redact(result.document(), row, who), "document": redacted_document(row, who)}
+    return shown | {"colours": _choose_colours(result)}
+
+
+def open_cell(row: Experiment, who: Who, row_key: str, test_key: str) -> Opened:
+    """Create one of a cell's own runs, beside the user's setup if that is another row."""
+    watched = watch_cell(_load_visible_document(row, who), get_plan(row), read_results(row), row_key, test_key)
+    scenario = known_scenario(row, who)
+    if watched.lanes:
+        return Opened(create_comparison(watched.document, watched.lanes, who, scenario), watched.at_ns)
+    return Opened(create_run(watched.document, who, scenario=scenario), watched.at_ns)
+
+
+def _load_visible_document(row: Experiment, who: Who) -> ScenarioDocument:
+    return load_document(row) if hidden_from(row, who) == Hidden() else parse(redacted_document(row, who))
+
+
+def _choose_colours(result: StressResult) -> dict[str, str]:
+    """The rows are sorted anew as cells arrive, which must not change their colours."""
+    rows = sorted((row for row in result.rows if row.strategy), key=lambda row: (not row.is_own, row.is_folded, row.key))
+    shown = [row for row in rows if not row.is_folded]
+    colours = series_colours([row.strategy for row in shown]) + series_colours([row.strategy for row in rows])[len(shown) :]
+    return {row.key: colour for row, colour in zip(rows, colours, strict=True)}
