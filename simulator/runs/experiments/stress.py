@@ -46,12 +46,12 @@ def heading(row: Experiment) -> Phrase:
 
 def next_tasks(row: Experiment, count: int) -> list[Task]:
     """The tasks that follow the first `count`, all of which are done."""
-    return list_next_tasks(load_document(row), get_plan(row), read_results(row)) if count else [SETUP]
+    return list_next_tasks(_load_document(row), get_plan(row), read_results(row)) if count else [SETUP]
 
 
 def perform(row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> dict[str, object]:
     """Compute a cell and return its record."""
-    document, plan, task = load_document(row), get_plan(row), Task(*cell.at)
+    document, plan, task = _load_document(row), get_plan(row), Task(*cell.at)
     setup = None if task == SETUP else _setups.do((row.pk, row.engine_version), lambda: _read_setup(row))
     share_left = 1 - row.done / row.total
     with expect_runs(plan["runs"] * share_left / CHAINS):
@@ -59,15 +59,15 @@ def perform(row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> 
     return {"seed": document.seed, "events": performed.events, "sent": performed.requests, "result": performed.result}
 
 
-def load_document(row: Experiment) -> ScenarioDocument:
-    """Its scenario, which a process parses only once."""
-    return _documents.do(row.pk, lambda: parse(row.document))
-
-
 def read_results(row: Experiment) -> dict[Task, JsonValue]:
     """The results of the finished tasks."""
     cells = row.cells.order_by("number").values_list("at", "records")
     return {Task(*at): records[0]["result"] for at, records in cells if records}
+
+
+def _load_document(row: Experiment) -> ScenarioDocument:
+    """A worker parses it only once. Its title may be outdated after a rename."""
+    return _documents.do(row.pk, lambda: parse(row.document))
 
 
 def _read_setup(row: Experiment) -> JsonValue:

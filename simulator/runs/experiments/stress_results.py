@@ -4,11 +4,11 @@ from typing import NamedTuple
 
 from simulator.reports.stress.model import StressResult
 from simulator.runs.access import Who
-from simulator.runs.experiments.stress import get_plan, load_document, read_results
+from simulator.runs.experiments.stress import get_plan, read_results
 from simulator.runs.models import Comparison, Experiment, Run
-from simulator.runs.privacy.redaction import Hidden, hidden_from, known_scenario, redact, redacted_document
+from simulator.runs.privacy.redaction import known_scenario, redact, redacted_document
 from simulator.runs.runs.creation import create_comparison, create_run
-from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.document import parse
 from simulator.standalone.series_colours import series_colours
 from simulator.standalone.stress.subjects import describe_stress, watch_cell
 
@@ -22,7 +22,7 @@ class Opened(NamedTuple):
 
 def describe_result(row: Experiment, who: Who) -> StressResult:
     """The table so far. It is made from the redacted scenario, because exports do not pass through JSON."""
-    return describe_stress(_load_visible_document(row, who), get_plan(row), read_results(row))
+    return describe_stress(parse(redacted_document(row, who)), get_plan(row), read_results(row))
 
 
 def show_result(row: Experiment, who: Who) -> dict[str, object]:
@@ -34,15 +34,11 @@ def show_result(row: Experiment, who: Who) -> dict[str, object]:
 
 def open_cell(row: Experiment, who: Who, row_key: str, test_key: str) -> Opened:
     """Create one of a cell's own runs, beside the user's setup if that is another row."""
-    watched = watch_cell(_load_visible_document(row, who), get_plan(row), read_results(row), row_key, test_key)
+    watched = watch_cell(parse(redacted_document(row, who)), get_plan(row), read_results(row), row_key, test_key)
     scenario = known_scenario(row, who)
     if watched.lanes:
         return Opened(create_comparison(watched.document, watched.lanes, who, scenario), watched.at_ns)
     return Opened(create_run(watched.document, who, scenario=scenario), watched.at_ns)
-
-
-def _load_visible_document(row: Experiment, who: Who) -> ScenarioDocument:
-    return load_document(row) if hidden_from(row, who) == Hidden() else parse(redacted_document(row, who))
 
 
 def _choose_colours(result: StressResult) -> dict[str, str]:
