@@ -1,6 +1,6 @@
 """Decides to which row of My work an object belongs.
 
-A branch, a repeat and a hunt's run follow their origin, and so does whatever the browser creates from another object's page (`join`).
+A branch, a repeat, a stress test and a hunt's run follow their origin, like all that the browser creates from an object's page (`join`).
 The rest is grouped by its recording, its scenario or its title. Diagrams of the same title must also share half their components.
 """
 
@@ -128,7 +128,18 @@ def translations(title: object) -> list[str]:
 def _role(subject: Owned) -> Role:
     if getattr(subject, "branch_at_ns", None) is not None:
         return Role.BRANCH
-    return Role.QUESTION if isinstance(subject, Experiment) and subject.plan["kind"] == "question" else Role(subject._meta.model_name)
+    if isinstance(subject, Experiment) and subject.plan["kind"] in (Role.QUESTION, Role.STRESS):
+        return Role(subject.plan["kind"])
+    return Role(subject._meta.model_name)
+
+
+def _find_origin(row: Experiment) -> Key | None:
+    """What repeats or a stress test were started from."""
+    if source := row.plan.get("source"):
+        return "comparison" if row.plan["lanes"][1:] else "run", UUID(source)
+    if origin := row.plan.get("origin"):
+        return origin[0], UUID(origin[1])
+    return None
 
 
 def _words(subject: Owned) -> str:
@@ -176,8 +187,7 @@ class _Grouping:
         for row in rows["comparison"].only(*stored, "branch_at_ns", "parent").iterator():
             yield self._described(row, row.scenario_id, row.parent_id and ("comparison", row.parent_id))
         for row in rows["experiment"].only(*stored, "plan").iterator():
-            source = row.plan.get("source")
-            yield self._described(row, row.scenario_id, source and ("comparison" if row.plan["lanes"][1:] else "run", UUID(source)))
+            yield self._described(row, row.scenario_id, _find_origin(row))
         for row in rows["hunt"].only(*stored).iterator():
             yield self._described(row, row.scenario_id, None)
 

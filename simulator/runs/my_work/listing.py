@@ -14,7 +14,7 @@ from django.utils import timezone
 from simulator.runs.access import Who
 from simulator.runs.gallery.search import MAX_WORDS
 from simulator.runs.my_work.grouping import item_of, items_of
-from simulator.runs.my_work.models import ON_STAGE, SUBJECTS, WorkItem
+from simulator.runs.my_work.models import LEADING, SUBJECTS, WorkItem
 from simulator.runs.owners.owned import Owned
 from simulator.runs.write_turns import write_turn
 
@@ -35,8 +35,8 @@ class Row:
 
     @property
     def lead_role(self) -> str:
-        """The role of the item that stands for the row: the latest that has a stage, or else the latest."""
-        return max(self.latest, key=lambda role: (role in ON_STAGE, self.latest[role]))
+        """The role of the item that stands for the row: the latest stress test or item with a stage, or else the latest."""
+        return max(self.latest, key=lambda role: (role in LEADING, self.latest[role]))
 
 
 def rows_of(who: Who, words: str = "") -> list[Row]:

@@ -28,6 +28,7 @@ class Role(StrEnum):
     COMPARISON = "comparison"
     BRANCH = "branch"
     QUESTION = "question"
+    STRESS = "stress"
     EXPERIMENT = "experiment"
     HUNT = "hunt"
     SCENARIO = "scenario"
@@ -35,6 +36,8 @@ class Role(StrEnum):
 
 
 ON_STAGE = (Role.RUN, Role.COMPARISON, Role.BRANCH)
+LEADING = (*ON_STAGE, Role.STRESS)
+"""The roles of the items that stand for their row, if it has any."""
 SAVED = (Role.SCENARIO, Role.RECORDING)
 
 

@@ -33,6 +33,7 @@ from django.shortcuts import render
 from simulator.runs import access, service
 from simulator.runs.models import Experiment, Recording, Run
 from simulator.runs.gallery.search import matching
+from simulator.runs.my_work.listing import mark_opened
 from simulator.standalone.series_colours import series_colours, strategy_of
 from simulator.web import lookup, shown
 from simulator.web.catalogue import choices
@@ -117,6 +118,7 @@ def experiment(request: HttpRequest, id):
         question = shown_question(row, who)
         return render(request, "question.html", {"question": question, "page_data": data_of(request, question=question)})
     if row.plan["kind"] == "stress":
+        mark_opened(row, who)
         stress_test = show_stress_test(row, who)
         return render(request, "stress.html", {"stress_test": stress_test, "page_data": data_of(request, stress_test=stress_test)})
     facts = experiment_presentation.experiment(row, who)

@@ -35,6 +35,7 @@ from simulator.standalone.told import in_language, told
 from simulator.web import shown
 from simulator.web.experiments.questions_api import shown_question
 from simulator.web.experiments.repeats_api import shown_repeats
+from simulator.web.experiments.stress_api import show_stress_test
 
 REPORTS_S = 1.0
 """One request makes reports for about this long. The page asks again for the rest."""
@@ -42,7 +43,7 @@ BATCH_SIZE = 20
 UNIT = re.compile(r"(?<=\d) (?=(?:%|ns|µs|ms|s|min|h)(?![a-z]))")
 PAGES = {"comparison": "compare"}
 CACHED = ("stamp", "verdict", "severity", "chart", "words")
-WORDED_BY = ("simulator.reports", "simulator.runs.my_work", __package__)
+WORDED_BY = ("simulator.reports", "simulator.reports.stress", "simulator.runs.my_work", __package__)
 
 
 @dataclass(frozen=True, slots=True)
@@ -191,6 +192,8 @@ def _results(subject: Experiment | Hunt, who: Who) -> tuple[Json | None, Chart |
         return service.redact(service.hunt_json(subject, who), subject, who)["report"], None
     if subject.plan["kind"] == "question":
         return cast(Json | None, shown_question(subject, who)["report"]), None
+    if subject.plan["kind"] == "stress":
+        return cast(Json | None, show_stress_test(subject, who)["report"]), None
     if subject.plan["kind"] == "repeats":
         report = cast(Json | None, shown_repeats(subject, who)["report"])
         strategies = [strategy_of(lane["document"]["config"]) for lane in subject.plan["lanes"]]
