@@ -45,6 +45,7 @@ const PAGES = {
   site_stage: async ({ system }) => (await import("./course/site_stage.js")).starter(await byKernel(system, STAGES)()),
   site_work: () => import("./site/work_page.js"),
   stage: ({ system }) => byKernel(system, STAGES)(),
+  stress: () => import("./stress/page.js"),
   system: () => import("./gallery/gallery.js"),
 };
 

@@ -1,0 +1,32 @@
+// The dialogs that start a stress test again with a change. They are loaded when one is first opened.
+
+import { html, useEffect, useState } from "../lib/html.js";
+import { t } from "../lib/text.js";
+import { Dialog } from "./dialog.js";
+import { FaultsForm } from "./faults_form.js";
+import { ScenarioForm, SettingsForm, SloForm } from "./settings_forms.js";
+
+const EDITORS = {
+  slo: { Form: SloForm, title: () => t("Edit the SLO") },
+  faults: { Form: FaultsForm, title: () => t("Edit faults"), size: "wide", needsSystem: true },
+  settings: { Form: SettingsForm, title: () => t("Configure"), size: "wide", needsSystem: true },
+  scenario: { Form: ScenarioForm, title: () => t("Edit the scenario"), size: "widest", needsSystem: true },
+};
+
+/** name: a key of EDITORS. startAgain(change of the request, options of `transport.startAgain`). open(name): shows another dialog. */
+export function Editor({ name, test, transport, startAgain, close, open }) {
+  const { Form, title, size, needsSystem } = EDITORS[name];
+  const [{ system, refusal }, setLoaded] = useState({});
+  useEffect(() => {
+    if (!needsSystem) return;
+    transport.getSystem(test).then((found) => setLoaded({ system: found }), (error) => {
+      if (error.field === undefined) throw error;
+      setLoaded({ refusal: error.message });
+    });
+  }, []);
+  if (needsSystem && !system && !refusal) return null;
+  return html`<${Dialog} title=${title()} size=${size} close=${close}>
+    ${refusal ? html`<div class="stress-dialog-body"><p class="note error" role="alert">${refusal}</p></div>`
+      : html`<${Form} ...${{ test, system, startAgain, close, open }} />`}
+  </${Dialog}>`;
+}

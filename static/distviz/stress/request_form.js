@@ -1,0 +1,36 @@
+// A form that starts a stress test again. Its paths are those of the request, so that the server's errors appear at their fields.
+
+import { Busy, Refusal } from "../controls/progress_button.js";
+import { useAttempt } from "../controls/submit.js";
+import { html, useState } from "../lib/html.js";
+import { t } from "../lib/text.js";
+import { FormState } from "../setup/form_state.js";
+
+/** A FormState that lasts as long as the component. describe(): its arguments. */
+export function useForm(describe) {
+  return useState(() => new FormState({ root: {}, ...describe() }))[0];
+}
+
+/** submit(signal): sends the form once it has no errors. extra: a further button. */
+export function RequestForm({ form, submit, close, extra, children }) {
+  const { task, refusal, attempt } = useAttempt(form);
+  const send = (event) => {
+    event.preventDefault();
+    attempt(t("Starting the stress test"), async ({ signal }) => {
+      await submit(signal);
+      close(); // the browser's Back button may restore this page
+    });
+  };
+  return html`<form noValidate onSubmit=${send}>
+    <div class="stress-dialog-body">${children}</div>
+    <div class="stress-dialog-foot">
+      <${Refusal} text=${refusal} />
+      <${Busy} task=${task} />
+      <div class="row">
+        <button type="submit" class="button primary" aria-disabled=${Boolean(task)}>${t("Run the stress test")}</button>
+        <button type="button" class="button" onClick=${close}>${t("Cancel")}</button>
+        ${extra}
+      </div>
+    </div>
+  </form>`;
+}

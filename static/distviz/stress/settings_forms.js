@@ -1,0 +1,98 @@
+// The forms for the SLO of a stress test, for its settings, and for its scenario.
+
+import { Field, idOf } from "../controls/fields.js";
+import { html } from "../lib/html.js";
+import { choiceTitle, families, problems, same, union, unwrap } from "../lib/schema.js";
+import { t } from "../lib/text.js";
+import { sloFields } from "../setup/objective.js";
+import { documentProblems, inOrder, whole } from "../setup/scenario_document.js";
+import { ScenarioFields } from "../setup/scenario_fields.js";
+import { RequestForm, useForm } from "./request_form.js";
+
+const PROXIES = { nginx: "NGINX", haproxy: "HAProxy", envoy: "Envoy", caddy: "Caddy", traefik: "Traefik" };
+
+export function SloForm({ test: { stress }, startAgain, close }) {
+  const fields = sloFields(stress.slo.objective);
+  const form = useForm(() => ({
+    document: { objective: stress.slo.objective },
+    check: ({ objective }) => (objective.below_ms === null ? [] : problems(fields.below_ms, {}, objective.below_ms, "objective.below_ms")),
+  }));
+  const restore = () => form.set("isRestored", true);
+  const submit = (signal) => {
+    const objective = form.get("isRestored") ? null : form.get("objective");
+    form.set("isRestored", false);
+    return startAgain({ objective }, { signal });
+  };
+  const extra = stress.request.objective && html`<button type="submit" class="button quiet" onClick=${restore}>${t("Use the original SLO")}</button>`;
+  return html`<${RequestForm} form=${form} submit=${submit} close=${close} extra=${extra}>
+    <p>${t("A cell passes if its requests meet this service level objective (SLO).")}</p>
+    <div class="fields">${Object.entries(fields).map(([key, node]) => html`
+      <${Field} key=${key} form=${form} node=${node} path=${`objective.${key}`} value=${form.get(`objective.${key}`)} nullable=${key === "below_ms"} />`)}</div>
+  </${RequestForm}>`;
+}
+
+/** The limits are those of StressRequest. */
+function describeSettings({ stress, document }) {
+  const ownProxy = PROXIES[document.proxy?.product];
+  return {
+    load: {
+      type: "number", title: t("Load factor"), unit: "×", minimum: 0.001, maximum: 1000, default: 1,
+      description: t("Multiplies the scenario's request rate in every test."),
+    },
+    seeds: {
+      type: "integer", title: t("Seeds"), minimum: 2, maximum: 100, empty: t("automatic"),
+      description: t("The number of runs in each cell. More seeds give narrower confidence intervals and take longer."),
+    },
+    ...(stress.subject === "strategies" && { proxy: {
+      type: "string", title: t("Proxy"), enum: ["", ...Object.keys(PROXIES)],
+      labels: { "": ownProxy ? t("As imported ({proxy})", { proxy: ownProxy }) : t("Any proxy"), ...PROXIES },
+      description: t("Only strategies that this proxy offers are recommended."),
+    } }),
+  };
+}
+
+export function SettingsForm({ test, system, startAgain, close, open }) {
+  const { request, subject, rows } = test.stress;
+  const fields = describeSettings(test);
+  const form = useForm(() => ({
+    document: { load: request.load ?? 1, seeds: request.seeds ?? null, proxy: request.proxy ?? "", strategies: request.strategies ?? [] },
+    check: ({ load, seeds }) => [...problems(fields.load, {}, load, "load"), ...(seeds === null ? [] : problems(fields.seeds, {}, seeds, "seeds"))],
+  }));
+  const submit = (signal) => startAgain({ ...form.document.value, proxy: form.get("proxy") || null }, { signal });
+  const extra = html`<button type="button" class="button quiet" onClick=${() => open("scenario")}>${t("Edit the scenario…")}</button>`;
+  return html`<${RequestForm} form=${form} submit=${submit} close=${close} extra=${extra}>
+    <div class="fields">${Object.entries(fields).map(([key, node]) => html`
+      <${Field} key=${key} form=${form} node=${node} path=${key} value=${form.get(key)} nullable=${key === "seeds"} />`)}</div>
+    ${subject === "strategies" && html`<${Strategies} form=${form} schema=${system.schema} rows=${rows} />`}
+  </${RequestForm}>`;
+}
+
+/** A checkbox for each strategy that the table does not show by itself. */
+function Strategies({ form, schema, rows }) {
+  const chosen = form.get("strategies");
+  const isShown = (name) => !form.baseAt("strategies").includes(name) && rows.some((row) => row.strategy === name && !row.is_folded);
+  const { choices } = union(unwrap(schema.properties.strategy, schema).node, schema);
+  const toggle = (name) => form.set("strategies", chosen.includes(name) ? chosen.filter((other) => other !== name) : [...chosen, name]);
+  const error = form.errorAt("strategies");
+  return html`<fieldset class="stress-strategies" id=${idOf("strategies")} tabindex="-1">
+    <legend>${t("Further strategies")}</legend>
+    ${error && html`<p class="field-error" role="alert">${error}</p>`}
+    <div>${families(choices.filter(({ name }) => !isShown(name))).map((group) => html`<div key=${group.family}>
+      ${group.family && html`<h3>${group.family}</h3>`}
+      ${group.choices.map((choice) => html`<label class="check" key=${choice.name}>
+        <input type="checkbox" checked=${chosen.includes(choice.name)} onChange=${() => toggle(choice.name)} />${choiceTitle(choice)}</label>`)}
+    </div>`)}</div>
+  </fieldset>`;
+}
+
+export function ScenarioForm({ test, system, startAgain, close }) {
+  const form = useForm(() => ({ root: system.schema, document: whole(test.document, system), check: (now) => documentProblems(now, system) }));
+  const submit = (signal) => {
+    const document = inOrder(form.document.value);
+    const hasNewSlo = !same(document.objective, form.baseAt("objective"));
+    return startAgain(hasNewSlo ? { objective: null } : {}, { document, signal });
+  };
+  return html`<${RequestForm} form=${form} submit=${submit} close=${close}>
+    <div class="setup-sheet"><${ScenarioFields} form=${form} system=${system} scenario=${{}} /></div>
+  </${RequestForm}>`;
+}

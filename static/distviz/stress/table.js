@@ -1,0 +1,99 @@
+// The table of a stress test: one measure, a row for each strategy or component, and a column for each test.
+
+import { html, useLayoutEffect, useRef } from "../lib/html.js";
+import { icon } from "../lib/icons.js";
+import { t, tn } from "../lib/text.js";
+import { keepUnits } from "./text.js";
+import { isComputed } from "./view.js";
+
+const STATES = ["pass", "near", "fail"];
+const MOVES = { ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1], Home: [0, -Infinity], End: [0, Infinity] };
+
+/** selected: see `findCell`. reveal(): brings the selected cell's panel into view. */
+export function TableCard({ stress, view, changeView, selected, colourOf, actions, isRunning, reveal }) {
+  const measure = stress.measures.find(({ key }) => key === view.measure) ?? stress.measures[0];
+  const folded = stress.rows.filter((row) => row.is_folded && (!stress.more || row.cells.some(isComputed)));
+  const isUnfolded = view.rows === "all";
+  const rows = stress.rows.filter((row) => !row.is_folded || (folded.includes(row) && (isUnfolded || row === selected?.row)));
+  const select = (row, column) => changeView({ row: row.key, test: column.key });
+  const refusal = actions.refusalAt("more");
+  return html`<section class=${`stress-card stress-results ${isRunning ? "is-running" : ""}`} aria-labelledby="stress-measure">
+    <div class="row apart">
+      <h2 id="stress-measure">${measure.heading}</h2>
+      <div class="switch" role="group" aria-label=${t("Measure")}>${stress.measures.map(({ key, title }) => html`
+        <button type="button" key=${key} aria-pressed=${key === measure.key} onClick=${() => changeView({ measure: key })}>${title}</button>`)}</div>
+    </div>
+    <${Table} ...${{ stress, rows, measure, selected, colourOf, select, reveal }} />
+    ${folded.length > 0 && html`<button type="button" class="stress-more" aria-expanded=${isUnfolded}
+      onClick=${() => changeView({ rows: isUnfolded ? "" : "all" })}>${icon("down")}${describeFold(stress, folded.length, isUnfolded)}</button>`}
+    ${stress.more && (isUnfolded || folded.length === 0) && html`<button type="button" class="stress-more" aria-disabled=${actions.busy === "more"}
+      onClick=${actions.computeMore}>${icon("down")}${stress.more.label}</button>`}
+    ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
+    <div class="stress-basis">
+      <ul aria-label=${t("Legend")}>${STATES.filter((state) => stress.legend[state]).map((state) => html`
+        <li class=${`is-${state}`}>${state === "pass" && "✓ "}${stress.legend[state]}</li>`)}</ul>
+      <p>${keepUnits(stress.basis)}</p>
+    </div>
+  </section>`;
+}
+
+function describeFold({ subject }, count, isUnfolded) {
+  if (isUnfolded) return t("Show fewer");
+  return subject === "strategies" ? tn("{count} more strategy", "{count} more strategies", count) : tn("{count} more component", "{count} more components", count);
+}
+
+/** Rows are sorted when their results arrive, and an element that is moved loses the keyboard focus. */
+function useKeptFocus(table) {
+  const focused = table.current?.contains(document.activeElement) ? document.activeElement : null;
+  useLayoutEffect(() => {
+    if (focused && document.activeElement === document.body) focused.focus({ preventScroll: true });
+  });
+}
+
+function Table({ stress, rows, measure, selected, colourOf, select, reveal }) {
+  const { tests, subject, legend } = stress;
+  const table = useRef(null);
+  useKeptFocus(table);
+  const tabStop = rows.includes(selected?.row) ? selected : { row: rows[0], column: tests[0] };
+  const move = (event, from) => {
+    if (!(event.key in MOVES) || event.altKey || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    const [y, x] = [rows, tests].map((all, axis) => Math.max(0, Math.min(all.length - 1, from[axis] + MOVES[event.key][axis])));
+    table.current.tBodies[0].rows[y].querySelectorAll("button")[x].focus();
+    select(rows[y], tests[x]);
+  };
+  const renderCell = (row, y, column, x) => html`<td key=${column.key}><${Cell} cell=${row.cells[x]} measure=${measure} legend=${legend}
+    aria-pressed=${row === selected?.row && column === selected.column} tabindex=${row === tabStop.row && column === tabStop.column ? 0 : -1}
+    data-cell=${`${row.key}/${column.key}`} onKeyDown=${(event) => move(event, [y, x])}
+    onClick=${() => {
+      select(row, column);
+      reveal();
+    }} /></td>`;
+  return html`<div class="stress-table"><table ref=${table} aria-labelledby="stress-measure" style=${{ "--tests": tests.length }}>
+    <thead><tr>
+      <th scope="col"><span class="visually-hidden">${subject === "strategies" ? t("Strategy") : t("Component")}</span></th>
+      ${tests.map(({ key, title, detail, reason }) => html`<th scope="col" key=${key} title=${reason}>${title} <small>${keepUnits(detail)}</small></th>`)}
+      <th scope="col">${t("Passes")}</th>
+    </tr></thead>
+    <tbody>${rows.map((row, y) => html`<tr key=${row.key}>
+      <th scope="row"><span style=${{ color: isColoured(stress, row, selected) ? colourOf(row.key) : "" }}>${row.title}</span> <small>${row.note}</small></th>
+      ${tests.map((column, x) => renderCell(row, y, column, x))}
+      <td class="stress-passes">${row.passes.split(new RegExp(`(?<!\\d)(${row.passed})(?!\\d)(.*)`)).map((part, index) => (index === 1 ? html`<b>${part}</b>` : part))}</td>
+    </tr>`)}</tbody>
+  </table></div>`;
+}
+
+/** Only rows that the headline or the chart names have their colour: there are more strategies than colours. */
+function isColoured({ names }, row, selected) {
+  return row.is_own || row.key in names || row === selected?.row;
+}
+
+function Cell({ cell, measure, legend, ...attributes }) {
+  const { state, mark, is_worse, values } = cell;
+  const said = { pending: t("not computed"), none: t("not applicable") }[state] ?? legend[state];
+  return html`<button type="button" class=${`stress-cell is-${state}`} ...${attributes}>
+    <span>${state === "pass" && html`<span aria-hidden="true">✓ </span>`}${state === "none" ? html`<span aria-hidden="true">–</span>` : keepUnits(values[measure.key]?.text ?? "")}</span>
+    ${mark && html` <small>${is_worse && html`<span aria-hidden="true">▲ </span>`}${mark}</small>`}
+    <span class="visually-hidden"> (${said})</span>
+  </button>`;
+}

@@ -1,0 +1,75 @@
+// Everything that the page of a stress test asks of a server. The interactive site passes an object of the same shape to `mount`.
+// `test` is a stress test as the REST API returns it. A method rejects with a Refusal (lib/rest.js).
+
+import { ask, askSure } from "../lib/rest.js";
+
+const STRESS_TESTS = "/api/stress-tests/";
+const FIRST_POLL_MS = 200;
+const LAST_POLL_MS = 1000;
+const FILES = { json: "results.json", csv: "results.csv", html: "report.html" };
+
+export function isRunning({ state }) {
+  return state === "queued" || state === "running";
+}
+
+function fetchAgain({ id }) {
+  return ask("GET", `${STRESS_TESTS}${id}/`);
+}
+
+export const server = {
+  /** Calls `show` with each new state until the test has ended. Outlasts a server that is restarting. */
+  async follow(test, show) {
+    for (let wait = FIRST_POLL_MS; isRunning(test); wait = Math.min(LAST_POLL_MS, wait * 1.2)) {
+      await new Promise((done) => setTimeout(done, wait));
+      try {
+        test = await fetchAgain(test);
+        show(test);
+      } catch (error) {
+        if (error.field === undefined || [401, 403, 404].includes(error.status)) throw error;
+        wait = LAST_POLL_MS;
+      }
+    }
+  },
+
+  /** Starts a stress test with `request` and opens it. document: another scenario. view: the fragment to open it with (view.js). */
+  async startAgain(test, request, { document, view = "", signal } = {}) {
+    const source = document ? { document } : { stress_test: test.id };
+    const started = await ask("POST", STRESS_TESTS, { ...request, ...source }, { signal });
+    if (isRunning(test) && test.mine) await server.cancel(test).catch(ignoreRefusal); // it would hold up the new one
+    location.assign(view ? `${started.url}#${view}` : started.url);
+  },
+
+  /** Opens a run of the cell with these keys. */
+  async watch(test, row, column) {
+    const { url } = await ask("POST", `${STRESS_TESTS}${test.id}/watch/`, { row, test: column });
+    location.assign(url);
+  },
+
+  /** Resolves to the new state. */
+  async cancel(test) {
+    await ask("POST", `/api/experiments/${test.id}/cancel/`);
+    return fetchAgain(test);
+  },
+
+  /** Lets anyone with the link see it, unless the user declines a warning. Resolves to the new state. */
+  async share(test) {
+    await askSure("PATCH", `/api/experiments/${test.id}/`, { visibility: "unlisted" });
+    return fetchAgain(test);
+  },
+
+  /** The address to pass on. */
+  getLink: () => location.href,
+
+  /** format: "json", "csv" or "html". */
+  async download(test, format) {
+    Object.assign(document.createElement("a"), { href: `${STRESS_TESTS}${test.id}/${FILES[format]}`, download: "" }).click();
+  },
+
+  /** Resolves to the SYSTEM of the scenario, with its schema and actions. */
+  getSystem: (test) => ask("GET", `/api/systems/${test.document.system}/`),
+};
+
+/** The test may have ended in the meantime. */
+function ignoreRefusal(error) {
+  if (error.field === undefined) throw error;
+}

@@ -1,0 +1,70 @@
+// The card above the table: the verdict and one next step, or the progress. And the notes below the table.
+
+import { html } from "../lib/html.js";
+import { icon } from "../lib/icons.js";
+import { t } from "../lib/text.js";
+import { unattended } from "../lib/unattended.js";
+import { colourNames, keepUnits } from "./text.js";
+import { isRunning } from "./transport.js";
+import { findCell } from "./view.js";
+
+const LONG_HEADLINE = 80;
+const NOTES = "stress-notes";
+
+export function Verdict({ test, colourOf, actions }) {
+  const { report } = test.stress;
+  const refusal = actions.refusalAt("verdict");
+  const [text, step] = report ? describeVerdict(test.stress, colourOf, actions) : isRunning(test) ? describeProgress(test, actions) : describeEnd(test, actions);
+  const severity = report?.severity ?? (test.state === "failed" ? "failure" : "undecided");
+  return html`<section class=${`stress-card stress-verdict is-${severity}`} aria-label=${t("Verdict")}>
+    <div class="stress-verdict-text" aria-live="polite">${text}${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}</div>
+    ${step}
+  </section>`;
+}
+
+function Step({ actions, run, kind = "primary", children }) {
+  return html`<button type="button" class=${`button ${kind}`} aria-disabled=${actions.busy === "verdict"} onClick=${run}>${children}</button>`;
+}
+
+function describeVerdict(stress, colourOf, actions) {
+  const { report, caveat, names, offer, focus } = stress;
+  const text = html`<h2 class=${report.headline.length > LONG_HEADLINE ? "long" : ""}>${colourNames(report.headline, names, colourOf)}</h2>
+    ${caveat && html`<p>${keepUnits(caveat)}</p>`}
+    ${report.warnings.length > 0 && html`<button type="button" class="link-button stress-warnings" onClick=${openNotes}>
+      ${t("Warnings: {count}", { count: report.warnings.length })}</button>`}`;
+  if (offer) return [text, html`<${Step} actions=${actions} run=${() => actions.accept(offer.change)}>${offer.label}</${Step}>`];
+  const found = focus && findCell(stress, ...focus);
+  return [text, found?.cell.watch && html`<${Step} actions=${actions} run=${() => actions.watch("verdict", found)}>
+    ${icon("play")}${t("Watch: {row} · {test}", { row: found.row.title, test: found.column.title })}</${Step}>`];
+}
+
+function describeProgress(test, actions) {
+  const share = test.done && test.total ? { max: test.total, value: test.done } : {};
+  const text = html`<h2>${t("Running the stress test…")}</h2>
+    ${test.unattended ? html`<p>${unattended()}</p>` : html`<progress class="progress" aria-label=${t("Progress")} ...${share}></progress>`}`;
+  return [text, test.mine && html`<${Step} actions=${actions} kind="" run=${actions.cancel}>${t("Cancel")}</${Step}>`];
+}
+
+function describeEnd({ state, error }, actions) {
+  const text = html`<h2>${state === "cancelled" ? t("The stress test was cancelled") : t("The stress test did not finish")}</h2>
+    <p>${error || t("There is no verdict without the remaining cells.")}</p>`;
+  return [text, html`<${Step} actions=${actions} run=${() => actions.accept({})}>${t("Run again")}</${Step}>`];
+}
+
+function openNotes() {
+  const notes = document.getElementById(NOTES);
+  notes.open = true;
+  notes.querySelector("summary").focus();
+  notes.scrollIntoView({ block: "nearest" });
+}
+
+/** The warnings, findings and assumptions of the report, folded. */
+export function Notes({ report: { warnings, findings, conditions, basis } }) {
+  if (!warnings.length && !findings.length && !conditions && !basis) return null;
+  return html`<details class="stress-card stress-notes" id=${NOTES}>
+    <summary>${t("Findings and assumptions")}</summary>
+    ${warnings.map((text) => html`<p class="note warning">${keepUnits(text)}</p>`)}
+    ${findings.length > 0 && html`<ul>${findings.map(({ title, detail }) => html`<li><h3>${keepUnits(title)}</h3><p>${keepUnits(detail)}</p></li>`)}</ul>`}
+    ${[conditions, basis].filter(Boolean).map((text) => html`<p>${keepUnits(text)}</p>`)}
+  </details>`;
+}
