@@ -39,6 +39,10 @@ class ServerLinks:
         """The workbench."""
         return reverse("draw")
 
+    def stress_test(self) -> str:
+        """The form on the home page."""
+        return f"{reverse('gallery')}#stress-test"
+
     def trace(self, concept: str, lane: int, name: str) -> str:
         """The trace of a lane of a live picture. `name` changes with its content."""
         return f"{reverse('learn-trace', args=[concept, lane])}?v={name}"
@@ -91,6 +95,10 @@ class SiteLinks(ServerLinks):
         """The page that says how to get a server."""
         return "server.html"
 
+    def stress_test(self) -> str:
+        """The page that says how to get a server."""
+        return "server.html"
+
     def trace(self, _concept: str, _lane: int, name: str) -> str:
         """The file of a trace."""
         return f"../traces/{name}.bin"
@@ -121,6 +129,10 @@ class InteractiveLinks(SiteLinks):
     def draw(self) -> str:
         """The workbench."""
         return "draw.html"
+
+    def stress_test(self) -> str:
+        """The form on the home page."""
+        return "home.html#stress-test"
 
 
 def _version(step: BuiltStep) -> str:

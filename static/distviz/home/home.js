@@ -1,4 +1,4 @@
-// The home page: the autoplaying comparison and the search. The server renders everything else.
+// The home page: the autoplaying comparison, the stress test's form and the search. The server renders everything else.
 
 import { number } from "../lib/format.js";
 import { runInPlace } from "../lib/run_form.js";
@@ -6,6 +6,7 @@ import { t } from "../lib/text.js";
 import { expect } from "../lib/visit.js";
 import { read } from "../player/playback.js";
 import { show } from "../player/player.js";
+import { showPoolForm } from "../stress/pool_form.js";
 import { keepFiltering } from "./catalogue.js";
 
 const START_NS = 8e9; // the lanes differ clearly by then
@@ -30,6 +31,7 @@ export function start(root) {
 
 /** The part that needs no server. `onServer(id, at_ns)` is called for a click in the picture. */
 export function startHome(root, onServer) {
+  showPoolForm(root.querySelector("#stress-test > div"));
   labelControls(root.querySelector("#find"));
   keepFiltering(root.querySelector("#find"));
   demonstrate(root.querySelector("[data-playback]"), onServer);

@@ -6,6 +6,7 @@ import { askSure } from "../lib/rest.js";
 import { Doubts, RecordingFacts } from "./contents.js";
 import { Reading } from "./reading.js";
 import { dressCards } from "../gallery/gallery.js";
+import { bindStressButton } from "../stress/start.js";
 
 function OneRecording({ recording }) {
   const [wrong, setWrong] = useState("");
@@ -29,5 +30,7 @@ function OneRecording({ recording }) {
 
 export function start(root, data) {
   render(html`<${OneRecording} recording=${data.recording} />`, root.querySelector("#recording"));
+  const button = root.querySelector("[data-stress]");
+  if (button) bindStressButton(button, () => Object.fromEntries(new URLSearchParams(button.dataset.stress)));
   dressCards(root, data.scenarios ?? []);
 }

@@ -22,13 +22,14 @@ const SIGNS = {
 /** colours: the name of a CSS variable for each lane; by default those of the stage. show(finding): opens its moment; optional.
  *  linkOf(finding): optional, {title, run()} for a finding without a moment. beside: a card to put beside the totals.
  *  next: a card to put directly below the verdict. changeLimit: the address at which the limit for late requests can be changed. */
-export function Report({ report, colours, show, linkOf, beside, next, changeLimit }) {
+export function Report({ report, colours, show, linkOf, beside, next, afterFindings, changeLimit }) {
   const lanes = lanesOfReport(report, colours);
   const totals = beside && report.tables.find(({ transposed }) => transposed);
   return html`<div class="report">
     <${VerdictCard} report=${report} lanes=${lanes} changeLimit=${changeLimit} />
     ${next}
     <${Findings} report=${report} lanes=${lanes} show=${show} linkOf=${linkOf} />
+    ${afterFindings}
     ${beside && html`<div class="report-totals" data-lanes=${lanes.length}>
       ${totals && html`<${ReportTable} table=${totals} lanes=${lanes} />`}${beside}</div>`}
     <${Tables} tables=${report.tables.filter((table) => table !== totals)} lanes=${lanes} />

@@ -20,6 +20,7 @@ import { SaveDialog } from "./save_dialog.js";
 import { ScenarioFields } from "./scenario_fields.js";
 import { SetupWarnings } from "./setup_warnings.js";
 import { drawSketches } from "../gallery/thumbnail.js";
+import { bindStressButton } from "../stress/start.js";
 
 const DRAFT = "distviz-draft"; // the set-up on its way to the comparison page
 
@@ -170,6 +171,8 @@ export function start(root, data) {
     place.querySelector("form").requestSubmit();
   });
   for (const link of root.querySelectorAll(".next-steps a")) link.addEventListener("click", () => carryChanges(link, form, data));
+  const stress = root.querySelector("[data-stress]");
+  if (stress) bindStressButton(stress, () => (unchanged(form) && !data.scenario.unsaved ? { scenario: data.scenario.key } : { document: submitted(form, data) }));
   effect(() => drawSketches(root, [{
     ...data.scenario, ...form.document.value, key: data.scenario.key, kernel: data.system.kernel, nodes: formOf(data.system).cast(form.get("config"), data.scenario.nodes),
   }]));

@@ -8,15 +8,18 @@ import { shareCommands } from "../sharing/share_tools.js";
 import { alternatives, compareWith } from "./alternatives.js";
 import { pagesOf } from "./commands.js";
 import { cutAllowed, partition } from "./partition_drawing.js";
+import { stressCommand } from "./stress_command.js";
 
 const SMALL = "(max-width: 700px), (max-height: 540px)"; // as in style/stage_small.css
 
 export function Tools({ desk, acting }) {
   const compare = compareCommand(desk);
   const { configure } = pagesOf(desk);
+  const stress = hasStressButton(desk) && stressCommand(desk);
   return html`<div class="stage-tools" inert=${desk.blank} role="group" aria-label=${t("Tools")}>
     ${compare && html`<${Tool} ...${compare} />`}
     ${desk.kernel.Tool && html`<${desk.kernel.Tool} desk=${desk} />`}
+    ${stress && html`<${Tool} ...${stress} />`}
     ${configure && html`<${Tool} ...${configure} />`}
     ${desk.reader ? html`<${ReaderTools} desk=${desk} />`
       : html`<${MenuButton} desk=${desk} title=${t("Share")} commands=${() => shareCommands(desk)}>${icon("link")}${t("Share")}</${MenuButton}>`}
@@ -46,6 +49,11 @@ function compareCommand(desk) {
   return desk.lanes.value.length === 1 && desk.scenario?.compare_url ? { title: t("Compare"), href: desk.scenario.compare_url } : null;
 }
 
+/** A diagram has it among its questions. */
+function hasStressButton(desk) {
+  return desk.system.key === "load_balancer";
+}
+
 /** On a small screen, the menu also stands in for the buttons that the head has no room for. */
 function moreCommands(desk, acting) {
   const { configure, experiment, hunt } = pagesOf(desk);
@@ -59,7 +67,7 @@ function moreCommands(desk, acting) {
     isFolded && { title: t("Help"), shortcut: "?", run: () => (desk.dialog.value = "help") },
   ];
   return [
-    ...(isFolded ? [compareCommand(desk), configure] : []), experiment, hunt,
+    ...(isFolded ? [compareCommand(desk), configure] : []), (isFolded || !hasStressButton(desk)) && stressCommand(desk), experiment, hunt,
     cutAllowed(desk) && { title: desk.cutting.value ? t("Cancel the network partition tool") : t("Draw a network partition"), shortcut: "P", run: () => partition(desk, acting, []) },
     ...view.filter(Boolean).map((command) => ({ ...command, about: t("View") })),
     ...(isFolded && !desk.reader ? shareCommands(desk).map((command) => ({ ...command, about: t("Share") })) : []),

@@ -11,8 +11,8 @@ export { ask, asked, questionsFor };
 const ICONS = { slower: "less", down: "bolt", size: "plus", warm: "play", capacity: "target", recovery: "grid" };
 
 /** `scenario`: the document that is running. `component`: a name, or null for the whole system. `apply(config)` edits the diagram.
- *  `stale`: the diagram differs from `scenario`. */
-export function Questions({ scenario, component, apply, stale }) {
+ *  `stale`: the diagram differs from `scenario`. `stress`: the command that starts its stress test, or null. */
+export function Questions({ scenario, component, apply, stale, stress }) {
   const questions = questionsFor(scenario, component);
   const last = asked.value;
   const isHere = last && scenario && questions.some(({ key }) => key === last.key) && (last.component === null || last.component === component);
@@ -23,6 +23,7 @@ export function Questions({ scenario, component, apply, stale }) {
         onClick=${() => ask(key, scenario, component)}>${icon(ICONS[key])}${title}</button>
       <div role="status">${shown?.key === key && html`<${Reply} ...${shown} apply=${stale ? null : apply} />`}</div>
     </div>`)}
+    ${stress && html`<button type="button" class="button question" title=${stress.hint} disabled=${stale} onClick=${stress.run}>${icon("bolt")}${stress.title}</button>`}
   </section>`;
 }
 

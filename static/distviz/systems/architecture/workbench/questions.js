@@ -5,6 +5,7 @@ import { backend } from "../../../lib/rest.js";
 import { t } from "../../../lib/text.js";
 import { Guard } from "../../../controls/error_boundary.js";
 import { LazyModule } from "../../../controls/lazy.js";
+import { stressCommand } from "../../../stage/stress_command.js";
 
 const questions = new LazyModule(() => import("../questions/panel.js"));
 const Panel = questions.component("Questions");
@@ -20,7 +21,8 @@ export function Questions({ workbench, component }) {
   const scenario = scenarioOf(workbench);
   if (workbench.desk.blank || !scenario || (component && !scenario.config.parts.some(({ name }) => name === component))) return null;
   if (backend.local) return html`<p class="workbench-installed">${t("Sizing and what-if questions run many simulations.")} <a href=${backend.installation}>${t("Needs an installed distviz")}</a></p>`;
-  const given = { scenario, component, stale: workbench.stale.value, apply: (config) => workbench.applyConfig(config) };
+  const stress = component ? null : stressCommand(workbench.desk);
+  const given = { scenario, component, stress, stale: workbench.stale.value, apply: (config) => workbench.applyConfig(config) };
   return html`<${Guard} View=${Panel} given=${given} title=${t("Questions")} />`;
 }
 
@@ -35,5 +37,7 @@ export async function askAbout(workbench, key, component) {
 export async function questionCommands(workbench, component) {
   if (workbench.stale.peek() || backend.local) return [];
   await questions.load();
-  return (questions.exports?.questionsFor(workbench.wanted.peek(), component) ?? []).map(({ key, title }) => ({ title, run: () => askAbout(workbench, key, component) }));
+  const offered = questions.exports?.questionsFor(workbench.wanted.peek(), component) ?? [];
+  const stress = component ? null : stressCommand(workbench.desk);
+  return [...offered.map(({ key, title }) => ({ title, run: () => askAbout(workbench, key, component) })), ...(stress ? [stress] : [])];
 }
