@@ -26,6 +26,8 @@ from simulator.python_api.scenarios import Scenario as Scenario
 from simulator.python_api.scenarios import list_scenarios as list_scenarios
 from simulator.python_api.scenarios import load_scenario as load_scenario
 from simulator.python_api.scenarios import load_systems as load_systems
+from simulator.python_api.stress_results import Stress as Stress
+from simulator.python_api.stress_tests import stress as stress
 from simulator.python_api.tables import Table as Table
 
 __version__: str

@@ -1,0 +1,123 @@
+"""`Stress`, the result of `stress`."""
+
+import json
+import os
+from collections.abc import Iterator
+from functools import cached_property
+from html import escape
+from pathlib import Path
+
+from simulator.python_api import display
+from simulator.python_api.arguments import file_name, require_choice
+from simulator.python_api.errors import DistvizError
+from simulator.python_api.outcome import Outcome
+from simulator.python_api.scenarios import Scenario
+from simulator.python_api.tables import Table
+from simulator.reports.stress.model import StressCell, StressResult, StressRow, StressTest
+from simulator.standalone.stress import exports
+
+MARKS = {"pass": "✓", "near": "!", "fail": "✗"}
+FRAME_PX, ROW_PX = 330, 58
+"""The height of the page in a notebook: around the table, and for each row."""
+LEAST_FRAME_PX = 720
+
+
+class Stress(Outcome):
+    """A finished stress test. In Jupyter it displays the page that `html` returns.
+
+    `passed` is whether the scenario's own setup passes every test, and None without a verdict. `summary` is a server's results.json.
+    `url` is the stress test's page if a server computed it.
+    """
+
+    def __init__(self, scenario: Scenario, result: StressResult, url: str | None = None) -> None:
+        assert result.report is not None, "the stress test is complete"
+        self.scenario, self.result, self.url = scenario, result, url
+        self.report, self.passed = result.report, result.passed
+        self.summary = result.document()
+
+    @property
+    def ok(self) -> bool:
+        """Whether the setup passes every test. It is False without a verdict."""
+        return self.passed is True
+
+    @property
+    def warnings(self) -> list[str]:
+        """Reasons to distrust the results."""
+        return [str(warning) for warning in self.report.warnings]
+
+    @cached_property
+    def cells(self) -> Table:
+        """One row for each cell, with the columns of results.csv."""
+        return Table.from_rows(exports.list_cells(self.result), exports.list_columns(self.result))
+
+    def table(self, measure: str = "failed_or_late") -> Table:
+        """The numbers of "failed_or_late" (a fraction), "p99" (ms) or "recovery" (s), with a column for each test."""
+        require_choice("measure", measure, [known.key for known in self.result.measures])
+        rows = self.result.rows
+        numbers = {
+            test.key: [row.cells[index].values[measure].value if measure in row.cells[index].values else None for row in rows]
+            for index, test in enumerate(self.result.tests)
+        }
+        names = {"row.key": [row.key for row in rows], "row.title": [str(row.title) for row in rows]}  # no key of a test has a dot
+        return Table(names | numbers | {"row.passed": [row.passed for row in rows]})
+
+    def html(self) -> str:
+        """The verdict, the table and each cell's cause as one HTML page that works offline."""
+        return exports.as_html(self.result)
+
+    def csv(self) -> str:
+        """`cells` as CSV."""
+        return exports.as_csv(self.result)
+
+    def save(self, path: str | os.PathLike[str]) -> None:
+        """Write `cells` to a .csv file, `summary` to a .json file, or the page to an .html file."""
+        writers = {
+            ".json": lambda: json.dumps(self.summary, indent=1, ensure_ascii=False) + "\n",
+            ".csv": self.csv,
+            ".html": self.html,
+            ".htm": self.html,
+        }
+        file = Path(file_name(path))
+        if (write := writers.get(file.suffix.lower())) is None:
+            raise DistvizError("The name must end in .csv (the cells), .json (the results) or .html (the report).", "path")
+        file.write_text(write(), encoding="utf-8", newline="")
+
+    def __bool__(self) -> bool:
+        raise TypeError("A stress test has no truth value. Use .ok or .assert_ok().")
+
+    def __repr__(self) -> str:
+        result = self.result
+        columns = {
+            test.key: [
+                f"{format_value(row.cells[index], result.measures[0].key)} {MARKS.get(row.cells[index].state, '')}" for row in result.rows
+            ]
+            for index, test in enumerate(result.tests)
+        }
+        table = Table({"": map(format_name, result.rows), **columns, "Passes": [row.passes for row in result.rows]})
+        causes = (f"- {row.title}, {test.title}: {cell.cause}" for row, test, cell in list_own_failures(result))
+        warnings = (f"Warning: {warning}" for warning in self.warnings)
+        heading = f"{result.measures[0].heading} ({result.slo.text}):" if result.slo else result.measures[0].heading
+        parts: list[str | Table] = [result.caveat, self.report.conditions, heading, table, result.basis, *causes, *warnings]
+        return display.as_text(self.verdict, filter(None, parts))
+
+    def _repr_html_(self) -> str:
+        height = max(LEAST_FRAME_PX, FRAME_PX + ROW_PX * sum(not row.is_folded for row in self.result.rows))
+        style = f"width:100%;height:{height}px;border:0"
+        return f'<iframe sandbox title="{escape(self.verdict)}" style="{style}" srcdoc="{escape(self.html())}"></iframe>'
+
+
+def format_name(row: StressRow) -> str:
+    """The title of a row with its note."""
+    return f"{row.title} ({row.note})" if row.note else row.title
+
+
+def format_value(cell: StressCell, measure: str) -> str:
+    """The text of a cell in one measure."""
+    return (cell.values[measure].text if measure in cell.values else "") or "n/a"
+
+
+def list_own_failures(result: StressResult) -> Iterator[tuple[StressRow, StressTest, StressCell]]:
+    """The cells of the user's setup that miss the SLO. Every row of a diagram is the user's."""
+    for row in result.rows:
+        if row.is_own or result.subject == "components":
+            yield from ((row, test, cell) for test, cell in zip(result.tests, row.cells, strict=True) if cell.state in ("near", "fail"))

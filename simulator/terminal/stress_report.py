@@ -1,0 +1,99 @@
+"""Writes a stress test on a terminal: the verdict, the table, and why the user's setup fails where it does."""
+
+from simulator.python_api.stress_results import format_name, format_value, list_own_failures
+from simulator.reports.stress.model import Measure, StressCell, StressResult
+from simulator.scenarios.mistake import counted
+from simulator.terminal.page import Cell, Page, Styled, Tone
+from simulator.terminal.report_page import TONES
+
+STATES = {"pass": Tone.GOOD, "near": Tone.WARNING, "fail": Tone.BAD}
+CAUSES_SHOWN = 12
+
+
+def write_stress(page: Page, result: StressResult, measure: Measure) -> None:
+    """A complete result, with the table of one measure."""
+    report = result.report
+    assert report is not None, "the stress test is complete"
+    page.verdict(TONES[report.severity], report.headline)
+    for line in filter(None, (result.caveat, report.conditions)):
+        page.prose(line, indent=2)
+    _write_table(page, result, measure)
+    _write_causes(page, result)
+    page.section("Warnings")
+    for warning in report.warnings:
+        page.item(Tone.WARNING, warning)
+
+
+def write_outcome(page: Page, result: StressResult) -> None:
+    """The reason for the exit code."""
+    page.section()
+    failures = list(list_own_failures(result))
+    if result.passed:
+        page.verdict(Tone.GOOD, "Passed: your setup passes every test.")
+    elif result.passed is None:
+        page.verdict(Tone.WARNING, "Not passed: there is no verdict on your setup, so the exit code is 1.")
+    else:
+        keys = [test.key for test in result.tests if any(test is failed for _row, failed, _cell in failures)]
+        page.verdict(Tone.BAD, f"Failed: your setup does not pass {', '.join(keys) or 'every test'}.")
+
+
+def _write_table(page: Page, result: StressResult, measure: Measure) -> None:
+    page.section(measure.heading)
+    rows = [
+        (
+            Styled(format_name(row), "bold" if row.is_own or row.is_recommended else ""),
+            row.passes,
+            *(_format_cell(page, cell, measure) for cell in row.cells),
+        )
+        for row in result.rows
+    ]
+    page.table(("", "Passes", *(test.title for test in result.tests)), rows)
+    page.space()
+    legend = [f"{_choose_mark(page, STATES[state])} {text}" for state, text in result.legend.items() if state in STATES]
+    if any(cell.is_worse for row in result.rows for cell in row.cells):
+        legend.append(f"{_choose_worse_mark(page)} clearly worse than your setup")
+    tests = "; ".join(f"{test.key} ({test.detail})" if test.detail else test.key for test in result.tests)
+    slo = f"{result.slo.text}." if result.slo else ""
+    for line in filter(None, ("   ".join(legend), *_list_marks(result), slo, f"Tests: {tests}.", result.basis)):
+        page.prose(Styled(line, "dim"))
+
+
+def _format_cell(page: Page, cell: StressCell, measure: Measure) -> Cell:
+    if cell.state not in STATES:
+        return Styled("n/a  ", "dim")
+    tone, worse = STATES[cell.state], _choose_worse_mark(page) * cell.is_worse
+    text = f"{worse}{format_value(cell, measure.key)} {_choose_mark(page, tone)}"
+    return Styled(text, "" if tone == Tone.WARNING else tone.value[2])  # yellow text is unreadable on a light background
+
+
+def _list_marks(result: StressResult) -> list[str]:
+    """A line for each mark, such as "no recovery", for which a cell has no room."""
+    places: dict[str, list[str]] = {}
+    for row in result.rows:
+        for test, cell in zip(result.tests, row.cells, strict=True):
+            if cell.mark and cell.mark != "worse":
+                places.setdefault(cell.mark, []).append(f"{row.title} ({test.title})")
+    return [f"{mark[0].upper()}{mark[1:]}: {', '.join(names)}." for mark, names in places.items()]
+
+
+def _write_causes(page: Page, result: StressResult) -> None:
+    page.section("Why your setup fails")
+    failures = list(list_own_failures(result))
+    if len(failures) > CAUSES_SHOWN:
+        failures.sort(key=lambda failure: failure[2].state != "fail")
+    for row, test, cell in failures[:CAUSES_SHOWN]:
+        place = test.title if row.is_own else f"{row.title}, {test.title}"
+        page.item(STATES[cell.state], f"{place}: {cell.cause}")
+        if cell.detail:
+            page.prose(Styled(cell.detail, "dim"), indent=2)
+    if len(failures) > CAUSES_SHOWN:
+        page.prose(Styled(f"{counted(len(failures) - CAUSES_SHOWN, 'more cause')} in --json and --open.", "dim"))
+
+
+def _choose_mark(page: Page, tone: Tone) -> str:
+    symbol, replacement, _colour = tone.value
+    return symbol if page.screen.is_terminal and page.screen.can_show("✓✗·█─") else replacement
+
+
+def _choose_worse_mark(page: Page) -> str:
+    return "▲" if page.screen.is_terminal and page.screen.can_show("▲") else "^"
