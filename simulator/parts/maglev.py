@@ -4,11 +4,17 @@ D. Eisenbud et al., Maglev: a fast and reliable software network load balancer, 
 as equal as can be, and a change of the nodes moves few other keys.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from itertools import chain, cycle, islice
 
 import numpy as np
 
 from simulator.parts.hashing import bits
+
+Wish = tuple[int, Iterator[int]]
+"""A node, and the places that it can still get, in its order."""
+
+LEAST_BATCH = 128
 
 
 def orders(nodes: Sequence[int], size: int, key: int) -> tuple[list[int], list[int]]:
@@ -21,24 +27,44 @@ def orders(nodes: Sequence[int], size: int, key: int) -> tuple[list[int], list[i
 def maglev(nodes: Sequence[int], weights: Sequence[float], size: int, key: int) -> list[int]:
     """The node of each of `size` places. With weights, a node takes its turn only as often as its weight allows
     (Envoy 1.31, MaglevTable): as often as the heaviest, times its share of that one's weight."""
-    table, left = [-1] * size, size if len(nodes) else 0
-    at, skips = orders(nodes, size, key)
-    heaviest = max(weights, default=1.0)
-    shares, turns = [weight / heaviest for weight in weights], [0.0] * len(weights)
-    places = range(len(nodes))
-    while left > 0:
-        for i in places:
-            turns[i] += shares[i]
-            if turns[i] < 1.0 - 1e-9:
-                continue
-            turns[i] -= 1.0
-            place, skip = at[i], skips[i]
-            while table[place] >= 0:
-                place += skip
-                if place >= size:
-                    place -= size
-            table[place], at[i] = nodes[i], place
-            left -= 1
-            if left == 0:
-                break
+    table, is_free = [-1] * size, bytearray([1]) * size
+    wishes = [(int(node), _list_free_places(offset, skip, is_free, size // len(nodes)))
+              for node, offset, skip in zip(nodes, *orders(nodes, size, key), strict=True)]
+    for node, places in islice(_take_turns(wishes, weights), size):
+        place = next(places)
+        table[place] = node
+        is_free[place] = 0
     return table
+
+
+def _take_turns(wishes: Sequence[Wish], weights: Sequence[float]) -> Iterator[Wish]:
+    """The nodes in the order of their turns, without end."""
+    if len(set(weights)) <= 1:
+        return cycle(wishes)
+    heaviest = max(weights)
+    return _take_weighted_turns(wishes, [float(weight / heaviest) for weight in weights])
+
+
+def _take_weighted_turns(wishes: Sequence[Wish], shares: Sequence[float]) -> Iterator[Wish]:
+    turns = [0.0] * len(shares)
+    while True:
+        for i, share in enumerate(shares):
+            turns[i] += share
+            if turns[i] >= 1.0 - 1e-9:
+                turns[i] -= 1.0
+                yield wishes[i]
+
+
+def _list_free_places(offset: int, skip: int, is_free: bytearray, batch: int) -> Iterator[int]:
+    """The places in a node's order that are free when it asks. Nine of ten are taken by then, and NumPy drops most of those."""
+    size, view = len(is_free), np.frombuffer(is_free, np.bool_)
+
+    def list_batches() -> Iterator[list[int]]:
+        start, count = 0, max(batch // 2, LEAST_BATCH)
+        while start < size:
+            places = np.arange(offset + start * skip, offset + min(start + count, size) * skip, skip, dtype=np.int64)
+            places -= places // size * size  # NumPy divides by a constant much faster than it takes a remainder
+            yield places[view[places]].tolist()
+            start, count = start + count, count + count // 3
+
+    return filter(is_free.__getitem__, chain.from_iterable(list_batches()))

@@ -1,7 +1,9 @@
 """Maglev: one look-up in a table that the servers have filled in turns."""
 
+from functools import lru_cache
 from typing import Literal
 
+import numpy as np
 from pydantic import field_validator
 
 from simulator.engine.words import N_
@@ -11,6 +13,8 @@ from simulator.parts.maglev import maglev
 from simulator.parts.options import Option, quantity
 
 EISENBUD = "D. Eisenbud et al., Maglev: a fast and reliable software network load balancer, NSDI 2016, section 3.4"
+CACHED_TABLES, MAX_CACHED_SIZE = 32, 2**17
+"""The cache holds at most 16 MB."""
 
 
 class Maglev(Option):
@@ -31,7 +35,16 @@ class Maglev(Option):
 
 def build(servers, weight, params, key):
     """The server of each place."""
-    return maglev(servers, [weight[server] for server in servers], int(params[0]), key)
+    fill = _fill_table if params[0] <= MAX_CACHED_SIZE else _fill_table.__wrapped__
+    return fill(tuple(map(int, servers)), tuple(float(weight[server]) for server in servers), int(params[0]), key)
+
+
+@lru_cache(CACHED_TABLES)
+def _fill_table(servers, weights, size, key):
+    """Filling a table takes longer than a short run. All balancers of a run, and runs with the same seed, often need the same."""
+    table = np.array(maglev(servers, weights, size, key), np.int32)
+    table.flags.writeable = False
+    return table
 
 
 @strategy(
