@@ -1,6 +1,7 @@
 """Gives WebAssembly entry points the signatures that Numba's have. An array is passed as its address and its shape."""
 
 from collections.abc import Callable, Sequence
+from ctypes import addressof, c_char
 
 import numpy as np
 
@@ -23,17 +24,24 @@ def bind_entry_points(kernel: KernelDefinition, find_export: Callable[[str, str]
 
 
 def _flatten_arrays(export: Call, parameters: Sequence[Parameter]) -> Call:
+    dtypes = [np.dtype(parameter.dtype) if parameter.ndim else None for parameter in parameters]
+
     def call(table: int, *arguments: float | Ints | Floats) -> int:
         words: list[float] = []
         arrays = []  # keeps converted arrays alive during the call
-        for parameter, argument in zip(parameters, arguments, strict=True):
+        for dtype, argument in zip(dtypes, arguments, strict=True):
             if not isinstance(argument, np.ndarray):
                 words.append(argument)
             elif not argument.size:
                 words += (0, *argument.shape)
             else:
-                arrays.append(np.ascontiguousarray(argument, parameter.dtype))  # NumPy's indices have 32 bits in the browser
-                words += (arrays[-1].ctypes.data, *argument.shape)
+                arrays.append(array := np.ascontiguousarray(argument, dtype))  # NumPy's indices have 32 bits in the browser
+                words += (_find_address(array), *argument.shape)
         return export(table, *words)
 
     return call
+
+
+def _find_address(array: Ints | Floats) -> int:
+    """`array.ctypes` takes several times as long as a buffer, which counts in short runs. Only a writable array has that buffer."""
+    return addressof(c_char.from_buffer(array.data)) if array.flags.writeable else array.ctypes.data
