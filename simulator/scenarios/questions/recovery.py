@@ -8,6 +8,7 @@ HotOS 2021.
 from __future__ import annotations
 
 from bisect import bisect_right
+from collections.abc import Callable
 from dataclasses import replace
 from math import inf, sqrt
 from typing import TYPE_CHECKING, Literal, NamedTuple, NotRequired, TypedDict
@@ -71,6 +72,19 @@ class Normal(NamedTuple):
     calls_per_s: list[float]
 
 
+class Pace(NamedTuple):
+    """How a recovery is observed. unit_s: about one timeout. rate: requests per second."""
+
+    unit_s: float
+    horizon_s: float
+    rate: float
+
+    @property
+    def trend_s(self) -> float:
+        """For how long a trend of the queue is observed."""
+        return min(self.horizon_s / 2, max(TREND_UNITS * self.unit_s, TREND_REQUESTS / self.rate))
+
+
 def recovery_row(lab: Lab, trial: Trial, setup: Setup, load: float, is_mitigated: bool) -> list[Cell]:
     """A cell for each length of the disturbance."""
     calm, rate = cell_trial(trial, setup, load, None, is_mitigated), load * setup["requests_per_load"]
@@ -89,8 +103,8 @@ def recovery_row(lab: Lab, trial: Trial, setup: Setup, load: float, is_mitigated
     return row
 
 
-def _trend_s(setup: Setup, rate: float) -> float:
-    return min(setup["horizon_s"] / 2, max(TREND_UNITS * setup["time_unit_s"], TREND_REQUESTS / rate))
+def _read_pace(setup: Setup, rate: float) -> Pace:
+    return Pace(setup["time_unit_s"], setup["horizon_s"], rate)
 
 
 def _success(before: Sample, after: Sample) -> float:
@@ -101,11 +115,10 @@ def _success(before: Sample, after: Sample) -> float:
 
 def _undisturbed(lab: Lab, trial: Trial, setup: Setup, rate: float) -> tuple[Normal | None, Cell]:
     """(what is normal, or None if the load is not sustained; the cell to show in that case)."""
-    start_s, span_s = setup["start_s"], _trend_s(setup, rate)
+    start_s, span_s = setup["start_s"], _read_pace(setup, rate).trend_s
     probe = lab.start(trial)
     samples = [probe.sample(start_s + span_s * step / 50) for step in range(51)]
     lab.count(probe)
-    first, middle, last = samples[0], samples[25], samples[-1]
     cell = Cell(
         state="unstable",
         recovery_s=None,
@@ -116,38 +129,54 @@ def _undisturbed(lab: Lab, trial: Trial, setup: Setup, rate: float) -> tuple[Nor
         amplified=None,
         retrying=False,
     )
+    return find_normal(samples, span_s, setup["error_share"]), cell
+
+
+def find_normal(samples: list[Sample], span_s: float, error_share: float) -> Normal | None:
+    """What is normal, from 51 samples over `span_s` of a run without a disturbance. None if it does not sustain its load."""
+    first, middle, last = samples[0], samples[25], samples[-1]
     lengths = sorted(sample.queued for sample in samples)
     grows = min(sample.queued for sample in samples[40:]) - first.queued > 2 * sqrt(1 + last.sent - first.sent)
-    if grows or _success(middle, last) < GOODPUT - setup["error_share"]:
-        return None, cell
+    if grows or _success(middle, last) < GOODPUT - error_share:
+        return None
     calls = [(now - before) / span_s for before, now in zip(first.calls, last.calls, strict=True)]
-    return Normal(lengths[45] + 1, _success(first, last), calls), cell
+    return Normal(lengths[45] + 1, _success(first, last), calls)
 
 
-def _disturbed(lab: Lab, trial: Trial, setup: Setup, length_s: float, rate: float, normal: Normal) -> Cell:
-    start_s, unit_s, trend_s = setup["start_s"], setup["time_unit_s"], _trend_s(setup, rate)
-    end_s, hold_s = start_s + length_s, min(trend_s, max(HOLD_UNITS * unit_s, HOLD_REQUESTS / rate))
-    last_s, adapts = end_s + setup["horizon_s"], edits.autoscales(trial.config) or _has_breakers(trial)
-    probe = lab.start(trial)
-    during = [probe.sample(at_s) for at_s in (start_s - 2 * unit_s, *(start_s + length_s * step / 8 for step in range(8)))]
-    after, candidate = [probe.sample(end_s)], 0
+def follow_recovery(
+    sample: Callable[[float], Sample], trial: Trial, end_s: float, pace: Pace, normal: Normal
+) -> tuple[State, float | None, list[Sample]]:
+    """Run on from the end of a disturbance until the outcome is known: (the outcome, the time to recover, the samples taken)."""
+    unit_s, trend_s = pace.unit_s, pace.trend_s
+    hold_s = min(trend_s, max(HOLD_UNITS * unit_s, HOLD_REQUESTS / pace.rate))
+    last_s, adapts = end_s + pace.horizon_s, edits.autoscales(trial.config) or _has_breakers(trial)
+    after, candidate = [sample(end_s)], 0
     state: State | None = None
     while state is None:
-        now = probe.sample(min(last_s, after[-1].at_s + max(unit_s / 4, (after[-1].at_s - end_s) / 20)))
+        now = sample(min(last_s, after[-1].at_s + max(unit_s / 4, (after[-1].at_s - end_s) / 20)))
         after.append(now)
         while after[candidate].at_s + hold_s <= now.at_s and not _is_normal(after[candidate], now, normal):
             candidate += 1
         if after[candidate].at_s + hold_s <= now.at_s:
             state = "recovers"
         elif now.at_s >= last_s:
-            half = _before(after, setup["horizon_s"] / 2)
+            half = _before(after, pace.horizon_s / 2)
             state = "slow" if half.queued - now.queued > 2 * sqrt(2 * (now.sent - half.sent)) or _is_normal(now, now, normal) else "never"
         elif now.at_s >= end_s + trend_s + 2 * unit_s and _is_stuck(after, trend_s, normal, adapts):
             state = "never"
+    return state, round(after[candidate].at_s - end_s, 2) if state == "recovers" else None, after
+
+
+def _disturbed(lab: Lab, trial: Trial, setup: Setup, length_s: float, rate: float, normal: Normal) -> Cell:
+    start_s, pace = setup["start_s"], _read_pace(setup, rate)
+    end_s = start_s + length_s
+    probe = lab.start(trial)
+    during = [probe.sample(at_s) for at_s in (start_s - 2 * pace.unit_s, *(start_s + length_s * step / 8 for step in range(8)))]
+    state, recovery_s, after = follow_recovery(probe.sample, trial, end_s, pace, normal)
     lab.count(probe)
     cell = Cell(
         state=state,
-        recovery_s=round(after[candidate].at_s - end_s, 2) if state == "recovers" else None,
+        recovery_s=recovery_s,
         seed=trial.seed,
         observed_s=after[-1].at_s - end_s,
         never_seeds=0,
@@ -156,7 +185,7 @@ def _disturbed(lab: Lab, trial: Trial, setup: Setup, length_s: float, rate: floa
         retrying=False,
         during=_during(during[1], during[7], after[0], normal),
     )
-    return _with_cause(cell, trial, _before(after, trend_s / 2), after[-1], normal) if state == "never" else cell
+    return _with_cause(cell, trial, _before(after, pace.trend_s / 2), after[-1], normal) if state == "never" else cell
 
 
 def _during(start: Sample, late: Sample, end: Sample, normal: Normal) -> During:

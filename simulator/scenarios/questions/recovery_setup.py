@@ -119,11 +119,11 @@ def steady(config: Config, rates: dict[str, float]) -> Config:
     return config
 
 
-def _mean_rates(lab: Lab, trial: Trial) -> dict[str, float]:
+def measure_mean_rates(lab: Lab, trial: Trial) -> dict[str, float]:
     """The mean rate of each client whose load varies, from a run in which it is alone."""
     rates = {}
     for clients in (clients for clients in trial.config.clients if clients.arrivals.law not in STEADY):
-        if clients.arrivals.law == "recorded" and _uses_recorded_work(trial.config):
+        if clients.arrivals.law == "recorded" and uses_recorded_work(trial.config):
             raise Mistake("question", N_("A recovery map needs a steady load, but this diagram takes its service times from a recording."))
         alone = steady(trial.config, {other.name: 0.001 for other in trial.config.clients if other is not clients})
         probe = lab.start(replace(trial, config=alone, duration_s=lab.document.duration_s))
@@ -133,14 +133,14 @@ def _mean_rates(lab: Lab, trial: Trial) -> dict[str, float]:
     return rates
 
 
-def _uses_recorded_work(config: Config) -> bool:
+def uses_recorded_work(config: Config) -> bool:
     return any('"law":"recorded"' in part.model_dump_json() for part in config.parts if part.kind != "clients")
 
 
 def set_up(lab: Lab, trial: Trial, component: str, mitigation: str, shown: OnScreen | None = None) -> Setup:
     """The setup for a diagram with its lasting faults. `component` and `mitigation` are chosen here if they are empty."""
     fault, lasting = shown or ([], [])
-    rates = _mean_rates(lab, trial)
+    rates = measure_mean_rates(lab, trial)
     trial = trial.with_config(steady(trial.config, rates))
     trial = replace(trial, slo=lab.default_slo(trial))
     now = tested(lab, trial)
@@ -152,7 +152,7 @@ def set_up(lab: Lab, trial: Trial, component: str, mitigation: str, shown: OnScr
     busy, component = found.passed.measured, component or found.limiter.target or found.limiter.component
     utilisation = busy.limiter.utilisation if busy.limiter and unit == "requests" else 1.0
     capacity = load * found.factor / (utilisation if utilisation > 0.5 else 1.0)
-    time_unit_s, attempts = _time_unit_s(trial), max((link.tries for link in trial.config.links), default=1)
+    time_unit_s, attempts = choose_time_unit_s(trial), max((link.tries for link in trial.config.links), default=1)
     events_per_load = lab.events_per_s(found.passed.trial.config) / (load * found.factor)
     loads, lengths, seeds = _grid(load, TOP * capacity, unit, events_per_load * time_unit_s * CELL_UNITS)
     requests_per_load = busy.requests_per_s / (load * found.factor)
@@ -189,7 +189,7 @@ def set_up(lab: Lab, trial: Trial, component: str, mitigation: str, shown: OnScr
     )
 
 
-def _time_unit_s(trial: Trial) -> float:
+def choose_time_unit_s(trial: Trial) -> float:
     """About one timeout. Where links have none, it is at least the p99 under light load, or a disturbance would end within a request."""
     assert trial.slo and trial.slo.below_ms, "it is the default SLO"
     has_none = bool(trial.config.links) and not any(link.timeout_ms for link in trial.config.links)
