@@ -1,0 +1,195 @@
+"""The answer to "What breaks it?": the headline, the line below it, and the findings."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from simulator.engine.words import N_
+from simulator.reports.headline import headline
+from simulator.reports.model import ReportFinding, Severity, worst_first
+from simulator.reports.sentences import capitalised, counted, joined, listed
+from simulator.reports.stress.components import causes
+from simulator.reports.stress.components.verdicts import MOST, Judged, Loss
+from simulator.reports.stress.measures import format_share
+from simulator.reports.units import number
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.questions.guesses import AS_DRAWN
+from simulator.scenarios.stress.components.suite import ONE_DOWN
+
+MAX_NAMED = 5
+SIZES = ((5, 3), (5, 2), (3, 2), (5, 1), (4, 1), (3, 1), (2, 1), (1, 1), (3, 0), (1, 0), (0, 1), (0, 0))
+"""How many components and how many faults a headline names, in order of preference. 0: it only counts them."""
+SINGLE_POINTS = (N_("{names} is a single point of failure"), N_("{names} are single points of failure"))
+FAILURES = (N_("{count} of {all} tests fails"), N_("{count} of {all} tests fail"))
+DEPENDING = (
+    N_("{count} of {all} verdicts depends on guessed values or unknown limits."),
+    N_("{count} of {all} verdicts depend on guessed values or unknown limits."),
+)
+
+
+class Doubts(NamedTuple):
+    """marks: the conditions of reports.headline. describe: names the guesses, with the result of each variant, if there are any.
+
+    reservation: why not even agreeing variants make a pass certain.
+    """
+
+    marks: Sequence[str]
+    describe: Callable[[Mapping[int, str]], str]
+    reservation: str
+
+
+class Summary(NamedTuple):
+    """See StressResult and Report. focus: the cell to select first."""
+
+    headline: str
+    caveat: str
+    passed: bool | None
+    severity: Severity
+    outcome: str
+    findings: tuple[ReportFinding, ...]
+    focus: Judged | None
+
+
+def sum_up(healthy: Judged, cells: Sequence[Judged], doubts: Doubts) -> Summary:
+    """healthy: the system without a fault, whether or not that test is among the `cells`."""
+    failing = [cell for cell in (*cells, healthy) if not cell.passes]
+    is_open = any(cell.is_uncertain for cell in (*cells, healthy)) or bool(doubts.reservation)
+    passed = False if any(not cell.is_uncertain for cell in failing) else None if is_open or not cells else True
+    severity = Severity.OK if passed else Severity.UNDECIDED if passed is None else Severity.FAILURE
+    if any(cell.violated and not cell.is_uncertain for cell in failing):
+        severity = Severity.VIOLATION
+    findings = worst_first([*_list_findings(healthy, cells), *_find_doubts(healthy, cells, doubts)])
+    caveat = joined(*_list_remarks(healthy, cells)[:2], _describe_dependence(healthy, cells), "" if failing else doubts.reservation)
+    focus = max(cells, key=lambda cell: (cell is healthy and not cell.passes, not cell.passes, *cell.named[::-1], cell.share), default=None)
+    text = headline(doubts.marks, _list_claims(healthy, cells))
+    return Summary(text, caveat, passed, severity, _name_outcome(healthy, cells), findings, focus)
+
+
+def _name_outcome(healthy: Judged, cells: Sequence[Judged]) -> str:
+    outcomes = {
+        "unhealthy": not healthy.passes,
+        "never_recovers": any(cell.never_recovers for cell in cells),
+        "single_point": bool(_find_losses(cells, Loss.SINGLE_POINT)),
+        "fails": not all(cell.passes for cell in cells),
+    }
+    return next((outcome for outcome, holds in outcomes.items() if holds), "passes")
+
+
+def _find_losses(cells: Sequence[Judged], loss: Loss) -> list[Judged]:
+    """The most harmful first."""
+    return sorted((cell for cell in cells if cell.loss is loss), key=lambda cell: -round(cell.unserved, 1))
+
+
+def _list_some(items: Sequence[str], most: int = MAX_NAMED) -> str:
+    more = Phrase(N_("{count} more"), count=len(items) - most)
+    return listed([*items[:most], more] if items[most:] else items)
+
+
+def _name_components(cells: Sequence[Judged], most: int = MAX_NAMED) -> str:
+    return _list_some([cell.row["name"] for cell in cells], most)
+
+
+def _name_faults(cells: Sequence[Judged], most: int = MAX_NAMED) -> str:
+    return _list_some([causes.name_fault(cell) for cell in cells], most)
+
+
+def _list_claims(healthy: Judged, cells: Sequence[Judged]) -> list[str]:
+    """From the most to the least detailed."""
+    if not healthy.passes:
+        violated, missed = N_("an invariant is violated even without a fault"), N_("the system misses its SLO even without a fault")
+        return [Phrase(violated if healthy.slo.met else missed)]
+    if not cells:
+        return [Phrase(N_("none of the selected tests applies to this diagram"))]
+    points, never = _find_losses(cells, Loss.SINGLE_POINT), [cell for cell in cells if cell.never_recovers]
+    pairs = [(_claim_points(cells, points, names), _claim_rest(cells, never, bool(points), faults)) for names, faults in SIZES]
+    return [Phrase(N_("{first}; {second}"), first=first, second=second) if first else second for first, second in pairs]
+
+
+def _claim_points(cells: Sequence[Judged], points: Sequence[Judged], most: int) -> str:
+    if points and most:
+        return counted(len(points), SINGLE_POINTS, names=_name_components(points, most))
+    if points:
+        return counted(len(points), (N_("{count} single point of failure"), N_("{count} single points of failure")))
+    crashes = [cell for cell in cells if cell.test["key"] == ONE_DOWN]
+    if overloads := [cell for cell in _find_losses(cells, Loss.SHORTFALL) if cell.unserved > MOST]:
+        return Phrase(N_("losing one instance of {names} overloads the system"), names=_name_components(overloads, max(1, most)))
+    return Phrase(N_("no single point of failure")) if crashes and not _find_losses(crashes, Loss.UNSETTLED) else ""
+
+
+def _claim_rest(cells: Sequence[Judged], never: Sequence[Judged], has_points: bool, most: int) -> Phrase:
+    if never and most:
+        return Phrase(N_("it never recovers from {faults}"), faults=_name_faults(never, most))
+    if never:
+        return counted(len(never), (N_("it never recovers from {count} fault"), N_("it never recovers from {count} faults")))
+    followed = [run["recovery"] for cell in cells for run in cell.record["runs"] if run["recovery"]]
+    if has_points and all(recovery["state"] == "recovers" for recovery in followed):
+        return Phrase(N_("the system recovers once a fault ends"))
+    if failing := sum(not cell.passes for cell in cells):
+        return counted(failing, FAILURES, all=number(len(cells)))
+    return counted(len(cells), (N_("the test passes"), N_("all {count} tests pass")))
+
+
+def _list_remarks(healthy: Judged, cells: Sequence[Judged]) -> list[str]:
+    """What the headline leaves out, the most important first."""
+    points = _find_losses(cells, Loss.SINGLE_POINT)
+    if not healthy.passes:
+        named = Phrase(N_("Single points of failure: {names}."), names=_name_components(points)) if points else ""
+        return [causes.explain(healthy), named]
+    by_fault = {
+        N_("An invariant is violated by {names}."): [cell for cell in cells if cell.violated],
+        N_("Messages go unprocessed after {names}."): [cell for cell in cells if cell.loses_messages],
+    }
+    by_component = {
+        N_("Only some of the requests need {names}."): [cell for cell in points if cell.unserved <= MOST],
+        N_("Too little capacity is left without one instance of {names}."): _find_losses(cells, Loss.SHORTFALL),
+        N_("Requests still fail at the end of a crash in {names}."): _find_losses(cells, Loss.UNSETTLED),
+        N_("A crash in {names} misses the SLO only briefly, until detection or failover."): _find_losses(cells, Loss.BLIP),
+    }
+    remarks: list[str] = [Phrase(template, names=_name_faults(found, 2)) for template, found in by_fault.items() if found]
+    remarks += [Phrase(template, names=_name_components(found, 3)) for template, found in by_component.items() if found]
+    others = [
+        cell
+        for cell in cells
+        if not (cell.passes or cell.violated or cell.loses_messages or any(cell.named)) and cell.loss is Loss.HARMLESS
+    ]
+    if others:
+        worst = max(others, key=lambda cell: cell.share)
+        template = N_("With {fault}, {share} of the requests fail or are late.")
+        remarks.append(Phrase(template, fault=causes.name_fault(worst), share=format_share(worst.share)))
+    return remarks
+
+
+def _describe_dependence(healthy: Judged, cells: Sequence[Judged]) -> str:
+    if healthy.is_uncertain and not healthy.passes:
+        return Phrase(N_("This verdict depends on guessed values or unknown limits."))
+    uncertain = [cell for cell in cells if cell.is_uncertain]
+    if not uncertain:
+        return ""
+    named = [cell for cell in uncertain if any(cell.named) or any(any(other.named) for other in cell.variants.values())]
+    changes = Phrase(N_("Other values would change the headline.")) if named and healthy.passes else ""
+    return joined(counted(len(uncertain), DEPENDING, all=number(len(cells))), changes)
+
+
+def _list_findings(healthy: Judged, cells: Sequence[Judged]) -> Iterator[ReportFinding]:
+    """One for each failure that is worse than a missed SLO. The tables have the others."""
+    grave = [
+        cell
+        for cell in cells
+        if cell is not healthy and (any(cell.named) or cell.violated or cell.loses_messages or cell.loss is Loss.SHORTFALL)
+    ]
+    for cell in grave if healthy.passes else (healthy, *grave):
+        kind = "unhealthy" if cell is healthy else "never_recovers" if cell.never_recovers else str(cell.loss)
+        if kind == Loss.HARMLESS:
+            kind = "violation" if cell.violated else "messages"
+        severity = Severity.UNDECIDED if cell.is_uncertain else Severity.VIOLATION if cell.violated else Severity.FAILURE
+        title = Phrase(N_("{fault}: {cause}"), fault=capitalised(causes.name_fault(cell)), cause=causes.state_cause(cell))
+        evidence = {"row": cell.row["name"], "test": cell.test["key"]}
+        yield ReportFinding(kind, severity, title, causes.explain(cell), {**evidence, "failed_or_late": cell.share})
+
+
+def _find_doubts(healthy: Judged, cells: Sequence[Judged], doubts: Doubts) -> Iterator[ReportFinding]:
+    results: dict[int, str] = {AS_DRAWN: _list_claims(healthy, cells)[-1]}
+    for variant, other in healthy.variants.items():
+        results[variant] = _list_claims(other, [cell.variants[variant] for cell in cells if variant in cell.variants])[-1]
+    if detail := joined(doubts.describe(results), doubts.reservation):
+        is_open = any(cell.is_uncertain for cell in (healthy, *cells))
+        yield ReportFinding("guesses", Severity.UNDECIDED if is_open else Severity.NOTE, Phrase(N_("Guesses and unknown limits")), detail)
