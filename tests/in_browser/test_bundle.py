@@ -76,6 +76,7 @@ def test_the_shipped_files_can_be_imported_name_no_local_path_and_have_their_lic
 def test_the_reduced_catalogue_translates_every_text_of_a_shipped_file(shipped):
     path = "web/locale/zh_Hans/LC_MESSAGES/django"
     reduced = gettext.GNUTranslations(io.BytesIO(shipped[f"{SITE_PACKAGES}/simulator/{path}.mo"]))
+    reduced.add_fallback(gettext.GNUTranslations(io.BytesIO(shipped[f"{SITE_PACKAGES}/simulator/{path.replace('django', 'stress')}.mo"])))
     files = {f"simulator/{file}" for file in contents.own_files()} | {f"simulator/systems/{key}" for key in system_keys()}
     entries = [entry for entry in polib.pofile(contents.ROOT / f"{path}.po") if files & {file for file, _line in entry.occurrences}]
     assert len(entries) > 3000

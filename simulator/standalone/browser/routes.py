@@ -60,5 +60,5 @@ def answer(laboratory: Laboratory, method: str, url: str, body: JsonObject) -> o
     target = ROUTES.get(f"{method} {path}") or ROUTES.get(f"{method} {noun}/*/{rest}")
     if target is None:
         raise Mistake("", N_("This is not available in the browser. It needs an installed distviz."), status=501)
-    module, function = target.split(".")
+    module, function = target.rsplit(".", 1)
     return getattr(import_module(f"{__package__}.{module}"), function)(Call(laboratory, key, dict(parse_qsl(query)), body))

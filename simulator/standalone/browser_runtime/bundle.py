@@ -24,6 +24,8 @@ from simulator.standalone.stage import static_files
 
 MANIFEST = "manifest.json"
 _FOLDER = f"{interpreter.SITE_PACKAGES}/simulator"
+_SHARED = {"numpy", contents.STRESS}
+"""The optional packages that are not systems."""
 
 
 def engine_files() -> dict[str, bytes]:
@@ -95,7 +97,7 @@ def _build(sources: dict[str, bytes]) -> dict[str, bytes]:
         "wasm": add("python", interpreter.webassembly()),
         "archives": [add(stem, content) for stem, content in base.items()],
         "packages": packages,
-        "systems": {key: [key, "numpy"] if key in contents.NUMPY_SYSTEMS else [key] for key in packages if key != "numpy"},
+        "systems": {key: [key, "numpy"] if key in contents.NUMPY_SYSTEMS else [key] for key in packages if key not in _SHARED},
         "version": cache.key_of(*listing)[:16],
         "files": listing,
     }
@@ -121,7 +123,7 @@ def _own_archives(files: Mapping[str, bytes]) -> tuple[dict[str, bytes], dict[st
             archive |= {target: content, _cached_path(target): code[target]}
         else:
             archive[f"{target}c"] = code[target]
-    layers["systems"] |= {f"{_FOLDER}/{path}": source for path, source in contents.placeholders(optional.keys() - {"numpy"}).items()}
+    layers["systems"] |= {f"{_FOLDER}/{path}": source for path, source in contents.placeholders(optional.keys() - _SHARED).items()}
     return {f"distviz-{name}": archives.pack(layers[name]) for name in layers}, {name: archives.pack(optional[name]) for name in optional}
 
 

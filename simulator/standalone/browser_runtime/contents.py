@@ -36,10 +36,15 @@ WITH_NUMPY = (
 )
 """Packages that no protocol uses. They are downloaded together with NumPy."""
 
+STRESS = "stress"
+STRESS_PACKAGES = ("reports/stress", "scenarios/stress", "standalone/stress", "standalone/browser/stress")
+"""No run needs these. They are downloaded for the first stress test, with a catalogue of their own texts."""
+_is_for_stress = matcher(f"{' '.join(STRESS_PACKAGES)} web/locale/*/{STRESS}.mo")
+
 _stays_source = matcher("importers standalone/custom_systems scenarios/exercises/kit scenarios/experiments scenarios/questions")
 keeps_source = matcher("""
     parts/balancing parts/jit parts/load systems/architecture systems/load_balancer
-    parts/*/__init__ systems/*/__init__ scenarios/*/__init__
+    parts/*/__init__ systems/*/__init__ scenarios/*/__init__ */stress/__init__
 """)
 """The interpreted kernels read their own source, and an `__init__.py` has to replace its placeholder."""
 
@@ -50,7 +55,9 @@ def is_compiled(path: str) -> bool:
 
 
 def package_of(path: str) -> str | None:
-    """The optional package that holds a file: a system's key or "numpy". None if every start needs the file."""
+    """The optional package that holds a file: a system's key, "numpy" or "stress". None if every start needs the file."""
+    if _is_for_stress(path):
+        return STRESS
     parts = path.split("/")
     if parts[0] == "systems" and len(parts) > 2:
         return parts[1]
@@ -61,7 +68,8 @@ def placeholders(systems: Iterable[str]) -> dict[str, bytes]:
     """The modules that stand in for optional packages. Importing one makes the worker get the package."""
     source = "from worker_adapter import PackageMissing\n\nraise PackageMissing({!r})\n"
     for_systems = {f"systems/{key}/__init__.py": source.format(key).encode() for key in systems}
-    return for_systems | {f"{package}/__init__.py": b"import numpy\n" for package in WITH_NUMPY}
+    for_stress = {f"{package}/__init__.py": source.format(STRESS).encode() for package in STRESS_PACKAGES}
+    return for_systems | for_stress | {f"{package}/__init__.py": b"import numpy\n" for package in WITH_NUMPY}
 
 
 def own_files() -> dict[str, bytes]:
