@@ -14,14 +14,16 @@ from simulator.reports.stress.strategies.grid import HIGHER_LOADS, LOWER_LOADS, 
 from simulator.reports.stress.strategies.names import name_row
 from simulator.reports.stress.strategies.result import describe_strategies
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.mistake import Mistake, Phrase, kept, restored
+from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.stress.request import StressRequest
 from simulator.scenarios.stress.strategies.cells import Runner
 from simulator.scenarios.stress.strategies.pilots import Setup, find_better_load, list_loads, run_setup
-from simulator.scenarios.stress.strategies.plan import build_scenario, list_victims, plan_strategies, read_details
+from simulator.scenarios.stress.strategies.plan import build_scenario, plan_strategies, read_details
 from simulator.scenarios.stress.strategies.rows import Strategy
+from simulator.scenarios.stress.strategies.server_fault import find_server_fault
 from simulator.scenarios.stress.tasks import SETUP, Beat, Limits, Performed, Plan, Results, Task, Watched
-from simulator.standalone.advice.warnings import scenario_warnings
+from simulator.standalone.advice.warnings import as_phrase, reading_warnings, scenario_warnings
 from simulator.standalone.stress.subjects import Inputs
 from simulator.standalone.told import said
 
@@ -46,21 +48,25 @@ def perform(document: ScenarioDocument, plan: Plan, task: Task, setup: JsonValue
     runner = Runner(details["late_ms"], inputs, beat)
     result: object
     if task == SETUP:
-        result = run_setup(document, details, runner, inputs)
+        result = run_setup(document, details, runner, inputs) | {"warnings": _list_log_warnings(document, inputs)}
     elif task in (LOWER_LOADS, HIGHER_LOADS):
         objective, loads = Objective.model_validate(details["objective"]), list_loads(known["load"], is_higher=task == HIGHER_LOADS)
         result = find_better_load(document, details, known, runner, loads, lambda cell: Judged(cell, objective).passes)
     else:
         test, seeds = details["tests"][task.test], range(details["first_seed"], details["first_seed"] + details["seeds"])
         scenario = build_scenario(document, details, details["rows"][task.row]["strategy"], test, known["victims"])
-        result = runner.measure(scenario, seeds, list_victims(test, known["victims"]))
+        fault = find_server_fault(document, test, known["victims"])
+        result = runner.measure(scenario, seeds, fault.servers if fault else ())
     return Performed(cast(JsonValue, result), runner.events, runner.requests)
 
 
 def describe(document: ScenarioDocument, plan: Plan, results: Results) -> StressResult:
     """The table so far."""
     grid = Grid(document, read_details(plan), results)
-    return describe_strategies(grid, plan, scenario_warnings(document) if grid.has_all_cells else ())
+    if not grid.has_all_cells:
+        return describe_strategies(grid, plan, ())
+    of_log = [restored(stored) if isinstance(stored, dict) else str(stored) for stored in grid.setup["warnings"]]
+    return describe_strategies(grid, plan, [*of_log, *scenario_warnings(document)])
 
 
 def watch(document: ScenarioDocument, plan: Plan, results: Results, row: str, test: str) -> Watched:
@@ -77,6 +83,17 @@ def watch(document: ScenarioDocument, plan: Plan, results: Results, row: str, te
     # A moment before the fault, so that the viewer sees it begin.
     at_ns = ns_from_s(max(0.0, cell.result["from_s"] - 2 * cell.result["step_s"]))
     return Watched(scenario | {"seed": details["first_seed"] + median}, lanes, at_ns)
+
+
+def _list_log_warnings(document: ScenarioDocument, inputs: Inputs) -> list[JsonValue]:
+    """Rejected rows are counted but not quoted, because a stress test can be shared without its log."""
+    logs = [inputs[key] for key in document.recordings()]
+    return [kept(warning) for log in logs for warning in reading_warnings(_summarise_reading(log))]
+
+
+def _summarise_reading(log: Recording) -> dict[str, object]:
+    calibration = log.calibration and log.calibration.document(as_phrase)
+    return {"calibration": calibration, "rows": log.rows, "refused": log.refused_total, "warnings": log.warnings}
 
 
 def _build_lane(grid: Grid, row: int) -> dict[str, JsonValue]:

@@ -12,7 +12,7 @@ from simulator.engine.replication import Order
 from simulator.engine.simulation import Plan
 from simulator.judges.tail import Tail
 from simulator.parts.balancing.outcomes import list_failures
-from simulator.systems.load_balancer import graceful_stop, queues
+from simulator.systems.load_balancer import graceful_stop
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.judgement import Requests, unanswered, verdict
 from simulator.systems.load_balancer.kernel.workspace import release
@@ -20,7 +20,6 @@ from simulator.systems.load_balancer.layout import COUNTED, IN_SYSTEM, NOWHERE, 
 from simulator.systems.load_balancer.offered import mean_work_ns
 from simulator.systems.load_balancer.recorder import sent
 from simulator.systems.load_balancer.simulation import LoadBalancer
-from simulator.systems.load_balancer.standby import is_active
 from simulator.systems.load_balancer.summary import present_ns, utilisation
 
 SERIES = ("attempts", "watched", "failed", "late", "queued")
@@ -30,7 +29,7 @@ have become late and are still open. Now: queued requests."""
 
 @dataclass(frozen=True, slots=True)
 class Observation:
-    """All counts are of the requests sent after the warm-up.
+    """All counts but the attempts are of the requests sent after the warm-up.
 
     overdue: open at the end, and already late. unanswered: failed or hanging. load: the offered work as a share of the capacity.
     attempts: by server. late_total: the late requests that the samples found; late_by_server: by the server of their first attempt;
@@ -48,6 +47,7 @@ class Observation:
     events: int
     samples: NDArray[np.int64]
     attempts: NDArray[np.int64]
+    attempts_per_request: float
     late_total: int
     late_by_server: NDArray[np.int64]
     late_in_service: int
@@ -123,6 +123,7 @@ def observe(config: Config, seed: int, order: Order, watched: Sequence[int]) -> 
         events=run.events,
         samples=sampler.collect(),
         attempts=run.state.nodes["sent"].copy(),
+        attempts_per_request=int(run.state.nodes["sent"].sum()) / max(1, sent(run.state)),
         late_by_server=np.bincount(late[late >= 0], minlength=len(run.state.nodes)),
         late_in_service=sampler.late_in_service,
         late_total=len(late),
@@ -143,12 +144,14 @@ def _try_action(run: LoadBalancer, action: Action) -> bool:
 
 
 def _measure_load(run: LoadBalancer) -> float:
-    """The utilisation cannot show an overload. The offered work can, but it knows nothing of cache hits and misses."""
-    config, nodes = run.config, run.state.nodes
+    """The utilisation cannot show an overload. The offered work can, but it knows nothing of cache hits and misses.
+
+    The capacity is that of the servers at the start, whatever an autoscaler adds.
+    """
+    config = run.config
     busy: float = utilisation(run, present_ns(run))
     if config.balancers.cache.on or config.server_cache.on:
         return busy
-    active = nodes[is_active(nodes)]
-    capacity = float((active["speed"] * active["slots"]).sum())
+    capacity = sum(group.count * group.speed * group.slots for group in config.servers if not (group.backup or group.disabled))
     requests = sent(run.state) - run.recorder.sent_before
     return float(requests * mean_work_ns(run) / (run.now_ns - run.warm_ns) / capacity) if capacity else busy

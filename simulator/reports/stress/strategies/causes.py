@@ -1,5 +1,6 @@
 """Explains a cell of a load balancer's stress test from what its runs measured."""
 
+from math import inf
 from typing import NamedTuple
 
 from simulator.engine.words import N_
@@ -8,14 +9,18 @@ from simulator.reports.sentences import joined
 from simulator.reports.stress.measures import format_share
 from simulator.reports.stress.strategies.grid import Grid, Judged
 from simulator.reports.stress.strategies.names import format_load
-from simulator.reports.stress.strategies.traffic import Traffic, measure_traffic
+from simulator.reports.stress.strategies.recovery import find_recovery_s, never_recovers
+from simulator.reports.stress.strategies.traffic import Traffic, measure_retry_factor, measure_traffic
 from simulator.reports.units import duration, number
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.stress.strategies.faults import DEPLOY, SERVER_FAULTS, SPIKE
+from simulator.scenarios.stress.strategies.faults import DEPLOY, SPIKE
+from simulator.scenarios.stress.strategies.server_fault import ServerFault
 from simulator.scenarios.stress.suite import NO_FAULT, PlannedTest
 
 ATTRACTS, KEEPS = 1.25, 0.75
 """From these multiples of its usual share, a faulty server attracts traffic or keeps it."""
+RETRY_STORM = 1.25
+"""From this many attempts for each request, repeated attempts are a cause of the load."""
 VICTIMS = {
     "crash": (N_("the crashed server"), N_("the group of crashed servers")),
     "unreachable": (N_("the unreachable server"), N_("the group of unreachable servers")),
@@ -44,31 +49,50 @@ def explain_cell(grid: Grid, row: int, test: int) -> Cause:
     if planned["key"] != NO_FAULT and calm and not (calm.passes or cell.passes) and calm.share > cell.share / 2:
         detail = Phrase(N_("Without any fault, {share} of the requests already fail or are late."), share=format_share(calm.share))
         cause = Cause(Phrase(N_("it misses the SLO even without this fault")), detail, _choose_series(cell))
-    elif planned["key"] in SERVER_FAULTS:
-        cause = _explain_server_fault(grid, cell, planned)
+    elif storm := _explain_aftermath(grid, row, test):
+        cause = storm
+    elif fault := grid.find_fault(test):
+        cause = _explain_server_fault(grid, cell, fault)
     else:
         cause = _explain_load(grid, cell, planned)
     return cause._replace(detail=joined(cause.detail, _count_harm(cell), _name_other_limit(cell)))
 
 
-def _explain_server_fault(grid: Grid, cell: Judged, test: PlannedTest) -> Cause:
+def _explain_aftermath(grid: Grid, row: int, test: int) -> Cause | None:
+    """A failure that outlasts its trigger matters more than how it began."""
+    cell, config = grid.cells[row, test], grid.config
+    if cell.passes or find_recovery_s(cell) < inf:
+        return None
+    factor = measure_retry_factor(cell.result)
+    is_steady = config.arrivals.law in ("poisson", "deterministic") and not config.attacks
+    if is_steady and min(factor, cell.result["attempts_per_request"] / config.fan_out) >= RETRY_STORM:
+        detail = Phrase(N_("At the end of the run, the servers get {factor}× as many attempts as before."), factor=number(round(factor, 1)))
+        return Cause(Phrase(N_("repeated attempts keep the servers overloaded")), detail, "queued")
+    if never_recovers(grid, row, test):
+        detail = Phrase(N_("At the end of the run, service is not back to normal and is not improving."))
+        return Cause(Phrase(N_("it does not recover after the fault")), detail, _choose_series(cell))
+    return None
+
+
+def _explain_server_fault(grid: Grid, cell: Judged, fault: ServerFault) -> Cause:
     traffic, late = measure_traffic(cell.result), cell.result["late"]
     values = {
-        "victim": Phrase(VICTIMS[test["key"]][test["params"]["servers"] > 1]),
+        "victim": Phrase(VICTIMS[fault.key][len(fault.servers) > 1]),
         "share": format_share(traffic.during),
         "usual": format_share(traffic.before),
     }
     if not traffic.before and not traffic.during:
         return Cause(Phrase(N_("{victim} gets no traffic anyway"), **values), "", "watched")
-    if not cell.passes and _is_mostly_late(cell) and 2 * late["watched"] < late["total"]:
+    is_elsewhere = grid.config.fan_out == 1 and 2 * late["watched"] < late["total"]  # a request in parts has no single server
+    if not cell.passes and _is_mostly_late(cell) and is_elsewhere:
         detail = Phrase(N_("Most late requests were not sent to {victim}, which got {share} of the traffic instead of {usual}."), **values)
         return Cause(Phrase(N_("requests queue at the other servers")), detail, "queued")
-    if traffic.during >= KEEPS * traffic.before:
+    if traffic.drop_s is None and traffic.during >= KEEPS * traffic.before:
         is_drawn = traffic.during >= ATTRACTS * traffic.before
         title = N_("{victim} attracts {share} of the traffic") if is_drawn else N_("{victim} still gets {share} of the traffic")
-        looks_idle = is_drawn and test["key"] in FAILING_FAST
+        looks_idle = is_drawn and fault.key in FAILING_FAST
         usual = N_("It fails at once, so it looks idle. Its usual share is {usual}.") if looks_idle else N_("Its usual share is {usual}.")
-        return Cause(Phrase(title, **values), joined(Phrase(usual, **values), _name_setting(grid, cell, test)), "watched")
+        return Cause(Phrase(title, **values), joined(Phrase(usual, **values), _name_setting(grid, cell, fault)), "watched")
     return _explain_avoidance(cell, traffic, values)
 
 
@@ -77,17 +101,22 @@ def _explain_avoidance(cell: Judged, traffic: Traffic, values: dict[str, str]) -
         title = Phrase(N_("{victim} gets less traffic"), **values)
     else:
         title = Phrase(N_("traffic moves away from {victim} within {time}"), time=duration(1000 * traffic.drop_s), **values)
-    share = Phrase(N_("It gets {share} of the traffic during the fault, instead of {usual}."), **values)
+    if traffic.early >= ATTRACTS * traffic.before:
+        share = Phrase(
+            N_("Until then it attracts {early} of the traffic, instead of {usual}."), early=format_share(traffic.early), **values
+        )
+    else:
+        share = Phrase(N_("It gets {share} of the traffic during the fault, instead of {usual}."), **values)
     return Cause(title, joined(share, "" if cell.passes else Phrase(N_("That is not enough to meet the SLO."))), "watched")
 
 
-def _name_setting(grid: Grid, cell: Judged, test: PlannedTest) -> str:
+def _name_setting(grid: Grid, cell: Judged, fault: ServerFault) -> str:
     """What the setup does, or lacks, about a faulty server that stays in rotation."""
     config, retries = grid.config, grid.config.retries
-    if test["key"] in FAILING_FAST and retries.retries and cell.passes:
+    if fault.key in FAILING_FAST and retries.retries and cell.passes:
         return Phrase(N_("Retries hide the failures."))
-    if test["key"] == "errors":
-        status = int(test["params"]["status"])
+    if fault.key == "errors":
+        status = fault.status
         is_ejected = config.outliers.on and status in config.outliers.statuses
         is_noticed = status in retries.statuses or is_ejected or (config.health.on and config.health.sees_errors)
         return (
@@ -95,9 +124,9 @@ def _name_setting(grid: Grid, cell: Judged, test: PlannedTest) -> str:
             if is_noticed
             else Phrase(N_("No retry, health check or ejection in this setup reacts to HTTP {status}."), status=str(status))
         )
-    if test["key"] not in ("hang", "unreachable"):
+    if fault.key not in ("hang", "unreachable"):
         return ""
-    connect_ms = retries.connect_timeout_ms if test["key"] == "unreachable" else None
+    connect_ms = retries.connect_timeout_ms if fault.key == "unreachable" else None
     timeouts_ms = [ms for ms in (connect_ms, retries.try_timeout_ms, config.timeout_ms) if ms]
     if not timeouts_ms:
         return Phrase(N_("No timeout ends a request that waits for it."))
@@ -118,8 +147,8 @@ def _explain_load(grid: Grid, cell: Judged, test: PlannedTest) -> Cause:
         }
         return Cause(Phrase(titles.get(test["key"], N_("it stays within the SLO"))), joined(spike, queue), _choose_series(cell))
     if not _is_mostly_late(cell):
-        title = N_("requests fail as servers restart") if test["key"] == DEPLOY else N_("requests fail")
-        return Cause(Phrase(title), spike, "failed")
+        title = N_("requests fail as servers restart") if test["key"] == DEPLOY else N_("requests fail: {outcome}")
+        return Cause(Phrase(title, outcome=_name_outcome(cell)), spike, "failed")
     return Cause(_locate_lateness(grid, cell, load), joined(spike, queue), "queued")
 
 
@@ -127,6 +156,8 @@ def _locate_lateness(grid: Grid, cell: Judged, load: float) -> Phrase:
     late, servers = cell.result["late"], sum(group.count for group in grid.config.servers)
     if load >= 1:
         return Phrase(N_("the load exceeds the capacity"))
+    if grid.config.fan_out > 1:
+        return Phrase(N_("a request waits for the slowest of its {count} parts"), count=number(grid.config.fan_out))
     if 2 * late["in_service"] > late["total"]:
         return Phrase(N_("most late requests are late in service, not in a queue"))
     if servers > 2 and 2 * late["worst"] > late["total"]:
@@ -153,10 +184,16 @@ def _count_harm(cell: Judged) -> Phrase:
             if cell.share
             else Phrase(N_("No request failed or was late."))
         )
+    both = N_("{failed} of the requests failed (most often: {outcome}), and {late} were late.")
+    template = both if cell.share > cell.failed_share else N_("{failed} of the requests failed (most often: {outcome}).")
+    return Phrase(template, failed=format_share(cell.failed_share), outcome=_name_outcome(cell), late=late)
+
+
+def _name_outcome(cell: Judged) -> Phrase:
+    """The most frequent failure."""
+    failures = cell.result["failures"]
     name = max(sorted(failures), key=failures.__getitem__)
-    label = next((outcome.title for outcome in DECLARED if outcome.key == name), name)
-    template = N_("{failed} of the requests failed (most often: {outcome}), and {late} were late.")
-    return Phrase(template, failed=format_share(cell.failed_share), outcome=Phrase(label), late=late)
+    return Phrase(next((outcome.title for outcome in DECLARED if outcome.key == name), name))
 
 
 def _name_other_limit(cell: Judged) -> str:

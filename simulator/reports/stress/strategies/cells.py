@@ -1,8 +1,6 @@
 """A cell of a load balancer's stress test, with its values in the three measures."""
 
-from collections.abc import Sequence
 from math import inf
-from statistics import fmean, median_high
 
 from simulator.engine.words import N_
 from simulator.judges.ordering import Verdict
@@ -13,9 +11,9 @@ from simulator.reports.stress.strategies.causes import explain_cell
 from simulator.reports.stress.strategies.charts import draw_chart
 from simulator.reports.stress.strategies.grid import OWN_ROW, Grid, Judged
 from simulator.reports.stress.strategies.names import mention_row
+from simulator.reports.stress.strategies.recovery import find_recovery_s, never_recovers
 from simulator.reports.units import UNKNOWN, duration, estimate, number
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.stress.strategies.faults import DEPLOY, SERVER_FAULTS, SPIKE
 from simulator.scenarios.stress.suite import NO_FAULT
 
 RELATIONS = {
@@ -24,11 +22,7 @@ RELATIONS = {
     Verdict.SAME: N_("That is about the same."),
     Verdict.NOISY: N_("The difference is not clear."),
 }
-ENDING = (*SERVER_FAULTS, DEPLOY, SPIKE)
-"""The tests whose last action is known to end the fault."""
 BORDERLINE = N_("It is so close to the SLO that other seeds may change its verdict.")
-HARM_FALLS, QUEUE_FALLS = 0.9, 0.99
-"""The second half of the time after the fault, as a multiple of the first. A queue varies less, and may take long to drain."""
 
 
 def describe_cell(grid: Grid, row: int, test: int) -> StressCell:
@@ -57,23 +51,6 @@ def choose_other_row(grid: Grid, row: int, test: int) -> int | None:
     return other if other != row and (other, test) in grid.cells else None
 
 
-def never_recovers(grid: Grid, row: int, test: int) -> bool:
-    """Whether a row that copes without the fault is still not back to normal at the end, and is not getting better."""
-    result, calm = grid.cells[row, test].result, grid.find_calm(row)
-    if grid.details["tests"][test]["key"] not in ENDING or _find_recovery_s(grid.cells[row, test]) < inf:
-        return False
-    first = round(result["until_s"] / result["step_s"]) + 1
-    after = {name: values[first:] for name, values in result["series"].items()}
-    harm = [failed + late for failed, late in zip(after["failed"], after["late"], strict=True)]
-    is_improving = _has_fallen(harm, HARM_FALLS) or _has_fallen(after["queued"], QUEUE_FALLS)
-    return not is_improving and (calm is None or calm.passes)
-
-
-def _has_fallen(values: Sequence[float], factor: float) -> bool:
-    half = len(values) // 2
-    return fmean(values[half:]) < factor * fmean(values[:half])
-
-
 def _choose_mark(grid: Grid, row: int, test: int, is_worse: bool) -> str:
     """A row that is no better overall is not marked wherever it is worse, because that is no surprise."""
     if never_recovers(grid, row, test):
@@ -92,16 +69,11 @@ def _describe_p99(cell: Judged) -> Value:
     return Value(cell.result["p99_ms"], duration(cell.result["p99_ms"], 2))
 
 
-def _find_recovery_s(cell: Judged) -> float:
-    """The median of the seeds; infinite if the run ended first."""
-    return median_high(inf if time_s is None else time_s for time_s in cell.result["recovery_s"])
-
-
 def _describe_recovery(grid: Grid, row: int, test: int) -> Value:
     cell = grid.cells[row, test]
     if grid.details["tests"][test]["key"] == NO_FAULT or not cell.counted:
         return Value(None, "–")
-    time_s, result = _find_recovery_s(cell), cell.result
+    time_s, result = find_recovery_s(cell), cell.result
     if time_s < inf:
         return Value(time_s, duration(1000 * time_s, 2) if time_s else "0 s")
     watched_s = result["step_s"] * len(result["series"]["failed"]) - result["until_s"]

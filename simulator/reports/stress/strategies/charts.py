@@ -4,7 +4,7 @@ from simulator.engine.words import N_
 from simulator.reports.stress.model import CellChart, Line
 from simulator.reports.stress.strategies.grid import Grid
 from simulator.reports.stress.strategies.names import name_row
-from simulator.reports.stress.strategies.traffic import name_victims
+from simulator.reports.stress.strategies.traffic import find_end_s, name_victims
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.stress.strategies.cells import CellResult
 from simulator.scenarios.stress.strategies.faults import DEPLOY, SPIKE
@@ -31,8 +31,10 @@ def draw_chart(grid: Grid, rows: list[int], test: int, series: str) -> CellChart
     lines = tuple(
         Line(name_row(grid, row), _read_series(grid.cells[row, test].result, series), grid.details["rows"][row]["key"]) for row in rows
     )
-    band = Phrase(BANDS[key], target=victims) if (key := grid.details["tests"][test]["key"]) in BANDS else ""
-    return CellChart(Phrase(title, victims=victims), unit, result["step_s"], lines, result["from_s"], result["until_s"], band)
+    fault = grid.find_fault(test)
+    key, until_s = (fault.key, find_end_s(result)) if fault else (grid.details["tests"][test]["key"], result["until_s"])
+    band = Phrase(BANDS[key], target=victims) if key in BANDS else ""
+    return CellChart(Phrase(title, victims=victims), unit, result["step_s"], lines, result["from_s"], until_s, band)
 
 
 def _read_series(result: CellResult, series: str) -> tuple[float | None, ...]:

@@ -11,7 +11,8 @@ from simulator.reports.stress.strategies.names import SERVERS
 from simulator.reports.stress.strategies.traffic import name_victims
 from simulator.reports.units import duration, number
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.stress.strategies.faults import DEPLOY, SPIKE, list_deployed
+from simulator.scenarios.stress.strategies.faults import DEPLOY, SERVER_FAULTS, SPIKE, list_deployed
+from simulator.scenarios.stress.strategies.pilots import has_peaks
 from simulator.scenarios.stress.strategies.timing import STEPS, STEPS_DURING, find_reaction_s
 from simulator.scenarios.stress.suite import OWN
 from simulator.scenarios.stress.tasks import SETUP
@@ -28,7 +29,8 @@ def write_basis(grid: Grid) -> str:
     )
     if SETUP not in grid.results:
         return runs
-    template = N_("{servers}, {rate} requests/s from the log.") if grid.setup["log"] else N_("{servers}, {rate} requests/s.")
+    modelled = N_("{servers}, up to {rate} requests/s.") if has_peaks(grid.config) else N_("{servers}, {rate} requests/s.")
+    template = N_("{servers}, {rate} requests/s from the log.") if grid.setup["log"] else modelled
     return joined(Phrase(template, servers=servers, rate=number(float(f"{grid.setup['rate_per_s']:.3g}"))), runs)
 
 
@@ -44,13 +46,16 @@ def list_assumptions(grid: Grid) -> Iterator[str]:
         yield Phrase(N_("a default SLO, because the scenario has none"))
     if details["load"] != 1:
         yield Phrase(N_("{factor}× the load"), factor=number(details["load"]))
-    if victims := max((name_victims(grid, test) for test in grid.tests), key=len):
+    chosen = [name_victims(grid, test) for test in grid.tests if details["tests"][test]["key"] in SERVER_FAULTS]
+    if victims := max(chosen, key=len, default=""):
         yield Phrase(N_("faults on {victims}, whose loss hurts your setup most"), victims=victims)
     if grid.setup["log"]:
         yield Phrase(N_("traffic resampled from the busiest hour of the log"))
     has_clients = config.sources.population or config.recorded_sources
-    if not has_clients and any(map(grid.keeps_affinity, grid.rows)):
-        yield Phrase(N_("a new client for each request, so hashing acts like a random choice"))
+    if not (has_clients or config.server_cache.on) and any(map(grid.keeps_affinity, grid.rows)):
+        yield Phrase(N_("a new client for each request, so affinity has no benefit"))
+    if any(row["kind"] == "join_idle_queue" for row in details["rows"]):
+        yield Phrase(N_("instant idle notifications in join idle queue"))
     if config.retries.retries and config.retries.idempotent_only and not config.non_idempotent_share:
         yield Phrase(N_("only idempotent requests, which may be retried"))
 

@@ -15,7 +15,8 @@ from simulator.scenarios.experiments.cell import is_stable
 from simulator.scenarios.stress.strategies.cells import CellResult
 from simulator.scenarios.stress.strategies.pilots import BetterLoad, Setup, list_loads
 from simulator.scenarios.stress.strategies.plan import Details
-from simulator.scenarios.stress.strategies.rows import PRODUCT_NAMES
+from simulator.scenarios.stress.strategies.rows import PRODUCT_NAMES, RARE
+from simulator.scenarios.stress.strategies.server_fault import ServerFault, find_server_fault
 from simulator.scenarios.stress.suite import NO_FAULT
 from simulator.scenarios.stress.tasks import SETUP, Results, Task
 from simulator.systems.load_balancer.comparison import BASELINE_FAMILY
@@ -25,8 +26,8 @@ from simulator.systems.load_balancer.suspects import AFFINITY_FAMILY
 OWN_ROW = 0
 LOWER_LOADS, HIGHER_LOADS = Task(-2), Task(-3)
 """The tasks that search for a better load."""
-LIGHT_LOAD = 0.3
-"""Below this load, requests rarely queue under any strategy."""
+LIGHT_LOAD, BUSY_LOAD = 0.3, 0.7
+"""Below the first, requests rarely queue under any strategy. From the second, more load does not help to compare rows that fail."""
 
 
 @dataclass(frozen=True)
@@ -146,6 +147,10 @@ class Grid:
         """The row's cell without a fault, if there is one."""
         return next((self.cells.get((row, test)) for test in self.tests if self.details["tests"][test]["key"] == NO_FAULT), None)
 
+    def find_fault(self, test: int) -> ServerFault | None:
+        """The test's fault, if it singles out some servers."""
+        return find_server_fault(self.document, self.details["tests"][test], self.setup["victims"])
+
     def list_passed(self, row: int) -> list[int]:
         """The tests that the row passes."""
         return [test for test in self.tests if self.cells[row, test].passes]
@@ -163,10 +168,14 @@ class Grid:
         """Whether its strategy sends a client or a key to the same server."""
         return self.has_family(row, AFFINITY_FAMILY)
 
-    def score(self, row: int) -> tuple[int, bool, float]:
-        """A key that sorts rows from best to worst. A near-duplicate has to pass more tests to come before a usual row."""
+    def is_rare(self, row: int) -> bool:
+        """Whether few proxies offer its strategy."""
+        return row != OWN_ROW and self.details["rows"][row]["kind"] in RARE
+
+    def score(self, row: int) -> tuple[int, bool, bool, float]:
+        """A key that sorts rows from best to worst. A rare strategy or a near-duplicate has to pass more tests to come first."""
         total = sum(self.cells[row, test].share for test in self.tests)
-        return -len(self.list_passed(row)), self.details["rows"][row]["is_folded"], total
+        return -len(self.list_passed(row)), self.is_rare(row), self.details["rows"][row]["is_folded"], total
 
     @cached_property
     def candidates(self) -> list[int]:
@@ -202,7 +211,9 @@ class Grid:
         if self.is_heavy:
             return list_loads(load, is_higher=False)
         all_cope = all(cell.passes for cell in map(self.find_calm, self.candidates) if cell)
-        return list_loads(load, is_higher=True) if has_choice and all_cope and (self.are_alike or load < LIGHT_LOAD) else []
+        has_room = load < BUSY_LOAD or len(self.list_passed(OWN_ROW)) == len(self.tests)
+        is_light = load < LIGHT_LOAD or (self.are_alike and has_room)
+        return list_loads(load, is_higher=True) if has_choice and all_cope and is_light else []
 
     @property
     def load_search(self) -> Task | None:

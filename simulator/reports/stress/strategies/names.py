@@ -9,7 +9,8 @@ from simulator.reports.stress.tables import describe_test
 from simulator.reports.units import duration, number, percent
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.stress.strategies.faults import DEPLOY, SERVER_FAULTS, SPIKE, SPIKE_SHARE, list_deployed, list_suite
-from simulator.scenarios.stress.strategies.rows import is_custom
+from simulator.scenarios.stress.strategies.pilots import has_peaks
+from simulator.scenarios.stress.strategies.rows import STICKY, is_custom
 from simulator.scenarios.stress.suite import NO_FAULT, OWN, PlannedTest
 from simulator.scenarios.stress.tasks import SETUP
 from simulator.systems.load_balancer.comparison import BASELINE_FAMILY
@@ -25,6 +26,8 @@ def name_row(grid: Grid, row: int) -> Phrase:
     strategy = strategies().get(planned["kind"])
     if strategy is None or is_custom(strategy.name):
         return Phrase("{text}", text=strategy.title if strategy else planned["kind"])
+    if planned["key"] == STICKY:
+        return Phrase(N_("Cookie with least connections"))
     is_usual_hash = planned["kind"] == "ring_hash" and (row != OWN_ROW or planned["directive"])
     return Phrase(N_("Consistent hash") if is_usual_hash else strategy.title)
 
@@ -74,7 +77,8 @@ def format_load(load: float) -> str:
 def _describe_size(grid: Grid, test: PlannedTest) -> str:
     key, params = test["key"], test["params"]
     if key == NO_FAULT:
-        return Phrase(N_("{load} load"), load=format_load(grid.setup["load"])) if SETUP in grid.results else ""
+        template = N_("peak {load}") if has_peaks(grid.config) else N_("{load} load")
+        return Phrase(template, load=format_load(grid.setup["load"])) if SETUP in grid.results else ""
     if key == OWN:
         return counted(len(grid.document.actions), ACTIONS)
     if key == SPIKE:

@@ -1,7 +1,7 @@
 """Reads from a cell's samples how much traffic the servers that its fault hits got."""
 
 from collections.abc import Sequence
-from math import ceil
+from statistics import fmean
 from typing import NamedTuple
 
 from simulator.engine.words import N_
@@ -10,38 +10,56 @@ from simulator.reports.stress.strategies.grid import Grid
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.stress.strategies.cells import CellResult
-from simulator.scenarios.stress.strategies.plan import list_victims
 
 MAX_NAMED = 2
 
 
 class Traffic(NamedTuple):
-    """Shares of all attempts: before the fault, during it, and in its last third. drop_s: until it first fell below half of `before`."""
+    """Shares of all attempts: before the fault and during it.
+
+    drop_s: from when on the share stayed below half of `before`, on average; None if it did not. early: the share until then.
+    """
 
     before: float
     during: float
-    last: float
     drop_s: float | None
+    early: float
 
 
 def measure_traffic(result: CellResult) -> Traffic:
     """For a test that hits some servers."""
     watched, attempts, step_s = result["series"]["watched"], result["series"]["attempts"], result["step_s"]
-    first, end = round(result["from_s"] / step_s), round(result["until_s"] / step_s)
+    first, end = round(result["from_s"] / step_s), round(find_end_s(result) / step_s)
 
     def measure(start: int, stop: int) -> float:
         total = sum(attempts[start:stop])
         return sum(watched[start:stop]) / total if total else 0.0
 
     before = measure(0, first)
-    drop = next((step for step in range(first, end) if attempts[step] and measure(step, step + 1) < before / 2), None)
-    drop_s = None if drop is None else (drop + 1 - first) * step_s
-    return Traffic(before, measure(first, end), measure(end - ceil((end - first) / 3), end), drop_s)
+    drop = next(
+        (step for step in range(first, end) if attempts[step] and max(measure(step, step + 1), measure(step, end)) < before / 2), None
+    )
+    if drop is None or 2 * drop > first + end:  # a later dip may be chance
+        return Traffic(before, measure(first, end), None, 0.0)
+    return Traffic(before, measure(first, end), (drop + 1 - first) * step_s, measure(first, drop))
+
+
+def find_end_s(result: CellResult) -> float:
+    """A fault that begins with the last action lasts until the end of the run."""
+    return result["until_s"] if result["until_s"] > result["from_s"] else result["step_s"] * len(result["series"]["attempts"])
+
+
+def measure_retry_factor(result: CellResult) -> float:
+    """The attempts in the last tenth of the run, as a multiple of those before the first action; 0 if there were none."""
+    attempts, first = result["series"]["attempts"], int(result["from_s"] / result["step_s"])
+    before = fmean(attempts[:first]) if first else 0
+    return fmean(attempts[-len(attempts) // 10 :]) / before if before else 0.0
 
 
 def name_victims(grid: Grid, test: int) -> str:
     """The servers that a test hits; empty if it singles out none."""
-    return _name_servers(list_victims(grid.details["tests"][test], grid.setup["victims"]))
+    fault = grid.find_fault(test)
+    return _name_servers(fault.servers) if fault else ""
 
 
 def _name_servers(servers: Sequence[int]) -> str:

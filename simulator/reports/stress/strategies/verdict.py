@@ -13,6 +13,9 @@ from simulator.reports.stress.strategies.names import format_load, mention_row
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
 
+MAX_NAMED = 3
+"""The caveat counts further tests instead of naming them."""
+
 
 def list_claims(grid: Grid) -> list[str]:
     """Clauses for the headline, the fullest first."""
@@ -42,7 +45,7 @@ def write_caveat(grid: Grid, tests: Sequence[StressTest]) -> str:
     """What must be known before acting on the headline. A loss of affinity is never left out."""
     if grid.is_heavy:
         return _describe_heavy_load(grid)
-    first = _describe_affinity(grid) or _describe_unsolved(grid, tests)
+    first = _describe_obstacles(grid) or _describe_unsolved(grid, tests)
     return joined(first, _describe_regressions(grid, tests), _describe_light_load(grid))
 
 
@@ -61,7 +64,7 @@ def list_findings(grid: Grid, tests: Sequence[StressTest], own: StressRow) -> It
             title = Phrase(N_("{lanes}: {warning}"), lanes=test.title, warning=cell.cause)
             evidence = {"test": test.key, FAILED_OR_LATE: cell.values[FAILED_OR_LATE].value}
             yield ReportFinding("failed_test", Severity.FAILURE, title, cell.detail, evidence)
-    if unsolved := _describe_affinity(grid) and _describe_unsolved(grid, tests):
+    if unsolved := _describe_obstacles(grid) and _describe_unsolved(grid, tests):
         yield ReportFinding("unsolved", Severity.NOTE, unsolved)
     most = len(grid.list_passed(grid.leader))
     if grid.leader != OWN_ROW and (equals := [row for row in grid.candidates if row != grid.leader and len(grid.list_passed(row)) == most]):
@@ -83,6 +86,21 @@ def choose_focus(grid: Grid) -> tuple[int, int]:
     return OWN_ROW, max(grid.tests, key=lambda test: 0 if grid.is_heavy else grid.cells[OWN_ROW, test].share)
 
 
+def _describe_obstacles(grid: Grid) -> str:
+    """Why the user may not be able to take the leader, and what to take instead."""
+    return joined(_describe_affinity(grid), _describe_rarity(grid))
+
+
+def _describe_rarity(grid: Grid) -> str:
+    if not grid.is_rare(grid.leader):
+        return ""
+    common = next((row for row in grid.candidates if not grid.is_rare(row) and grid.beats_own(row)), None)
+    if common is None:
+        return Phrase(N_("Few proxies offer it, and no common strategy clearly passes more tests than yours."))
+    values = {"name": mention_row(grid, common), "count": number(len(grid.list_passed(common)))}
+    return Phrase(N_("Few proxies offer it; of the common strategies, {name} passes {count}."), **values)
+
+
 def _describe_affinity(grid: Grid) -> str:
     if not grid.keeps_affinity(OWN_ROW) or grid.keeps_affinity(grid.leader):
         return ""
@@ -100,7 +118,12 @@ def _describe_unsolved(grid: Grid, tests: Sequence[StressTest]) -> str:
         return ""
     product = grid.product_name
     template = N_("No strategy of {product} passes {tests}.") if product else N_("No strategy passes {tests}.")
-    return Phrase(template, tests=_name_tests(tests, unsolved), product=product)
+    if len(unsolved) <= MAX_NAMED:
+        return Phrase(template, tests=_name_tests(tests, unsolved), product=product)
+    template = (
+        N_("Every strategy of {product} fails {count} of the tests.") if product else N_("Every strategy fails {count} of the tests.")
+    )
+    return Phrase(template, count=number(len(unsolved)), product=product)
 
 
 def _list_regressions(grid: Grid) -> list[int]:

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from statistics import fmean
 from typing import TypedDict, cast
 
 import numpy as np
@@ -40,6 +41,7 @@ class CellResult(TypedDict):
     counted: list[int]
     harmed: list[int]
     recovery_s: list[float | None]
+    attempts_per_request: float
     failed: int
     unanswered: int
     failures: dict[str, int]
@@ -84,6 +86,7 @@ class Runner:
             counted=counted,
             harmed=[count - run.latencies.within(self._late_ns) for count, run in zip(counted, runs, strict=True)],
             recovery_s=[_find_recovery_s(run.samples, step_s, from_s, until_s) for run in runs],
+            attempts_per_request=fmean(run.attempts_per_request for run in runs),
             failed=sum(run.failed for run in runs),
             unanswered=sum(run.unanswered for run in runs),
             failures=dict(sum((Counter(run.failures) for run in runs), Counter[str]())),

@@ -3,6 +3,8 @@
 from collections.abc import Callable, Mapping, Sequence
 from typing import TypedDict, cast
 
+from pydantic import JsonValue
+
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.preparation import examine_log
 from simulator.scenarios.experiments.results import LogFacts
@@ -25,12 +27,16 @@ LOAD_STEP, SEARCH_SEEDS = 0.03, 3
 
 
 class Setup(TypedDict):
-    """load: as a share of the capacity. victims: servers, the one whose loss hurts most first. log: if a recording is replayed."""
+    """load: as a share of the capacity; like the rate, at its peak if the arrivals vary. log: if a recording is replayed.
+
+    victims: servers, the one whose loss hurts most first. warnings: the stored sentences on how the log was read.
+    """
 
     load: float
     rate_per_s: float
     victims: list[int]
     log: LogFacts | None
+    warnings: list[JsonValue]
 
 
 class BetterLoad(TypedDict):
@@ -55,10 +61,23 @@ def run_setup(document: ScenarioDocument, details: Details, runner: Runner, inpu
 
     span_s = cast(float, scenario["duration_s"]) - cast(float, scenario["warm_up_s"])
     victims = _rank_victims(config, calm.attempts.tolist(), measure_loss)
-    rate_per_s, given = calm.sent / span_s, getattr(config.arrivals, "rate_per_s", 0) * details["load"]
-    luck = rate_per_s / given if given and rate_per_s and not config.attacks else 1.0  # this seed's share of the stated rate
+    measured, stated = calm.sent / span_s, _find_peak_rate(config) * details["load"]
+    scale = stated / measured if stated and measured and not config.attacks else 1.0
     log = examine_log(document, inputs) if document.recordings() else None
-    return Setup(load=calm.load / luck, rate_per_s=rate_per_s / luck, victims=victims[: int(SERVERS.most)], log=log)
+    return Setup(load=calm.load * scale, rate_per_s=measured * scale, victims=victims[: int(SERVERS.most)], log=log, warnings=[])
+
+
+def has_peaks(config: Config) -> bool:
+    """Whether the setup's load and rate are those of a peak."""
+    return config.arrivals.law in ("bursty", "curve") and not config.attacks
+
+
+def _find_peak_rate(config: Config) -> float:
+    """0 if only a run can tell."""
+    arrivals = config.arrivals
+    if arrivals.law == "curve":
+        return float(max(rate for _at_s, rate in arrivals.points))
+    return float(arrivals.high_rate_per_s if arrivals.law == "bursty" else getattr(arrivals, "rate_per_s", 0))
 
 
 def _rank_victims(config: Config, attempts: Sequence[int], measure_loss: Callable[[int], float]) -> list[int]:

@@ -95,11 +95,6 @@ def read_details(plan: Plan) -> Details:
     return cast(Details, plan["details"])
 
 
-def list_victims(test: PlannedTest, ranked: Sequence[int]) -> Sequence[int]:
-    """The servers that a test hits, if it singles out any. ranked: the one whose loss hurts most first."""
-    return ranked[: int(test["params"].get("servers", 0))]
-
-
 def count_warm_up_steps(document: ScenarioDocument, fault_s: float) -> int:
     """The scenario's warm-up comes first, in whole steps, and is at most as long as a fault."""
     return min(STEPS_DURING, ceil(document.warm_up_s / fault_s * STEPS_DURING))

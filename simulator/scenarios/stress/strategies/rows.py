@@ -58,7 +58,11 @@ OFFERS: dict[str, Offers] = {
     },
 }
 """What the free editions offer. The browser has no importers, so this repeats their lists; a test compares the two."""
-NOT_IN_ANY_PROXY = ("peak_ewma", "join_idle_queue")
+RARE = ("peak_ewma", "join_idle_queue")
+"""The usual strategies that the standard builds of these products lack."""
+STICKY = "sticky_least_connections"
+STICKY_DIRECTIVES = {"": "", "haproxy": "balance leastconn", "envoy": "lb_policy: LEAST_REQUEST", "caddy": "fallback least_conn"}
+"""A setup with a cookie can keep it, and change only how new clients are placed. The empty key stands for an unknown proxy."""
 
 Adapt = Callable[[Strategy], Strategy | None]
 """Gives a product's strategy the options that it has in the user's file. None if that file cannot use it."""
@@ -112,13 +116,20 @@ def _list_candidates(config: Config, request: StressRequest, product: str, adapt
     for kind, (directive, strategy) in OFFERS.get(product, {}).items():
         if adapted := adapt(strategy):
             yield PlannedRow(key=kind, kind=kind, strategy=adapted, directive=directive, availability="offered", is_folded=False)
+    if config.strategy.name == "sticky_cookie" and product in STICKY_DIRECTIVES:
+        sticky = adapt({"name": "sticky_cookie", "first": "least_connections"})
+        directive = STICKY_DIRECTIVES[product]
+        if sticky:
+            yield PlannedRow(
+                key=STICKY, kind="sticky_cookie", strategy=sticky, directive=directive, availability="offered", is_folded=False
+            )
     custom = [name for name in registry.strategies() if is_custom(name)]
     are_unequal = len({(group.speed * group.slots, group.weight) for group in config.servers}) > 1
-    usual = NOT_IN_ANY_PROXY if product else (*USUAL, *(WEIGHTED if are_unequal else ()))
+    usual = RARE if product else (*USUAL, *(WEIGHTED if are_unequal else ()))
     shown = [*usual, *custom, *request.strategies]
     for name in (*shown, *registry.strategies()):
         row = PlannedRow(key=name, kind=name, strategy={"name": name}, directive="", availability="offered", is_folded=name not in shown)
-        yield row | {"availability": "absent" if name in (*NOT_IN_ANY_PROXY, *custom) else "unknown"} if product else row
+        yield row | {"availability": "absent" if name in (*RARE, *custom) else "unknown"} if product else row
 
 
 def _complete(document: ScenarioDocument, strategy: Strategy) -> Strategy | None:
