@@ -22,6 +22,7 @@ MEASURES = (
 )
 NEAR_SHARE = 0.05
 """A cell that misses the SLO is only shown as near if no more requests than this failed or were late."""
+CLEAR_FACTOR = 3
 LEGEND = {
     "pass": Phrase(N_("meets the SLO")),
     "near": Phrase(N_("misses it, up to {share}"), share=percent(NEAR_SHARE, 0)),
@@ -43,11 +44,19 @@ def format_share(share: float, limit: float | None = None) -> str:
 
 
 def relate_shares(first: Sequence[float], second: Sequence[float]) -> Verdict:
-    """How one cell relates to another by the rule of all reports, from the failed or late shares of the same seeds."""
-    noise = difference(first, second).half
+    """How one cell relates to another by the rule of all reports, from the failed or late shares of the same seeds.
+
+    With two or three seeds, the interval can include 0 even for 0.3 % against 27 %. So a large factor on every seed counts too.
+    """
+    is_far_apart = _is_far_below(first, second) or _is_far_below(second, first)
+    noise = 0.0 if is_far_apart else difference(first, second).half
     means = [sum(shares) / len(shares) for shares in (first, second)]
     scores = Scores(means, lambda _first, _second: noise, smallest=FIRST_MEASURE.smallest, is_share=True)
     return relate([scores], 0, 1).verdict
+
+
+def _is_far_below(first: Sequence[float], second: Sequence[float]) -> bool:
+    return all(CLEAR_FACTOR * low < high for low, high in zip(first, second, strict=True))
 
 
 def describe_slo(objective: Objective, is_default: bool) -> Slo:
