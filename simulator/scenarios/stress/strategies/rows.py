@@ -41,7 +41,7 @@ OFFERS: dict[str, Offers] = {
         "round_robin": ("lb_policy: ROUND_ROBIN", {"name": "smooth_weighted_round_robin"}),
         "power_of_two": ("lb_policy: LEAST_REQUEST", {"name": "least_request"}),
         "random": ("lb_policy: RANDOM", {"name": "random"}),
-        "ring_hash": ("lb_policy: RING_HASH", {"name": "ring_hash"}),
+        "ring_hash": ("lb_policy: MAGLEV", {"name": "maglev"}),
     },
     "caddy": {
         "round_robin": ("lb_policy round_robin", {"name": "round_robin"}),
