@@ -1,0 +1,132 @@
+"""The stress test of a load balancer against recounts of ordinary runs, theory, and setups whose answer is known."""
+
+import json
+from math import exp
+
+import pytest
+
+import distviz
+from simulator.engine.clock import MS, S
+from simulator.judges.ordering import Verdict
+from simulator.reports.stress.measures import relate_shares
+from simulator.scenarios.stress.tasks import SETUP, Task
+from simulator.standalone.stress import subjects
+from tests.scenarios.stress_tables import compute, pool
+
+pytestmark = pytest.mark.slow
+RETRYING = {"retries": {"retries": 3, "retrier": "client", "try_timeout_ms": 1000, "retry_on": ["timeout"]}}
+
+
+@pytest.fixture(scope="module")
+def reference():
+    return compute(pool(), proxy="nginx")
+
+
+def recount(scenario, late_ms):
+    """The harmed requests of an ordinary run, and all whose outcome is known."""
+    start_ns, end_ns, late_ns = scenario["warm_up_s"] * S, scenario["duration_s"] * S, late_ms * MS
+    requests = [row for row in distviz.simulate(scenario).requests if row["sent_ns"] >= start_ns and row["attempt"] == 0]
+    known = [row for row in requests if row["outcome"] != "in_system" or end_ns - row["sent_ns"] > late_ns]
+    return sum(row["outcome"] != "ok" or row["done_ns"] - row["sent_ns"] > late_ns for row in known), len(known)
+
+
+@pytest.mark.parametrize("test", ["none", "crash", "unreachable", "hang", "slow", "errors", "deploy", "spike"])
+def test_a_cell_pools_ordinary_runs_of_the_scenario_that_it_opens(reference, test):
+    watched = reference.watch("power_of_two", test)
+    counts = [recount(watched.document | {"seed": seed}, reference.result.report.late_ms) for seed in (1, 2, 3)]
+    assert reference.share("power_of_two", test) == sum(harmed for harmed, _ in counts) / sum(known for _, known in counts)
+    shares = [harmed / known for harmed, known in counts]
+    assert shares[watched.document["seed"] - 1] == sorted(shares)[1]
+    assert [lane["config"]["strategy"]["name"] for lane in watched.lanes] == ["round_robin", "power_of_two"]
+
+
+def test_a_blind_strategy_loses_the_share_of_the_failing_server(reference):
+    assert reference.share("own", "errors") == pytest.approx(1 / 10 * 1 / 2, abs=0.004)  # the fault lasts half of the run
+
+
+def test_random_choice_is_late_as_often_as_an_mm1_queue():
+    table = compute(pool(100), "none", seeds=10, objective={"percentile": 0.99, "below_ms": 300})
+    assert table.share("random", "none") == pytest.approx(exp(-(20 - 10) * 0.3), rel=0.1)
+
+
+def test_the_headline_names_the_offered_leader_and_where_it_does_harm(reference):
+    result, leader = reference.result, reference.row(reference.recommended)
+    assert leader.key in ("least_connections", "power_of_two") and [row.key for row in result.rows[:2]] == ["own", leader.key]
+    assert result.report.headline == f"{leader.title} passes {leader.passed} of 8 tests, your round robin {result.rows[0].passed}."
+    assert "worse than your setup in" in result.caveat and "“Errors”" in result.caveat and result.passed is False
+    assert {reference.row(key).note for key in ("peak_ewma", "join_idle_queue")} == {"not in NGINX"}
+
+
+def test_the_black_hole_is_explained(reference):
+    cell = reference.cell("least_connections", "errors")
+    during = cell.chart.lines[0].values[10:40]
+    assert cell.is_worse and cell.cause.startswith("The failing server attracts") and "reacts to HTTP 500" in cell.detail
+    assert int(cell.cause.split()[4]) / 100 == pytest.approx(sum(during) / 30, abs=0.01)
+
+
+def test_a_partial_result_has_no_verdict_and_survives_json(reference):
+    stored = {task: json.loads(json.dumps(result)) for task, result in reference.results.items()}
+    plan = json.loads(json.dumps(reference.plan))
+    assert subjects.describe_stress(reference.document, plan, stored).document() == reference.result.document()
+    for done in ([], [SETUP], [SETUP, Task(1, 1)]):
+        partial = subjects.describe_stress(reference.document, plan, {task: stored[task] for task in done})
+        assert (partial.report, partial.passed) == (None, None)
+        assert sum(cell.state != "pending" for row in partial.rows for cell in row.cells) == len(done[1:])
+
+
+def test_faults_hit_the_server_whose_loss_hurts_most():
+    servers = [{"count": 3}, {"count": 1, "speed": 4, "weight": 4}, {"count": 2}]
+    table = compute(pool(120, servers, strategy={"name": "weighted_least_connections"}), "crash", seeds=2)
+    assert {action["target"] for action in table.watch("own", "crash").document["actions"]} == {"server-3"}
+
+
+def test_a_setup_that_passes_everything_is_kept():
+    result = compute(pool(strategy={"name": "least_connections"}), "none", "hang", "slow").result
+    assert result.passed and not any(row.is_recommended for row in result.rows)
+    assert result.report.headline == "Your least connections passes all 3 tests."
+
+
+def test_a_large_factor_is_clear_with_few_seeds_and_a_small_one_is_not():
+    assert relate_shares([0.003, 0.002, 0.004], [0.2, 0.45, 0.14]) is Verdict.BETTER
+    assert relate_shares([0.1, 0.2, 0.13], [0.2, 0.45, 0.14]) is Verdict.NOISY
+
+
+def test_a_loss_of_affinity_is_stated():
+    table = compute(pool(strategy={"name": "ring_hash"}, sources={"population": 500}), "none", "slow")
+    assert "drops your affinity" in table.result.caveat and table.row(table.recommended).note == "drops affinity"
+
+
+@pytest.mark.parametrize(("rate", "words"), [(20, "do not tell the strategies apart"), (260, "too heavy")])
+def test_at_the_offered_load_the_choice_matters(rate, words):
+    result = compute(pool(rate), "none", fault_s=30).result
+    assert words in result.caveat and len({row.passed for row in result.rows}) == 1
+    assert {row.passed for row in compute(pool(rate), "none", fault_s=30, **result.offer.change).result.rows} == {0, 1}
+
+
+def test_a_varying_load_is_stated_at_its_peak():
+    result = compute(pool(arrivals={"law": "curve", "points": [[0, 20], [30, 100], [60, 20]]}), "none", seeds=2).result
+    assert result.tests[0].detail == "peak 50 %" and "up to 100 requests/s" in result.basis
+
+
+def test_a_retry_storm_is_named_and_a_backlog_that_drains_is_not():
+    spike = {"key": "spike", "params": {"factor": 2.5}}
+    storm, backlog = (
+        compute(pool(strategy={"name": "least_connections"}, **options), "none", spike, seeds=2) for options in (RETRYING, {})
+    )
+    assert (storm.cell("own", "spike").mark, storm.cell("own", "spike").cause) == (
+        "no recovery",
+        "Repeated attempts keep the servers overloaded",
+    )
+    assert (backlog.cell("own", "spike").mark, backlog.cell("own", "spike").cause) == ("", "The load exceeds the capacity")
+
+
+def test_the_users_own_fault_is_explained_like_one_of_the_suite():
+    hang = {"at_ns": 10 * S, "kind": "pause", "target": "server-4"}
+    cell = compute(pool(fields={"duration_s": 40, "actions": [hang]}), "own", seeds=2).cell("own", "own")
+    assert cell.cause == "The hung server still gets 10 % of the traffic"
+    assert (cell.chart.band_title, cell.chart.from_s, cell.chart.until_s) == ("server-4 paused", 10, pytest.approx(40))
+
+
+def test_a_fault_that_ends_before_the_timeout_is_a_warning():
+    report = compute(pool(timeout_ms=60_000), "hang", fault_s=6, seeds=2).result.report
+    assert any("was not exercised" in warning for warning in report.warnings)
