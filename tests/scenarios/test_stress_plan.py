@@ -79,6 +79,11 @@ def test_a_fault_outlasts_the_timeouts_and_checks(options, reaction_s):
     assert reaction_s < plan_details(pool(**options))["fault_s"] < 2 * reaction_s
 
 
+@pytest.mark.parametrize(("servers", "victims"), [(2, 1), (19, 1), (100, 10)])
+def test_a_fault_hits_a_tenth_of_a_large_pool(servers, victims):
+    assert plan_details(pool(servers=servers), tests=["hang"])["tests"][0]["params"] == {"servers": victims}
+
+
 def test_a_large_pool_gets_fewer_seeds_and_then_shorter_runs():
     large, huge = plan_details(pool(10_000, 800)), plan_details(pool(200_000, [{"count": 100, "slots": 200}]))
     assert (large["seeds"], large["is_shortened"]) == (2, False)

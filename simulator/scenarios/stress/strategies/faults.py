@@ -58,6 +58,8 @@ SERVER_FAULTS: dict[str, tuple[str, str, dict[str, float]]] = {
     "errors": ("errors", "errors", {"share": 0}),
 }
 """The action that begins the fault, the one that ends it, and the params of the latter."""
+SERVERS_PER_VICTIM = 10
+"""In a pool of 100, a single server could fail all its requests within an SLO of 99 %."""
 DEPLOY_BATCHES, MAX_DEPLOYED = 10, 300
 """A deploy restarts a tenth of the servers at a time. A scenario's limit of 1,000 actions bounds their number."""
 SPIKE_SHARE = 1 / 3
@@ -79,7 +81,9 @@ def list_suite(document: ScenarioDocument, config: Config) -> list[SuiteTest]:
     def scale(param: Param) -> Param:
         if param.key == "drain":
             return replace(param, default=int(config.drain_limit_ms is not None))
-        return replace(param, most=min(param.most, count)) if param is SERVERS else param
+        if param is SERVERS:
+            return replace(param, default=max(1, min(param.most, count // SERVERS_PER_VICTIM)), most=min(param.most, count))
+        return param
 
     return [replace(test, params=tuple(map(scale, test.params))) for test in SUITE if not skipped.get(test.key)]
 
