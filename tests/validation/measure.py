@@ -50,7 +50,7 @@ def measure(names: list[str], parallel: int, raw: Path | None = None) -> None:
         raise programs.RigError("Measuring needs Linux. `make validate RECORDED=1` works everywhere.")
     ports, errors = programs.port_blocks(PORTS_PER_CASE), []
     tasks = [Task(name, next(ports), raw) for name in names]
-    with multiprocessing.get_context("fork").Pool(min(parallel, len(tasks)), _prepare_worker) as pool:
+    with multiprocessing.get_context("fork").Pool(min(parallel, len(tasks)), prepare_worker) as pool:
         for count, outcome in enumerate(pool.imap_unordered(_measure_case, tasks), 1):
             print(f"[{count}/{len(tasks)}] {outcome.name}: {outcome.error or 'measured'}", flush=True)
             if outcome.measurement is None:
@@ -63,7 +63,7 @@ def measure(names: list[str], parallel: int, raw: Path | None = None) -> None:
         raise programs.RigError(f"Could not measure {', '.join(errors)}.")
 
 
-def _prepare_worker() -> None:
+def prepare_worker() -> None:
     """Ask for punctual timers on a busy machine, and stop the proxy when the pool is terminated."""
     os.setsid()  # Linux shares the CPU between sessions first
     priority.raise_session()

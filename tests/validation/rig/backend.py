@@ -34,6 +34,7 @@ class Backend:
         self.running: dict[Job, Timer] = {}
         self.connections: set[socket.socket] = set()
         self.paused_at: float | None = None
+        self.slowdown = 1.0
         self.is_reachable = True
         self.held_back: dict[socket.socket, bytes] = {}
         self.listener = self._bind()
@@ -59,6 +60,14 @@ class Backend:
         for job, timer in list(self.running.items()):
             self._run(job, timer.due + lost)
         self._start_queued(monotonic())
+
+    def slow(self, factor: float) -> None:
+        """Work takes `factor` times as long as normal, including the rest of the work in progress. Not for a paused server."""
+        now, stretch = monotonic(), factor / self.slowdown
+        self.slowdown = factor
+        for job, timer in list(self.running.items()):
+            timer.cancelled = True
+            self._run(job, now + (timer.due - now) * stretch)
 
     def unreachable(self) -> None:
         """Packets vanish, also on open connections. The work goes on."""
@@ -124,7 +133,7 @@ class Backend:
     def _start_queued(self, free_since: float) -> None:
         while self.queue and len(self.running) < self.server.workers and self.paused_at is None:
             job = self.queue.popleft()
-            self._run(job, max(free_since, job.arrived) + job.work_s)
+            self._run(job, max(free_since, job.arrived) + job.work_s * self.slowdown)
 
     def _run(self, job: Job, due: float) -> None:
         self.running[job] = self.loop.at(due, lambda: self._finish(job))
