@@ -1,0 +1,1 @@
+"""Whole tables of the stress test, measured against real NGINX and HAProxy."""
