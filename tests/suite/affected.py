@@ -21,6 +21,7 @@ RULES = (
     (r"simulator/(scenarios/course|standalone)/lessons/", "lessons", "front/test_lesson"),
     (r"simulator/scenarios/course/", "course", "web browser/test_course"),
     (r"simulator/scenarios/exercises/", "maelstrom", "course browser/test_course"),
+    (r"simulator/scenarios/stress/", "scenarios validation/stress", "runs web python_api terminal released"),
     (r"simulator/scenarios/", "scenarios", "runs web python_api terminal released"),
     (r"simulator/engine/", "engine systems/test_ released", "scenarios in_browser/test_parity"),
     (r"simulator/parts/", "parts samplers", "systems/test_ in_browser/test_wasm"),
