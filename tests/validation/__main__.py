@@ -13,6 +13,8 @@ from tests.validation.selection import selected, set_up_django
 from tests.validation.services import systems
 from tests.validation.services.rig import slots
 from tests.validation.services.store import ObsoleteRunError
+from tests.validation.stress import store as stress_store
+from tests.validation.stress.cases import TABLES
 
 CASES_PER_CORE = 14
 """A case mostly waits: it needs about 4 % of a core."""
@@ -35,7 +37,7 @@ def main() -> None:
     arguments = parser.parse_args()
     if not arguments.recorded:
         longest_first = [*OTHER_PROGRAMS, *sorted(SETUPS, key=lambda name: -SETUPS[name].runs * SETUPS[name].seconds)]
-        names = selected([*longest_first, *keep_alive.CASES, *systems.CASES], arguments.cases)
+        names = selected([*longest_first, *keep_alive.CASES, *systems.CASES, *TABLES], arguments.cases)
         try:
             if programs := [name for name in names if name in longest_first]:
                 measure(programs, arguments.parallel, arguments.raw)
@@ -43,18 +45,33 @@ def main() -> None:
             slots.measure(
                 slots.jobs_of(systems.CASES[name] for name in names if name in systems.CASES), min(arguments.parallel, slots.SLOTS)
             )
+            _measure_stress_tables([name for name in names if name in TABLES], arguments.parallel)
         except RigError as error:
             raise SystemExit(str(error)) from None
     set_up_django()  # only now, so that the measuring processes are forked from a small one
     from tests.validation import compare, report
     from tests.validation.services import report as services
+    from tests.validation.stress import report as stress
+    from tests.validation.stress.compare import compare_tables
 
+    stress_runs = stress_store.load()
     try:
         results, what_ifs = report.compare_all(store.load()), services.evaluate_all()
+        tables = compare_tables(stress_runs)
     except (compare.ObsoleteMeasurementError, ObsoleteRunError) as error:
         raise SystemExit(str(error)) from None
-    report.write(results, services.section(what_ifs))
-    print("\n".join(report.target_rows(results)), services.score_table(what_ifs), f"Wrote {report.PAGE}.", sep="\n")
+    report.write(results, stress.write_section(tables, stress_runs) + services.section(what_ifs))
+    scores = [stress.format_score(table, stress_runs) for table in tables]
+    print(*report.target_rows(results), *scores, services.score_table(what_ifs), f"Wrote {report.PAGE}.", sep="\n")
+
+
+def _measure_stress_tables(names: list[str], parallel: int) -> None:
+    """They come last, because only the simulator knows their faults, and the other cases fork this process."""
+    from tests.validation.stress.measure import measure_table
+    from tests.validation.stress.simulated import simulate_table
+
+    for name in names:
+        measure_table(TABLES[name], simulate_table(TABLES[name]).trials, parallel)
 
 
 if __name__ == "__main__":

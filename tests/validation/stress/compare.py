@@ -13,8 +13,8 @@ from simulator.judges.ordering import Verdict
 from simulator.reports.stress.measures import relate_shares
 from tests.validation.services.store import ObsoleteRunError
 from tests.validation.stress import store
-from tests.validation.stress.cases import SLO, TESTS, Table
-from tests.validation.stress.simulated import Cell, SimulatedTable
+from tests.validation.stress.cases import SLO, TABLES, TESTS, Table
+from tests.validation.stress.simulated import Cell, SimulatedTable, simulate_table
 from tests.validation.stress.trial import Counts
 
 WANTED_AGREEMENT = 0.9
@@ -76,6 +76,10 @@ class Comparison:
     def _pair(self, test: str, first: str, second: str) -> Pair:
         real, simulated = (find_order(cells[first, test], cells[second, test]) for cells in (self.real, self.simulated))
         return Pair(test, first, second, real, simulated)
+
+
+def compare_tables(measurements: Mapping[str, store.Measurement]) -> list[Comparison]:
+    return [compare_table(table, simulate_table(table), measurements) for table in TABLES.values()]
 
 
 def compare_table(table: Table, simulated: SimulatedTable, measurements: Mapping[str, store.Measurement]) -> Comparison:

@@ -6,6 +6,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from pydantic import JsonValue
+
 from simulator.scenarios.document import FORMAT, ScenarioDocument
 from simulator.scenarios.stress.tasks import SETUP, Plan, Results, Task
 from simulator.standalone.inputs.simulation_inputs import Options, read_inputs
@@ -53,19 +55,19 @@ def simulate_table(table: Table, pairs: Sequence[str] = ()) -> SimulatedTable:
     """With the product's defaults for tests, times and seeds. Rows that the proxy does not offer are left out."""
     document = import_file(table, pairs=pairs)
     plan = subjects.plan_stress(document, {}, {})
-    results: dict[Task, object] = {}
-    while tasks := subjects.list_next_tasks(document, plan, results):
+    planned_rows = [row["key"] for row in plan["details"]["rows"]]
+    wanted = {SETUP.row, *map(planned_rows.index, table.directives)}
+    results: dict[Task, JsonValue] = {}
+    while tasks := [task for task in subjects.list_next_tasks(document, plan, results) if task.row in wanted]:
         results |= {task: subjects.perform_task(document, plan, task, results.get(SETUP), {}).result for task in tasks}
     shown = subjects.describe_stress(document, plan, results)
-    planned_rows = [row["key"] for row in plan["details"]["rows"]]
     cells = {}
-    for row in shown.rows:
+    for row in (row for row in shown.rows if row.key in table.directives):
         for column, (test, cell) in enumerate(zip(shown.tests, row.cells, strict=True)):
             result = results[Task(planned_rows.index(row.key), column)]
             shares = tuple(harmed / counted for harmed, counted in zip(result["harmed"], result["counted"], strict=True))
             cells[row.key, test.key] = Cell(cell.values[shown.measures[0].key].value, cell.state == "pass", shares)
-    offered = {(row, test): cells[row, test] for row in table.directives for test in TESTS}
-    return SimulatedTable(offered, {test: _read_trial(document, plan, results, test) for test in TESTS})
+    return SimulatedTable(cells, {test: _read_trial(document, plan, results, test) for test in TESTS})
 
 
 def _read_trial(document: ScenarioDocument, plan: Plan, results: Results, test: str) -> Trial:
