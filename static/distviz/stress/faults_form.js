@@ -105,7 +105,7 @@ function Switch({ form, test, path }) {
 
 function SuiteTest({ form, test, path }) {
   return html`<div><${Switch} form=${form} test=${test} path=${path} /><p class="field-help">${test.column.reason}</p></div>
-    ${test.isOn && html`<div class="stress-params" role="group" aria-label=${test.title}>${test.column.params.map((param) => html`
+    ${test.isOn && test.column.params.length > 0 && html`<div class="stress-params" role="group" aria-label=${test.title}>${test.column.params.map((param) => html`
       <${Field} key=${param.key} form=${form} node=${describeParam(param)} path=${`${path}.params.${param.key}`} value=${test.params[param.key]} />`)}</div>`}`;
 }
 

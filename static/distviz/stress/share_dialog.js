@@ -5,6 +5,7 @@ import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { Dialog } from "./dialog.js";
+import { isRunning } from "./transport.js";
 
 /** show(test): takes the new state. requests: see page.js. */
 export function ShareDialog({ test, transport, show, requests, close }) {
@@ -19,9 +20,9 @@ export function ShareDialog({ test, transport, show, requests, close }) {
       ${isPrivate && test.mine && html`<button type="button" class="button primary" onClick=${share}>${icon("link")}${t("Share by link")}</button>`}
     </div>
     <h3>${t("Download")}</h3>
-    <div class="row">${Object.entries(formats).map(([format, title]) => html`<button type="button" class="button" disabled=${!test.stress.report}
+    <div class="row">${Object.entries(formats).map(([format, title]) => html`<button type="button" class="button" disabled=${isRunning(test)}
       onClick=${() => requests.attempt("share", () => transport.download(test, format))}>${icon("save")}${title}</button>`)}</div>
-    ${!test.stress.report && html`<p class="field-help">${t("Downloads are available when the stress test has finished.")}</p>`}
+    ${isRunning(test) && html`<p class="field-help">${t("Downloads are available when the stress test has finished.")}</p>`}
     ${refusal && html`<p class="note error" role="alert">${refusal}</p>`}
   </div></${Dialog}>`;
 }

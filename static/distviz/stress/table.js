@@ -51,7 +51,7 @@ function useKeptFocus(table) {
 }
 
 function Table({ stress, rows, measure, selected, colourOf, select, reveal }) {
-  const { tests, subject, legend } = stress;
+  const { tests, subject } = stress;
   const table = useRef(null);
   useKeptFocus(table);
   const tabStop = rows.includes(selected?.row) ? selected : { row: rows[0], column: tests[0] };
@@ -62,7 +62,7 @@ function Table({ stress, rows, measure, selected, colourOf, select, reveal }) {
     table.current.tBodies[0].rows[y].querySelectorAll("button")[x].focus();
     select(rows[y], tests[x]);
   };
-  const renderCell = (row, y, column, x) => html`<td key=${column.key}><${Cell} cell=${row.cells[x]} measure=${measure} legend=${legend}
+  const renderCell = (row, y, column, x) => html`<td key=${column.key}><${Cell} cell=${row.cells[x]} measure=${measure}
     aria-pressed=${row === selected?.row && column === selected.column} tabindex=${row === tabStop.row && column === tabStop.column ? 0 : -1}
     data-cell=${`${row.key}/${column.key}`} onKeyDown=${(event) => move(event, [y, x])}
     onClick=${() => {
@@ -88,9 +88,9 @@ function isColoured({ names }, row, selected) {
   return row.is_own || row.key in names || row === selected?.row;
 }
 
-function Cell({ cell, measure, legend, ...attributes }) {
+function Cell({ cell, measure, ...attributes }) {
   const { state, mark, is_worse, values } = cell;
-  const said = { pending: t("not computed"), none: t("not applicable") }[state] ?? legend[state];
+  const said = { pass: t("meets the SLO"), pending: t("not computed"), none: t("not applicable") }[state] ?? t("misses the SLO");
   return html`<button type="button" class=${`stress-cell is-${state}`} ...${attributes}>
     <span>${state === "pass" && html`<span aria-hidden="true">✓ </span>`}${state === "none" ? html`<span aria-hidden="true">–</span>` : keepUnits(values[measure.key]?.text ?? "")}</span>
     ${mark && html` <small>${is_worse && html`<span aria-hidden="true">▲ </span>`}${mark}</small>`}

@@ -1,7 +1,8 @@
 // Everything that the page of a stress test asks of a server. The interactive site passes an object of the same shape to `mount`.
 // `test` is a stress test as the REST API returns it. A method rejects with a Refusal (lib/rest.js).
 
-import { ask, askSure } from "../lib/rest.js";
+import { savePage } from "../controls/file_transfer.js";
+import { ask, askSure, Refusal } from "../lib/rest.js";
 
 const STRESS_TESTS = "/api/stress-tests/";
 const FIRST_POLL_MS = 200;
@@ -62,7 +63,10 @@ export const server = {
 
   /** format: "json", "csv" or "html". */
   async download(test, format) {
-    Object.assign(document.createElement("a"), { href: `${STRESS_TESTS}${test.id}/${FILES[format]}`, download: "" }).click();
+    const href = `${STRESS_TESTS}${test.id}/${FILES[format]}`;
+    if (format !== "html") return Object.assign(document.createElement("a"), { href, download: "" }).click();
+    const refusal = await savePage(href); // the server may ask for a confirmation, which a plain link cannot give
+    if (refusal) throw new Refusal(refusal);
   },
 
   /** Resolves to the SYSTEM of the scenario, with its schema and actions. */
