@@ -80,6 +80,7 @@ SHOWN = {
     "experiment/experiment.js": {"controls", "experiment", "lib", "recordings", "results", "setup", "vendor"},
     "experiment/question.js": {"controls", "experiment", "lib", "results", "vendor"},
     "experiment/repeats.js": {"experiment", "lib", "results", "vendor"},
+    "stress/page.js": {"controls", "lib", "stress", "vendor"},
     "history/judge.js": {"controls", "history", "inspector", "lib", "marks", "results", "spacetime", "stage", "trace", "vendor"},
     "systems/load_balancer/stage.js": STAGE | {"systems"},
     "stage/stage_actors.js": STAGE | {"history", "pictures"},
