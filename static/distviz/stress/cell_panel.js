@@ -4,7 +4,7 @@ import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { CellChart } from "./chart.js";
-import { keepUnits } from "./text.js";
+import { emphasizeValue, keepUnits } from "./text.js";
 import { isComputed } from "./view.js";
 
 /** selected: see `findCell`. element: a ref for the panel. */
@@ -25,7 +25,7 @@ function Explanation({ selected, colourOf, actions, isRunning }) {
       ${detail && html`<p>${keepUnits(detail)}</p>`}
     </div>
     ${cell.chart && html`<${CellChart} chart=${cell.chart} colourOf=${colourOf} />`}
-    ${cell.comparison && html`<p>${keepUnits(cell.comparison)}</p>`}
+    ${cell.comparison && html`<p>${emphasizeValue(cell.comparison)}</p>`}
     ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
     ${isComputed(cell) && cell.watch && html`<button type="button" class="button" aria-disabled=${actions.busy === "panel"}
       onClick=${() => actions.watch("panel", selected)}>${icon("play")}${cell.watch}</button>`}`;

@@ -72,7 +72,8 @@ export function CellChart({ chart, colourOf }) {
       ${levels.map((level) => html`<path class="stress-grid" d=${`M${plot.left} ${y(level)}H${plot.right}`} />
         <text x=${plot.left - 6} y=${y(level) + 4} text-anchor="end">${formatValue(level, chart.unit)}</text>`)}
       ${times.map((at_s) => html`<text x=${x(at_s)} y=${HEIGHT - 6} text-anchor="middle">${timeTick(at_s * 1e9, until_s * 1e9)}</text>`)}
-      ${lines.map(({ points, colour }) => html`<path class="stress-line" d=${tracePath(points)} style=${{ stroke: colour }} />`).reverse()}
+      ${lines.map(({ points, colour }, index) => html`
+        <path class=${`stress-line ${index > 0 ? "is-reference" : ""}`} d=${tracePath(points)} style=${{ stroke: colour }} />`).reverse()}
       ${lines.map(({ title, colour }, index) => labels[index] && html`
         <text class="stress-label" x=${labels[index].left} y=${labels[index].top + LABEL_HEIGHT - 3} style=${{ fill: colour }}>${title}</text>`)}
     </svg>

@@ -14,9 +14,21 @@ import { RequestForm, useForm } from "./request_form.js";
 const SECOND = 1e9;
 const FIRST_ACTION_S = 10;
 
-function describeParam({ title, least, most, unit, is_integer, value }) {
+/** A value of a parameter as its field shows it: a share in per cent. */
+function toShown({ unit }, value) {
+  if (unit === "yes") return Boolean(value);
+  return unit === "share" ? Number((value * 100).toPrecision(12)) : value;
+}
+
+function fromShown({ unit }, shown) {
+  return unit === "share" ? shown / 100 : Number(shown);
+}
+
+function describeParam(param) {
+  const { title, least, most, unit, is_integer } = param;
   if (unit === "yes") return { type: "boolean", title };
-  return { type: is_integer ? "integer" : "number", title, unit: unit === "share" ? "" : unit, minimum: least, maximum: most, default: value };
+  const limits = { minimum: toShown(param, least), maximum: toShown(param, most) };
+  return { type: is_integer ? "integer" : "number", title, unit: unit === "share" ? "%" : unit, ...limits };
 }
 
 function describeDuration({ fault_s }) {
@@ -30,14 +42,14 @@ function describeDuration({ fault_s }) {
 /** The form's entry for a column. `given`: its parameters in the request. Others are sent only if edited, so that they keep scaling. */
 function draftTest(column, request, isOn) {
   const chosen = request.tests?.find((test) => test.key === column.key) ?? {};
-  const params = Object.fromEntries(column.params.map(({ key, unit, value }) => [key, unit === "yes" ? Boolean(value) : value]));
+  const params = Object.fromEntries(column.params.map((param) => [param.key, toShown(param, param.value)]));
   return { key: column.key, isOn, column, params, given: chosen.params ?? {}, title: column.title, actions: column.is_custom ? chosen.actions : null };
 }
 
 function toChosenTest({ key, column, params, given, title, actions }) {
   if (actions) return { key, title, actions: [...actions].sort((a, b) => a.at_ns - b.at_ns) };
-  const edited = column.params.filter((param) => param.key in given || Number(params[param.key]) !== param.value);
-  return { key, params: Object.fromEntries(edited.map((param) => [param.key, Number(params[param.key])])) };
+  const edited = column.params.filter((param) => param.key in given || params[param.key] !== toShown(param, param.value));
+  return { key, params: Object.fromEntries(edited.map((param) => [param.key, fromShown(param, params[param.key])])) };
 }
 
 function findTestProblems({ column, params, title, actions }, path, specs) {

@@ -36,7 +36,7 @@ function describeSettings({ stress, document }) {
   const ownProxy = PROXIES[document.proxy?.product];
   return {
     load: {
-      type: "number", title: t("Load factor"), unit: "×", minimum: 0.001, maximum: 1000, default: 1,
+      type: "number", title: t("Load factor"), minimum: 0.001, maximum: 1000, default: 1,
       description: t("Multiplies the scenario's request rate in every test."),
     },
     seeds: {
@@ -45,7 +45,7 @@ function describeSettings({ stress, document }) {
     },
     ...(stress.subject === "strategies" && { proxy: {
       type: "string", title: t("Proxy"), enum: ["", ...Object.keys(PROXIES)],
-      labels: { "": ownProxy ? t("As imported ({proxy})", { proxy: ownProxy }) : t("Any proxy"), ...PROXIES },
+      labels: { "": ownProxy ? t("As in the scenario ({proxy})", { proxy: ownProxy }) : t("Any proxy"), ...PROXIES },
       description: t("Only strategies that this proxy offers are recommended."),
     } }),
   };

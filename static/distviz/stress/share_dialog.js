@@ -1,7 +1,7 @@
 // "Share": the link to a stress test, and its downloads.
 
 import { Copy } from "../controls/copy_button.js";
-import { html } from "../lib/html.js";
+import { html, useLayoutEffect, useRef } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { Dialog } from "./dialog.js";
@@ -12,10 +12,13 @@ export function ShareDialog({ test, transport, show, requests, close }) {
   const isPrivate = test.visibility === "private";
   const refusal = requests.refusalAt("share");
   const share = () => requests.attempt("share", async () => show(await transport.share(test)));
+  const link = useRef(null);
+  // "Copy link" replaces the button that had the focus.
+  useLayoutEffect(() => link.current.querySelector("button")?.focus(), [isPrivate]);
   const formats = { html: t("Report (HTML)"), csv: "CSV", json: "JSON" };
   return html`<${Dialog} title=${t("Share")} close=${close}><div class="stress-dialog-body">
     <p role="status">${isPrivate ? t("This stress test is private.") : t("Anyone with the link can see this stress test and its scenario.")}</p>
-    <div class="row">
+    <div class="row stress-link" ref=${link}>
       ${!isPrivate && html`<${Copy} text=${() => transport.getLink(test)} label=${t("Copy link")} />`}
       ${isPrivate && test.mine && html`<button type="button" class="button primary" onClick=${share}>${icon("link")}${t("Share by link")}</button>`}
     </div>

@@ -50,10 +50,26 @@ function useKeptFocus(table) {
   });
 }
 
+/** Where the table is wider or higher than its box, scrolls the box, but not the page, to the selected cell. */
+function useVisibleSelection(table, selected) {
+  useLayoutEffect(() => {
+    const cell = table.current.querySelector("[aria-pressed=true]")?.getBoundingClientRect();
+    if (!cell) return;
+    const box = table.current.parentElement;
+    const frame = box.getBoundingClientRect();
+    const style = getComputedStyle(box);
+    const left = frame.left + parseFloat(style.scrollPaddingLeft);
+    const right = frame.right - parseFloat(style.scrollPaddingRight);
+    if (cell.left < left || cell.right > right) box.scrollLeft += (cell.left + cell.right - left - right) / 2;
+    if (cell.bottom > frame.bottom) box.scrollTop += cell.bottom - frame.bottom;
+  }, [selected?.row.key, selected?.column.key]);
+}
+
 function Table({ stress, rows, measure, selected, colourOf, select, reveal }) {
   const { tests, subject } = stress;
   const table = useRef(null);
   useKeptFocus(table);
+  useVisibleSelection(table, selected);
   const tabStop = rows.includes(selected?.row) ? selected : { row: rows[0], column: tests[0] };
   const move = (event, from) => {
     if (!(event.key in MOVES) || event.altKey || event.ctrlKey || event.metaKey) return;
@@ -90,7 +106,7 @@ function isColoured({ names }, row, selected) {
 
 function Cell({ cell, measure, ...attributes }) {
   const { state, mark, is_worse, values } = cell;
-  const said = { pass: t("meets the SLO"), pending: t("not computed"), none: t("not applicable") }[state] ?? t("misses the SLO");
+  const said = { pass: t("test passed"), pending: t("not computed"), none: t("not applicable") }[state] ?? t("test failed");
   return html`<button type="button" class=${`stress-cell is-${state}`} ...${attributes}>
     <span>${state === "pass" && html`<span aria-hidden="true">✓ </span>`}${state === "none" ? html`<span aria-hidden="true">–</span>` : keepUnits(values[measure.key]?.text ?? "")}</span>
     ${mark && html` <small>${is_worse && html`<span aria-hidden="true">▲ </span>`}${mark}</small>`}
