@@ -13,7 +13,7 @@ PHONE_EXCEPTIONS = [
     # A row of buttons that is swiped: the filters of the home page.
     {"selector": ".catalogue-systems", "kinds": ["scrolled"]},
     # A page-wide table with many columns of numbers cannot fit 390 px; WCAG 1.4.10 exempts such tables from reflow.
-    {"selector": ".experiment-table, .report-table.wide", "kinds": ["scrolled"]},
+    {"selector": ".experiment-table, .report-table.wide, .stress-table", "kinds": ["scrolled"]},
 ]
 """The faults that are accepted on a phone. Larger windows have no exceptions."""
 
