@@ -59,12 +59,13 @@ export function CellChart({ chart, colourOf }) {
   const colours = chart.lines.map(({ row }) => colourOf(row));
   const lines = chart.lines.map(({ title, values }, index) => ({
     title,
+    kind: index > 0 ? "is-reference" : "",
     width: measureText(title, 700),
     colour: colours[index] && colours.indexOf(colours[index]) === index ? colours[index] : NEUTRAL[index % NEUTRAL.length],
     points: values.map((value, step) => (value === null ? null : { x: x((step + 1) * chart.step_s), y: y(value) })),
   }));
   const labels = placeLabels(lines, plot);
-  const unlabelled = lines.filter((line, index) => !labels[index]);
+  const unlabelled = lines.filter((_, index) => !labels[index]);
   return html`<figure class="stress-chart" ref=${element}>
     <figcaption>${chart.title}</figcaption>
     <svg viewBox=${`0 0 ${width} ${HEIGHT}`} width=${width} height=${HEIGHT} role="img" aria-label=${[chart.title, ...lines.map(({ title }) => title)].join("; ")}>
@@ -72,12 +73,11 @@ export function CellChart({ chart, colourOf }) {
       ${levels.map((level) => html`<path class="stress-grid" d=${`M${plot.left} ${y(level)}H${plot.right}`} />
         <text x=${plot.left - 6} y=${y(level) + 4} text-anchor="end">${formatValue(level, chart.unit)}</text>`)}
       ${times.map((at_s) => html`<text x=${x(at_s)} y=${HEIGHT - 6} text-anchor="middle">${timeTick(at_s * 1e9, until_s * 1e9)}</text>`)}
-      ${lines.map(({ points, colour }, index) => html`
-        <path class=${`stress-line ${index > 0 ? "is-reference" : ""}`} d=${tracePath(points)} style=${{ stroke: colour }} />`).reverse()}
+      ${lines.map(({ points, colour, kind }) => html`<path class=${`stress-line ${kind}`} d=${tracePath(points)} style=${{ stroke: colour }} />`).reverse()}
       ${lines.map(({ title, colour }, index) => labels[index] && html`
         <text class="stress-label" x=${labels[index].left} y=${labels[index].top + LABEL_HEIGHT - 3} style=${{ fill: colour }}>${title}</text>`)}
     </svg>
-    ${unlabelled.length > 0 && html`<ul>${unlabelled.map(({ title, colour }) => html`<li style=${{ color: colour }}>${title}</li>`)}</ul>`}
+    ${unlabelled.length > 0 && html`<ul>${unlabelled.map(({ title, colour, kind }) => html`<li class=${kind} style=${{ color: colour }}>${title}</li>`)}</ul>`}
   </figure>`;
 }
 

@@ -69,7 +69,7 @@ function findProblems({ tests, fault_s }, duration, specs) {
 /** The server counts only the tests that were sent; the form also has those that are off. */
 function renumber(error, tests) {
   const sent = tests.flatMap(({ isOn }, index) => (isOn ? [index] : []));
-  const inForm = (text) => text.replace(/\btests\.(\d+)/g, (path, index) => `tests.${sent[index]}`);
+  const inForm = (text) => text.replace(/\btests\.(\d+)/g, (_, index) => `tests.${sent[index]}`);
   return error.field ? Object.assign(error, { field: inForm(error.field), message: inForm(error.message) }) : error;
 }
 

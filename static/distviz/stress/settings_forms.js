@@ -85,6 +85,11 @@ function Strategies({ form, schema, rows }) {
   </fieldset>`;
 }
 
+/** A scenario may have a title for each language. */
+function readTitle(title) {
+  return typeof title === "string" ? title : title[document.documentElement.lang.toLowerCase()] ?? title.en;
+}
+
 export function ScenarioForm({ test, system, startAgain, close }) {
   const form = useForm(() => ({ root: system.schema, document: whole(test.document, system), check: (now) => documentProblems(now, system) }));
   const submit = (signal) => {
@@ -93,6 +98,7 @@ export function ScenarioForm({ test, system, startAgain, close }) {
     return startAgain(hasNewSlo ? { objective: null } : {}, { document, signal });
   };
   return html`<${RequestForm} form=${form} submit=${submit} close=${close}>
+    <${Field} form=${form} node=${{ type: "string", title: t("Title") }} path="title" value=${readTitle(form.get("title"))} />
     <div class="setup-sheet"><${ScenarioFields} form=${form} system=${system} scenario=${{}} /></div>
   </${RequestForm}>`;
 }

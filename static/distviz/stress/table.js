@@ -7,6 +7,7 @@ import { keepUnits } from "./text.js";
 import { isComputed } from "./view.js";
 
 const STATES = ["pass", "near", "fail"];
+const MANY_ROWS = 8;
 const MOVES = { ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1], Home: [0, -Infinity], End: [0, Infinity] };
 
 /** selected: see `findCell`. reveal(): brings the selected cell's panel into view. */
@@ -31,7 +32,9 @@ export function TableCard({ stress, view, changeView, selected, colourOf, action
     ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
     <div class="stress-basis">
       <ul aria-label=${t("Legend")}>${STATES.filter((state) => stress.legend[state]).map((state) => html`
-        <li class=${`is-${state}`}>${state === "pass" && "✓ "}${stress.legend[state]}</li>`)}</ul>
+        <li class=${`is-${state}`}>${state === "pass" && "✓ "}${stress.legend[state]}</li>`)}
+        ${measure !== stress.measures[0] && html`<li>${t("The colours are those of “{measure}”.", { measure: stress.measures[0].title })}</li>`}
+      </ul>
       <p>${keepUnits(stress.basis)}</p>
     </div>
   </section>`;
@@ -85,18 +88,25 @@ function Table({ stress, rows, measure, selected, colourOf, select, reveal }) {
       select(row, column);
       reveal();
     }} /></td>`;
-  return html`<div class="stress-table"><table ref=${table} aria-labelledby="stress-measure" style=${{ "--tests": tests.length }}>
-    <thead><tr>
-      <th scope="col"><span class="visually-hidden">${subject === "strategies" ? t("Strategy") : t("Component")}</span></th>
-      ${tests.map(({ key, title, detail, reason }) => html`<th scope="col" key=${key} title=${reason}>${title} <small>${keepUnits(detail)}</small></th>`)}
-      <th scope="col">${t("Passes")}</th>
-    </tr></thead>
-    <tbody>${rows.map((row, y) => html`<tr key=${row.key}>
-      <th scope="row"><span style=${{ color: isColoured(stress, row, selected) ? colourOf(row.key) : "" }}>${row.title}</span> <small>${row.note}</small></th>
-      ${tests.map((column, x) => renderCell(row, y, column, x))}
-      <td class="stress-passes">${row.passes.split(new RegExp(`(?<!\\d)(${row.passed})(?!\\d)(.*)`)).map((part, index) => (index === 1 ? html`<b>${part}</b>` : part))}</td>
-    </tr>`)}</tbody>
-  </table></div>`;
+  return html`<div class=${`stress-table ${rows.length > MANY_ROWS ? "is-long" : ""}`}>
+    <table ref=${table} aria-labelledby="stress-measure" style=${{ "--tests": tests.length }}>
+      <thead><tr>
+        <th scope="col"><span class="visually-hidden">${subject === "strategies" ? t("Strategy") : t("Component")}</span></th>
+        ${tests.map(({ key, title, detail, reason }) => html`<th scope="col" key=${key} title=${reason}>${title} <small>${keepUnits(detail)}</small></th>`)}
+        <th scope="col">${t("Passes")}</th>
+      </tr></thead>
+      <tbody>${rows.map((row, y) => html`<tr key=${row.key}>
+        <th scope="row"><span style=${{ color: isColoured(stress, row, selected) ? colourOf(row.key) : "" }}>${row.title}</span> <small>${row.note}</small></th>
+        ${tests.map((column, x) => renderCell(row, y, column, x))}
+        <td class="stress-passes">${emphasizePassed(row)}</td>
+      </tr>`)}</tbody>
+    </table>
+  </div>`;
+}
+
+function emphasizePassed({ passes, passed }) {
+  const parts = passes.split(new RegExp(`(?<!\\d)(${passed})(?!\\d)(.*)`));
+  return parts.map((part, index) => (index === 1 ? html`<b>${part}</b>` : part));
 }
 
 /** Only rows that the headline or the chart names have their colour: there are more strategies than colours. */
