@@ -64,7 +64,7 @@ function useVisibleSelection(table, selected) {
     const left = frame.left + parseFloat(style.scrollPaddingLeft);
     const right = frame.right - parseFloat(style.scrollPaddingRight);
     if (cell.left < left || cell.right > right) box.scrollLeft += (cell.left + cell.right - left - right) / 2;
-    if (cell.bottom > frame.bottom) box.scrollTop += cell.bottom - frame.bottom;
+    if (cell.bottom > frame.bottom) box.scrollTop += cell.bottom - frame.bottom + cell.height / 2; // half a row shows that more follow
   }, [selected?.row.key, selected?.column.key]);
 }
 
@@ -82,7 +82,8 @@ function Table({ stress, rows, measure, selected, colourOf, select, reveal }) {
     select(rows[y], tests[x]);
   };
   const renderCell = (row, y, column, x) => html`<td key=${column.key}><${Cell} cell=${row.cells[x]} measure=${measure}
-    aria-pressed=${row === selected?.row && column === selected.column} tabindex=${row === tabStop.row && column === tabStop.column ? 0 : -1}
+    isMainMeasure=${measure === stress.measures[0]} aria-pressed=${row === selected?.row && column === selected.column}
+    tabindex=${row === tabStop.row && column === tabStop.column ? 0 : -1}
     data-cell=${`${row.key}/${column.key}`} onKeyDown=${(event) => move(event, [y, x])}
     onClick=${() => {
       select(row, column);
@@ -114,8 +115,9 @@ function isColoured({ names }, row, selected) {
   return row.is_own || row.key in names || row === selected?.row;
 }
 
-function Cell({ cell, measure, ...attributes }) {
-  const { state, mark, is_worse, values } = cell;
+function Cell({ cell, measure, isMainMeasure, ...attributes }) {
+  const { state, is_worse, values } = cell;
+  const mark = is_worse && !isMainMeasure ? "" : cell.mark; // in another measure it may well be better
   const said = { pass: t("test passed"), pending: t("not computed"), none: t("not applicable") }[state] ?? t("test failed");
   return html`<button type="button" class=${`stress-cell is-${state}`} ...${attributes}>
     <span>${state === "pass" && html`<span aria-hidden="true">✓ </span>`}${state === "none" ? html`<span aria-hidden="true">–</span>` : keepUnits(values[measure.key]?.text ?? "")}</span>
