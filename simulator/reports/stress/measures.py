@@ -23,6 +23,8 @@ MEASURES = (
 NEAR_SHARE = 0.05
 """A cell that misses the SLO is only shown as near if no more requests than this failed or were late."""
 CLEAR_FACTOR = 3
+"""Two shares that are this far apart on every seed differ, however few seeds there are."""
+TINY_SHARE = 0.0001
 LEGEND = {
     "pass": Phrase(N_("meets the SLO")),
     "near": Phrase(N_("misses it, up to {share}"), share=percent(NEAR_SHARE, 0)),
@@ -32,11 +34,13 @@ LEGEND = {
 
 def choose_state(is_met: bool, share: float) -> State:
     """share: of the requests that failed or were late."""
-    return "pass" if is_met else "near" if share <= NEAR_SHARE else "fail"
+    return "pass" if is_met else "near" if round(share, 3) <= NEAR_SHARE else "fail"
 
 
 def format_share(share: float, limit: float | None = None) -> str:
     """With two or three digits, or as many as it takes to tell it from `limit`."""
+    if 0 < share < TINY_SHARE and (limit is None or limit >= TINY_SHARE):
+        return f"< {percent(TINY_SHARE)}"
     decimals = 0 if round(share, 3) >= 0.1 else 1
     while limit is not None and share != limit and decimals < 3 and percent(share, decimals) == percent(limit, decimals):
         decimals += 1

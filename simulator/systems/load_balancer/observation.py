@@ -29,7 +29,7 @@ have become late and are still open. Now: queued requests."""
 
 @dataclass(frozen=True, slots=True)
 class Observation:
-    """All counts but the attempts are of the requests sent after the warm-up.
+    """All counts are of the requests sent after the warm-up.
 
     overdue: open at the end, and already late. unanswered: failed or hanging. load: the offered work as a share of the capacity.
     attempts: by server. late_total: the late requests that the samples found; late_by_server: by the server of their first attempt;
@@ -111,8 +111,9 @@ def observe(config: Config, seed: int, order: Order, watched: Sequence[int]) -> 
     if grace_ns:
         graceful_stop.finish_requests(run, grace_ns, order.beat)
     requests, late = Requests(run), np.concatenate(sampler.late_servers)
+    count = sent(run.state) - run.recorder.sent_before
     observation = Observation(
-        sent=sent(run.state) - run.recorder.sent_before,
+        sent=count,
         failed=requests.failed,
         overdue=requests.open_longer_than(order.late_ns),
         unanswered=unanswered(run),
@@ -123,7 +124,7 @@ def observe(config: Config, seed: int, order: Order, watched: Sequence[int]) -> 
         events=run.events,
         samples=sampler.collect(),
         attempts=run.state.nodes["sent"].copy(),
-        attempts_per_request=int(run.state.nodes["sent"].sum()) / max(1, sent(run.state)),
+        attempts_per_request=int(run.state.nodes["sent"].sum()) / max(1, count),
         late_by_server=np.bincount(late[late >= 0], minlength=len(run.state.nodes)),
         late_in_service=sampler.late_in_service,
         late_total=len(late),

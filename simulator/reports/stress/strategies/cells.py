@@ -12,7 +12,7 @@ from simulator.reports.stress.strategies.charts import draw_chart
 from simulator.reports.stress.strategies.grid import OWN_ROW, Grid, Judged
 from simulator.reports.stress.strategies.names import mention_row
 from simulator.reports.stress.strategies.recovery import find_recovery_s, never_recovers
-from simulator.reports.units import UNKNOWN, duration, estimate, number
+from simulator.reports.units import UNKNOWN, duration, number
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.stress.suite import NO_FAULT
 
@@ -80,16 +80,22 @@ def _describe_recovery(grid: Grid, row: int, test: int) -> Value:
     return Value(None, Phrase(N_("over {time}"), time=duration(1000 * watched_s, 2)))
 
 
+def _format_estimate(cell: Judged) -> str:
+    """The share as the table shows it, and the half-width of its interval in percentage points."""
+    share = format_share(cell.share, cell.allowance)
+    return f"{share} ± {100 * cell.half:.{0 if cell.half >= 0.1 else 1}f}" if round(cell.half, 3) else share
+
+
 def _compare(grid: Grid, row: int, test: int, other: int | None) -> str:
     cell = grid.cells[row, test]
     if not cell.counted:
         return ""
-    own = estimate(cell.share, cell.half, "share")
+    own = _format_estimate(cell)
     if other is None:
         return Phrase(N_("{share} failed or were late, over {count} runs."), share=own, count=number(len(cell.shares)))
     rival, verdict = grid.cells[other, test], grid.relate(row, test, other)
     name = Phrase(N_("your setup")) if other == OWN_ROW else mention_row(grid, other)
-    against = estimate(rival.share, rival.half, "share")
+    against = _format_estimate(rival)
     sign = 1 if verdict is Verdict.WORSE else -1
     count = sum(sign * (mine - theirs) > 0 for mine, theirs in zip(cell.shares, rival.shares, strict=True))
     return joined(

@@ -40,5 +40,7 @@ def draw_chart(grid: Grid, rows: list[int], test: int, series: str) -> CellChart
 def _read_series(result: CellResult, series: str) -> tuple[float | None, ...]:
     values = result["series"][series]
     if series == "watched":
-        return tuple(round(part / whole, 4) if whole else None for part, whole in zip(values, result["series"]["attempts"], strict=True))
+        return tuple(
+            round(part / whole, 4) if whole >= 1 else None for part, whole in zip(values, result["series"]["attempts"], strict=True)
+        )
     return tuple(round(value / result["step_s"], 2) for value in values) if series == "failed" else tuple(values)

@@ -9,7 +9,7 @@ from simulator.judges.objective import Objective, RequestCounts, SloResult, judg
 from simulator.judges.ordering import Verdict
 from simulator.judges.statistics import mean_interval
 from simulator.parts.balancing.strategies import strategies
-from simulator.reports.stress.measures import relate_shares
+from simulator.reports.stress.measures import CLEAR_FACTOR, relate_shares
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.cell import is_stable
 from simulator.scenarios.stress.strategies.cells import CellResult
@@ -86,7 +86,8 @@ class Judged:
     @property
     def is_borderline(self) -> bool:
         """Whether other seeds might well put it on the other side of the SLO."""
-        return self.objective.below_ms is not None and abs(self.share - self.allowance) < self.half
+        is_within_reach = min(self.shares) / CLEAR_FACTOR < self.allowance < max(self.shares) * CLEAR_FACTOR
+        return self.objective.below_ms is not None and abs(self.share - self.allowance) < self.half and is_within_reach
 
 
 @dataclass(frozen=True)

@@ -48,7 +48,7 @@ def annotate_row(grid: Grid, row: int) -> str:
     if planned["availability"] == "absent":
         return Phrase(N_("not in {product}"), product=product)
     if planned["availability"] == "unknown":
-        return Phrase(N_("may not be in {product}"), product=product)
+        return Phrase(N_("not checked for {product}"), product=product)
     if grid.keeps_affinity(row):
         return Phrase(N_("keeps affinity"))
     if grid.keeps_affinity(OWN_ROW):

@@ -17,6 +17,7 @@ from simulator.reports.stress.strategies.cells import describe_cell
 from simulator.reports.stress.strategies.grid import OWN_ROW, Grid
 from simulator.reports.stress.strategies.names import annotate_row, describe_tests, mention_row, name_row
 from simulator.reports.stress.tables import build_tables, count_passes
+from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.stress.tasks import Plan
 
@@ -28,7 +29,7 @@ def describe_strategies(grid: Grid, plan: Plan, warnings: Sequence[str]) -> Stre
     details, (tests, unused) = grid.details, describe_tests(grid)
     result = StressResult(
         "strategies",
-        Phrase(N_("Stress test: {title}"), title=grid.document.told(get_language())["title"]),
+        _write_title(grid),
         plan["request"],
         MEASURES,
         tests,
@@ -43,6 +44,12 @@ def describe_strategies(grid: Grid, plan: Plan, warnings: Sequence[str]) -> Stre
     )
     is_complete = grid.has_all_cells and (grid.load_search is None or grid.load_search in grid.results)
     return _add_verdict(grid, result, warnings) if is_complete else result
+
+
+def _write_title(grid: Grid) -> Phrase:
+    """The scenario's title may state its own load."""
+    template = N_("Stress test: {title}") if grid.details["load"] == 1 else N_("Stress test: {title}, at {factor}× the load")
+    return Phrase(template, title=grid.document.told(get_language())["title"], factor=number(grid.details["load"]))
 
 
 def _order_rows(grid: Grid) -> list[int]:

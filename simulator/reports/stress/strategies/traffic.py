@@ -50,9 +50,9 @@ def find_end_s(result: CellResult) -> float:
 
 
 def measure_retry_factor(result: CellResult) -> float:
-    """The attempts in the last tenth of the run, as a multiple of those before the first action; 0 if there were none."""
+    """The attempts in the last tenth of the run, as a multiple of the most in a step before the first action; 0 if there were none."""
     attempts, first = result["series"]["attempts"], int(result["from_s"] / result["step_s"])
-    before = fmean(attempts[:first]) if first else 0
+    before = max(attempts[:first], default=0)
     return fmean(attempts[-len(attempts) // 10 :]) / before if before else 0.0
 
 
