@@ -38,8 +38,9 @@ ENVOY_HEAD = """static_resources:
 """
 
 TEMPLATES: dict[ProductKey, Template] = {
+    # The built-in limit of 512 connections, which most installations raise, would decide most cells.
     "nginx": Template(
-        "worker_processes 1;\nevents {}\nhttp {\n  upstream pool {\n",
+        "worker_processes 1;\nevents { worker_connections 65535; }\nhttp {\n  upstream pool {\n",
         "    server server-{number}:80;\n",
         "  }\n  server {\n    location / {\n      proxy_pass http://pool;\n    }\n  }\n}\n",
     ),
