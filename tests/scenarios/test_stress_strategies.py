@@ -120,6 +120,11 @@ def test_a_retry_storm_is_named_and_a_backlog_that_drains_is_not():
     assert (backlog.cell("own", "spike").mark, backlog.cell("own", "spike").cause) == ("", "The load exceeds the capacity")
 
 
+def test_a_hang_that_fills_the_balancers_limit_is_named():
+    cell = compute(pool(breakers={"max_requests": 50}), "hang", seeds=2).cell("own", "hang")
+    assert cell.cause == "Requests that wait for the hung server exhaust the balancer's limit"
+
+
 def test_the_users_own_fault_is_explained_like_one_of_the_suite():
     hang = {"at_ns": 10 * S, "kind": "pause", "target": "server-4"}
     cell = compute(pool(fields={"duration_s": 40, "actions": [hang]}), "own", seeds=2).cell("own", "own")

@@ -13,6 +13,7 @@ from simulator.reports.stress.strategies.cells import choose_other_row
 from simulator.reports.stress.strategies.grid import HIGHER_LOADS, LOWER_LOADS, OWN_ROW, Grid, Judged
 from simulator.reports.stress.strategies.names import name_row
 from simulator.reports.stress.strategies.result import describe_strategies
+from simulator.reports.stress.strategies.traffic import find_end_s
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase, kept, restored
 from simulator.scenarios.recordings.recording import Recording
@@ -80,8 +81,8 @@ def watch(document: ScenarioDocument, plan: Plan, results: Results, row: str, te
     scenario = build_scenario(document, details, details["rows"][index]["strategy"], details["tests"][column], grid.setup["victims"])
     other = choose_other_row(grid, index, column)
     lanes = [_build_lane(grid, lane) for lane in sorted((index, other))] if other is not None else []
-    # A moment before the fault, so that the viewer sees it begin.
-    at_ns = ns_from_s(max(0.0, cell.result["from_s"] - 2 * cell.result["step_s"]))
+    # The stage describes the run up to the cursor, so before the fault it could contradict the cell.
+    at_ns = ns_from_s((cell.result["from_s"] + find_end_s(cell.result)) / 2)
     return Watched(scenario | {"seed": details["first_seed"] + median}, lanes, at_ns)
 
 

@@ -83,6 +83,9 @@ def _explain_server_fault(grid: Grid, cell: Judged, fault: ServerFault) -> Cause
     }
     if not traffic.before and not traffic.during:
         return Cause(Phrase(N_("{victim} gets no traffic anyway"), **values), "", "watched")
+    if 2 * cell.result["failures"].get("overflow", 0) > sum(cell.result["harmed"]) and 2 * late["watched"] > late["total"]:
+        detail = Phrase(N_("The balancer then rejects requests that the other servers could have handled."))
+        return Cause(Phrase(N_("requests that wait for {victim} exhaust the balancer's limit"), **values), detail, "failed")
     is_elsewhere = grid.config.fan_out == 1 and 2 * late["watched"] < late["total"]  # a request in parts has no single server
     if not cell.passes and _is_mostly_late(cell) and is_elsewhere:
         detail = Phrase(N_("Most late requests were not sent to {victim}, which got {share} of the traffic instead of {usual}."), **values)

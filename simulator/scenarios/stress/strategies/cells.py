@@ -69,7 +69,7 @@ class Runner:
         observations = []
         for seed in seeds:
             inputs = replayed(document, self._inputs, seed, actions)
-            order = Order(document.duration_ns, document.warm_up_ns, STEPS, actions, inputs, self._beat, late_ns=self._late_ns)
+            order = Order(document.duration_ns, document.warm_up_ns, _count_steps(scenario), actions, inputs, self._beat, late_ns=self._late_ns)
             observations.append(observe(cast(Config, document.options), seed, order, watched))
             self.events, self.requests = self.events + observations[-1].events, self.requests + observations[-1].sent
         return observations
@@ -78,7 +78,7 @@ class Runner:
         """The result of a cell. watched: the servers that its fault hits."""
         runs = self.observe(scenario, seeds, watched)
         times_s = [cast(int, action["at_ns"]) / S for action in cast(list[Json], scenario["actions"])] or [0.0]
-        step_s, from_s, until_s = cast(float, scenario["duration_s"]) / STEPS, min(times_s), max(times_s)
+        step_s, from_s, until_s = cast(float, scenario["duration_s"]) / _count_steps(scenario), min(times_s), max(times_s)
         counted = [run.latencies.count + run.failed + run.overdue for run in runs]
         p99_ns = together(run.latencies for run in runs if run.is_stable).quantile(0.99)
         means = np.mean([run.samples for run in runs], axis=0).round(2)
@@ -99,6 +99,12 @@ class Runner:
             until_s=until_s,
             has_skipped=any(run.has_skipped for run in runs),
         )
+
+
+def _count_steps(scenario: Json) -> int:
+    """STEPS after the warm-up, so that a standard fault begins and ends with a step."""
+    duration_s, warm_up_s = cast(float, scenario["duration_s"]), cast(float, scenario["warm_up_s"])
+    return min(2 * STEPS, round(STEPS * duration_s / (duration_s - warm_up_s)))
 
 
 def _find_recovery_s(samples: NDArray[np.int64], step_s: float, from_s: float, until_s: float) -> float | None:
