@@ -10,6 +10,7 @@ from simulator.engine.clock import MS
 from simulator.engine.replication import Order
 from simulator.judges import load as loads
 from simulator.judges.objective import RequestCounts
+from simulator.judges.service import Users
 from simulator.systems.architecture.bottlenecks.diagnosis import describe, diagnose
 from simulator.systems.architecture.bottlenecks.usage import Snapshot, snapshot
 from simulator.systems.architecture.config import Config
@@ -17,7 +18,7 @@ from simulator.systems.architecture.invariants import INVARIANTS, violations
 from simulator.systems.architecture.kernel.layout import nodes_of
 from simulator.systems.architecture.probe import Limiter, Probe
 from simulator.systems.architecture.results.backlog import current_backlog
-from simulator.systems.architecture.results.verdicts import Requests, assess, message_results, unanswered
+from simulator.systems.architecture.results.verdicts import Requests, assess, hanging_users, message_results, unanswered
 
 STATEMENTS = {invariant.key: invariant.sentence for invariant in INVARIANTS.values()}
 
@@ -30,6 +31,7 @@ class Totals(NamedTuple):
     p99_ms: float | None
     messages: dict[str, list[int]]
     violated: list[str]
+    users: Users
 
 
 class Window(NamedTuple):
@@ -55,8 +57,10 @@ class FaultProbe(Probe):
         self.window = Window(0.0, None)
         self._opened = self._read_counters()
         self._end_ns = end_ns
+        self._warm_attempts = self._run.state.links["attempts"].copy()
         observations = [(end_ns * step // order.samples, self._observe) for step in range(1, order.samples + 1)]
-        stops = [*observations, (window_ns[0], self._open_window), (window_ns[1], self._close_window), (end_ns, self._take_totals)]
+        window = [(window_ns[0], self._open_window), (window_ns[1], self._close_window)]
+        stops = [(order.warm_ns, self._end_warm_up), *observations, *window, (end_ns, self._take_totals)]
         self._stops = deque(sorted(stops, key=lambda stop: stop[0]))
 
     def finish(self) -> Totals:
@@ -77,9 +81,9 @@ class FaultProbe(Probe):
         return found
 
     def list_idle_components(self) -> list[str]:
-        """The components that have received no call."""
+        """The components that have received no call since the warm-up, such as one behind a cache that never misses."""
         links = self._run.state.links
-        called = set(links["target"][links["attempts"] > 0].tolist())
+        called = set(links["target"][links["attempts"] > self._warm_attempts].tolist())
         return [part.name for number, part in enumerate(self._run.config.parts) if number not in called and part.kind != "clients"]
 
     def _advance(self, until_ns: int, perform: Callable[[Action], object]) -> None:
@@ -93,6 +97,9 @@ class FaultProbe(Probe):
     def _perform(self, perform: Callable[[Action], object], action: Action) -> None:
         if not perform(action):
             self.skipped.append(action)
+
+    def _end_warm_up(self) -> None:
+        self._warm_attempts = self._run.state.links["attempts"].copy()
 
     def _observe(self) -> None:
         run, objective = self._run, self._order.objective
@@ -131,4 +138,5 @@ class FaultProbe(Probe):
         counts = loads.account(requests, self._order.objective, unanswered(run, requests, assessment.unfinished), latencies)
         p99_ns = latencies.quantile(0.99)
         violated = [STATEMENTS[key] for key in sorted(violations(run))]
-        self.totals = Totals(counts, assessment.stability.stable, p99_ns and p99_ns / MS, message_results(run, assessment), violated)
+        messages, users = message_results(run, assessment), hanging_users(run, assessment.unfinished)
+        self.totals = Totals(counts, assessment.stability.stable, p99_ns and p99_ns / MS, messages, violated, users)

@@ -1,9 +1,8 @@
 """The words for a cell of a diagram's stress test: its fault, the cause of its result, and the evidence."""
 
 from simulator.engine.words import N_
-from simulator.judges import messages
 from simulator.reports.sentences import capitalised, invariant_name, joined
-from simulator.reports.stress.components.verdicts import FAULTY, MOST, NOTICEABLE, Judged, Loss
+from simulator.reports.stress.components.verdicts import FAULTY, NOTICEABLE, Judged, Loss
 from simulator.reports.stress.measures import format_share
 from simulator.reports.units import duration, number
 from simulator.scenarios.mistake import Phrase
@@ -49,11 +48,14 @@ def state_cause(cell: Judged) -> str:
     if cell.recovery and cell.never_recovers:
         return Phrase(N_("A retry storm outlasts the fault") if cell.recovery["retrying"] else N_("The outage outlasts the fault"))
     if cell.slo.met:
-        return Phrase(N_("The SLO is met despite {fault}"), fault=name_fault(cell))
-    if cell.loses_messages:
-        return Phrase(N_("Messages go unprocessed"))
+        template = N_("The SLO is met, but a backlog builds up") if cell.hides_backlog else N_("The SLO is met despite {fault}")
+        return Phrase(template, fault=name_fault(cell))
     if not cell.is_healthy:
         return Phrase(N_("The SLO is missed even without a fault"))
+    if cell.lost:
+        return Phrase(N_("Messages are dead-lettered or lost"))
+    if cell.overdue and cell.share < NOTICEABLE:
+        return Phrase(N_("Messages pile up in {queue}"), queue=cell.overdue.queue)
     if cell.loss is Loss.BLIP:
         is_database = cell.row["kind"] == "store"
         return Phrase(N_("Requests suffer until a replica takes over") if is_database else N_("The crash causes a brief disruption"))
@@ -89,29 +91,38 @@ def _describe_violation(cell: Judged) -> Phrase:
 
 
 def _describe_effect(cell: Judged) -> str:
-    found, timing = cell.run["bottleneck"], cell.test["timing"]
-    is_news = found is not None and (found["saturated"] or cell.test["key"] == NO_FAULT) and found["resource"] != "down"
+    found, key = cell.run["bottleneck"], cell.test["key"]
+    is_news = found is not None and (found["saturated"] or key == NO_FAULT) and found["resource"] != "down"
     bottleneck = Phrase(found["template"], **found["values"]) if found and is_news else ""
-    if cell.test["key"] == NO_FAULT or cell.test["actions"]:
-        return joined(Phrase(cell.slo.template, **cell.slo.params), bottleneck)
-    if timing["until_s"] == timing["from_s"]:
+    verdict = Phrase(cell.slo.template, **cell.slo.params)
+    if key == NO_FAULT or cell.test["actions"]:
+        return joined(verdict, bottleneck)
+    if cell.unserved > NOTICEABLE:
+        return joined(_describe_unserved(cell), bottleneck)
+    if cell.lost or cell.overdue:
+        return joined(Phrase(N_("The requests succeed.")) if cell.share < NOTICEABLE else "", bottleneck)
+    settled = Phrase(N_("Requests succeed again before the instance is back.")) if cell.loss is Loss.BLIP else ""
+    return joined(verdict, settled, bottleneck)
+
+
+def _describe_unserved(cell: Judged) -> Phrase:
+    if cell.test["key"] == FLUSH:
         template = N_("Just after the flush, {share} of the requests fail or pile up.")
     elif cell.loss is Loss.SINGLE_POINT and cell.baseline["instances"][cell.row["name"]] == 1:
-        template = N_("It has one instance, and {share} of the requests fail or pile up until that is back.")
+        template = N_("It has one instance. While that is down, {share} of the requests fail or pile up.")
     else:
         template = N_("In the last quarter of the fault, {share} of the requests fail or pile up.")
-    is_explained = cell.slo.met or cell.loses_messages or cell.unserved > MOST
-    verdict = "" if is_explained else Phrase(cell.slo.template, **cell.slo.params)
-    return joined(Phrase(template, share=format_share(cell.unserved)), bottleneck, verdict)
+    return Phrase(template, share=format_share(cell.unserved))
 
 
 def _describe_messages(cell: Judged) -> str:
-    if not cell.loses_messages:
-        return ""
-    queues = messages.total(run["messages"] for run in cell.record["runs"])
-    worst = max(queues, key=lambda name: messages.missed_share({name: queues[name]}))
-    template = N_("{share} of the messages in {queue} are dead-lettered, lost or overdue.")
-    return Phrase(template, share=format_share(messages.missed_share(queues)), queue=worst)
+    kinds = (
+        (cell.lost, N_("{share} of the messages in {queue} are dead-lettered or lost.")),
+        (cell.overdue, N_("{share} of the messages in {queue} are still unprocessed at the end of the run.")),
+    )
+    shares = [Phrase(template, share=format_share(found.share), queue=found.queue) for found, template in kinds if found]
+    peak = Phrase(N_("The backlog peaks at {count} calls and messages."), count=number(cell.backlog)) if cell.hides_backlog else ""
+    return joined(*shares, peak)
 
 
 def _describe_recovery(cell: Judged) -> str:
@@ -127,14 +138,15 @@ def _describe_recovery(cell: Judged) -> str:
         template = (
             N_("Service is normal {time} after the fault ends.") if recovery["time_s"] else N_("Service is normal when the fault ends.")
         )
-        rule = Phrase(N_("That passes this test.")) if cell.passes and not cell.slo.met else ""
+        rule = Phrase(N_("Recovering is enough to pass this test.")) if cell.passes and not cell.slo.met else ""
         return joined(Phrase(template, time=duration(1000 * recovery["time_s"], 2)), rule, some)
     template = (
-        N_("{time} after the fault ends, service is still not normal and the backlog is not shrinking: a metastable failure.")
+        N_("{time} after the fault ends, service is still not normal and the backlog is not shrinking.")
         if cell.never_recovers
         else N_("{time} after the fault ends, the backlog is still draining.")
     )
-    return joined(Phrase(template, time=f"{number(round(recovery['observed_s']))} s"), some)
+    storm = Phrase(N_("Retries sustain the overload: a metastable failure.")) if cell.never_recovers and recovery["retrying"] else ""
+    return joined(Phrase(template, time=f"{number(round(recovery['observed_s']))} s"), storm, some)
 
 
 def _describe_doubt(cell: Judged) -> str:

@@ -8,7 +8,7 @@ from simulator.judges.ordering import Verdict
 from simulator.judges.statistics import mean_interval
 from simulator.reports.sentences import joined
 from simulator.reports.stress.components import causes
-from simulator.reports.stress.components.verdicts import NOTICEABLE, Judged, Loss, list_shares
+from simulator.reports.stress.components.verdicts import Judged, Loss, list_shares
 from simulator.reports.stress.measures import FAILED_OR_LATE, P99, RECOVERY, choose_state, format_share, relate_shares
 from simulator.reports.stress.model import CellChart, Line, StressCell, Value
 from simulator.reports.units import UNKNOWN, duration, estimate, number
@@ -23,7 +23,7 @@ LOSSES = {Loss.SINGLE_POINT: N_("single point of failure"), Loss.SHORTFALL: N_("
 
 def describe_cell(cell: Judged, slo: Objective) -> StressCell:
     """A cell whose runs are done."""
-    is_grave = bool(cell.violated) or cell.never_recovers or cell.loses_messages or cell.loss is Loss.SINGLE_POINT
+    is_grave = bool(cell.violated) or cell.never_recovers or bool(cell.lost) or cell.loss is Loss.SINGLE_POINT
     limit = slo.failure_share if slo.below_ms is None else 1 - slo.percentile
     share = Value(cell.share, format_share(cell.share, limit), mean_interval(cell.shares).half)
     return StressCell(
@@ -42,7 +42,7 @@ def describe_omitted(row: PlannedRow, test: TimedTest, is_idle: bool) -> StressC
     """A cell whose test does not apply, with the reason where that is not obvious."""
     cause = ""
     if is_idle:
-        cause = Phrase(N_("No request reaches {name}"), name=row["name"])
+        cause = Phrase(N_("No call reaches {name} after the warm-up"), name=row["name"])
     elif row["kind"] and test["key"] == ONE_DOWN:
         cause = Phrase(N_("{name} is modelled as a managed service, without instances that fail alone"), name=row["name"])
     elif row["kind"] and test["key"] == ALL_DOWN:
@@ -79,11 +79,13 @@ def _choose_mark(cell: Judged) -> str:
         return Phrase(N_("no recovery"))
     if cell.violated:
         return Phrase(N_("invariant violated"))
-    if cell.loses_messages and cell.loss is not Loss.SINGLE_POINT:
-        return Phrase(N_("unprocessed messages"))
+    if cell.lost and cell.loss is not Loss.SINGLE_POINT:
+        return Phrase(N_("messages lost"))
     if cell.loss in LOSSES:
         return Phrase(LOSSES[cell.loss])
-    return Phrase(N_("recovers")) if cell.passes and not cell.slo.met else ""
+    if cell.passes and not cell.slo.met:
+        return Phrase(N_("recovers"))
+    return Phrase(N_("backlog")) if cell.hides_backlog else ""
 
 
 def _compare(cell: Judged) -> str:
@@ -102,7 +104,7 @@ def _compare(cell: Judged) -> str:
 def _draw_chart(cell: Judged) -> CellChart:
     """Goodput, unless the requests succeed and a backlog shows more."""
     timing, healthy, has_fault = cell.test["timing"], cell.baseline["cell"], cell.test["key"] != NO_FAULT
-    shows_backlog = cell.share < NOTICEABLE and max(cell.record["queued"]) > 10 + 3 * max(healthy["queued"])
+    shows_backlog = cell.hides_backlog
     own, usual = (tuple(record["queued"] if shows_backlog else record["goodput"]) for record in (cell.record, healthy))
     lines = [Line(Phrase(N_("With the fault")), own, cell.row["name"])] if has_fault else []
     lines += [] if cell.test["actions"] else [Line(Phrase(N_("No fault")), usual)]

@@ -8,7 +8,7 @@ from simulator.reports.headline import headline
 from simulator.reports.model import ReportFinding, Severity, worst_first
 from simulator.reports.sentences import capitalised, counted, joined, listed
 from simulator.reports.stress.components import causes
-from simulator.reports.stress.components.verdicts import MOST, Judged, Loss
+from simulator.reports.stress.components.verdicts import MOST, NOTICEABLE, Judged, Loss
 from simulator.reports.stress.measures import format_share
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
@@ -20,6 +20,8 @@ SIZES = ((5, 3), (5, 2), (3, 2), (5, 1), (4, 1), (3, 1), (2, 1), (1, 1), (3, 0),
 """How many components and how many faults a headline names, in order of preference. 0: it only counts them."""
 SINGLE_POINTS = (N_("{names} is a single point of failure"), N_("{names} are single points of failure"))
 FAILURES = (N_("{count} of {all} tests fails"), N_("{count} of {all} tests fail"))
+NO_RECOVERIES = (N_("the system never recovers from {count} fault"), N_("the system never recovers from {count} faults"))
+VIOLATIONS = (N_("{count} fault violates an invariant"), N_("{count} faults violate an invariant"))
 DEPENDING = (
     N_("{count} of {all} verdicts depends on guessed values or unknown limits."),
     N_("{count} of {all} verdicts depend on guessed values or unknown limits."),
@@ -58,7 +60,10 @@ def sum_up(healthy: Judged, cells: Sequence[Judged], doubts: Doubts) -> Summary:
     if any(cell.violated and not cell.is_uncertain for cell in failing):
         severity = Severity.VIOLATION
     findings = worst_first([*_list_findings(healthy, cells), *_find_doubts(healthy, cells, doubts)])
-    caveat = joined(*_list_remarks(healthy, cells)[:2], _describe_dependence(healthy, cells), "" if failing else doubts.reservation)
+    idle = healthy.baseline["idle"]
+    untested = Phrase(N_("Not tested, for lack of traffic: {names}."), names=_list_some(idle, 3)) if idle else ""
+    dependence, reservation = _describe_dependence(healthy, cells), "" if failing else doubts.reservation
+    caveat = joined(*_list_remarks(healthy, cells)[:2], untested, dependence, reservation)
     focus = max(cells, key=lambda cell: (cell is healthy and not cell.passes, not cell.passes, *cell.named[::-1], cell.share), default=None)
     text = headline(doubts.marks, _list_claims(healthy, cells))
     return Summary(text, caveat, passed, severity, _name_outcome(healthy, cells), findings, focus)
@@ -117,12 +122,14 @@ def _claim_points(cells: Sequence[Judged], points: Sequence[Judged], most: int) 
 
 def _claim_rest(cells: Sequence[Judged], never: Sequence[Judged], has_points: bool, most: int) -> Phrase:
     if never and most:
-        return Phrase(N_("it never recovers from {faults}"), faults=_name_faults(never, most))
+        return Phrase(N_("the system never recovers from {faults}"), faults=_name_faults(never, most))
     if never:
-        return counted(len(never), (N_("it never recovers from {count} fault"), N_("it never recovers from {count} faults")))
+        return counted(len(never), NO_RECOVERIES)
+    if violating := sum(bool(cell.violated) for cell in cells):
+        return counted(violating, VIOLATIONS)
     followed = [run["recovery"] for cell in cells for run in cell.record["runs"] if run["recovery"]]
     if has_points and all(recovery["state"] == "recovers" for recovery in followed):
-        return Phrase(N_("the system recovers once a fault ends"))
+        return Phrase(N_("the system recovers from every fault tested"))
     if failing := sum(not cell.passes for cell in cells):
         return counted(failing, FAILURES, all=number(len(cells)))
     return counted(len(cells), (N_("the test passes"), N_("all {count} tests pass")))
@@ -136,10 +143,11 @@ def _list_remarks(healthy: Judged, cells: Sequence[Judged]) -> list[str]:
         return [causes.explain(healthy), named]
     by_fault = {
         N_("An invariant is violated by {names}."): [cell for cell in cells if cell.violated],
-        N_("Messages go unprocessed after {names}."): [cell for cell in cells if cell.loses_messages],
+        N_("Messages are dead-lettered or lost with {names}."): [cell for cell in cells if cell.lost],
+        N_("Messages pile up with {names}."): [cell for cell in cells if cell.overdue and not (cell.lost or cell.never_recovers)],
     }
     by_component = {
-        N_("Only some of the requests need {names}."): [cell for cell in points if cell.unserved <= MOST],
+        N_("Only some of the requests need {names}."): [cell for cell in points if NOTICEABLE < cell.unserved <= MOST],
         N_("Too little capacity is left without one instance of {names}."): _find_losses(cells, Loss.SHORTFALL),
         N_("Requests still fail at the end of a crash in {names}."): _find_losses(cells, Loss.UNSETTLED),
         N_("A crash in {names} misses the SLO only briefly, until detection or failover."): _find_losses(cells, Loss.BLIP),
@@ -149,7 +157,7 @@ def _list_remarks(healthy: Judged, cells: Sequence[Judged]) -> list[str]:
     others = [
         cell
         for cell in cells
-        if not (cell.passes or cell.violated or cell.loses_messages or any(cell.named)) and cell.loss is Loss.HARMLESS
+        if not (cell.passes or cell.violated or cell.lost or cell.overdue or any(cell.named)) and cell.loss is Loss.HARMLESS
     ]
     if others:
         worst = max(others, key=lambda cell: cell.share)
@@ -172,16 +180,16 @@ def _describe_dependence(healthy: Judged, cells: Sequence[Judged]) -> str:
 def _list_findings(healthy: Judged, cells: Sequence[Judged]) -> Iterator[ReportFinding]:
     """One for each failure that is worse than a missed SLO. The tables have the others."""
     grave = [
-        cell
-        for cell in cells
-        if cell is not healthy and (any(cell.named) or cell.violated or cell.loses_messages or cell.loss is Loss.SHORTFALL)
+        cell for cell in cells if cell is not healthy and (any(cell.named) or cell.violated or cell.lost or cell.loss is Loss.SHORTFALL)
     ]
     for cell in grave if healthy.passes else (healthy, *grave):
         kind = "unhealthy" if cell is healthy else "never_recovers" if cell.never_recovers else str(cell.loss)
-        if kind == Loss.HARMLESS:
+        if kind in (Loss.HARMLESS, Loss.BLIP, Loss.UNSETTLED):
             kind = "violation" if cell.violated else "messages"
         severity = Severity.UNDECIDED if cell.is_uncertain else Severity.VIOLATION if cell.violated else Severity.FAILURE
-        title = Phrase(N_("{fault}: {cause}"), fault=capitalised(causes.name_fault(cell)), cause=causes.state_cause(cell))
+        title = causes.state_cause(cell)
+        if cell is not healthy:
+            title = Phrase(N_("{fault}: {cause}"), fault=capitalised(causes.name_fault(cell)), cause=title)
         evidence = {"row": cell.row["name"], "test": cell.test["key"]}
         yield ReportFinding(kind, severity, title, causes.explain(cell), {**evidence, "failed_or_late": cell.share})
 

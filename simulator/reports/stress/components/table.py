@@ -165,7 +165,7 @@ def _state_basis(details: Details, setup: Setup | None) -> str:
         fault=number(timing["until_s"] - timing["from_s"]),
     )
     load = Phrase(N_("Load: {load}."), load=load_text(setup["load"], setup["load_unit"])) if setup else ""
-    reduced = Phrase(N_("The diagram is large, so it gets fewer or shorter runs.")) if details["is_reduced"] else ""
+    reduced = Phrase(N_("To save time, this diagram gets fewer or shorter runs.")) if details["is_reduced"] else ""
     is_brief = 0.75 * (timing["until_s"] - timing["from_s"]) < details["settle_s"]
     brief = Phrase(N_("A fault may end before timeouts and failover have acted.")) if is_brief else ""
     return joined(load, runs, reduced, brief)

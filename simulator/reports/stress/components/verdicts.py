@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from math import inf
 from statistics import fmean
+from typing import NamedTuple
 
 from simulator.judges import messages
 from simulator.judges.objective import Objective, SloResult
@@ -23,7 +24,7 @@ FAULTY = ("paused", "unreachable", "down", "deadlock", "slow", "errors", "networ
 class Loss(StrEnum):
     """What the loss of one instance does to the requests.
 
-    SINGLE_POINT: they fail for as long as it is down. SHORTFALL: the remaining capacity is too small.
+    SINGLE_POINT: they fail, or messages are lost, while it is down. SHORTFALL: the remaining capacity is too small.
     BLIP: they fail only until it has been detected or has failed over. UNSETTLED: they still fail, for another reason.
     """
 
@@ -34,11 +35,19 @@ class Loss(StrEnum):
     UNSETTLED = "unsettled"
 
 
+class Unprocessed(NamedTuple):
+    """A share of the messages of a queue that is more than the SLO allows."""
+
+    share: float
+    queue: str
+
+
 @dataclass(frozen=True, slots=True)
 class Judged:
     """A cell in one variant. shares: of the requests that failed or were late, by seed. shown: the index of its typical run.
 
     unserved: the share of the requests at the end of the fault. violated: the invariants that only this fault violates.
+    lost: messages that were dead-lettered or lost. overdue: those that are left in a backlog at the end of the run.
     is_healthy: the variant meets the SLO without a fault. variants: the same cell with other guesses, as far as they are done.
     """
 
@@ -50,7 +59,8 @@ class Judged:
     shares: list[float]
     shown: int
     unserved: float
-    loses_messages: bool
+    lost: Unprocessed | None
+    overdue: Unprocessed | None
     violated: list[str]
     is_healthy: bool
     loss: Loss = Loss.HARMLESS
@@ -73,6 +83,17 @@ class Judged:
         return fmean(self.shares)
 
     @property
+    def backlog(self) -> int:
+        """The most calls and messages that are queued at once, or 0 if these are about as many as without a fault."""
+        peak = max(self.record["queued"])
+        return round(peak) if peak > 10 + 3 * max(self.baseline["cell"]["queued"]) else 0
+
+    @property
+    def hides_backlog(self) -> bool:
+        """Whether work piles up although the requests succeed, as it does behind a message queue."""
+        return self.share < NOTICEABLE and self.backlog > 0
+
+    @property
     def recovery(self) -> Recovery | None:
         """The median; None without a fault that ends."""
         return self.run["recovery"]
@@ -89,10 +110,13 @@ class Judged:
 
     @property
     def passes(self) -> bool:
-        """The loss of all instances may cost requests while it lasts, but no messages."""
-        if self.violated or self.never_recovers:
+        """The loss of all instances may cost requests while it lasts, but no messages.
+
+        Users of a closed loop send nothing while they hang, so a single point of failure can cost few enough requests for the SLO.
+        """
+        if self.violated or self.never_recovers or self.loss is Loss.SINGLE_POINT:
             return False
-        is_excused = self.test["key"] == ALL_DOWN and self.recovers and self.is_healthy and not self.loses_messages
+        is_excused = self.test["key"] == ALL_DOWN and self.recovers and self.is_healthy and not self.lost
         return self.slo.met or is_excused
 
     @property
@@ -115,6 +139,7 @@ def judge_cell(details: Details, row: int, test: TimedTest, record: CellRecord, 
     usual = set() if record is baseline["cell"] else {text for run in healthy for text in run["violated"]}
     violated = list(dict.fromkeys(text for run in runs for text in run["violated"] if text not in usual))
     shares = list_shares(record)
+    queues = {name: messages.Messages(*counts) for name, counts in messages.total(run["messages"] for run in runs).items()}
     judged = Judged(
         row=details["rows"][row],
         test=test,
@@ -124,7 +149,8 @@ def judge_cell(details: Details, row: int, test: TimedTest, record: CellRecord, 
         shares=shares,
         shown=_find_typical(runs, shares),
         unserved=fmean(run["unserved"] for run in runs),
-        loses_messages=messages.missed_share(messages.total(run["messages"] for run in runs)) > slo.failure_share,
+        lost=_find_unprocessed({name: counts.failed / max(1, counts.accepted) for name, counts in queues.items()}, slo),
+        overdue=_find_unprocessed({name: counts.overdue / max(1, counts.accepted) for name, counts in queues.items()}, slo),
         violated=violated,
         is_healthy=judge_runs(healthy, slo).met,
     )
@@ -134,6 +160,10 @@ def judge_cell(details: Details, row: int, test: TimedTest, record: CellRecord, 
 def list_shares(record: CellRecord) -> list[float]:
     """By seed, the share of the requests that failed or were late."""
     return [1 - run["timely"] / run["total"] if run["total"] else 0.0 for run in record["runs"]]
+
+
+def _find_unprocessed(shares: Mapping[str, float], slo: Objective) -> Unprocessed | None:
+    return max((Unprocessed(share, queue) for queue, share in shares.items() if share > slo.failure_share), default=None)
 
 
 def _find_typical(runs: list[RunRecord], shares: list[float]) -> int:
@@ -156,13 +186,17 @@ def _classify_loss(judged: Judged, details: Details, slo: Objective) -> Loss:
     is_saturated = found is not None and found["saturated"] and found["resource"] not in FAULTY
     is_alone = judged.baseline["instances"][judged.row["name"]] == 1
     is_failing = added > max(NOTICEABLE, slo.failure_share)
-    if judged.slo.met:
+    if judged.slo.met and added <= MOST:
         return Loss.HARMLESS
     if is_alone and is_failing and (added > MOST or not is_saturated):
         return Loss.SINGLE_POINT
+    if is_alone and judged.is_healthy and judged.lost:
+        return Loss.SINGLE_POINT
+    if is_alone and judged.overdue and not is_failing:
+        return Loss.HARMLESS
     if is_saturated and judged.is_healthy:
         return Loss.SHORTFALL
     if is_failing:
         has_settled = 0.75 * (timing["until_s"] - timing["from_s"]) >= details["settle_s"]
         return Loss.SINGLE_POINT if has_settled and added > MOST and not is_saturated else Loss.UNSETTLED
-    return Loss.BLIP if judged.is_healthy and not is_alone and not judged.loses_messages else Loss.HARMLESS
+    return Loss.BLIP if judged.is_healthy and not is_alone and not judged.overdue else Loss.HARMLESS

@@ -31,8 +31,8 @@ FAULT_REQUESTS = 400
 """Under light load a fault lasts for this many requests."""
 HORIZON_UNITS, SHORT_HORIZON_UNITS = 200, 50
 """The first is that of a recovery map."""
-MAX_EVENTS, RUN_EVENTS = 60_000_000, 100_000
-"""The events of a whole table, and the fixed cost of one run in events. Together they keep a table within about 25 s of CPU time."""
+MAX_EVENTS, RUN_EVENTS = 40_000_000, 100_000
+"""The estimated events of a table, and the fixed cost of one run in events. Together they keep a table within about 25 s of CPU time."""
 
 
 def plan_components(document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording], limits: Limits) -> Plan:
@@ -106,7 +106,7 @@ def _estimate_rate(config: Config, events_per_s: float) -> float:
 
 
 def _estimate_settling_s(config: Config) -> float:
-    """Until a fault has been detected, a database has failed over, an autoscaler has added instances, and the last attempt has timed out."""
+    """Until a fault is detected, a database has failed over, an autoscaler has added instances, and the last attempt has timed out."""
     waits_ms = [(link.timeout_ms or 0) * link.tries for link in (Link(), *config.links)]
     reactions_s = [0.0]
     for part in config.parts:

@@ -75,6 +75,7 @@ class RunRecord(TypedDict):
     """One seed. total, timely, missed: see RequestCounts. recovery: only of the first seeds, and of a fault that ends.
 
     unserved, bottleneck: in the last quarter of the fault. skipped: the indices of the actions that did not apply.
+    hanging_users, users: of closed loops, at the end.
     """
 
     total: int
@@ -84,6 +85,8 @@ class RunRecord(TypedDict):
     p99_ms: float | None
     messages: dict[str, list[int]]
     violated: list[str]
+    hanging_users: int
+    users: int
     unserved: float
     bottleneck: Finding | None
     recovery: Recovery | None
@@ -101,7 +104,7 @@ class CellRecord(TypedDict):
 class Baseline(TypedDict):
     """A variant of the diagram without a fault. busy_cores: of its autoscaled services. instances: with those at their equilibrium.
 
-    critical: the instance of each component whose loss hurts most. idle: the components that nothing calls.
+    critical: the instance of each component whose loss hurts most. idle: the components that nothing calls after the warm-up.
     normal: the fields of recovery.Normal; None if the load is not sustained. rate: requests per second.
     """
 

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 
 from simulator.engine.clock import S
 from simulator.engine.replication import Order
-from simulator.judges import messages
-from simulator.judges.objective import Objective, RequestCounts, SloResult, judge
+from simulator.judges import messages, service
+from simulator.judges.objective import Objective, RequestCounts, SloResult, judge, unless
 from simulator.scenarios.questions import edits
 from simulator.scenarios.questions.answers import tested
 from simulator.scenarios.questions.capacity import find_capacity
@@ -61,10 +61,12 @@ def has_cell(details: Details, setup: Setup | None, row: int, test: int) -> bool
 
 
 def judge_runs(runs: list[RunRecord], slo: Objective) -> SloResult:
-    """The SLO result of all runs together. Unprocessed messages miss it too."""
+    """The SLO result of all runs together. As in a single run, unprocessed messages and hanging users miss it too."""
     counts = RequestCounts(sum(run["total"] for run in runs), sum(run["timely"] for run in runs), sum(run["missed"] for run in runs))
     result = judge(slo, are_stable(runs), counts)
-    return messages.slo_with_messages(result, messages.total(run["messages"] for run in runs), slo.failure_share)
+    result = messages.slo_with_messages(result, messages.total(run["messages"] for run in runs), slo.failure_share)
+    users = service.Users(sum(run["hanging_users"] for run in runs), sum(run["users"] for run in runs))
+    return unless(result, service.stuck(users, slo.failure_share))
 
 
 def are_stable(runs: list[RunRecord]) -> bool:
@@ -179,6 +181,8 @@ class _Cell:
             p99_ms=totals.p99_ms,
             messages=totals.messages,
             violated=totals.violated,
+            hanging_users=totals.users.hanging,
+            users=totals.users.users,
             unserved=probe.window.unserved,
             bottleneck=bottleneck,
             recovery=recovery,

@@ -13,7 +13,7 @@ from simulator.scenarios.questions import edits, faults, guesses
 from simulator.scenarios.questions.recovery_setup import steady
 from simulator.scenarios.questions.trials import Trial, situation
 from simulator.scenarios.stress.components import suite
-from simulator.scenarios.stress.components.records import Baseline, Details, TimedTest, Setup, Timing, find_baseline
+from simulator.scenarios.stress.components.records import Baseline, Details, Setup, TimedTest, Timing, find_baseline
 from simulator.scenarios.stress.request import StressRequest
 from simulator.scenarios.stress.suite import NO_FAULT
 from simulator.scenarios.stress.tasks import Task
