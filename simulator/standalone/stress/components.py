@@ -79,8 +79,10 @@ def _collect_doubts(document: ScenarioDocument) -> Doubts:
     may_be_sampled = is_traced and any(option == "arrivals" for _name, option in guesses)
     sampled = Phrase(N_("The traces may be only a sample of the load. {advice}"), advice=Phrase(SETTLE_LOAD)) if may_be_sampled else ""
 
-    def describe_range(claims: Mapping[int, str]) -> str:
-        results = {variant: Result(text=cast(Phrase, claim), kind=str(claim), value=0) for variant, claim in claims.items()}
+    def describe_range(claims: Mapping[int, str], differ: bool) -> str:
+        results = {
+            variant: Result(text=cast(Phrase, claim), kind=str(variant) if differ else "", value=0) for variant, claim in claims.items()
+        }
         return range_sentence(guesses, results, limits) if guesses or limits else ""
 
     return Doubts(marks, describe_range, unrecorded or sampled)

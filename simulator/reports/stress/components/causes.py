@@ -13,7 +13,7 @@ from simulator.scenarios.stress.suite import NO_FAULT, OWN
 FAULTS = {
     ONE_DOWN: N_("a crash in {name}"),
     ALL_DOWN: N_("an outage of {name}"),
-    SLOW: N_("a slow {name}"),
+    SLOW: N_("a slowdown of {name}"),
     ERRORS: N_("errors in {name}"),
     FLUSH: N_("a flush of {name}"),
     OWN: N_("your faults"),
@@ -23,7 +23,7 @@ VARIANTS = {WORSE: N_("In the worse case: {result}."), BETTER: N_("In the better
 
 
 def name_fault(cell: Judged) -> Phrase:
-    """A noun phrase, such as "a slow database"."""
+    """A noun phrase, such as "a slowdown of database"."""
     if cell.test["key"] not in FAULTS:
         return Phrase(N_("“{title}”"), title=cell.test["title"])
     return Phrase(FAULTS[cell.test["key"]], name=cell.row["name"])
@@ -45,6 +45,8 @@ def state_cause(cell: Judged) -> str:
         return Phrase(N_("The SLO is met without a fault") if cell.passes else N_("The SLO is missed even without a fault"))
     if cell.loss is Loss.SINGLE_POINT:
         return Phrase(N_("{name} is a single point of failure"), name=name)
+    if cell.never_recovers and found and found["resource"] == "deadlock":
+        return Phrase(N_("A thread pool deadlock outlasts the fault"))
     if cell.recovery and cell.never_recovers:
         return Phrase(N_("A retry storm outlasts the fault") if cell.recovery["retrying"] else N_("The outage outlasts the fault"))
     if cell.slo.met:
@@ -69,7 +71,7 @@ def state_cause(cell: Judged) -> str:
 
 def explain(cell: Judged) -> str:
     """A few sentences on what was measured."""
-    violation = cell.violated and _describe_violation(cell)
+    violation = cell.violated and describe_violation(cell)
     return joined(violation or "", _describe_effect(cell), _describe_messages(cell), _describe_recovery(cell), _describe_doubt(cell))
 
 
@@ -84,7 +86,8 @@ def summarise(cell: Judged) -> Phrase:
     return Phrase(N_("passes") if cell.passes else N_("fails, with {share} failed or late"), share=format_share(cell.share))
 
 
-def _describe_violation(cell: Judged) -> Phrase:
+def describe_violation(cell: Judged) -> Phrase:
+    """The first invariant that it violates, and how often."""
     runs = cell.record["runs"]
     count = sum(cell.violated[0] in run["violated"] for run in runs)
     return Phrase(N_("Violated in {count} of {all} runs: {invariant}"), count=count, all=len(runs), invariant=Phrase(cell.violated[0]))
@@ -95,12 +98,12 @@ def _describe_effect(cell: Judged) -> str:
     is_news = found is not None and (found["saturated"] or key == NO_FAULT) and found["resource"] != "down"
     bottleneck = Phrase(found["template"], **found["values"]) if found and is_news else ""
     verdict = Phrase(cell.slo.template, **cell.slo.params)
+    if (cell.lost or cell.overdue) and cell.share < NOTICEABLE:
+        return joined(Phrase(N_("The requests succeed.")) if not cell.share else "", bottleneck)
     if key == NO_FAULT or cell.test["actions"]:
         return joined(verdict, bottleneck)
     if cell.unserved > NOTICEABLE:
         return joined(_describe_unserved(cell), bottleneck)
-    if cell.lost or cell.overdue:
-        return joined(Phrase(N_("The requests succeed.")) if cell.share < NOTICEABLE else "", bottleneck)
     settled = Phrase(N_("Requests succeed again before the instance is back.")) if cell.loss is Loss.BLIP else ""
     return joined(verdict, settled, bottleneck)
 
@@ -134,6 +137,8 @@ def _describe_recovery(cell: Judged) -> str:
     followed = [run["recovery"] for run in cell.record["runs"] if run["recovery"]]
     never = sum(other["state"] == "never" for other in followed)
     some = Phrase(N_("{count} of {all} runs never recover."), count=never, all=len(followed)) if 0 < never < len(followed) else ""
+    if recovery["time_s"] == 0 and cell.loss is Loss.BLIP:
+        return some
     if recovery["time_s"] is not None:
         template = (
             N_("Service is normal {time} after the fault ends.") if recovery["time_s"] else N_("Service is normal when the fault ends.")

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from simulator.engine.words import N_
 from simulator.reports.headline import headline
 from simulator.reports.model import ReportFinding, Severity, worst_first
-from simulator.reports.sentences import capitalised, counted, joined, listed
+from simulator.reports.sentences import capitalised, counted, enumerated, invariant_name, joined, listed
 from simulator.reports.stress.components import causes
 from simulator.reports.stress.components.verdicts import MOST, NOTICEABLE, Judged, Loss
 from simulator.reports.stress.measures import format_share
@@ -22,6 +22,7 @@ SINGLE_POINTS = (N_("{names} is a single point of failure"), N_("{names} are sin
 FAILURES = (N_("{count} of {all} tests fails"), N_("{count} of {all} tests fail"))
 NO_RECOVERIES = (N_("the system never recovers from {count} fault"), N_("the system never recovers from {count} faults"))
 VIOLATIONS = (N_("{count} fault violates an invariant"), N_("{count} faults violate an invariant"))
+LOSSES = (N_("{count} fault dead-letters or loses messages"), N_("{count} faults dead-letter or lose messages"))
 DEPENDING = (
     N_("{count} of {all} verdicts depends on guessed values or unknown limits."),
     N_("{count} of {all} verdicts depend on guessed values or unknown limits."),
@@ -29,13 +30,13 @@ DEPENDING = (
 
 
 class Doubts(NamedTuple):
-    """marks: the conditions of reports.headline. describe: names the guesses, with the result of each variant, if there are any.
+    """marks: the conditions of reports.headline. describe: names the guesses, given the result of each variant and whether they differ.
 
     reservation: why not even agreeing variants make a pass certain.
     """
 
     marks: Sequence[str]
-    describe: Callable[[Mapping[int, str]], str]
+    describe: Callable[[Mapping[int, str], bool], str]
     reservation: str
 
 
@@ -84,9 +85,10 @@ def _find_losses(cells: Sequence[Judged], loss: Loss) -> list[Judged]:
     return sorted((cell for cell in cells if cell.loss is loss), key=lambda cell: -round(cell.unserved, 1))
 
 
-def _list_some(items: Sequence[str], most: int = MAX_NAMED) -> str:
-    more = Phrase(N_("{count} more"), count=len(items) - most)
-    return listed([*items[:most], more] if items[most:] else items)
+def _list_some(items: Sequence[str], most: int = MAX_NAMED, rest: str = N_("{count} more")) -> str:
+    """A single further item is named too: that is hardly longer than counting it."""
+    more = Phrase(rest, count=len(items) - most)
+    return listed([*items[:most], more] if items[most + 1 :] else items)
 
 
 def _name_components(cells: Sequence[Judged], most: int = MAX_NAMED) -> str:
@@ -94,7 +96,7 @@ def _name_components(cells: Sequence[Judged], most: int = MAX_NAMED) -> str:
 
 
 def _name_faults(cells: Sequence[Judged], most: int = MAX_NAMED) -> str:
-    return _list_some([causes.name_fault(cell) for cell in cells], most)
+    return _list_some([causes.name_fault(cell) for cell in cells], most, N_("{count} more faults"))
 
 
 def _list_claims(healthy: Judged, cells: Sequence[Judged]) -> list[str]:
@@ -127,9 +129,16 @@ def _claim_rest(cells: Sequence[Judged], never: Sequence[Judged], has_points: bo
         return counted(len(never), NO_RECOVERIES)
     if violating := sum(bool(cell.violated) for cell in cells):
         return counted(violating, VIOLATIONS)
+    if losing := sum(bool(cell.lost) for cell in cells):
+        return counted(losing, LOSSES)
     followed = [run["recovery"] for cell in cells for run in cell.record["runs"] if run["recovery"]]
-    if has_points and all(recovery["state"] == "recovers" for recovery in followed):
+    is_lasting = any(cell.test["is_lasting"] for cell in cells)
+    if has_points and not is_lasting and all(recovery["state"] == "recovers" for recovery in followed):
         return Phrase(N_("the system recovers from every fault tested"))
+    return _count_failures(cells)
+
+
+def _count_failures(cells: Sequence[Judged]) -> Phrase:
     if failing := sum(not cell.passes for cell in cells):
         return counted(failing, FAILURES, all=number(len(cells)))
     return counted(len(cells), (N_("the test passes"), N_("all {count} tests pass")))
@@ -140,19 +149,19 @@ def _list_remarks(healthy: Judged, cells: Sequence[Judged]) -> list[str]:
     points = _find_losses(cells, Loss.SINGLE_POINT)
     if not healthy.passes:
         named = Phrase(N_("Single points of failure: {names}."), names=_name_components(points)) if points else ""
-        return [causes.explain(healthy), named]
+        return [causes.describe_violation(healthy) if healthy.slo.met else causes.explain(healthy), named]
+    backlogs = [cell for cell in cells if cell.overdue or cell.hides_backlog]
     by_fault = {
-        N_("An invariant is violated by {names}."): [cell for cell in cells if cell.violated],
         N_("Messages are dead-lettered or lost with {names}."): [cell for cell in cells if cell.lost],
-        N_("Messages pile up with {names}."): [cell for cell in cells if cell.overdue and not (cell.lost or cell.never_recovers)],
+        N_("A backlog builds up with {names}."): [cell for cell in backlogs if not (cell.lost or cell.never_recovers)],
     }
     by_component = {
-        N_("Only some of the requests need {names}."): [cell for cell in points if NOTICEABLE < cell.unserved <= MOST],
+        N_("Crashes in {names} fail only some of the requests."): [cell for cell in points if NOTICEABLE < cell.unserved <= MOST],
         N_("Too little capacity is left without one instance of {names}."): _find_losses(cells, Loss.SHORTFALL),
-        N_("Requests still fail at the end of a crash in {names}."): _find_losses(cells, Loss.UNSETTLED),
-        N_("A crash in {names} misses the SLO only briefly, until detection or failover."): _find_losses(cells, Loss.BLIP),
+        N_("Requests still fail at the end of crashes in {names}."): _find_losses(cells, Loss.UNSETTLED),
     }
-    remarks: list[str] = [Phrase(template, names=_name_faults(found, 2)) for template, found in by_fault.items() if found]
+    remarks = _list_violations(cells)
+    remarks += [Phrase(template, names=_name_faults(found, 2)) for template, found in by_fault.items() if found]
     remarks += [Phrase(template, names=_name_components(found, 3)) for template, found in by_component.items() if found]
     others = [
         cell
@@ -163,6 +172,17 @@ def _list_remarks(healthy: Judged, cells: Sequence[Judged]) -> list[str]:
         worst = max(others, key=lambda cell: cell.share)
         template = N_("With {fault}, {share} of the requests fail or are late.")
         remarks.append(Phrase(template, fault=causes.name_fault(worst), share=format_share(worst.share)))
+    if blips := _find_losses(cells, Loss.BLIP):
+        template = N_("Crashes in {names} miss the SLO only briefly, until detection or failover.")
+        remarks.append(Phrase(template, names=_name_components(blips, 3)))
+    return remarks
+
+
+def _list_violations(cells: Sequence[Judged]) -> list[str]:
+    remarks: list[str] = []
+    for statement in dict.fromkeys(statement for cell in cells for statement in cell.violated):
+        names = _name_faults([cell for cell in cells if statement in cell.violated], 2)
+        remarks.append(Phrase(N_("The invariant {name} is violated by {names}."), name=invariant_name(statement), names=names))
     return remarks
 
 
@@ -194,10 +214,18 @@ def _list_findings(healthy: Judged, cells: Sequence[Judged]) -> Iterator[ReportF
         yield ReportFinding(kind, severity, title, causes.explain(cell), {**evidence, "failed_or_late": cell.share})
 
 
+def _sum_up_variant(healthy: Judged, cells: Sequence[Judged]) -> str:
+    if not healthy.passes or not cells:
+        return _list_claims(healthy, cells)[0]
+    points = _claim_points(cells, _find_losses(cells, Loss.SINGLE_POINT), 0)
+    never = sum(cell.never_recovers for cell in cells)
+    return enumerated([claim for claim in (points, counted(never, NO_RECOVERIES) if never else "", _count_failures(cells)) if claim])
+
+
 def _find_doubts(healthy: Judged, cells: Sequence[Judged], doubts: Doubts) -> Iterator[ReportFinding]:
-    results: dict[int, str] = {AS_DRAWN: _list_claims(healthy, cells)[-1]}
+    results: dict[int, str] = {AS_DRAWN: _sum_up_variant(healthy, cells)}
     for variant, other in healthy.variants.items():
-        results[variant] = _list_claims(other, [cell.variants[variant] for cell in cells if variant in cell.variants])[-1]
-    if detail := joined(doubts.describe(results), doubts.reservation):
-        is_open = any(cell.is_uncertain for cell in (healthy, *cells))
+        results[variant] = _sum_up_variant(other, [cell.variants[variant] for cell in cells])
+    is_open = any(cell.is_uncertain for cell in (healthy, *cells))
+    if detail := joined(doubts.describe(results, is_open), doubts.reservation):
         yield ReportFinding("guesses", Severity.UNDECIDED if is_open else Severity.NOTE, Phrase(N_("Guesses and unknown limits")), detail)

@@ -188,11 +188,9 @@ def _classify_loss(judged: Judged, details: Details, slo: Objective) -> Loss:
     is_failing = added > max(NOTICEABLE, slo.failure_share)
     if judged.slo.met and added <= MOST:
         return Loss.HARMLESS
-    if is_alone and is_failing and (added > MOST or not is_saturated):
+    if is_alone and (is_failing or (judged.lost and judged.is_healthy)):
         return Loss.SINGLE_POINT
-    if is_alone and judged.is_healthy and judged.lost:
-        return Loss.SINGLE_POINT
-    if is_alone and judged.overdue and not is_failing:
+    if is_alone and judged.overdue:
         return Loss.HARMLESS
     if is_saturated and judged.is_healthy:
         return Loss.SHORTFALL
