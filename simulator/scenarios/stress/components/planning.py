@@ -25,6 +25,7 @@ from simulator.scenarios.stress.tasks import Limits, Plan
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.diagram import Link
 from simulator.systems.architecture.options.names import valid_name
+from simulator.systems.architecture.translation.outbox import publications
 
 FAULT_S, SHORT_FAULT_S, MAX_FAULT_S, WARM_UP_S = 40, 8, 600, 10
 FAULT_REQUESTS = 400
@@ -132,9 +133,17 @@ def _list_sizes(request: StressRequest, limits: Limits, rate: float, settle_s: f
 
 
 def _lay_out(document: ScenarioDocument, config: Config, fault_s: float) -> Timing:
-    """The fault takes two thirds of the measured time."""
+    """The fault takes two thirds of the measured time, unless an invariant is checked only later than that."""
     warm_s = max(WARM_UP_S, document.warm_up_s, AUTOSCALING_WARM_UP_S * edits.autoscales(config))
-    return Timing(warm_s=warm_s, from_s=warm_s + fault_s / 8, until_s=warm_s + fault_s * 9 / 8, end_s=warm_s + fault_s * 1.5)
+    until_s = warm_s + fault_s * 9 / 8
+    after_s = max(fault_s * 3 / 8, min(MAX_FAULT_S, _estimate_audit_s(config)))
+    return Timing(warm_s=warm_s, from_s=warm_s + fault_s / 8, until_s=until_s, end_s=until_s + after_s)
+
+
+def _estimate_audit_s(config: Config) -> float:
+    """From the end of a fault until sagas and dual writes have been checked, which waits for their grace period."""
+    periods_s = [*(group.within_s for group in config.agreements), *(found.step.within_s for found in publications(config.parts))]
+    return ceil(max(periods_s) + config.detection_ms / 1000 + 1) if periods_s else 0.0
 
 
 def _time_test(document: ScenarioDocument, test: PlannedTest, timing: Timing) -> TimedTest:
