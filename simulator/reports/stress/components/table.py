@@ -60,7 +60,7 @@ def describe_components(document: ScenarioDocument, plan: Plan, results: Results
         measures=MEASURES,
         tests=tuple(_describe_column(test, available) for test in details["tests"]),
         rows=tuple(_describe_row(details, setup, row, judged) for row in shown),
-        slo=slo and describe_slo(slo, chosen_slo is None),
+        slo=describe_slo(slo, chosen_slo is None) if slo else None,
         unused_tests=tuple(_describe_standard(test, {}) for test in available if test.key not in keys),
         basis=_state_basis(details, setup),
         legend={**LEGEND, "pass": Phrase(N_("meets the SLO, or recovers from “All down”"))} if suite.ALL_DOWN in keys else LEGEND,
@@ -123,7 +123,7 @@ def _conclude(
         outcome=summary.outcome,
         late_ms=Objective.model_validate(setup["slo"]).below_ms,
     )
-    focus = summary.focus and (summary.focus.row["name"], summary.focus.test["key"])
+    focus = (summary.focus.row["name"], summary.focus.test["key"]) if summary.focus else None
     return replace(result, report=report, passed=summary.passed, caveat=summary.caveat, focus=focus, offer=_offer_load(setup, request))
 
 

@@ -159,6 +159,15 @@ def _follow(probe: FaultProbe, trial: Trial, timing: Timing, pace: Pace, baselin
     return Recovery(state=state, time_s=time_s, observed_s=round(last.at_s - timing["until_s"], 2), retrying=retrying)
 
 
+def _read_bottleneck(probe: FaultProbe) -> Finding | None:
+    found = probe.window.limiter
+    if found is None:
+        return None
+    return Finding(
+        component=found.component, resource=found.resource, saturated=found.saturated, template=found.template, values=found.values
+    )
+
+
 class _Cell:
     """Collects the runs of a cell."""
 
@@ -169,10 +178,7 @@ class _Cell:
         self._queued: list[list[int]] = []
 
     def add(self, probe: FaultProbe, trial: Trial, recovery: Recovery | None) -> None:
-        totals, found = probe.finish(), probe.window.limiter
-        bottleneck = found and Finding(
-            component=found.component, resource=found.resource, saturated=found.saturated, template=found.template, values=found.values
-        )
+        totals = probe.finish()
         record = RunRecord(
             total=totals.counts.total,
             timely=totals.counts.timely,
@@ -184,7 +190,7 @@ class _Cell:
             hanging_users=totals.users.hanging,
             users=totals.users.users,
             unserved=probe.window.unserved,
-            bottleneck=bottleneck,
+            bottleneck=_read_bottleneck(probe),
             recovery=recovery,
             skipped=[index for index, action in enumerate(trial.actions) if any(action is other for other in probe.skipped)],
         )
