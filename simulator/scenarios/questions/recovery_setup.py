@@ -134,6 +134,7 @@ def measure_mean_rates(lab: Lab, trial: Trial) -> dict[str, float]:
 
 
 def uses_recorded_work(config: Config) -> bool:
+    """Whether a service time comes from a recording, which ties the diagram to the recorded load."""
     return any('"law":"recorded"' in part.model_dump_json() for part in config.parts if part.kind != "clients")
 
 
