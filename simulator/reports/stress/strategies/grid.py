@@ -8,20 +8,16 @@ from typing import cast
 from simulator.judges.objective import Objective, RequestCounts, SloResult, judge
 from simulator.judges.ordering import Verdict
 from simulator.judges.statistics import mean_interval
-from simulator.parts.balancing.strategies import strategies
 from simulator.reports.stress.measures import CLEAR_FACTOR, relate_shares
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.cell import is_stable
 from simulator.scenarios.stress.strategies.cells import CellResult
 from simulator.scenarios.stress.strategies.pilots import BetterLoad, Setup, list_loads
-from simulator.scenarios.stress.strategies.plan import Details
-from simulator.scenarios.stress.strategies.rows import PRODUCT_NAMES, RARE
+from simulator.scenarios.stress.strategies.plan import Details, SetupOptions
+from simulator.scenarios.stress.strategies.rows import PRODUCT_NAMES, RARE, is_baseline, keeps_affinity
 from simulator.scenarios.stress.strategies.server_fault import ServerFault, find_server_fault
 from simulator.scenarios.stress.suite import NO_FAULT
 from simulator.scenarios.stress.tasks import SETUP, Results, Task
-from simulator.systems.load_balancer.comparison import BASELINE_FAMILY
-from simulator.systems.load_balancer.config import Config
-from simulator.systems.load_balancer.suspects import AFFINITY_FAMILY
 
 OWN_ROW = 0
 LOWER_LOADS, HIGHER_LOADS = Task(-2), Task(-3)
@@ -99,9 +95,9 @@ class Grid:
     results: Results
 
     @property
-    def config(self) -> Config:
+    def config(self) -> SetupOptions:
         """The user's setup."""
-        return cast(Config, self.document.options)
+        return cast(SetupOptions, self.document.options)
 
     @property
     def setup(self) -> Setup:
@@ -160,14 +156,9 @@ class Grid:
         """How a cell relates to that of the user's setup, or another row."""
         return relate_shares(self.cells[row, test].shares, self.cells[other, test].shares)
 
-    def has_family(self, row: int, family: str) -> bool:
-        """False for a custom strategy that is no longer installed."""
-        strategy = strategies().get(str(self.details["rows"][row]["strategy"]["name"]))
-        return strategy is not None and strategy.family == family
-
     def keeps_affinity(self, row: int) -> bool:
         """Whether its strategy sends a client or a key to the same server."""
-        return self.has_family(row, AFFINITY_FAMILY)
+        return keeps_affinity(self.details["rows"][row])
 
     def is_rare(self, row: int) -> bool:
         """Whether few proxies offer its strategy."""
@@ -182,7 +173,7 @@ class Grid:
     def candidates(self) -> list[int]:
         """The user's setup and the rows that can be recommended, best first."""
         offered = [row for row in self.rows[1:] if self.details["rows"][row]["availability"] == "offered"]
-        return sorted([OWN_ROW, *(row for row in offered if not self.has_family(row, BASELINE_FAMILY))], key=self.score)
+        return sorted([OWN_ROW, *(row for row in offered if not is_baseline(self.details["rows"][row]))], key=self.score)
 
     def beats_own(self, row: int) -> bool:
         """Whether it passes more tests, and is clearly better in one that only it passes."""

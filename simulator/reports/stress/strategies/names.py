@@ -10,10 +10,9 @@ from simulator.reports.units import duration, number, percent
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.stress.strategies.faults import DEPLOY, SERVER_FAULTS, SPIKE, SPIKE_SHARE, list_deployed, list_suite
 from simulator.scenarios.stress.strategies.pilots import has_peaks
-from simulator.scenarios.stress.strategies.rows import STICKY, is_custom
+from simulator.scenarios.stress.strategies.rows import STICKY, is_baseline, is_custom
 from simulator.scenarios.stress.suite import NO_FAULT, OWN, PlannedTest
 from simulator.scenarios.stress.tasks import SETUP
-from simulator.systems.load_balancer.comparison import BASELINE_FAMILY
 
 PROPER_NAMES = ("Caddy", "HAProxy", "Maglev", "NGINX", "Prequal", "Traefik")
 SERVERS = (N_("{count} server"), N_("{count} servers"))
@@ -43,7 +42,7 @@ def annotate_row(grid: Grid, row: int) -> str:
     planned, product = grid.details["rows"][row], grid.product_name
     if row == OWN_ROW:
         return Phrase(N_("your setup"))
-    if grid.has_family(row, BASELINE_FAMILY):
+    if is_baseline(planned):
         return Phrase(N_("ideal baseline"))
     if planned["availability"] == "absent":
         return Phrase(N_("not in {product}"), product=product)

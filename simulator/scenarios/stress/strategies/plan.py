@@ -24,6 +24,8 @@ from simulator.scenarios.stress.tasks import Limits, Plan
 from simulator.systems.load_balancer.config import Config
 
 Json = dict[str, JsonValue]
+SetupOptions = Config
+"""The options of the user's setup, for the reports, which import no system."""
 CALM = PlannedTest(key=NO_FAULT, params={}, title="", actions=[])
 KEPT = ("format", "system", "title", "proxy")
 """The fields that a cell's scenario takes over. The texts describe another run."""

@@ -11,7 +11,9 @@ from simulator.scenarios.document import ScenarioDocument, configured
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.stress.request import StressRequest
 from simulator.scenarios.stress.suite import OWN
+from simulator.systems.load_balancer.comparison import BASELINE_FAMILY
 from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.suspects import AFFINITY_FAMILY
 
 Strategy = dict[str, JsonValue]
 Offers = Mapping[str, tuple[str, Strategy]]
@@ -103,6 +105,22 @@ def is_custom(name: str) -> bool:
     """Whether a user wrote this strategy."""
     strategy = registry.strategies().get(name)
     return strategy is None or not strategy.pick.__module__.startswith(registry.__name__)
+
+
+def keeps_affinity(row: PlannedRow) -> bool:
+    """Whether its strategy sends a client or a key to the same server."""
+    return _find_family(row) == AFFINITY_FAMILY
+
+
+def is_baseline(row: PlannedRow) -> bool:
+    """Whether its strategy knows what no real balancer can."""
+    return _find_family(row) == BASELINE_FAMILY
+
+
+def _find_family(row: PlannedRow) -> str:
+    """Empty for a custom strategy that is no longer installed."""
+    strategy = registry.strategies().get(str(row["strategy"]["name"]))
+    return strategy.family if strategy else ""
 
 
 def _check_names(request: StressRequest) -> None:
