@@ -89,7 +89,8 @@ class StressTests(Api):
         """Start the experiment."""
         access.needs_create(self.who)
         body = whole(request)
-        again = attempt(request.headers.get(KEY.name, ""), body, self.who)
+        # With the kind, so that the key and body of a grid do not return that grid.
+        again = attempt(request.headers.get(KEY.name, ""), [stress.KIND, body], self.who)
         source = _find_source(checked(StressSource, request), self.who)
         choices = {name: value for name, value in body.items() if name not in SOURCES}
         return Response(show_stress_test(create_stress_test(source, choices, self.who, again), self.who), status=201)
