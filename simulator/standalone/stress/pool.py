@@ -5,10 +5,13 @@ from typing import cast
 
 from pydantic import Field, JsonValue
 
+from simulator.engine.words import N_
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.content import Part
 from simulator.scenarios.document import FORMAT
+from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import ProductKey
+from simulator.systems.load_balancer.config import SLOTS_AT_MOST
 
 PRODUCT_NAMES = {"nginx": "NGINX", "haproxy": "HAProxy", "envoy": "Envoy", "caddy": "Caddy", "traefik": "Traefik"}
 CLIENTS = 10_000
@@ -28,6 +31,8 @@ class Pool(Part):
 def describe_pool(raw: Mapping[str, object]) -> dict[str, JsonValue]:
     """The scenario document of a Pool: round robin, or the defaults of its proxy. Raises Mistake with a field below "pool"."""
     pool = cast(Pool, checked(Pool, loaded(dict(raw), "pool"), "pool"))
+    if pool.servers * pool.workers > SLOTS_AT_MOST:
+        raise Mistake("pool.workers", Phrase(N_("A pool can have at most {most:,} workers on all its servers."), most=SLOTS_AT_MOST))
     document: dict[str, JsonValue] = {
         "format": FORMAT,
         "system": "load_balancer",
