@@ -3,12 +3,22 @@
 import { Refusal, ask } from "../lib/rest.js";
 import { visit } from "../lib/visit.js";
 
-let pending = null;
+/** The responses to this page's requests, by their body. The next page may take a while, and the user may click again meanwhile. */
+const started = new Map();
+window.addEventListener("pagehide", () => started.clear());
+document.addEventListener("distviz:shown", () => started.clear());
 
-/** `body`: as for POST /api/stress-tests/. Throws Refusal. A double click starts only one. */
-export function startStressTest(body) {
-  pending ??= ask("POST", "/api/stress-tests/", body).then(({ url }) => visit(url)).finally(() => (pending = null));
-  return pending;
+/** `body`: as for POST /api/stress-tests/. Throws Refusal. Repeated clicks start only one. */
+export async function startStressTest(body) {
+  const key = JSON.stringify(body);
+  if (!started.has(key)) started.set(key, ask("POST", "/api/stress-tests/", body));
+  try {
+    const { url } = await started.get(key);
+    await visit(url);
+  } catch (error) {
+    started.delete(key);
+    throw error;
+  }
 }
 
 /** Makes a button of a template start the stress test of `getBody()`. A refusal appears after the button. */
