@@ -13,6 +13,7 @@ from schemathesis import GenerationMode, checks
 
 from simulator.runs import service
 from simulator.runs.experiments.creation import create_question, create_repeats
+from simulator.runs.experiments.stress_creation import Source, create_stress_test
 from simulator.runs.scheduling import task_queue
 from simulator.runs.models import Challenge, Experiment, Hunt, Run, State
 from simulator.runs.runs import worker
@@ -82,6 +83,7 @@ def known(visitor, scenario_of, run_of, recording_of, monkeypatch, settings, pat
         "hunts": lambda: str(service.create_hunt(PROTOCOL, who, 10).pk),
         "experiments": lambda: str(service.create_experiment(DOCUMENT, who, {"axes": [{"path": "servers.0.count", "values": [1, 2]}], "seeds": 2}).pk),
         "questions": lambda: str(create_question(single(10), who, "down", "api").pk),
+        "stress-tests": lambda: str(create_stress_test(Source(DOCUMENT), {"seeds": 2}, who).pk),
         "scenarios": lambda: scenario_of(who).key, "recordings": lambda: recording_of(who).key, "systems": lambda: "load_balancer",
     }
     return make.get(noun_of(path), str)()

@@ -14,6 +14,7 @@ from simulator.runs.owners.ownership import owned_models
 from simulator.runs.runs import worker
 from simulator.scenarios.challenges.library import challenges
 from tests.scenarios.questions import single
+from tests.web import stress
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.every_route import addresses, read
 from tests.web.test_experiments import finish
@@ -57,12 +58,28 @@ def things(owner) -> list:
     ]
 
 
-def shared_question(owner) -> str:
-    """The id of an answered, public question about a diagram that replays the private recording."""
+def build_diagram(owner) -> dict:
+    """A diagram that replays the private recording."""
     replay = owner.replay.document
     diagram = single(1, title=replay["title"], duration_s=5)
     diagram["config"]["parts"][0]["arrivals"] = replay["config"]["arrivals"]
-    question = create_question(diagram, owner.who, "slower", "api")
+    return diagram
+
+
+def shared_stress_tests(owner) -> list[str]:
+    """The ids of finished, public stress tests of a load balancer and of a diagram."""
+    sources = ({"scenario": "hush-hush"}, {"document": build_diagram(owner)})
+    keys = [stress.compute(owner, source | {"tests": ["slow"]})["id"] for source in sources]
+    for row in Experiment.objects.filter(pk__in=keys):
+        with pytest.raises(Mistake, match="private recordings"):
+            service.set_visibility(row, "public", owner.who)
+        service.set_visibility(row, "public", owner.who, confirmed=True)
+    return keys
+
+
+def shared_question(owner) -> str:
+    """The id of an answered, public question about a diagram that replays the private recording."""
+    question = create_question(build_diagram(owner), owner.who, "slower", "api")
     finish(question.pk)
     service.set_visibility(question, "public", owner.who, confirmed=True)
     return str(question.pk)
@@ -124,6 +141,7 @@ def test_no_route_leaks_names_or_endpoints(owner, things, client_of):
         objects[COLLECTIONS[type(thing)]].append(key_of(thing))
     objects["questions"] = [shared_question(owner)]
     objects["repeats"] = [shared_repeats(owner, thing) for thing in things if isinstance(thing, Run | Comparison)]
+    objects["stress-tests"] = shared_stress_tests(owner)
     assert {*Run.objects.values_list("state", flat=True), *Experiment.objects.values_list("state", flat=True)} == {"done"}
     stranger = client_of()
     answers = {address: read(stranger, address) for address in addresses(objects)}
