@@ -6,7 +6,7 @@ from simulator.engine.words import N_
 from simulator.reports.assumptions import conditions
 from simulator.reports.result import Result
 from simulator.reports.sentences import counted, joined
-from simulator.reports.stress.strategies.grid import Grid
+from simulator.reports.stress.strategies.grid import OWN_ROW, Grid
 from simulator.reports.stress.strategies.names import SERVERS
 from simulator.reports.stress.strategies.traffic import name_victims
 from simulator.reports.units import duration, number
@@ -52,9 +52,9 @@ def list_assumptions(grid: Grid) -> Iterator[str]:
     if grid.setup["log"]:
         yield Phrase(N_("traffic resampled from the busiest hour of the log"))
     has_clients = config.sources.population or config.recorded_sources
-    if not (has_clients or config.server_cache.on) and any(map(grid.keeps_affinity, grid.rows)):
+    if not (has_clients or config.server_cache.on) and grid.keeps_affinity(OWN_ROW):
         yield Phrase(N_("a new client for each request, so affinity has no benefit"))
-    if any(row["kind"] == "join_idle_queue" for row in details["rows"]):
+    if details["rows"][grid.leader]["kind"] == "join_idle_queue":
         yield Phrase(N_("instant idle notifications in join idle queue"))
     if config.retries.retries and config.retries.idempotent_only and not config.non_idempotent_share:
         yield Phrase(N_("only idempotent requests, which may be retried"))

@@ -31,7 +31,8 @@ def list_claims(grid: Grid) -> list[str]:
         ]
         templates = templates if total > 1 else [N_("{leader} passes the test, unlike your {own}")]
     elif own == total:
-        templates = [N_("your {own} passes all {all} tests") if total > 1 else N_("your {own} passes the test")]
+        few = {1: N_("your {own} passes the test"), 2: N_("your {own} passes both tests")}
+        templates = [few.get(total, N_("your {own} passes all {all} tests"))]
     elif total == 1:
         templates = [N_("your {own} fails the test, and no other strategy clearly passes it")]
     elif len(grid.list_passed(best)) > own:
