@@ -43,6 +43,7 @@ const PAGES = {
   site_run: () => import("./site/run_page.js"),
   site_setup: async () => (await import("./site/form_page.js")).starter(await PAGES.scenario()),
   site_stage: async ({ system }) => (await import("./course/site_stage.js")).starter(await byKernel(system, STAGES)()),
+  site_stress: () => import("./site/stress_page.js"),
   site_work: () => import("./site/work_page.js"),
   stage: ({ system }) => byKernel(system, STAGES)(),
   stress: () => import("./stress/page.js"),

@@ -24,6 +24,7 @@ from simulator.standalone.told import kept
 
 if TYPE_CHECKING:
     from simulator.maelstrom.recording import ProgramRecording
+    from simulator.standalone.browser.stress.computation import LinkedStress
 
 KEPT = 16
 """The number of runs whose results are cached."""
@@ -46,6 +47,8 @@ class Laboratory:
         self._jobs: dict[str, _Job] = {}
         self.recordings: dict[str, ProgramRecording] = {}
         """The recorded programs that a link may name, by key."""
+        self.stress_tests: dict[str, LinkedStress] = {}
+        """By id, the most recently used last; see stress/routes.py."""
 
     def run(self, run_id: str) -> LinkedRun:
         """The run as far as it is computed. One that was cancelled or failed starts over. Raises Mistake for an invalid id."""

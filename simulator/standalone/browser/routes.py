@@ -48,6 +48,16 @@ ROUTES = {
     "POST comparisons/*/lanes/": "run_routes.change_lanes",
     "GET comparisons/*/report/": "result_routes.report",
     "GET comparisons/*/causes/": "cause_routes.causes",
+    "POST stress-tests/": "stress.routes.create",
+    "GET stress-tests/*/": "stress.routes.show",
+    "POST stress-tests/*/advance/": "stress.routes.advance",
+    "POST stress-tests/*/cancel/": "stress.routes.cancel",
+    "GET stress-tests/*/tasks/": "stress.routes.list_results",
+    "PUT stress-tests/*/tasks/": "stress.routes.restore_results",
+    "POST stress-tests/*/watch/": "stress.routes.watch",
+    "GET stress-tests/*/results.json": "stress.routes.export_json",
+    "GET stress-tests/*/results.csv": "stress.routes.export_csv",
+    "POST stress-tests/*/report.html": "stress.routes.export_html",
 }
 """Paths are below /api/. A server has no `stages`, because it puts that data into the page."""
 

@@ -6,6 +6,7 @@ INSTALLATION = "server.html"
 RUN = "run.html"
 CHALLENGES = "challenges.html"
 DRAW = "draw.html"
+STRESS = "stress.html"
 
 
 def run(link: str) -> str:

@@ -23,6 +23,7 @@ _is_excluded = matcher("""
     standalone/what_if/answer_range standalone/what_if/doubts standalone/what_if/question standalone/what_if/recovery*
     standalone/advice/experiment_changes standalone/browser_runtime standalone/custom_systems/checking standalone/experiment_report
     standalone/experiments standalone/inputs/architectures standalone/inputs/import_inputs standalone/inputs/proxy_terms standalone/lessons
+    standalone/stress/default_proxies
 """)
 
 WITH_NUMPY = (
@@ -39,7 +40,9 @@ WITH_NUMPY = (
 STRESS = "stress"
 STRESS_PACKAGES = ("reports/stress", "scenarios/stress", "standalone/stress", "standalone/browser/stress")
 """No run needs these. They are downloaded for the first stress test, with a catalogue of their own texts."""
-_is_for_stress = matcher(f"{' '.join(STRESS_PACKAGES)} web/locale/*/{STRESS}.mo")
+_is_borrowed_by_stress = matcher("standalone/experiment_report/__init__ standalone/experiment_report/plots standalone/what_if/doubts")
+"""Modules of packages that are otherwise left out."""
+_is_in_stress = matcher(f"{' '.join(STRESS_PACKAGES)} web/locale/*/{STRESS}.mo")
 
 _stays_source = matcher("importers standalone/custom_systems scenarios/exercises/kit scenarios/experiments scenarios/questions")
 keeps_source = matcher("""
@@ -56,7 +59,7 @@ def is_compiled(path: str) -> bool:
 
 def package_of(path: str) -> str | None:
     """The optional package that holds a file: a system's key, "numpy" or "stress". None if every start needs the file."""
-    if _is_for_stress(path):
+    if _is_in_stress(path) or _is_borrowed_by_stress(path):
         return STRESS
     parts = path.split("/")
     if parts[0] == "systems" and len(parts) > 2:
@@ -79,4 +82,5 @@ def own_files() -> dict[str, bytes]:
         subfolders[:] = [name for name in subfolders if name != "__pycache__"]
         relative = Path(folder).relative_to(ROOT)
         paths += [(relative / name).as_posix() for name in names]
-    return {path: (ROOT / path).read_bytes() for path in sorted(paths) if _is_included(path) and not _is_excluded(path)}
+    selected = [path for path in paths if _is_borrowed_by_stress(path) or (_is_included(path) and not _is_excluded(path))]
+    return {path: (ROOT / path).read_bytes() for path in sorted(selected)}

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Sequence
 
-from simulator.web.site import challenges, file_sources, forms, gallery, stages, stories, work, workbench
+from simulator.web.site import challenges, file_sources, forms, gallery, stages, stories, stress, work, workbench
 from simulator.web.site.page import DataFile, Page
 
 SOURCES: list[Callable[[Sequence[str]], Iterable[Page | DataFile]]] = [
@@ -11,6 +11,7 @@ SOURCES: list[Callable[[Sequence[str]], Iterable[Page | DataFile]]] = [
     stories.files,
     challenges.pages,
     stages.pages,
+    stress.pages,
     work.pages,
     workbench.pages,
     file_sources.files,
