@@ -16,6 +16,7 @@ export function stressCommand(desk) {
 async function startFromStage(desk) {
   const lanes = desk.lanes.peek();
   const source = lanes.length > 1 ? { comparison: desk.comparison.peek().id } : { run: lanes[0].run.id };
+  if (backend.local) return location.assign(`stress.html#run=${source.comparison ?? source.run}`); // a stage cannot be replaced in place
   try {
     const { startStressTest } = await import("../stress/start.js");
     await startStressTest(source);

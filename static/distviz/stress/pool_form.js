@@ -2,7 +2,7 @@
 
 import { percent } from "../lib/format.js";
 import { html, render, useState } from "../lib/html.js";
-import { Refusal, backend } from "../lib/rest.js";
+import { Refusal } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { startStressTest } from "./start.js";
 
@@ -45,13 +45,12 @@ function PoolForm() {
     ${fields.map(({ label, ...field }) => html`<div class="field" key=${field.name}>
       <label for=${`pool-${field.name}`}>${label}</label>
       <input class="input" id=${`pool-${field.name}`} type="number" required ...${field} value=${typed[field.name]} onInput=${change} /></div>`)}
-    ${!backend.local && html`<${ProxyField} chosen=${typed.proxy} change=${change} />`}
+    <${ProxyField} chosen=${typed.proxy} change=${change} />
     <button class="button primary" aria-disabled=${isBusy}>${t("Run the stress test")}</button>
     ${error ? html`<p class="note error" role="alert">${error}</p>` : html`<${Utilisation} ...${numbers} />`}
   </form>`;
 }
 
-/** Only a server has the importers that know a proxy's defaults. */
 function ProxyField({ chosen, change }) {
   return html`<div class="field pool-proxy"><label for="pool-proxy">${t("Proxy")}</label>
     <select class="select" id="pool-proxy" name="proxy" value=${chosen} onChange=${change}>

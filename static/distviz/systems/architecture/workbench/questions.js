@@ -1,6 +1,7 @@
 // The one-click questions on the workbench. Their module is loaded once there is a run to ask about.
 
 import { html } from "../../../lib/html.js";
+import { icon } from "../../../lib/icons.js";
 import { backend } from "../../../lib/rest.js";
 import { t } from "../../../lib/text.js";
 import { Guard } from "../../../controls/error_boundary.js";
@@ -20,10 +21,18 @@ function scenarioOf({ wanted, desk }) {
 export function Questions({ workbench, component }) {
   const scenario = scenarioOf(workbench);
   if (workbench.desk.blank || !scenario || (component && !scenario.config.parts.some(({ name }) => name === component))) return null;
-  if (backend.local) return html`<p class="workbench-installed">${t("Sizing and what-if questions run many simulations.")} <a href=${backend.installation}>${t("Needs an installed distviz")}</a></p>`;
   const stress = component ? null : stressCommand(workbench.desk);
+  if (backend.local) return html`<${QuestionsInBrowser} stress=${stress} stale=${workbench.stale.value} />`;
   const given = { scenario, component, stress, stale: workbench.stale.value, apply: (config) => workbench.applyConfig(config) };
   return html`<${Guard} View=${Panel} given=${given} title=${t("Questions")} />`;
+}
+
+/** The browser computes only the stress test. */
+function QuestionsInBrowser({ stress, stale }) {
+  return html`${stress && html`<section class="questions" aria-label=${t("Questions")}>
+      <button type="button" class="button question" title=${stress.hint} disabled=${stale} onClick=${stress.run}>${icon("bolt")}${stress.title}</button>
+    </section>`}
+    <p class="workbench-installed">${t("Sizing and what-if questions run many simulations.")} <a href=${backend.installation}>${t("Needs an installed distviz")}</a></p>`;
 }
 
 /** Starts the question `key`, and shows the panel in which its answer appears. */
@@ -35,9 +44,10 @@ export async function askAbout(workbench, key, component) {
 
 /** The questions as commands of a menu. */
 export async function questionCommands(workbench, component) {
-  if (workbench.stale.peek() || backend.local) return [];
+  if (workbench.stale.peek()) return [];
+  const stress = component ? null : stressCommand(workbench.desk);
+  if (backend.local) return stress ? [stress] : [];
   await questions.load();
   const offered = questions.exports?.questionsFor(workbench.wanted.peek(), component) ?? [];
-  const stress = component ? null : stressCommand(workbench.desk);
   return [...offered.map(({ key, title }) => ({ title, run: () => askAbout(workbench, key, component) })), ...(stress ? [stress] : [])];
 }
