@@ -9,7 +9,7 @@ from simulator.runs.models import Comparison, Experiment, Run
 from simulator.runs.privacy.redaction import known_scenario, redact, redacted_document
 from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.scenarios.document import parse
-from simulator.standalone.series_colours import series_colours
+from simulator.standalone.stress.colours import choose_colours
 from simulator.standalone.stress.subjects import describe_stress, watch_cell
 
 
@@ -29,7 +29,7 @@ def show_result(row: Experiment, who: Who) -> dict[str, object]:
     """{"stress": the table so far, "document": its scenario, "colours": a CSS variable by the key of each row of a strategy}."""
     result = describe_result(row, who)
     shown = {"stress": redact(result.document(), row, who), "document": redacted_document(row, who)}
-    return shown | {"colours": _choose_colours(result)}
+    return shown | {"colours": choose_colours(result)}
 
 
 def open_cell(row: Experiment, who: Who, row_key: str, test_key: str) -> Opened:
@@ -39,11 +39,3 @@ def open_cell(row: Experiment, who: Who, row_key: str, test_key: str) -> Opened:
     if watched.lanes:
         return Opened(create_comparison(watched.document, watched.lanes, who, scenario), watched.at_ns)
     return Opened(create_run(watched.document, who, scenario=scenario), watched.at_ns)
-
-
-def _choose_colours(result: StressResult) -> dict[str, str]:
-    """The rows are sorted anew as cells arrive, which must not change their colours."""
-    rows = sorted((row for row in result.rows if row.strategy), key=lambda row: (not row.is_own, row.is_folded, row.key))
-    shown = [row for row in rows if not row.is_folded]
-    colours = series_colours([row.strategy for row in shown]) + series_colours([row.strategy for row in rows])[len(shown) :]
-    return {row.key: colour for row, colour in zip(rows, colours, strict=True)}
