@@ -57,7 +57,7 @@ ROUTES = {
     "POST stress-tests/*/watch/": "stress.routes.watch",
     "GET stress-tests/*/results.json": "stress.routes.export_json",
     "GET stress-tests/*/results.csv": "stress.routes.export_csv",
-    "POST stress-tests/*/report.html": "stress.routes.export_html",
+    "GET stress-tests/*/report.html": "stress.routes.export_html",
 }
 """Paths are below /api/. A server has no `stages`, because it puts that data into the page."""
 

@@ -55,7 +55,8 @@ def files_for(files: dict[str, bytes], system: str) -> dict[str, bytes]:
 
 
 def _key(sources: Mapping[str, bytes]) -> str:
-    return cache.key_of(_builder_key(), static_files.read(interpreter.WORKER), *sources, *sources.values())
+    static = map(static_files.read, (interpreter.WORKER, *contents.STRESS_STYLES))
+    return cache.key_of(_builder_key(), *static, *sources, *sources.values())
 
 
 def _builder_key() -> str:
@@ -123,6 +124,8 @@ def _own_archives(files: Mapping[str, bytes]) -> tuple[dict[str, bytes], dict[st
             archive |= {target: content, _cached_path(target): code[target]}
         else:
             archive[f"{target}c"] = code[target]
+    for name in contents.STRESS_STYLES:
+        optional[contents.STRESS][f"{interpreter.SITE_PACKAGES}/static/{name}"] = static_files.read(name).encode()
     layers["systems"] |= {f"{_FOLDER}/{path}": source for path, source in contents.placeholders(optional.keys() - _SHARED).items()}
     return {f"distviz-{name}": archives.pack(layers[name]) for name in layers}, {name: archives.pack(optional[name]) for name in optional}
 

@@ -40,6 +40,8 @@ WITH_NUMPY = (
 STRESS = "stress"
 STRESS_PACKAGES = ("reports/stress", "scenarios/stress", "standalone/stress", "standalone/browser/stress")
 """No run needs these. They are downloaded for the first stress test, with a catalogue of their own texts."""
+STRESS_STYLES = ("distviz/style/tokens.css", "distviz/style/tokens_dark.css")
+"""The static files from which the rows and the HTML report take their colours."""
 _is_borrowed_by_stress = matcher("standalone/experiment_report/__init__ standalone/experiment_report/plots standalone/what_if/doubts")
 """Modules of packages that are otherwise left out."""
 _is_in_stress = matcher(f"{' '.join(STRESS_PACKAGES)} web/locale/*/{STRESS}.mo")

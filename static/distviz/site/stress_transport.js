@@ -2,7 +2,6 @@
 
 import { saveBlob } from "../controls/file_transfer.js";
 import { Refusal, ask, backend } from "../lib/rest.js";
-import { t } from "../lib/text.js";
 import { visit } from "../lib/visit.js";
 import { isRunning } from "../stress/transport.js";
 import { dataFile } from "./data_file.js";
@@ -46,17 +45,7 @@ export function createTransport(place, showNext) {
 }
 
 async function download(test, format) {
-  const options = format === "html" ? { method: "POST", body: JSON.stringify(await readStyles()) } : {};
-  const response = await backend.fetch(`${STRESS_TESTS}${test.id}/${FILES[format]}`, options);
+  const response = await backend.fetch(`${STRESS_TESTS}${test.id}/${FILES[format]}`);
   if (!response.ok) throw new Refusal((await response.json()).error);
   saveBlob(`distviz-stress-${FILES[format]}`, await response.blob());
-}
-
-async function readStyles() {
-  const read = async (name) => {
-    const response = await fetch(`../static/distviz/style/${name}.css`).catch(() => null);
-    if (!response?.ok) throw new Refusal(t("The download of {file} failed. Check your connection.", { file: `${name}.css` }));
-    return response.text();
-  };
-  return { tokens: await read("tokens"), tokens_dark: await read("tokens_dark") };
 }

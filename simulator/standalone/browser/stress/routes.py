@@ -1,7 +1,6 @@
 """The paths of a server's /api/stress-tests/, and those with which a page drives the computation (static/distviz/site/stress_page.js)."""
 
 import json
-import sys
 from typing import cast
 
 from pydantic import Field, JsonValue
@@ -19,7 +18,6 @@ from simulator.standalone.browser.stress import computation
 from simulator.standalone.browser.stress.computation import LinkedStress, open_stress
 from simulator.standalone.browser.stress.links import encode_id, locate_page
 from simulator.standalone.browser.stress.sources import read_body
-from simulator.standalone.stage import static_files
 from simulator.standalone.stage.data import JsonObject
 from simulator.standalone.stress import exports
 from simulator.standalone.stress.colours import choose_colours
@@ -33,11 +31,6 @@ KEPT = 4
 class _Position(Part):
     row: str = Field(max_length=300)
     test: str = Field(max_length=100)
-
-
-class _Styles(Part):
-    tokens: str
-    tokens_dark: str
 
 
 def create(call: Call) -> JsonObject:
@@ -104,13 +97,7 @@ def export_csv(call: Call) -> Download:
 
 
 def export_html(call: Call) -> Download:
-    """The worker has no network, so the body has the stylesheets that the report takes its colours from."""
-    styles = call.checked(_Styles)
-    if sys.platform == "emscripten":  # any other installation has them
-        folder = static_files.FOLDER / "distviz" / "style"
-        folder.mkdir(parents=True, exist_ok=True)
-        for name, text in styles:
-            (folder / f"{name}.css").write_text(text, encoding="utf-8")
+    """One file that works offline."""
     return Download("text/html; charset=utf-8", exports.as_html(_describe(_find(call))).encode())
 
 
