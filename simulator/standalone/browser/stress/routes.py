@@ -81,7 +81,8 @@ def watch(call: Call) -> JsonObject:
     document = parsed({**watched.document})
     link = link_to(document)
     if watched.lanes:
-        link = link.with_lanes([(str(lane["title"]), with_config(document, lane["config"], "config")) for lane in watched.lanes])
+        lanes = [(str(lane["title"]), with_config(document, cast(JsonObject, lane["config"]), "config")) for lane in watched.lanes]
+        link = link.with_lanes(lanes)
     call.laboratory.lanes(link.encoded())  # a run that is too large is refused here, and not on an empty stage
     return {"url": f"{site_files.RUN}?t={watched.at_ns / S:.9f}#run={link.encoded()}"}
 
@@ -103,7 +104,7 @@ def export_html(call: Call) -> Download:
 
 def _find(call: Call, stress_id: str = "") -> LinkedStress:
     known, key = call.laboratory.stress_tests, stress_id or call.key
-    known[key] = known.pop(key, None) or open_stress(key)
+    known[key] = known.pop(key) if key in known else open_stress(key)
     for oldest in list(known)[:-KEPT]:
         del known[oldest]
     return known[key]
