@@ -28,6 +28,12 @@ for name in {names}:
     except Exception as error:
         print(name, repr(error))
 """
+TRANSLATE_STRESS_TEXT = """
+from simulator.reports.language import translator
+from simulator.standalone.what_if.doubts import SETTLE_LOAD
+print(translator("zh-hans")(SETTLE_LOAD))
+"""
+"""This text is only in the catalogue that comes with the stress test."""
 COUNTER = """
 import json
 steps = 0
@@ -65,6 +71,7 @@ def test_the_shipped_files_can_be_imported_name_no_local_path_and_have_their_lic
     assert {"argparse", "numpy.random", "simulator.standalone.browser.entry", "simulator.systems.raft.server"} <= set(names)
     with Python() as python:
         assert python.run(IMPORT_ALL.format(names=sorted(names))) == ""
+        assert re.search("[一-鿿]", python.run(TRANSLATE_STRESS_TEXT))
     for local in (contents.ROOT, cache.folder()):
         assert [path for path, content in shipped.items() if str(local).encode() in content] == []
     index = bundle()["licences/README.txt"].decode()

@@ -44,8 +44,7 @@ def test_a_pool_behind_a_proxy_has_the_numbers_that_the_importers_give(product):
     pool, worker, request = POOL | {"proxy": product}, Worker(), SMALL | {"tests": ["crash", "unreachable", "hang", "errors"]}
     table = finish(worker, start(worker, pool=pool, **request))["stress"]
     installed = distviz.stress(describe_pool(pool), **request, jobs=1).summary
-    wanted = list_numbers(json.loads(json.dumps(installed)))  # without a strategy that the default file cannot be changed to
-    assert len(wanted) >= 5 and {row: list_numbers(table)[row] for row in wanted} == wanted
+    assert list_numbers(table) == list_numbers(json.loads(json.dumps(installed)))
 
 
 def test_a_cancelled_stress_test_keeps_its_cells_and_continues(monkeypatch):
