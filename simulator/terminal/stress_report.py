@@ -1,6 +1,7 @@
 """Writes a stress test on a terminal: the verdict, the table, and why the user's setup fails where it does."""
 
 from simulator.python_api.stress_results import format_name, format_value, list_own_failures
+from simulator.reports.model import Severity
 from simulator.reports.stress.model import Measure, StressCell, StressResult
 from simulator.scenarios.mistake import counted
 from simulator.terminal.page import Cell, Page, Styled, Tone
@@ -19,6 +20,10 @@ def write_stress(page: Page, result: StressResult, measure: Measure) -> None:
         page.prose(line, indent=2)
     _write_table(page, result, measure)
     _write_causes(page, result)
+    page.section("Notes")
+    for finding in report.findings:
+        if finding.severity is Severity.NOTE:  # the others are the causes
+            _write_item(page, TONES[finding.severity], finding.title, finding.detail)
     page.section("Warnings")
     for warning in report.warnings:
         page.item(Tone.WARNING, warning)
@@ -33,8 +38,8 @@ def write_outcome(page: Page, result: StressResult) -> None:
     elif result.passed is None:
         page.verdict(Tone.WARNING, "Not passed: there is no verdict on your setup, so the exit code is 1.")
     else:
-        keys = [test.key for test in result.tests if any(test is failed for _row, failed, _cell in failures)]
-        page.verdict(Tone.BAD, f"Failed: your setup does not pass {', '.join(keys) or 'every test'}.")
+        titles = [f'"{test.title}"' for test in result.tests if any(test is failed for _row, failed, _cell in failures)]
+        page.verdict(Tone.BAD, f"Failed: your setup does not pass {', '.join(titles) or 'every test'}.")
 
 
 def _write_table(page: Page, result: StressResult, measure: Measure) -> None:
@@ -54,7 +59,7 @@ def _write_table(page: Page, result: StressResult, measure: Measure) -> None:
         legend.append(f"{_choose_worse_mark(page)} clearly worse than your setup")
     tests = "; ".join(f"{test.key} ({test.detail})" if test.detail else test.key for test in result.tests)
     slo = f"{result.slo.text}." if result.slo else ""
-    for line in filter(None, ("   ".join(legend), *_list_marks(result), slo, f"Tests: {tests}.", result.basis)):
+    for line in filter(None, ("   ".join(legend), *_list_marks(result), slo, f"Keys for --tests: {tests}.", result.basis)):
         page.prose(Styled(line, "dim"))
 
 
@@ -83,11 +88,15 @@ def _write_causes(page: Page, result: StressResult) -> None:
         failures.sort(key=lambda failure: failure[2].state != "fail")
     for row, test, cell in failures[:CAUSES_SHOWN]:
         place = test.title if row.is_own else f"{row.title}, {test.title}"
-        page.item(STATES[cell.state], f"{place}: {cell.cause}")
-        if cell.detail:
-            page.prose(Styled(cell.detail, "dim"), indent=2)
+        _write_item(page, STATES[cell.state], f"{place}: {cell.cause}", cell.detail)
     if len(failures) > CAUSES_SHOWN:
         page.prose(Styled(f"{counted(len(failures) - CAUSES_SHOWN, 'more cause')} in --json and --open.", "dim"))
+
+
+def _write_item(page: Page, tone: Tone, title: str, detail: str) -> None:
+    page.item(tone, title)
+    if detail:
+        page.prose(Styled(detail, "dim"), indent=2)
 
 
 def _choose_mark(page: Page, tone: Tone) -> str:

@@ -112,14 +112,14 @@ exit codes:
         from simulator.terminal.inputs import read_scenario
 
         options, (jobs, server, token) = self.options, workers(self.options)
-        tests, params = [*map(value_of, _split(options, "tests"))], _read_params(options)
+        tests, params = [*map(_read_test, _split(options, "tests"))], _read_params(options)
         objective = None if options["objective"] is None else parse_slo(str(options["objective"]), "--objective")
         scenario, _plain = read_scenario(name, {**options, "objective": None})
         try:
             with self.forking():
                 return stress(
                     scenario,
-                    cast(list[str], tests) or None,
+                    tests or None,
                     params=params or None,
                     objective=objective,
                     strategies=_split(options, "strategies"),
@@ -135,8 +135,7 @@ exit codes:
                     progress=self.progress.step("Testing"),
                 )
         except DistvizError as error:
-            message = re.sub(rf"^({'|'.join(_FLAGS)})(\.\d+(\.key)?)?(?= )", lambda field: _FLAGS[field[1]], with_flag(str(error)))
-            raise CommandError(message.replace("load_scenario(scenario, log=read_log(path))", "--recording FILE")) from None
+            raise CommandError(_reword(str(error))) from None
 
     def _format(self, found: "Stress") -> str:
         from simulator.terminal.page import Page
@@ -187,6 +186,22 @@ def _split(options: Mapping[str, object], name: str) -> list[str]:
     if not all(items):
         raise CommandError(f"--{name} expects names that are separated by commas, and none may be empty.")
     return items
+
+
+def _read_test(text: str) -> str | Mapping[str, object]:
+    """A key, or a custom test as JSON."""
+    if isinstance(test := value_of(text), dict):
+        return test
+    if not re.fullmatch(r"[a-z0-9_-]+", text.lower()):
+        raise CommandError(f"--tests expects keys (e.g. none,crash,deploy) or custom tests as JSON objects, not {text}.")
+    return text.lower()
+
+
+def _reword(message: str) -> str:
+    """A message of the Python API in the terms of the command line."""
+    message = re.sub(rf"^({'|'.join(_FLAGS)})(\.\d+(\.key)?)?(?= )", lambda field: _FLAGS[field[1]], with_flag(message))
+    message = re.sub(r"^(--.*) or null\.$", r"\1.", message)
+    return message.replace("load_scenario(scenario, log=read_log(path))", "--recording FILE")
 
 
 def _read_params(options: Mapping[str, object]) -> dict[str, float]:
