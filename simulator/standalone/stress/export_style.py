@@ -9,7 +9,7 @@ _RULES = """
 *{box-sizing:border-box}h1,h2,h3,p,figure{margin:0}
 body{margin:0 auto;padding:16px;max-width:1500px;font:14px/1.45 var(--font);background:var(--ground);color:var(--ink)}
 header{display:flex;flex-wrap:wrap;gap:8px 14px;align-items:center;margin-bottom:12px}
-h1{font-size:18px}h3{font-size:15px}h1,h2,h3,p,li,th{overflow-wrap:anywhere}
+h1{font-size:18px}h3{font-size:15px}h1,h2,h3,p,li,th,small,figcaption,.slo{overflow-wrap:anywhere}
 .slo{padding:4px 12px;border:1px solid var(--line-2);border-radius:14px;background:var(--surface);font-size:12px;color:var(--accent)}
 main{display:grid;grid-template-columns:minmax(0,1fr) 360px;gap:12px}
 .card{position:relative;padding:14px 20px;background:var(--surface);border:1px solid var(--line);border-radius:10px}
@@ -23,8 +23,8 @@ input{position:absolute;opacity:0;pointer-events:none}label,summary{cursor:point
 .switch :focus-visible+label,:focus-visible+.cause{outline:2px solid var(--focus);outline-offset:2px}
 .scroll{overflow-x:auto}table{width:100%;margin-top:8px;table-layout:fixed;border-spacing:3px;font-size:13px}
 thead th{font-size:12px;vertical-align:bottom;padding:0 0 4px}thead td{width:190px}.passes{width:66px}
-tbody th{position:sticky;left:0;text-align:left;background:var(--surface)}td{padding:0;text-align:center;border-radius:5px}
-td label{display:grid;place-content:center;min-height:54px;border-radius:5px}td small{color:inherit}
+tbody th{position:sticky;left:0;text-align:left;background:var(--surface)}td{height:54px;padding:0;text-align:center;border-radius:5px}
+td label{display:grid;place-content:center;height:100%;border-radius:5px}td small{color:inherit}
 .pass{background:var(--ok-soft);color:color-mix(in srgb,var(--ok) 75%,var(--ink))}
 .near{background:var(--unknown-soft);color:color-mix(in srgb,var(--unknown) 75%,var(--ink))}
 .fail{background:color-mix(in srgb,var(--failed) 12%,var(--failed-soft));color:color-mix(in srgb,var(--failed) 70%,var(--ink))}
