@@ -12,6 +12,7 @@ import pytest
 import distviz
 from simulator.python_api import remote
 from tests.own_folder import opened
+from tests.python_api import stress_cases
 from tests.python_api.experiment_cases import CASES, RING, STRATEGIES, arguments, queued_log
 from tests.stack import Stack, Visitor
 from tests.terminal.screens import as_json, piped
@@ -223,3 +224,17 @@ def test_the_generated_script_reads_a_private_experiment_with_a_token(there, own
         Visitor(owner.stack).get(f"{api_path(found)}records.json")
     monkeypatch.setenv("DISTVIZ_TOKEN", new_token(owner, "read"))
     assert runpy.run_path(str(script))["experiment"]["answer"]["sentence"] == found.verdict
+
+
+@pytest.mark.parametrize("subject", ["strategies", "components"])
+def test_a_stress_test_is_the_same_from_python_the_terminal_and_rest(subject, there, owner):
+    scenario, tests = ("calm", ["none", "errors"]) if subject == "strategies" else (stress_cases.DIAGRAM, ["one_down"])
+    local = distviz.stress(scenario, tests, **stress_cases.SMALL, jobs=1)
+    served = distviz.stress(scenario, tests, **stress_cases.SMALL, **there)
+    assert (served.summary, served.html(), served.ok) == (local.summary, local.html(), False)
+    flags = ("--tests", ",".join(tests), *stress_cases.SMALL_FLAGS, "--server", there["server"], "--token", there["token"])
+    assert as_json("stress", scenario, *flags) == local.summary
+    path = api_path(served).replace("experiments", "stress-tests")
+    assert owner.json(f"{path}results.json") == local.summary
+    assert owner.get(f"{path}results.csv").decode() == local.csv()
+    assert owner.get(f"{path}report.html").decode() == local.html()

@@ -13,6 +13,7 @@ SHARES_OPTIONS_WITH = {
     "compare": ("simulate",),
     "hunt": ("simulate",),
     "experiment": ("simulate", "hunt"),
+    "stress": ("simulate", "hunt"),
     "maelstrom_hunt": ("maelstrom_test",),
     "maelstrom_again": ("maelstrom_test",),
 }
