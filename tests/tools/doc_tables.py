@@ -21,7 +21,7 @@ from simulator.standalone.systems import systems
 from simulator.standalone.words import after_number
 from simulator.web import sheet
 from tests import builtin
-from tests.tools import reference_tables
+from tests.tools import reference_tables, which_strategy
 
 ROOT = Path(__file__).parents[2]
 BLOCK = re.compile(r"(<!-- generated: ([\w-]+) ?(\w*) -->\n)(.*?)(<!-- end generated -->)", re.DOTALL)
@@ -207,6 +207,7 @@ TABLES = {
     "left-out": left_out,
     "glossary": glossary,
     **reference_tables.TABLES,
+    **which_strategy.TABLES,
 }
 
 
