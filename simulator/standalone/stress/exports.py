@@ -2,6 +2,7 @@
 
 import csv
 import io
+from collections.abc import Sequence
 from typing import cast
 
 from simulator.reports.language import gettext
@@ -32,7 +33,7 @@ def list_columns(result: StressResult) -> list[str]:
 
 def as_csv(result: StressResult) -> str:
     """The records of `list_cells`, below a header."""
-    lines = [list_columns(result), *(list(record.values()) for record in list_cells(result))]
+    lines: list[Sequence[object]] = [list_columns(result), *(list(record.values()) for record in list_cells(result))]
     text = io.StringIO()
     csv.writer(text).writerows(map(spreadsheet.cell, line) for line in lines)
     return text.getvalue()
