@@ -71,6 +71,10 @@ def test_a_server_that_fails_at_once_attracts_load_aware_strategies():
     assert failed_share(failing(BUSY | {"strategy": {"name": "peak_ewma", "error_penalty_ms": 5000}})) < 0.01
 
 
+def test_a_server_that_fails_at_once_reports_that_it_is_idle():
+    assert failed_share(failing(BUSY | {"strategy": {"name": "join_idle_queue"}})) > 0.3
+
+
 @pytest.mark.parametrize(("statuses", "expected"), [([], 0.5), ([500], 0.5), ([502, 503], 0.5**3)])
 def test_only_the_listed_statuses_are_retried(statuses, expected):
     run = failing({"retries": {"retries": 2, "statuses": statuses}}, 100, "", share=0.5, status=503)

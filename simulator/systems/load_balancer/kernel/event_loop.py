@@ -29,7 +29,7 @@ from simulator.systems.load_balancer.kernel.selection import accept, leave_queue
 from simulator.systems.load_balancer.kernel.server_cache import consult_cache
 from simulator.systems.load_balancer.kernel.server_errors import fail_after_work, fail_at_once
 from simulator.systems.load_balancer.kernel.server_queues import free_slot, start, start_next
-from simulator.systems.load_balancer.kernel.server_truth import note_arrival, note_departure
+from simulator.systems.load_balancer.kernel.server_truth import note_arrival, note_departure, note_passage
 from simulator.systems.load_balancer.kernel.servers import begin_chance, enqueue, join_sharing, leave_sharing
 from simulator.systems.load_balancer.kernel.timers import fire
 from simulator.systems.load_balancer.kernel.unreachable import begin_connecting, begin_resending, keep_connecting, keep_resending
@@ -260,6 +260,8 @@ def join(s, r):
     if s.rules[0].counts_repeats:
         count_delivery(s, request)
     if s.rules[0].faulty and fail_at_once(s, node, request):
+        if s.rules[0].serves:
+            s.served(request.server, 0, note_passage(s, r), request.answer, request.route)
         return LEAVING
     idle = node.state != PAUSED and node.free > 0
     if not idle and node.limit >= 0 and node.queued >= node.limit:

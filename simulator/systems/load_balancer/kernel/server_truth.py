@@ -60,6 +60,14 @@ def is_there(node):
 
 
 @plain
+def note_passage(s, r):
+    """Attempt r was answered without taking a slot. Returns how many requests were at its server, with itself."""
+    truth = s.truth[np.uint64(s.pool[r].server)]
+    note_work(truth, s.cells[0].now)
+    return int(truth[LOAD]) + 1
+
+
+@plain
 def note_work(truth, now):
     """Bring WORKED of a server up to now, before LOAD changes."""
     truth[WORKED] += (now - truth[WORKED_AT]) * min(truth[LOAD], truth[SLOTS])
