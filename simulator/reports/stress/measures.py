@@ -47,6 +47,12 @@ def format_share(share: float, limit: float | None = None) -> str:
     return percent(share, decimals)
 
 
+def format_estimate(share: float, half: float, limit: float | None = None) -> str:
+    """A share as a cell shows it, and the half-width of its interval in percentage points."""
+    shown, decimals = format_share(share, limit), 0 if half >= 0.1 else 1
+    return f"{shown} ± {100 * half:.{decimals}f}" if round(half, 3) else shown
+
+
 def relate_shares(first: Sequence[float], second: Sequence[float]) -> Verdict:
     """How one cell relates to another by the rule of all reports, from the failed or late shares of the same seeds.
 

@@ -9,7 +9,7 @@ export function keepUnits(text) {
 
 /** `text` with its first percentage, and the interval of that, in bold. */
 export function emphasizeValue(text) {
-  const [before, value, after] = keepUnits(text).split(/((?:[\d.]+\s±\s)?[\d.]+\s?%)(.*)/);
+  const [before, value, after] = keepUnits(text).split(/((?:< )?[\d.]+\s?%(?:\s±\s\d+(?:\.\d)?)?)(.*)/);
   return value ? html`${before}<b>${value}</b>${after}` : before;
 }
 

@@ -9,9 +9,9 @@ from simulator.judges.statistics import mean_interval
 from simulator.reports.sentences import joined
 from simulator.reports.stress.components import causes
 from simulator.reports.stress.components.verdicts import Judged, Loss, list_shares
-from simulator.reports.stress.measures import FAILED_OR_LATE, P99, RECOVERY, choose_state, format_share, relate_shares
+from simulator.reports.stress.measures import FAILED_OR_LATE, P99, RECOVERY, choose_state, format_estimate, format_share, relate_shares
 from simulator.reports.stress.model import CellChart, Line, StressCell, Value
-from simulator.reports.units import UNKNOWN, duration, estimate, number
+from simulator.reports.units import UNKNOWN, duration, number
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.stress.components.records import PlannedRow, TimedTest
 from simulator.scenarios.stress.components.runs import SAMPLES, are_stable
@@ -89,11 +89,11 @@ def _choose_mark(cell: Judged) -> str:
 
 
 def _compare(cell: Judged) -> str:
-    own = estimate(cell.share, mean_interval(cell.shares).half, "share")
+    own = format_estimate(cell.share, mean_interval(cell.shares).half)
     if cell.test["key"] == NO_FAULT:
         return Phrase(N_("{share} failed or were late."), share=own)
     healthy = list_shares(cell.baseline["cell"])
-    usual = estimate(fmean(healthy), mean_interval(healthy).half, "share")
+    usual = format_estimate(fmean(healthy), mean_interval(healthy).half)
     both = Phrase(N_("{share} failed or were late, against {usual} without a fault."), share=own, usual=usual)
     if relate_shares(cell.shares, healthy) is not Verdict.WORSE:
         return joined(both, Phrase(N_("That is not clearly worse.")))

@@ -5,7 +5,7 @@ from math import inf
 from simulator.engine.words import N_
 from simulator.judges.ordering import Verdict
 from simulator.reports.sentences import capitalised, joined
-from simulator.reports.stress.measures import FAILED_OR_LATE, P99, RECOVERY, choose_state, format_share
+from simulator.reports.stress.measures import FAILED_OR_LATE, P99, RECOVERY, choose_state, format_estimate, format_share
 from simulator.reports.stress.model import StressCell, Value
 from simulator.reports.stress.strategies.causes import explain_cell
 from simulator.reports.stress.strategies.charts import draw_chart
@@ -80,22 +80,16 @@ def _describe_recovery(grid: Grid, row: int, test: int) -> Value:
     return Value(None, Phrase(N_("over {time}"), time=duration(1000 * watched_s, 2)))
 
 
-def _format_estimate(cell: Judged) -> str:
-    """The share as the table shows it, and the half-width of its interval in percentage points."""
-    share = format_share(cell.share, cell.allowance)
-    return f"{share} ± {100 * cell.half:.{0 if cell.half >= 0.1 else 1}f}" if round(cell.half, 3) else share
-
-
 def _compare(grid: Grid, row: int, test: int, other: int | None) -> str:
     cell = grid.cells[row, test]
     if not cell.counted:
         return ""
-    own = _format_estimate(cell)
+    own = format_estimate(cell.share, cell.half, cell.allowance)
     if other is None:
         return Phrase(N_("{share} failed or were late, over {count} runs."), share=own, count=number(len(cell.shares)))
     rival, verdict = grid.cells[other, test], grid.relate(row, test, other)
     name = Phrase(N_("your setup")) if other == OWN_ROW else mention_row(grid, other)
-    against = _format_estimate(rival)
+    against = format_estimate(rival.share, rival.half, rival.allowance)
     sign = 1 if verdict is Verdict.WORSE else -1
     count = sum(sign * (mine - theirs) > 0 for mine, theirs in zip(cell.shares, rival.shares, strict=True))
     return joined(
