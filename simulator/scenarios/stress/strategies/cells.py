@@ -69,7 +69,9 @@ class Runner:
         observations = []
         for seed in seeds:
             inputs = replayed(document, self._inputs, seed, actions)
-            order = Order(document.duration_ns, document.warm_up_ns, _count_steps(scenario), actions, inputs, self._beat, late_ns=self._late_ns)
+            order = Order(
+                document.duration_ns, document.warm_up_ns, _count_steps(scenario), actions, inputs, self._beat, late_ns=self._late_ns
+            )
             observations.append(observe(cast(Config, document.options), seed, order, watched))
             self.events, self.requests = self.events + observations[-1].events, self.requests + observations[-1].sent
         return observations
