@@ -29,12 +29,17 @@ def describe_cell(grid: Grid, row: int, test: int) -> StressCell:
     """It may be pending."""
     if (row, test) not in grid.cells:
         return StressCell("pending")
-    cell, other, cause = grid.cells[row, test], choose_other_row(grid, row, test), explain_cell(grid, row, test)
+    cell = grid.cells[row, test]
+    state = choose_state(cell.passes, cell.share if cell.counted else 1.0)
+    values = {FAILED_OR_LATE: _describe_share(cell), P99: _describe_p99(cell), RECOVERY: _describe_recovery(grid, row, test)}
+    if grid.details["rows"][row]["is_folded"] and not grid.has_all_cells:  # explaining them at every poll would slow the workers down
+        return StressCell(state, values, cause=Phrase(N_("The cause appears when the table is complete")))
+    other, cause = choose_other_row(grid, row, test), explain_cell(grid, row, test)
     is_worse = other == OWN_ROW and grid.relate(row, test) is Verdict.WORSE
     watch = N_("Watch this run") if other is None else N_("Watch beside {name}") if row == OWN_ROW else N_("Watch beside your setup")
     return StressCell(
-        choose_state(cell.passes, cell.share if cell.counted else 1.0),
-        {FAILED_OR_LATE: _describe_share(cell), P99: _describe_p99(cell), RECOVERY: _describe_recovery(grid, row, test)},
+        state,
+        values,
         _choose_mark(grid, row, test, is_worse),
         is_worse,
         capitalised(cause.title),
