@@ -38,7 +38,8 @@ def write_outcome(page: Page, result: StressResult) -> None:
     elif result.passed is None:
         page.verdict(Tone.WARNING, "Not passed: there is no verdict on your setup, so the exit code is 1.")
     else:
-        titles = [f'"{test.title}"' for test in result.tests if any(test is failed for _row, failed, _cell in failures)]
+        is_diagram = result.subject == "components"
+        titles = [f'"{test.title}"' + f" of {row.title}" * is_diagram for row, test, _cell in failures]
         page.verdict(Tone.BAD, f"Failed: your setup does not pass {', '.join(titles) or 'every test'}.")
 
 
@@ -55,7 +56,7 @@ def _write_table(page: Page, result: StressResult, measure: Measure) -> None:
     page.table(("", "Passes", *(test.title for test in result.tests)), rows)
     page.space()
     legend = [f"{_choose_mark(page, STATES[state])} {text}" for state, text in result.legend.items() if state in STATES]
-    if any(cell.is_worse for row in result.rows for cell in row.cells):
+    if any(cell.is_worse and cell.mark for row in result.rows for cell in row.cells):
         legend.append(f"{_choose_worse_mark(page)} clearly worse than your setup")
     tests = "; ".join(f"{test.key} ({test.detail})" if test.detail else test.key for test in result.tests)
     slo = f"{result.slo.text}." if result.slo else ""
@@ -66,7 +67,7 @@ def _write_table(page: Page, result: StressResult, measure: Measure) -> None:
 def _format_cell(page: Page, cell: StressCell, measure: Measure) -> Cell:
     if cell.state not in STATES:
         return Styled("n/a  ", "dim")
-    tone, worse = STATES[cell.state], _choose_worse_mark(page) * cell.is_worse
+    tone, worse = STATES[cell.state], _choose_worse_mark(page) * bool(cell.is_worse and cell.mark)
     text = f"{worse}{format_value(cell, measure.key)} {_choose_mark(page, tone)}"
     return Styled(text, "" if tone == Tone.WARNING else tone.value[2])  # yellow text is unreadable on a light background
 
