@@ -7,10 +7,14 @@ import pytest
 
 import distviz
 from simulator.engine.clock import MS, S
+from simulator.importers import proxies
 from simulator.judges.ordering import Verdict
 from simulator.reports.stress.measures import relate_shares
+from simulator.scenarios.document import parse
 from simulator.scenarios.stress.tasks import SETUP, Task
 from simulator.standalone.stress import subjects
+from tests.importers.proxies import failure_samples
+from tests.importers.proxies.reading import applied, read
 from tests.scenarios.stress_tables import compute, pool
 
 pytestmark = pytest.mark.slow
@@ -96,11 +100,34 @@ def test_a_loss_of_affinity_is_stated():
     assert "drops your affinity" in table.result.caveat and table.row(table.recommended).note == "drops affinity"
 
 
-@pytest.mark.parametrize(("rate", "words"), [(20, "do not tell the strategies apart"), (260, "too heavy")])
+@pytest.mark.parametrize(("rate", "words"), [(20, "pass the same tests"), (260, "too heavy")])
 def test_at_the_offered_load_the_choice_matters(rate, words):
     result = compute(pool(rate), "none", fault_s=30).result
     assert words in result.caveat and len({row.passed for row in result.rows}) == 1
     assert {row.passed for row in compute(pool(rate), "none", fault_s=30, **result.offer.change).result.rows} == {0, 1}
+
+
+def test_a_pool_without_room_for_a_crash_is_told_so_and_offered_a_load_with_room():
+    document = pool(84, [{"count": 3, "slots": 2}], detection_ms=0)
+    table = compute(document, "none", "crash")
+    assert "105 % of the remaining capacity" in table.result.caveat
+    assert table.cell("least_connections", "crash").cause == "The other servers cannot take over"
+    assert compute(document, "crash", **table.result.offer.change).cell("least_connections", "crash").state == "pass"
+
+
+def test_example_traffic_leaves_a_small_pool_room_for_a_crash():
+    table = compute(parse(proxies.apply(read(failure_samples.nginx()), None)), "none", "crash")
+    assert table.result.tests[0].detail == "39 % load" and "remaining capacity" not in table.result.caveat
+
+
+def test_a_proxys_variant_of_the_users_strategy_has_another_title(reference):
+    assert len({row.title for row in reference.result.rows}) == len(reference.result.rows)
+
+
+def test_a_cookie_with_weights_comes_with_a_doubt():
+    text = "backend app\n mode http\n cookie S insert\n server a a:80 cookie a weight 2\n server b b:80 cookie b\n"
+    document = applied(text, pool(10, 2, sources={"population": 100}).document())
+    assert compute(document, "none", seeds=2).result.caveat.startswith("The model of a cookie ignores your server weights")
 
 
 def test_a_varying_load_is_stated_at_its_peak():

@@ -1,7 +1,7 @@
 """What a user can choose in a stress test. Everything is optional."""
 
 from collections.abc import Mapping
-from typing import Annotated
+from typing import Annotated, cast
 
 from pydantic import Field, field_validator
 
@@ -19,7 +19,7 @@ class ChosenTest(Part):
 
     key: str = Field(pattern=r"^[a-z0-9_-]+$", max_length=40)
     params: dict[str, Annotated[float, Field(allow_inf_nan=False)]] = Field(default_factory=dict, max_length=10)
-    title: str = Field("", max_length=40)
+    title: str = Field(default="", max_length=40)
     actions: list[ScheduledAction] = Field(default_factory=list, max_length=MAX_ACTIONS)
 
 
@@ -48,5 +48,4 @@ class StressRequest(Part):
 
 def read_request(raw: Mapping[str, object]) -> StressRequest:
     """Raises Mistake, which names the first field that is wrong."""
-    request: StressRequest = checked(StressRequest, loaded(dict(raw)))
-    return request
+    return cast(StressRequest, checked(StressRequest, loaded(dict(raw))))

@@ -49,12 +49,15 @@ def explain_cell(grid: Grid, row: int, test: int) -> Cause:
     if planned["key"] != NO_FAULT and calm and not (calm.passes or cell.passes) and calm.share > cell.share / 2:
         detail = Phrase(N_("Without any fault, {share} of the requests already fail or are late."), share=format_share(calm.share))
         cause = Cause(Phrase(N_("it misses the SLO even without this fault")), detail, _choose_series(cell))
+    elif shortfall := grid.find_shortfall(test):
+        detail = Phrase(N_("The load is {load} of their capacity."), load=format_load(shortfall))
+        cause = Cause(Phrase(N_("the other servers cannot take over")), detail, _choose_series(cell))
     elif storm := _explain_aftermath(grid, row, test):
         cause = storm
     elif fault := grid.find_fault(test):
         cause = _explain_server_fault(grid, cell, fault)
     else:
-        cause = _explain_load(grid, cell, planned)
+        cause = _explain_load(grid, cell, planned, grid.is_unsolved(test))
     return cause._replace(detail=joined(cause.detail, _count_harm(cell), _name_other_limit(cell)))
 
 
@@ -103,7 +106,7 @@ def _explain_avoidance(cell: Judged, traffic: Traffic, values: dict[str, str]) -
     if traffic.drop_s is None:
         title = Phrase(N_("{victim} gets less traffic"), **values)
     else:
-        title = Phrase(N_("traffic moves away from {victim} within {time}"), time=duration(1000 * traffic.drop_s), **values)
+        title = Phrase(N_("{victim} loses most of its traffic within {time}"), time=duration(1000 * traffic.drop_s), **values)
     if traffic.early >= ATTRACTS * traffic.before:
         share = Phrase(
             N_("Until then it attracts {early} of the traffic, instead of {usual}."), early=format_share(traffic.early), **values
@@ -122,11 +125,8 @@ def _name_setting(grid: Grid, cell: Judged, fault: ServerFault) -> str:
         status = fault.status
         is_ejected = config.outliers.on and status in config.outliers.statuses
         is_noticed = status in retries.statuses or is_ejected or (config.health.on and config.health.sees_errors)
-        return (
-            ""
-            if is_noticed
-            else Phrase(N_("No retry, health check or ejection in this setup reacts to HTTP {status}."), status=str(status))
-        )
+        unnoticed = Phrase(N_("No retry, health check or ejection in this setup reacts to HTTP {status}."), status=str(status))
+        return "" if is_noticed else unnoticed
     if fault.key not in ("hang", "unreachable"):
         return ""
     connect_ms = retries.connect_timeout_ms if fault.key == "unreachable" else None
@@ -136,7 +136,7 @@ def _name_setting(grid: Grid, cell: Judged, fault: ServerFault) -> str:
     return Phrase(N_("A request waits {time} for it before the first timeout."), time=duration(min(timeouts_ms)))
 
 
-def _explain_load(grid: Grid, cell: Judged, test: PlannedTest) -> Cause:
+def _explain_load(grid: Grid, cell: Judged, test: PlannedTest, is_unsolved: bool) -> Cause:
     """Without a single faulty server, the place of the late requests is the cause."""
     load = grid.setup["load"] * (test["params"]["factor"] if test["key"] == SPIKE else 1)
     peak = max(cell.result["series"]["queued"])
@@ -152,13 +152,12 @@ def _explain_load(grid: Grid, cell: Judged, test: PlannedTest) -> Cause:
     if not _is_mostly_late(cell):
         title = N_("requests fail as servers restart") if test["key"] == DEPLOY else N_("requests fail: {outcome}")
         return Cause(Phrase(title, outcome=_name_outcome(cell)), spike, "failed")
-    return Cause(_locate_lateness(grid, cell, load), joined(spike, queue), "queued")
+    cause = Phrase(N_("the load exceeds the capacity")) if round(load, 2) > 1 and is_unsolved else _locate_lateness(grid, cell)
+    return Cause(cause, joined(spike, queue), "queued")
 
 
-def _locate_lateness(grid: Grid, cell: Judged, load: float) -> Phrase:
+def _locate_lateness(grid: Grid, cell: Judged) -> Phrase:
     late, servers = cell.result["late"], sum(group.count for group in grid.config.servers)
-    if load >= 1:
-        return Phrase(N_("the load exceeds the capacity"))
     if grid.config.fan_out > 1:
         return Phrase(N_("a request waits for the slowest of its {count} parts"), count=number(grid.config.fan_out))
     if 2 * late["in_service"] > late["total"]:
@@ -182,11 +181,7 @@ def _choose_series(cell: Judged) -> str:
 def _count_harm(cell: Judged) -> Phrase:
     failures, late = cell.result["failures"], format_share((sum(cell.result["harmed"]) - cell.result["failed"]) / cell.counted)
     if not failures:
-        return (
-            Phrase(N_("No request failed, and {late} were late."), late=late)
-            if cell.share
-            else Phrase(N_("No request failed or was late."))
-        )
+        return Phrase(N_("No request failed, and {late} were late.") if cell.share else N_("No request failed or was late."), late=late)
     both = N_("{failed} of the requests failed (most often: {outcome}), and {late} were late.")
     template = both if cell.share > cell.failed_share else N_("{failed} of the requests failed (most often: {outcome}).")
     return Phrase(template, failed=format_share(cell.failed_share), outcome=_name_outcome(cell), late=late)

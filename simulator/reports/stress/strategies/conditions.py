@@ -13,6 +13,7 @@ from simulator.reports.units import duration, number
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.stress.strategies.faults import DEPLOY, SERVER_FAULTS, SPIKE, list_deployed
 from simulator.scenarios.stress.strategies.pilots import has_peaks
+from simulator.scenarios.stress.strategies.rows import OFFERS
 from simulator.scenarios.stress.strategies.timing import STEPS, STEPS_DURING, find_reaction_s
 from simulator.scenarios.stress.suite import OWN
 from simulator.scenarios.stress.tasks import SETUP
@@ -50,7 +51,7 @@ def list_assumptions(grid: Grid) -> Iterator[str]:
     if victims := max(chosen, key=len, default=""):
         yield Phrase(N_("faults on {victims}, whose loss hurts your setup most"), victims=victims)
     if grid.setup["log"]:
-        yield Phrase(N_("traffic resampled from the busiest hour of the log"))
+        yield Phrase(N_("traffic resampled from the log, or its busiest hour"))
     has_clients = config.sources.population or config.recorded_sources
     if not (has_clients or config.server_cache.on) and grid.keeps_affinity(OWN_ROW):
         yield Phrase(N_("a new client for each request, so affinity has no benefit"))
@@ -77,5 +78,8 @@ def list_warnings(grid: Grid) -> Iterator[str]:
         yield Phrase(N_("The deploy restarts only the first {count} servers."), count=number(deployed))
     if grid.document.actions and OWN not in keys:
         yield Phrase(N_("The scenario's own actions are in none of the selected tests."))
+    offered = {row["directive"] for row in details["rows"]}
+    if missing := [directive for directive, _strategy in OFFERS.get(details["product"], {}).values() if directive not in offered]:
+        yield Phrase(N_("Left out, because they conflict with your setup: {directives}."), directives=", ".join(missing))
     if any(cell.result["has_skipped"] for cell in grid.cells.values()):
         yield Phrase(N_("In some runs, an action was skipped because it did not apply at its time."))

@@ -12,10 +12,10 @@ from simulator.reports.stress.measures import CLEAR_FACTOR, relate_shares
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.cell import is_stable
 from simulator.scenarios.stress.strategies.cells import CellResult
-from simulator.scenarios.stress.strategies.pilots import BetterLoad, Setup, list_loads
+from simulator.scenarios.stress.strategies.pilots import FULL_LOAD, BetterLoad, Setup, list_loads
 from simulator.scenarios.stress.strategies.plan import Details, SetupOptions
 from simulator.scenarios.stress.strategies.rows import PRODUCT_NAMES, RARE, is_baseline, keeps_affinity
-from simulator.scenarios.stress.strategies.server_fault import ServerFault, find_server_fault
+from simulator.scenarios.stress.strategies.server_fault import ServerFault, find_server_fault, measure_remaining
 from simulator.scenarios.stress.suite import NO_FAULT
 from simulator.scenarios.stress.tasks import SETUP, Results, Task
 
@@ -148,6 +148,18 @@ class Grid:
         """The test's fault, if it singles out some servers."""
         return find_server_fault(self.document, self.details["tests"][test], self.setup["victims"])
 
+    def is_unsolved(self, test: int) -> bool:
+        """Whether none of the test's finished cells passes."""
+        return not any(cell.passes for (_row, column), cell in self.cells.items() if column == test)
+
+    def find_shortfall(self, test: int) -> float | None:
+        """The load on the servers that the test's fault leaves, if it is too high for every strategy. A slow server still helps."""
+        fault = self.find_fault(test)
+        remaining = measure_remaining(self.config, fault.servers) if fault and fault.key != "slow" else 1.0
+        if not 0 < remaining < 1 or self.setup["load"] / remaining < FULL_LOAD or not self.is_unsolved(test):
+            return None
+        return self.setup["load"] / remaining
+
     def list_passed(self, row: int) -> list[int]:
         """The tests that the row passes."""
         return [test for test in self.tests if self.cells[row, test].passes]
@@ -164,10 +176,18 @@ class Grid:
         """Whether few proxies offer its strategy."""
         return row != OWN_ROW and self.details["rows"][row]["kind"] in RARE
 
-    def score(self, row: int) -> tuple[int, bool, bool, float]:
-        """A key that sorts rows from best to worst. A rare strategy or a near-duplicate has to pass more tests to come first."""
-        total = sum(self.cells[row, test].share for test in self.tests)
-        return -len(self.list_passed(row)), self.is_rare(row), self.details["rows"][row]["is_folded"], total
+    def drops_affinity(self, row: int) -> bool:
+        """Whether the user's setup has an affinity that the row lacks."""
+        return self.keeps_affinity(OWN_ROW) and not self.keeps_affinity(row)
+
+    def sum_shares(self, row: int) -> float:
+        """Of the requests that failed or were late, over all tests."""
+        return sum(self.cells[row, test].share for test in self.tests)
+
+    def score(self, row: int) -> tuple[float, ...]:
+        """A key that sorts rows from best to worst. A row with a drawback has to pass more tests to come first."""
+        drawbacks = self.drops_affinity(row), self.is_rare(row), self.details["rows"][row]["is_folded"]
+        return -len(self.list_passed(row)), *drawbacks, self.sum_shares(row)
 
     @cached_property
     def candidates(self) -> list[int]:
@@ -201,11 +221,11 @@ class Grid:
         """The loads to try because this one may be too heavy for any strategy, or too light to tell them apart."""
         load, has_choice = self.setup["load"], sum(group.count for group in self.config.servers) > 1
         if self.is_heavy:
-            return list_loads(load, is_higher=False)
+            return list_loads(self.config, self.setup, is_higher=False)
         all_cope = all(cell.passes for cell in map(self.find_calm, self.candidates) if cell)
         has_room = load < BUSY_LOAD or len(self.list_passed(OWN_ROW)) == len(self.tests)
         is_light = load < LIGHT_LOAD or (self.are_alike and has_room)
-        return list_loads(load, is_higher=True) if has_choice and all_cope and is_light else []
+        return list_loads(self.config, self.setup, is_higher=True) if has_choice and all_cope and is_light else []
 
     @property
     def load_search(self) -> Task | None:

@@ -22,12 +22,13 @@ ACTIONS = (N_("{count} action"), N_("{count} actions"))
 def name_row(grid: Grid, row: int) -> Phrase:
     """Its title. A custom strategy's title is not a template."""
     planned = grid.details["rows"][row]
-    strategy = strategies().get(planned["kind"])
+    is_variant = row != OWN_ROW and planned["kind"] == grid.details["rows"][OWN_ROW]["kind"]  # such as a proxy's weighted round robin
+    strategy = strategies().get(str(planned["strategy"]["name"]) if is_variant else planned["kind"])
     if strategy is None or is_custom(strategy.name):
         return Phrase("{text}", text=strategy.title if strategy else planned["kind"])
     if planned["key"] == STICKY:
         return Phrase(N_("Cookie with least connections"))
-    is_usual_hash = planned["kind"] == "ring_hash" and (row != OWN_ROW or planned["directive"])
+    is_usual_hash = planned["kind"] == "ring_hash" and not is_variant and (row != OWN_ROW or planned["directive"])
     return Phrase(N_("Consistent hash") if is_usual_hash else strategy.title)
 
 
@@ -50,7 +51,7 @@ def annotate_row(grid: Grid, row: int) -> str:
         return Phrase(N_("not checked for {product}"), product=product)
     if grid.keeps_affinity(row):
         return Phrase(N_("keeps affinity"))
-    if grid.keeps_affinity(OWN_ROW):
+    if grid.drops_affinity(row):
         return Phrase(N_("drops affinity"))
     return Phrase(N_("custom")) if is_custom(planned["kind"]) else planned["directive"]
 

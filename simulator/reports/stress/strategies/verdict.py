@@ -8,11 +8,15 @@ from simulator.reports.model import ReportFinding, Severity
 from simulator.reports.sentences import capitalised, joined, listed, quoted, sentence
 from simulator.reports.stress.measures import FAILED_OR_LATE
 from simulator.reports.stress.model import Offer, StressRow, StressTest
-from simulator.reports.stress.strategies.grid import OWN_ROW, Grid
+from simulator.reports.stress.strategies.grid import BUSY_LOAD, OWN_ROW, Grid
 from simulator.reports.stress.strategies.names import format_load, mention_row
+from simulator.reports.stress.strategies.traffic import name_victims
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.questions.wording import significant
+from simulator.scenarios.stress.strategies.rows import misses_weights
 
+IGNORED_WEIGHTS = N_("The model of a cookie ignores your server weights, so its rows may be too pessimistic.")
 MAX_NAMED = 3
 """The caveat counts further tests instead of naming them."""
 
@@ -44,18 +48,22 @@ def list_claims(grid: Grid) -> list[str]:
 
 def write_caveat(grid: Grid, tests: Sequence[StressTest]) -> str:
     """What must be known before acting on the headline. A loss of affinity is never left out."""
+    doubt = Phrase(IGNORED_WEIGHTS) if misses_weights(grid.document) else ""
     if grid.is_heavy:
-        return _describe_heavy_load(grid)
-    first = _describe_obstacles(grid) or _describe_unsolved(grid, tests)
-    return joined(first, _describe_regressions(grid, tests), _describe_light_load(grid))
+        return joined(doubt, _describe_heavy_load(grid), _describe_affinity(grid))
+    obstacles = joined(_describe_shortfall(grid), _describe_obstacles(grid))
+    return joined(doubt, obstacles or _describe_unsolved(grid, tests), _describe_regressions(grid, tests), _describe_light_load(grid))
 
 
 def offer_load(grid: Grid) -> Offer | None:
     """The load at which the choice matters, or at which the SLO can be met at all."""
     better = grid.better_load
-    if better is None or not (grid.is_heavy or better["passing"] < better["tried"]):
+    if better and (grid.is_heavy or better["passing"] < better["tried"]):
+        return _build_offer(better["rate_per_s"], better["factor"])
+    if grid.is_heavy or not (worst := _find_worst_shortfall(grid)):
         return None
-    return Offer(Phrase(N_("Test at {rate} requests/s"), rate=_format_rate(better["rate_per_s"])), {"load": better["factor"]})
+    change = BUSY_LOAD / worst[0]
+    return _build_offer(grid.setup["rate_per_s"] * change, significant(grid.details["load"] * change, 2))
 
 
 def list_findings(grid: Grid, tests: Sequence[StressTest], own: StressRow) -> Iterator[ReportFinding]:
@@ -65,12 +73,14 @@ def list_findings(grid: Grid, tests: Sequence[StressTest], own: StressRow) -> It
             title = Phrase(N_("{lanes}: {warning}"), lanes=test.title, warning=cell.cause)
             evidence = {"test": test.key, FAILED_OR_LATE: cell.values[FAILED_OR_LATE].value}
             yield ReportFinding("failed_test", Severity.FAILURE, title, cell.detail, evidence)
-    if unsolved := _describe_obstacles(grid) and _describe_unsolved(grid, tests):
+    if (_describe_shortfall(grid) or _describe_obstacles(grid)) and (unsolved := _describe_unsolved(grid, tests)):
         yield ReportFinding("unsolved", Severity.NOTE, unsolved)
     most = len(grid.list_passed(grid.leader))
     if grid.leader != OWN_ROW and (equals := [row for row in grid.candidates if row != grid.leader and len(grid.list_passed(row)) == most]):
         names = listed(mention_row(grid, row) for row in equals)
-        yield ReportFinding("tie", Severity.NOTE, Phrase(N_("As many tests are passed by {names}"), names=names))
+        is_best = all(grid.sum_shares(grid.leader) < grid.sum_shares(row) for row in equals)
+        reason = Phrase(N_("Over all tests, fewer requests fail or are late with the recommended one.")) if is_best else ""
+        yield ReportFinding("tie", Severity.NOTE, Phrase(N_("As many tests are passed by {names}"), names=names), reason)
     for row in dict.fromkeys((OWN_ROW, grid.leader)):
         if close := [test for test in grid.tests if grid.cells[row, test].is_borderline]:
             title = Phrase(N_("{name} is close to the SLO in {tests}"), name=mention_row(grid, row), tests=_name_tests(tests, close))
@@ -85,6 +95,22 @@ def choose_focus(grid: Grid) -> tuple[int, int]:
     if leader != OWN_ROW:
         return leader, max(grid.tests, key=lambda test: grid.cells[OWN_ROW, test].share - grid.cells[leader, test].share)
     return OWN_ROW, max(grid.tests, key=lambda test: 0 if grid.is_heavy else grid.cells[OWN_ROW, test].share)
+
+
+def _build_offer(rate_per_s: float, factor: float) -> Offer:
+    return Offer(Phrase(N_("Test at {rate} requests/s"), rate=_format_rate(rate_per_s)), {"load": factor})
+
+
+def _find_worst_shortfall(grid: Grid) -> tuple[float, int] | None:
+    """The load on the remaining servers, and the test."""
+    return max(((load, test) for test in grid.tests if (load := grid.find_shortfall(test))), default=None)
+
+
+def _describe_shortfall(grid: Grid) -> str:
+    if not (worst := _find_worst_shortfall(grid)):
+        return ""
+    template = N_("Without {victims}, the load is {load} of the remaining capacity, which is too heavy for every strategy.")
+    return Phrase(template, victims=name_victims(grid, worst[1]), load=format_load(worst[0]))
 
 
 def _describe_obstacles(grid: Grid) -> str:
@@ -103,7 +129,7 @@ def _describe_rarity(grid: Grid) -> str:
 
 
 def _describe_affinity(grid: Grid) -> str:
-    if not grid.keeps_affinity(OWN_ROW) or grid.keeps_affinity(grid.leader):
+    if not grid.drops_affinity(grid.leader):
         return ""
     keeper = next(row for row in grid.candidates if grid.keeps_affinity(row))
     dropped = sentence(Phrase(N_("{leader} drops your affinity"), leader=mention_row(grid, grid.leader)))
@@ -118,7 +144,7 @@ def _describe_unsolved(grid: Grid, tests: Sequence[StressTest]) -> str:
     if not unsolved or len(tests) == 1:
         return ""
     product = grid.product_name
-    template = N_("No strategy of {product} passes {tests}.") if product else N_("No strategy passes {tests}.")
+    template = N_("Every strategy of {product} fails {tests}.") if product else N_("Every strategy fails {tests}.")
     if len(unsolved) <= MAX_NAMED:
         return Phrase(template, tests=_name_tests(tests, unsolved), product=product)
     template = (
@@ -141,10 +167,10 @@ def _describe_regressions(grid: Grid, tests: Sequence[StressTest]) -> str:
 
 
 def _describe_light_load(grid: Grid) -> str:
-    if not (grid.better_load and offer_load(grid)):
+    if not grid.better_load or grid.better_load["passing"] == grid.better_load["tried"]:
         return ""
     if grid.are_alike:
-        template = N_("At {load} load, the tests do not tell the strategies apart. At {other} they differ even without a fault.")
+        template = N_("At {load} load, the available strategies pass the same tests. At {other} they differ even without a fault.")
     else:
         template = N_("At {load} load, only the faults tell the strategies apart. At {other} they differ even without one.")
     return Phrase(template, load=format_load(grid.setup["load"]), other=format_load(grid.better_load["load"]))

@@ -15,6 +15,7 @@ from simulator.scenarios.stress.request import MAX_SEEDS
 from simulator.scenarios.stress.strategies.cells import CellResult, Runner
 from simulator.scenarios.stress.strategies.faults import SERVERS
 from simulator.scenarios.stress.strategies.plan import CALM, Details, build_scenario
+from simulator.scenarios.stress.strategies.server_fault import measure_remaining
 from simulator.scenarios.stress.suite import PlannedTest
 from simulator.systems.load_balancer.config import Config
 
@@ -23,6 +24,8 @@ MAX_GROUPS = 4
 CRASH = PlannedTest(key="crash", params={"servers": 1}, title="", actions=[])
 LOADS = (0.7, 0.8, 0.9, 0.95, 0.5, 0.3)
 """The loads at which the strategies are compared again, in this order."""
+FULL_LOAD = 0.95
+"""From this load, queues are long under any strategy."""
 LOAD_STEP, SEARCH_SEEDS = 0.03, 3
 
 
@@ -61,7 +64,7 @@ def run_setup(document: ScenarioDocument, details: Details, runner: Runner, inpu
 
     span_s = cast(float, scenario["duration_s"]) - cast(float, scenario["warm_up_s"])
     victims = _rank_victims(config, calm.attempts.tolist(), measure_loss)
-    measured, stated = calm.sent / span_s, _find_peak_rate(config) * details["load"]
+    measured, stated = calm.sent / span_s, _find_peak_rate(config) * details["load"] * details["example_scale"]
     scale = stated / measured if stated and measured and not config.attacks else 1.0
     log = examine_log(document, inputs) if document.recordings() else None
     return Setup(load=calm.load * scale, rate_per_s=measured * scale, victims=victims[: int(SERVERS.most)], log=log, warnings=[])
@@ -101,9 +104,12 @@ def _rank_victims(config: Config, attempts: Sequence[int], measure_loss: Callabl
     return [server for servers in ranked for server in servers]
 
 
-def list_loads(load: float, is_higher: bool) -> list[float]:
-    """Those of LOADS that are noticeably higher or lower than `load`."""
-    return [other for other in LOADS if load and (other - load if is_higher else load - other) > LOAD_STEP]
+def list_loads(config: Config, setup: Setup, is_higher: bool) -> list[float]:
+    """Those of LOADS that are noticeably higher or lower than the setup's. Lower ones leave room for a crash, if any does."""
+    load = setup["load"]
+    loads = [other for other in LOADS if load and (other - load if is_higher else load - other) > LOAD_STEP]
+    most = FULL_LOAD * measure_remaining(config, setup["victims"][:1])
+    return loads if is_higher else [other for other in loads if other < most] or loads
 
 
 def find_better_load(

@@ -18,6 +18,7 @@ from simulator.scenarios.size import expected_work
 from simulator.scenarios.stress.request import StressRequest
 from simulator.scenarios.stress.strategies.faults import Window, list_actions, list_suite
 from simulator.scenarios.stress.strategies.rows import Adapt, PlannedRow, Strategy, list_rows
+from simulator.scenarios.stress.strategies.server_fault import measure_remaining
 from simulator.scenarios.stress.strategies.timing import STEPS, STEPS_BEFORE, STEPS_DURING, choose_timing
 from simulator.scenarios.stress.suite import NO_FAULT, OWN, PlannedTest, select_tests
 from simulator.scenarios.stress.tasks import Limits, Plan
@@ -29,11 +30,16 @@ SetupOptions = Config
 CALM = PlannedTest(key=NO_FAULT, params={}, title="", actions=[])
 KEPT = ("format", "system", "title", "proxy")
 """The fields that a cell's scenario takes over. The texts describe another run."""
+USUAL_REMAINING = 0.9
+"""The capacity that ten equal servers have left after a crash."""
 RATES = ("rate_per_s", "low_rate_per_s", "high_rate_per_s", "growth")
 
 
 class Details(TypedDict):
-    """rows: those to compute. folded: how many others there are. wanted_s: see Timing. product: the key of the user's proxy, or ""."""
+    """rows: those to compute. folded: how many others there are. wanted_s: see Timing. product: the key of the user's proxy, or "".
+
+    load: the request's factor. example_scale: a further one, which leaves example traffic room for a crash.
+    """
 
     rows: list[PlannedRow]
     folded: int
@@ -43,6 +49,7 @@ class Details(TypedDict):
     has_default_slo: bool
     late_ms: float
     load: float
+    example_scale: float
     fault_s: float
     wanted_s: float
     is_shortened: bool
@@ -71,6 +78,7 @@ def plan_strategies(
         has_default_slo=not (request.objective or document.objective),
         late_ms=late_ms,
         load=request.load,
+        example_scale=_scale_example(document, servers),
         fault_s=0,
         wanted_s=0,
         is_shortened=False,
@@ -105,7 +113,7 @@ def count_warm_up_steps(document: ScenarioDocument, fault_s: float) -> int:
 def build_scenario(document: ScenarioDocument, details: Details, strategy: Strategy, test: PlannedTest, victims: Sequence[int]) -> Json:
     """The scenario of a cell, without a seed. victims: see `list_actions`."""
     raw, is_own = document.document(), test["key"] == OWN
-    arrivals = _scale_arrivals(raw["config"]["arrivals"], details["load"], is_own)
+    arrivals = _scale_arrivals(raw["config"]["arrivals"], details["load"] * details["example_scale"], is_own)
     config = raw["config"] | {"strategy": strategy, "arrivals": arrivals}
     scenario = {name: raw[name] for name in KEPT if name in raw} | {"config": config, "objective": details["objective"]}
     if is_own:
@@ -124,6 +132,14 @@ def _choose_slo(document: ScenarioDocument, request: StressRequest, inputs: Mapp
     late_ms = late_limit_ms(document.model_copy(update={"objective": given}), inputs)
     assert late_ms is not None, "a load balancer has service times"
     return given or Objective(percentile=0.99, below_ms=float(late_ms), failure_share=0.01), late_ms
+
+
+def _scale_example(document: ScenarioDocument, servers: int) -> float:
+    """A small pool cannot lose a server at the load that an import makes up. That would fail it whatever its configuration."""
+    if not (document.proxy and any(finding.reason == "example_traffic" for finding in document.proxy.report)):
+        return 1.0
+    remaining = min(measure_remaining(cast(Config, document.options), [server]) for server in range(servers))
+    return min(1.0, round(remaining / USUAL_REMAINING, 2)) or 1.0
 
 
 def _scale_arrivals(arrivals: Json, factor: float, is_whole: bool) -> Json:

@@ -13,6 +13,7 @@ from simulator.scenarios.stress.request import StressRequest
 from simulator.scenarios.stress.suite import OWN
 from simulator.systems.load_balancer.comparison import BASELINE_FAMILY
 from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.config.ignored import ignores_weights
 from simulator.systems.load_balancer.suspects import AFFINITY_FAMILY
 
 Strategy = dict[str, JsonValue]
@@ -115,6 +116,12 @@ def keeps_affinity(row: PlannedRow) -> bool:
 def is_baseline(row: PlannedRow) -> bool:
     """Whether its strategy knows what no real balancer can."""
     return _find_family(row) == BASELINE_FAMILY
+
+
+def misses_weights(document: ScenarioDocument) -> bool:
+    """Whether the model of an imported cookie ignores weights, which the real proxy uses for new sessions."""
+    config = cast(Config, document.options)
+    return document.proxy is not None and config.strategy.name == "sticky_cookie" and ignores_weights(config)
 
 
 def _find_family(row: PlannedRow) -> str:

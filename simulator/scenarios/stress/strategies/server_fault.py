@@ -9,6 +9,7 @@ from pydantic import JsonValue
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.stress.strategies.faults import SERVER_FAULTS
 from simulator.scenarios.stress.suite import OWN, PlannedTest
+from simulator.systems.load_balancer.config import Config
 
 BEGUN_BY = {begin: key for key, (begin, _end, _normal) in SERVER_FAULTS.items()}
 
@@ -27,6 +28,15 @@ def find_server_fault(document: ScenarioDocument, test: PlannedTest, ranked: Seq
         return ServerFault(test["key"], ranked[: int(test["params"]["servers"])], int(test["params"].get("status", 500)))
     actions = [action.model_dump(mode="json") for action in document.actions] if test["key"] == OWN else test["actions"]
     return _recognise_fault(sorted(actions, key=lambda action: cast(int, action["at_ns"])))
+
+
+def measure_remaining(config: Config, lost: Sequence[int]) -> float:
+    """The share of the capacity that is left without these servers; 1 if an autoscaler can replace them."""
+    groups = [group for group in config.servers for _server in range(group.count)]
+    capacities = [0 if group.backup or group.disabled else group.speed * group.slots for group in groups]
+    if config.scaling.maximum is not None or not sum(capacities):
+        return 1.0
+    return float(sum(capacity for server, capacity in enumerate(capacities) if server not in lost) / sum(capacities))
 
 
 def _recognise_fault(actions: Sequence[Mapping[str, JsonValue]]) -> ServerFault | None:
