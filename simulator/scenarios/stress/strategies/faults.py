@@ -115,9 +115,12 @@ def list_actions(key: str, params: Mapping[str, float], config: Config, victims:
 
 
 def _list_restarts(batches: Sequence[Sequence[int]], window: Window, drains: bool) -> list[Action]:
-    """Each batch has an equal part of the window: a third to drain, a third down, and a third to rejoin."""
+    """Each batch has an equal part of the window: a third before it stops, a third down, and a third to rejoin.
+
+    A crash ends a drain, after which the balancer would use the server again. So a drained server stops only when it restarts.
+    """
     third_ns = (window.until_ns - window.from_ns) // (3 * len(batches))
-    steps = list(enumerate(("drain", "crash", "restart")))[0 if drains else 1 :]
+    steps = [(0, "drain"), (2, "crash"), (2, "restart")] if drains else [(1, "crash"), (2, "restart")]
     return [
         Action(window.from_ns + (3 * index + step) * third_ns, kind, f"server-{server}", {})
         for index, batch in enumerate(batches)
