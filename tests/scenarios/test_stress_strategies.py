@@ -115,6 +115,24 @@ def test_a_pool_without_room_for_a_crash_is_told_so_and_offered_a_load_with_room
     assert compute(document, "crash", **table.result.offer.change).cell("least_connections", "crash").state == "pass"
 
 
+def test_a_crash_that_is_never_noticed_is_not_blamed_on_capacity():
+    table = compute(pool(84, [{"count": 3, "slots": 2}], detection_ms=3_600_000), "none", "crash", seeds=2)
+    assert table.cell("own", "crash").cause == "The crashed server still gets 33 % of the traffic"
+    assert "remaining capacity" not in table.result.caveat
+
+
+def test_a_drained_deploy_loses_nothing_even_without_health_checks():
+    document = pool(60, detection_ms=3_600_000)
+    plain, drained = (compute(document, {"key": "deploy", "params": {"drain": drain}}, seeds=2) for drain in (0, 1))
+    assert plain.share("own", "deploy") == pytest.approx(1 / 10 * 1 / 3 * 1 / 2, rel=0.3)
+    assert drained.share("own", "deploy") == 0
+
+
+def test_a_deploy_names_ejections_that_outlast_its_steps():
+    table = compute(pool(56, 4, detection_ms=3_600_000, outliers={"on": True, "max_ejection_share": 0.5}), "deploy", seeds=2)
+    assert "An ejection lasts at least 30 s" in table.cell("own", "deploy").detail
+
+
 def test_example_traffic_leaves_a_small_pool_room_for_a_crash():
     table = compute(parse(proxies.apply(read(failure_samples.nginx()), None)), "none", "crash")
     assert table.result.tests[0].detail == "39 % load" and "remaining capacity" not in table.result.caveat

@@ -57,7 +57,8 @@ def describe_pool(raw: Mapping[str, object]) -> dict[str, JsonValue]:
 def _write_title(pool: Pool) -> dict[str, JsonValue]:
     product = [PRODUCT_NAMES[pool.proxy]] if pool.proxy else []
     rate, service = f"{pool.rate_per_s:,.10g}", f"{pool.service_ms:,.10g} ms"
+    workers, workers_zh = (f" of {pool.workers:,} workers", f"（各 {pool.workers:,} 个工作线程）") if pool.workers > 1 else ("", "")
     return {
-        "en": ", ".join([*product, f"{pool.servers:,} servers", f"{rate} requests/s", service]),
-        "zh-hans": "，".join([*product, f"{pool.servers:,} 台服务器", f"每秒 {rate} 个请求", service]),
+        "en": ", ".join([*product, f"{pool.servers:,} servers" + workers, f"{rate} requests/s", service]),
+        "zh-hans": "，".join([*product, f"{pool.servers:,} 台服务器" + workers_zh, f"每秒 {rate} 个请求", service]),
     }

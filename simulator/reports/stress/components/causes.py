@@ -108,14 +108,14 @@ def _describe_effect(cell: Judged) -> str:
     return joined(verdict, settled, bottleneck)
 
 
-def _describe_unserved(cell: Judged) -> Phrase:
+def _describe_unserved(cell: Judged) -> str:
     if cell.test["key"] == FLUSH:
         template = N_("Just after the flush, {share} of the requests fail or pile up.")
     elif cell.loss is Loss.SINGLE_POINT and cell.baseline["instances"][cell.row["name"]] == 1:
         template = N_("It has one instance. While that is down, {share} of the requests fail or pile up.")
     else:
         template = N_("In the last quarter of the fault, {share} of the requests fail or pile up.")
-    return Phrase(template, share=format_share(cell.unserved))
+    return joined(Phrase(template, share=format_share(cell.unserved)), Phrase(N_("This does not count late responses.")))
 
 
 def _describe_messages(cell: Judged) -> str:

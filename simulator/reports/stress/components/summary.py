@@ -156,7 +156,7 @@ def _list_remarks(healthy: Judged, cells: Sequence[Judged]) -> list[str]:
         N_("A backlog builds up with {names}."): [cell for cell in backlogs if not (cell.lost or cell.never_recovers)],
     }
     by_component = {
-        N_("Crashes in {names} fail only some of the requests."): [cell for cell in points if NOTICEABLE < cell.unserved <= MOST],
+        N_("Some requests still get a response in crashes of {names}."): [cell for cell in points if NOTICEABLE < cell.unserved <= MOST],
         N_("Too little capacity is left without one instance of {names}."): _find_losses(cells, Loss.SHORTFALL),
         N_("Requests still fail at the end of crashes in {names}."): _find_losses(cells, Loss.UNSETTLED),
     }

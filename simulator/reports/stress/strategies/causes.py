@@ -10,15 +10,13 @@ from simulator.reports.stress.measures import format_share
 from simulator.reports.stress.strategies.grid import Grid, Judged
 from simulator.reports.stress.strategies.names import format_load
 from simulator.reports.stress.strategies.recovery import find_recovery_s, never_recovers
-from simulator.reports.stress.strategies.traffic import Traffic, measure_retry_factor, measure_traffic
+from simulator.reports.stress.strategies.traffic import ATTRACTS, KEEPS, Traffic, find_shortfall, measure_retry_factor, measure_traffic
 from simulator.reports.units import duration, number
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.stress.strategies.faults import DEPLOY, SPIKE
+from simulator.scenarios.stress.strategies.faults import DEPLOY, SPIKE, list_deployed
 from simulator.scenarios.stress.strategies.server_fault import ServerFault
 from simulator.scenarios.stress.suite import NO_FAULT, PlannedTest
 
-ATTRACTS, KEEPS = 1.25, 0.75
-"""From these multiples of its usual share, a faulty server attracts traffic or keeps it."""
 RETRY_STORM = 1.25
 """From this many attempts for each request, repeated attempts are a cause of the load."""
 VICTIMS = {
@@ -49,7 +47,7 @@ def explain_cell(grid: Grid, row: int, test: int) -> Cause:
     if planned["key"] != NO_FAULT and calm and not (calm.passes or cell.passes) and calm.share > cell.share / 2:
         detail = Phrase(N_("Without any fault, {share} of the requests already fail or are late."), share=format_share(calm.share))
         cause = Cause(Phrase(N_("it misses the SLO even without this fault")), detail, _choose_series(cell))
-    elif shortfall := grid.find_shortfall(test):
+    elif shortfall := find_shortfall(grid, row, test):
         detail = Phrase(N_("The load is {load} of their capacity."), load=format_load(shortfall))
         cause = Cause(Phrase(N_("the other servers cannot take over")), detail, _choose_series(cell))
     elif storm := _explain_aftermath(grid, row, test):
@@ -141,19 +139,30 @@ def _explain_load(grid: Grid, cell: Judged, test: PlannedTest, is_unsolved: bool
     load = grid.setup["load"] * (test["params"]["factor"] if test["key"] == SPIKE else 1)
     peak = max(cell.result["series"]["queued"])
     queue = Phrase(N_("The queues reach {count} requests in total."), count=number(round(peak))) if peak >= 2 else ""
-    spike = Phrase(N_("The spike raises the load to {load} of the capacity."), load=format_load(load)) if test["key"] == SPIKE else ""
+    trigger = Phrase(N_("The spike raises the load to {load} of the capacity."), load=format_load(load)) if test["key"] == SPIKE else ""
+    if test["key"] == DEPLOY and not cell.passes:
+        trigger = _name_long_ejection(grid)
     if cell.passes:
         titles = {
             NO_FAULT: N_("the servers keep up"),
             SPIKE: N_("the servers absorb the spike"),
             DEPLOY: N_("the deploy stays within the SLO"),
         }
-        return Cause(Phrase(titles.get(test["key"], N_("it stays within the SLO"))), joined(spike, queue), _choose_series(cell))
+        return Cause(Phrase(titles.get(test["key"], N_("it stays within the SLO"))), joined(trigger, queue), _choose_series(cell))
     if not _is_mostly_late(cell):
         title = N_("requests fail as servers restart") if test["key"] == DEPLOY else N_("requests fail: {outcome}")
-        return Cause(Phrase(title, outcome=_name_outcome(cell)), spike, "failed")
+        return Cause(Phrase(title, outcome=_name_outcome(cell)), trigger, "failed")
     cause = Phrase(N_("the load exceeds the capacity")) if round(load, 2) > 1 and is_unsolved else _locate_lateness(grid, cell)
-    return Cause(cause, joined(spike, queue), "queued")
+    return Cause(cause, joined(trigger, queue), "queued")
+
+
+def _name_long_ejection(grid: Grid) -> str:
+    """Ejections that outlast a step of the deploy add up."""
+    outliers, step_ms = grid.config.outliers, 1000 * grid.details["fault_s"] / len(list_deployed(grid.config))
+    if not outliers.on or outliers.base_ejection_ms <= step_ms:
+        return ""
+    template = N_("An ejection lasts at least {time}, but the next restart comes after {step}, so several servers can be out at once.")
+    return Phrase(template, time=duration(outliers.base_ejection_ms), step=duration(step_ms))
 
 
 def _locate_lateness(grid: Grid, cell: Judged) -> Phrase:

@@ -11,6 +11,7 @@ from simulator.reports.stress.strategies.names import SERVERS
 from simulator.reports.stress.strategies.traffic import name_victims
 from simulator.reports.units import duration, number
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.questions.wording import significant
 from simulator.scenarios.stress.strategies.faults import DEPLOY, SERVER_FAULTS, SPIKE, list_deployed
 from simulator.scenarios.stress.strategies.pilots import has_peaks
 from simulator.scenarios.stress.strategies.rows import OFFERS
@@ -31,8 +32,9 @@ def write_basis(grid: Grid) -> str:
     if SETUP not in grid.results:
         return runs
     modelled = N_("{servers}, up to {rate} requests/s.") if has_peaks(grid.config) else N_("{servers}, {rate} requests/s.")
-    template = N_("{servers}, {rate} requests/s from the log.") if grid.setup["log"] else modelled
-    return joined(Phrase(template, servers=servers, rate=number(float(f"{grid.setup['rate_per_s']:.3g}"))), runs)
+    template = N_("{servers}, about {rate} requests/s from the log.") if grid.setup["log"] else modelled
+    rate = significant(grid.setup["rate_per_s"], 2 if grid.setup["log"] else 3)  # that of a log comes from one resampled run
+    return joined(Phrase(template, servers=servers, rate=number(rate)), runs)
 
 
 def list_general(grid: Grid) -> list[str]:
@@ -47,6 +49,10 @@ def list_assumptions(grid: Grid) -> Iterator[str]:
         yield Phrase(N_("a default SLO, because the scenario has none"))
     if details["load"] != 1:
         yield Phrase(N_("{factor}× the load"), factor=number(details["load"]))
+    if details["example_scale"] != 1:
+        yield Phrase(N_("{factor}× the example traffic, to leave room for a crash"), factor=number(details["example_scale"]))
+    if details["product"] and not (config.health.on or config.retries.retries):
+        yield Phrase(N_("no health checks and no retries, as in your setup"))
     chosen = [name_victims(grid, test) for test in grid.tests if details["tests"][test]["key"] in SERVER_FAULTS]
     if victims := max(chosen, key=len, default=""):
         yield Phrase(N_("faults on {victims}, whose loss hurts your setup most"), victims=victims)

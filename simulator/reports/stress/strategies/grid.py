@@ -12,18 +12,16 @@ from simulator.reports.stress.measures import CLEAR_FACTOR, relate_shares
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.cell import is_stable
 from simulator.scenarios.stress.strategies.cells import CellResult
-from simulator.scenarios.stress.strategies.pilots import FULL_LOAD, BetterLoad, Setup, list_loads
+from simulator.scenarios.stress.strategies.pilots import BUSY_LOAD, LIGHT_LOAD, BetterLoad, Setup, list_loads
 from simulator.scenarios.stress.strategies.plan import Details, SetupOptions
 from simulator.scenarios.stress.strategies.rows import PRODUCT_NAMES, RARE, is_baseline, keeps_affinity
-from simulator.scenarios.stress.strategies.server_fault import ServerFault, find_server_fault, measure_remaining
+from simulator.scenarios.stress.strategies.server_fault import ServerFault, find_server_fault
 from simulator.scenarios.stress.suite import NO_FAULT
 from simulator.scenarios.stress.tasks import SETUP, Results, Task
 
 OWN_ROW = 0
 LOWER_LOADS, HIGHER_LOADS = Task(-2), Task(-3)
 """The tasks that search for a better load."""
-LIGHT_LOAD, BUSY_LOAD = 0.3, 0.7
-"""Below the first, requests rarely queue under any strategy. From the second, more load does not help to compare rows that fail."""
 
 
 @dataclass(frozen=True)
@@ -151,14 +149,6 @@ class Grid:
     def is_unsolved(self, test: int) -> bool:
         """Whether none of the test's finished cells passes."""
         return not any(cell.passes for (_row, column), cell in self.cells.items() if column == test)
-
-    def find_shortfall(self, test: int) -> float | None:
-        """The load on the servers that the test's fault leaves, if it is too high for every strategy. A slow server still helps."""
-        fault = self.find_fault(test)
-        remaining = measure_remaining(self.config, fault.servers) if fault and fault.key != "slow" else 1.0
-        if not 0 < remaining < 1 or self.setup["load"] / remaining < FULL_LOAD or not self.is_unsolved(test):
-            return None
-        return self.setup["load"] / remaining
 
     def list_passed(self, row: int) -> list[int]:
         """The tests that the row passes."""

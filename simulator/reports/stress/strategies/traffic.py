@@ -10,8 +10,12 @@ from simulator.reports.stress.strategies.grid import Grid
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.stress.strategies.cells import CellResult
+from simulator.scenarios.stress.strategies.pilots import FULL_LOAD
+from simulator.scenarios.stress.strategies.server_fault import measure_remaining
 
 MAX_NAMED = 2
+ATTRACTS, KEEPS = 1.25, 0.75
+"""From these multiples of its usual share, a faulty server attracts traffic or keeps it."""
 
 
 class Traffic(NamedTuple):
@@ -42,6 +46,18 @@ def measure_traffic(result: CellResult) -> Traffic:
     if drop is None or 2 * drop > first + end:  # a later dip may be chance
         return Traffic(before, measure(first, end), None, 0.0)
     return Traffic(before, measure(first, end), (drop + 1 - first) * step_s, measure(first, drop))
+
+
+def find_shortfall(grid: Grid, row: int, test: int) -> float | None:
+    """The load on the other servers, if the row sends them the faulty ones' traffic and it is too high for every strategy."""
+    fault = grid.find_fault(test)
+    if fault is None or fault.key == "slow" or not grid.is_unsolved(test):  # a slow server still helps
+        return None
+    traffic, remaining = measure_traffic(grid.cells[row, test].result), measure_remaining(grid.config, fault.servers)
+    if not 0 < remaining < 1 or traffic.during >= KEEPS * traffic.before:
+        return None
+    load = grid.setup["load"] / remaining
+    return load if load >= FULL_LOAD else None
 
 
 def find_end_s(result: CellResult) -> float:

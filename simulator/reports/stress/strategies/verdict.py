@@ -8,12 +8,13 @@ from simulator.reports.model import ReportFinding, Severity
 from simulator.reports.sentences import capitalised, joined, listed, quoted, sentence
 from simulator.reports.stress.measures import FAILED_OR_LATE
 from simulator.reports.stress.model import Offer, StressRow, StressTest
-from simulator.reports.stress.strategies.grid import BUSY_LOAD, OWN_ROW, Grid
+from simulator.reports.stress.strategies.grid import OWN_ROW, Grid
 from simulator.reports.stress.strategies.names import format_load, mention_row
-from simulator.reports.stress.strategies.traffic import name_victims
+from simulator.reports.stress.strategies.traffic import find_shortfall, name_victims
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.questions.wording import significant
+from simulator.scenarios.stress.strategies.pilots import BUSY_LOAD
 from simulator.scenarios.stress.strategies.rows import misses_weights
 
 IGNORED_WEIGHTS = N_("The model of a cookie ignores your server weights, so its rows may be too pessimistic.")
@@ -58,7 +59,7 @@ def write_caveat(grid: Grid, tests: Sequence[StressTest]) -> str:
 def offer_load(grid: Grid) -> Offer | None:
     """The load at which the choice matters, or at which the SLO can be met at all."""
     better = grid.better_load
-    if better and (grid.is_heavy or better["passing"] < better["tried"]):
+    if better and (grid.is_heavy or _describe_light_load(grid)):
         return _build_offer(better["rate_per_s"], better["factor"])
     if grid.is_heavy or not (worst := _find_worst_shortfall(grid)):
         return None
@@ -103,7 +104,8 @@ def _build_offer(rate_per_s: float, factor: float) -> Offer:
 
 def _find_worst_shortfall(grid: Grid) -> tuple[float, int] | None:
     """The load on the remaining servers, and the test."""
-    return max(((load, test) for test in grid.tests if (load := grid.find_shortfall(test))), default=None)
+    cells = [(row, test) for row in (OWN_ROW, grid.leader) for test in grid.tests]
+    return max(((load, test) for row, test in cells if (load := find_shortfall(grid, row, test))), default=None)
 
 
 def _describe_shortfall(grid: Grid) -> str:
@@ -167,7 +169,7 @@ def _describe_regressions(grid: Grid, tests: Sequence[StressTest]) -> str:
 
 
 def _describe_light_load(grid: Grid) -> str:
-    if not grid.better_load or grid.better_load["passing"] == grid.better_load["tried"]:
+    if not grid.better_load or grid.better_load["passing"] == grid.better_load["tried"] or _find_worst_shortfall(grid):
         return ""
     if grid.are_alike:
         template = N_("At {load} load, the available strategies pass the same tests. At {other} they differ even without a fault.")

@@ -24,6 +24,8 @@ MAX_GROUPS = 4
 CRASH = PlannedTest(key="crash", params={"servers": 1}, title="", actions=[])
 LOADS = (0.7, 0.8, 0.9, 0.95, 0.5, 0.3)
 """The loads at which the strategies are compared again, in this order."""
+LIGHT_LOAD, BUSY_LOAD = 0.3, 0.7
+"""Below the first, requests rarely queue under any strategy. From the second, more load does not help to compare rows that fail."""
 FULL_LOAD = 0.95
 """From this load, queues are long under any strategy."""
 LOAD_STEP, SEARCH_SEEDS = 0.03, 3
@@ -105,11 +107,14 @@ def _rank_victims(config: Config, attempts: Sequence[int], measure_loss: Callabl
 
 
 def list_loads(config: Config, setup: Setup, is_higher: bool) -> list[float]:
-    """Those of LOADS that are noticeably higher or lower than the setup's. Lower ones leave room for a crash, if any does."""
+    """Those of LOADS that are noticeably higher or lower than the setup's. Those with room for a crash come first."""
     load = setup["load"]
     loads = [other for other in LOADS if load and (other - load if is_higher else load - other) > LOAD_STEP]
     most = FULL_LOAD * measure_remaining(config, setup["victims"][:1])
-    return loads if is_higher else [other for other in loads if other < most] or loads
+    roomy, tight = [other for other in loads if other < most], [other for other in loads if other >= most]
+    if not is_higher:
+        return roomy or tight
+    return roomy + tight if load < LIGHT_LOAD or most >= BUSY_LOAD else roomy  # a small pool would be sent back and forth
 
 
 def find_better_load(
