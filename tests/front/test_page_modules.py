@@ -69,6 +69,7 @@ SHOWN = {
     "site/home_page.js": {"home", "lib", "marks", "player", "sharing", "site", "stress", "trace", "vendor"},
     "site/recorded_page.js": SITE_STAGE,
     "site/run_page.js": SITE_STAGE,
+    "site/stress_page.js": {"controls", "lib", "site", "stress", "vendor"},
     "site/work_page.js": CARDS | {"controls", "course", "my_work", "programs", "site"},
     "results/run_list.js": {"controls", "lib", "results", "vendor"},
     "recordings/recordings.js": {"controls", "lib", "recordings", "vendor"},

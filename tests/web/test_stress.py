@@ -76,7 +76,8 @@ def test_watching_a_cell_opens_one_of_its_runs_beside_the_users_setup(visitor):
             cell, seed = results[Task(number, 0)], lane.seed - 40
             assert seed in range(3) and lane.document["config"]["strategy"] == planned[number]["strategy"]
             assert 0 < share == pytest.approx(cell["harmed"][seed] / cell["counted"][seed])
-        assert 0 < float(parse_qs(opened.query)["t"][0]) < lanes[0].document["actions"][0]["at_ns"] / S
+        begin_s, end_s = (action["at_ns"] / S for action in lanes[0].document["actions"])
+        assert begin_s < float(parse_qs(opened.query)["t"][0]) < end_s
     assert len(rows(visitor)) == 1
 
 
