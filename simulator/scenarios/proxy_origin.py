@@ -11,6 +11,7 @@ MAX_FINDINGS = 300
 MAX_WORDS = 40
 
 ProductKey = Literal["nginx", "haproxy", "envoy", "caddy", "traefik"]
+PRODUCT_NAMES = {"nginx": "NGINX", "haproxy": "HAProxy", "envoy": "Envoy", "caddy": "Caddy", "traefik": "Traefik"}
 Scope = Literal["process", "inherited", "route", "pool"]
 """Where a directive is: the global settings, a block that others share, the location or frontend, or the upstream or backend."""
 

@@ -10,10 +10,10 @@ from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.content import Part
 from simulator.scenarios.document import FORMAT
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.proxy_origin import PRODUCT_NAMES as PRODUCT_NAMES  # for the web, which does not import scenarios
 from simulator.scenarios.proxy_origin import ProductKey
 from simulator.systems.load_balancer.config import SLOTS_AT_MOST
 
-PRODUCT_NAMES = {"nginx": "NGINX", "haproxy": "HAProxy", "envoy": "Envoy", "caddy": "Caddy", "traefik": "Traefik"}
 CLIENTS = 10_000
 """The hash strategies need clients to tell apart."""
 

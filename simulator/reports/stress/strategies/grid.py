@@ -11,10 +11,11 @@ from simulator.judges.statistics import mean_interval
 from simulator.reports.stress.measures import CLEAR_FACTOR, relate_shares
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.cell import is_stable
+from simulator.scenarios.proxy_origin import PRODUCT_NAMES
 from simulator.scenarios.stress.strategies.cells import CellResult
 from simulator.scenarios.stress.strategies.pilots import BUSY_LOAD, LIGHT_LOAD, BetterLoad, Setup, list_loads
 from simulator.scenarios.stress.strategies.plan import Details, SetupOptions
-from simulator.scenarios.stress.strategies.rows import PRODUCT_NAMES, RARE, is_baseline, keeps_affinity
+from simulator.scenarios.stress.strategies.rows import RARE, is_baseline, keeps_affinity
 from simulator.scenarios.stress.strategies.server_fault import ServerFault, find_server_fault
 from simulator.scenarios.stress.suite import NO_FAULT
 from simulator.scenarios.stress.tasks import SETUP, Results, Task

@@ -27,7 +27,7 @@ def list_claims(grid: Grid) -> list[str]:
     own, best, total = len(grid.list_passed(OWN_ROW)), grid.candidates[0], len(grid.tests)
     values = {"own": mention_row(grid, OWN_ROW), "passed": number(own), "all": number(total), "load": format_load(grid.setup["load"])}
     if grid.is_heavy and not grid.list_passed(best):
-        templates = [N_("at {load} load, no strategy meets the SLO even without a fault")]
+        templates = [N_("at {load} load, no available strategy meets the SLO even without a fault")]
     elif grid.leader != OWN_ROW:
         values |= {"leader": mention_row(grid, grid.leader), "most": number(len(grid.list_passed(grid.leader)))}
         templates = [
@@ -39,11 +39,11 @@ def list_claims(grid: Grid) -> list[str]:
         few = {1: N_("your {own} passes the test"), 2: N_("your {own} passes both tests")}
         templates = [few.get(total, N_("your {own} passes all {all} tests"))]
     elif total == 1:
-        templates = [N_("your {own} fails the test, and no other strategy clearly passes it")]
+        templates = [N_("your {own} fails the test, and no available strategy clearly passes it")]
     elif len(grid.list_passed(best)) > own:
-        templates = [N_("your {own} passes {passed} of {all} tests, and no other strategy clearly passes more")]
+        templates = [N_("your {own} passes {passed} of {all} tests, and no available strategy clearly passes more")]
     else:
-        templates = [N_("your {own} passes {passed} of {all} tests, and no other strategy passes more")]
+        templates = [N_("your {own} passes {passed} of {all} tests, and no available strategy passes more")]
     return [Phrase(template, **values) for template in templates]
 
 
@@ -196,4 +196,4 @@ def _name_tests(tests: Sequence[StressTest], indices: Sequence[int]) -> str:
 
 
 def _format_rate(rate_per_s: float) -> str:
-    return number(float(f"{rate_per_s:.2g}"))
+    return number(significant(rate_per_s, 2))

@@ -24,7 +24,6 @@ USUAL = ("round_robin", "least_connections", "power_of_two", "random", "ring_has
 """One of each kind. The others are near-duplicates of these, or ideal baselines."""
 WEIGHTED = ("smooth_weighted_round_robin", "weighted_least_connections")
 """They differ from their usual relatives only if the servers do."""
-PRODUCT_NAMES = {"nginx": "NGINX", "haproxy": "HAProxy", "envoy": "Envoy", "caddy": "Caddy", "traefik": "Traefik"}
 OFFERS: dict[str, Offers] = {
     "nginx": {
         "round_robin": ("round robin", {"name": "smooth_weighted_round_robin"}),
