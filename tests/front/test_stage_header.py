@@ -28,7 +28,7 @@ def show(page, site, size, fake, **data):
 def test_a_long_title_stays_on_one_line_beside_labelled_buttons(page, site):
     fake = FakeStage([("", PLAIN)], title=TITLE, parent="1", branch_at_ns=S, journal=[CRASH])
     show(page, site, (1280, 720), fake, scenario=SCENARIO, system=fake.data()["system"] | {"experiments": True})
-    expect(page.locator(".stage-tools > :not([aria-label=Help])")).to_have_text(["Compare", "Configure", "Share", "More"])
+    expect(page.locator(".stage-tools > :not([aria-label=Help])")).to_have_text(["Compare", "Stress test", "Configure", "Share", "More"])
     expect(page.locator(".stage-head")).not_to_contain_text("seed")
     expect(page.locator("h1")).to_have_attribute("title", TITLE)
     assert page.locator("h1").bounding_box()["height"] < 30
