@@ -59,7 +59,11 @@ def relate_shares(first: Sequence[float], second: Sequence[float]) -> Verdict:
     With two or three seeds, the interval can include 0 even for 0.3 % against 27 %. So a large factor on every seed counts too.
     """
     is_far_apart = _is_far_below(first, second) or _is_far_below(second, first)
-    noise = 0.0 if is_far_apart else difference(first, second).half
+    return relate_within(first, second, 0.0 if is_far_apart else difference(first, second).half)
+
+
+def relate_within(first: Sequence[float], second: Sequence[float], noise: float) -> Verdict:
+    """The rule of all reports, for a difference of the means that is known to within `noise`."""
     means = [sum(shares) / len(shares) for shares in (first, second)]
     scores = Scores(means, lambda _first, _second: noise, smallest=FIRST_MEASURE.smallest, is_share=True)
     return relate([scores], 0, 1).verdict

@@ -10,7 +10,8 @@ from statistics import fmean
 from typing import NamedTuple
 
 from simulator.judges.ordering import Verdict
-from simulator.reports.stress.measures import relate_shares
+from simulator.judges.paired import difference
+from simulator.reports.stress.measures import relate_within
 from tests.validation.services.store import ObsoleteRunError
 from tests.validation.stress import store
 from tests.validation.stress.cases import SLO, TABLES, TESTS, Table
@@ -101,5 +102,6 @@ def pool_runs(runs: Sequence[Counts]) -> Cell:
 
 def find_order(first: Cell, second: Cell) -> Order:
     """The two cells had the same requests, run by run."""
-    is_clear = relate_shares(first.shares, second.shares) in (Verdict.BETTER, Verdict.WORSE)
+    noise = difference(first.shares, second.shares).half
+    is_clear = relate_within(first.shares, second.shares, noise) in (Verdict.BETTER, Verdict.WORSE)
     return Order(fmean(second.shares) - fmean(first.shares), is_clear)
