@@ -7,3 +7,4 @@ SLOWER = {"key": "latency_ms.p99", "title": "p99", "unit": "ms", "better": -1, "
 FAILED = {"key": "failed", "title": "Failed", "unit": "", "better": -1, "before": 0, "after": 13}
 SAME = {"key": "ok", "title": "Succeeded", "unit": "", "better": 1, "before": 90, "after": 90}
 CHANGE = {"from_ns": S, "disturbed": True, "recovered_ns": 700_000_000, "measures": [SLOWER, FAILED, SAME]}
+CHANGE |= {"growing": {"before": False, "after": False}, "peaks": {"before": 28, "after": 31}}

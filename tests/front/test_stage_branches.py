@@ -14,8 +14,6 @@ from tests.front.synthetic import S
 
 pytestmark = pytest.mark.proof
 
-CHANGE |= {"growing": {"before": False, "after": False}, "peaks": {"before": 28, "after": 31}}
-
 
 def with_stride(payload, stride):
     segment = msgpack.unpackb(zlib.decompress(payload))
