@@ -24,7 +24,7 @@ Origin = tuple[str, str]
 
 _documents: SingleFlight[UUID, ScenarioDocument] = SingleFlight(4)
 _setups: SingleFlight[tuple[UUID, str], JsonValue] = SingleFlight(4)
-"""By experiment and engine version: another engine starts the experiment anew."""
+"""By experiment and engine version: another engine restarts the experiment."""
 
 
 def build_plan(plan: Plan, origin: Origin | None) -> dict[str, object]:
