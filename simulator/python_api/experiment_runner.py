@@ -1,13 +1,10 @@
 """Computes an experiment in memory, on local cores. The stages and slots are those of a server's workers, so the results are the same."""
 
 import json
-import pickle
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from itertools import groupby
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from time import thread_time
 from typing import cast
 from uuid import UUID, uuid4
@@ -16,6 +13,7 @@ from pydantic import JsonValue
 
 from simulator.engine.runtime import compiled
 from simulator.python_api.pool import Pool, Progress
+from simulator.python_api.shared_work import SharedWork
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments import sizing
 from simulator.scenarios.experiments.plan import cell_document, cells, needs_pilot
@@ -75,12 +73,12 @@ Stage = list[tuple[LocalCell, Sequence[int]]]
 
 def run_experiment(experiment: LocalExperiment, recordings: Mapping[str, Recording], jobs: int | None, progress: Progress | None) -> None:
     """Compute all cells of a new experiment."""
-    setup = _Setup(parse(experiment.document), experiment.plan, recordings)
-    with Pool(jobs) as pool, _shared(setup, pool.jobs) as path, compile_on_demand():
-        runner = _Runner(experiment, setup, path, pool, progress)
+    document = parse(experiment.document)
+    with Pool(jobs) as pool, _setups.share(document, experiment.plan, recordings, pool.jobs) as path, compile_on_demand():
+        runner = _Runner(experiment, _setups.read(path), path, pool, progress)
         for stage in (_sizing_stages if experiment.plan["sizing"] else _grid_stages)(experiment):
             runner.run(stage)
-            apply_pilots(setup.document, experiment.plan, experiment.cells)
+            apply_pilots(document, experiment.plan, experiment.cells)
     if progress and experiment.plan["sizing"]:  # its total was an estimate
         progress(runner.done, runner.done)
 
@@ -119,32 +117,12 @@ class _Setup:
         return self.documents[cell.number]
 
 
-_setups: dict[Path, _Setup] = {}
-
-
-@contextmanager
-def _shared(setup: _Setup, jobs: int) -> Iterator[Path]:
-    """The path by which tasks name `setup`. Each worker process reads it once, because a recording is too large to send with every task."""
-    with TemporaryDirectory(prefix="distviz-") as folder:
-        path = Path(folder, "experiment.pickle")
-        if jobs > 1:
-            with path.open("wb") as file:
-                pickle.dump((setup.document.document(), setup.plan, dict(setup.recordings)), file)
-        _setups[path] = setup
-        try:
-            yield path
-        finally:
-            del _setups[path]
+_setups = SharedWork(_Setup)
 
 
 def _run_slots(path: Path, cell: LocalCell, seed_indices: Sequence[int], runs: float) -> tuple[int, SlotResults, float]:
     """One task. Returns the cell's number, the results and the CPU time. runs: this process's share of the experiment."""
-    if path not in _setups:
-        with path.open("rb") as file:
-            document, plan, recordings = pickle.load(file)
-        # A copy makes the arrays read-only again, which is the type that the kernels are compiled for.
-        _setups[path] = _Setup(parse(document), plan, {key: replace(recording) for key, recording in recordings.items()})
-    setup, results, began = _setups[path], SlotResults(), thread_time()
+    setup, results, began = _setups.read(path), SlotResults(), thread_time()
     with compiled.allow_compiling(lambda: None), compiled.expect_runs(runs):  # a fresh worker process inherits no permission
         for seed_index in seed_indices:
             results.run(setup.plan, cell, setup.document_of(cell), seed_index, setup.recordings)
