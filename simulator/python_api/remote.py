@@ -4,9 +4,10 @@ import json
 import time
 import warnings
 from base64 import b64decode
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import suppress
-from typing import NotRequired, TypedDict, cast
+from functools import partial
+from typing import NamedTuple, NotRequired, TypedDict, cast
 from uuid import UUID, uuid4
 
 from simulator.engine import ENGINE_VERSION
@@ -29,19 +30,37 @@ Json = dict[str, object]
 
 
 class Job(TypedDict):
-    """The fields of an experiment or a hunt that this module reads."""
+    """The fields of an experiment, a hunt or a stress test that the client reads."""
 
     id: str
     state: str
-    engine_version: str
-    config: Json
     done: int
-    seeds: int
-    total: NotRequired[int]
-    stamp: NotRequired[int]
     unattended: bool
     error: str | None
+    engine_version: NotRequired[str]
+    config: NotRequired[Json]
+    seeds: NotRequired[int]
+    total: NotRequired[int]
+    stamp: NotRequired[int]
     raw: NotRequired[dict[str, Json]]
+    stress: NotRequired[Json]
+
+
+class JobKind(NamedTuple):
+    """stored_as: the noun in the URLs of its page and its cancellation. fields: those that it has besides the ones of every job."""
+
+    noun: str
+    route: str
+    stored_as: str
+    fields: tuple[str, ...]
+
+    def locate_page(self, client: Client, job: Job) -> str:
+        """The URL of a job's page."""
+        return f"{client.url}/{self.stored_as}s/{job['id']}/"
+
+
+EXPERIMENT = JobKind("experiment", "/api/experiments/", "experiment", ("engine_version", "config", "seeds"))
+HUNT = JobKind("hunt", "/api/hunts/", "hunt", EXPERIMENT.fields)
 
 
 def remote_experiment(
@@ -60,12 +79,12 @@ def remote_experiment(
     with Client(server, token) as client:
         _check_system(client, document)
         upload_recordings(client, document, recordings)
-        job = _run(client, "experiment", body, document, progress)
+        job = run_job(client, EXPERIMENT, body, progress, _make_version_check(client, document))
         cells = _results(client, f"/api/experiments/{job['id']}/records.json")
         if not isinstance(cells, list):
             raise _too_old(client)
         experiment.cells = [LocalCell(**{name: cell[name] for name in CELL_FIELDS}, tail=b64decode(cell["tail"])) for cell in cells]
-        return f"{client.url}/experiments/{job['id']}/"
+        return EXPERIMENT.locate_page(client, job)
 
 
 def remote_hunt(
@@ -76,11 +95,11 @@ def remote_hunt(
     body = {"document": document.document(), "config": document.config, "first_seed": first_seed, "seeds": seeds, "model": model}
     with Client(server, token) as client:
         _check_system(client, document)
-        job = _run(client, "hunt", body, document, progress)
-        raw = _job(client, _results(client, f"/api/hunts/{job['id']}/?raw=true")).get("raw")
+        job = run_job(client, HUNT, body, progress, _make_version_check(client, document))
+        raw = _job(client, HUNT, _results(client, f"/api/hunts/{job['id']}/?raw=true")).get("raw")
         if raw is None:
             raise _too_old(client)
-        return raw["tally"], raw["shrinking"], f"{client.url}/hunts/{job['id']}/"
+        return raw["tally"], raw["shrinking"], HUNT.locate_page(client, job)
 
 
 def _check_system(client: Client, document: ScenarioDocument) -> None:
@@ -92,53 +111,63 @@ def _check_system(client: Client, document: ScenarioDocument) -> None:
         )
 
 
-def _run(client: Client, noun: str, body: Mapping[str, object], document: ScenarioDocument, progress: Progress | None) -> Job:
-    """Create a job and wait until it is done. If the wait ends early, by Ctrl-C or an error, the job is cancelled."""
-    job = _create(client, noun, json.dumps(body).encode())
+def run_job(
+    client: Client, kind: JobKind, body: Mapping[str, object], progress: Progress | None, check: Callable[[Job], None] | None = None
+) -> Job:
+    """Create a job and wait until it is done. If the wait ends early, by Ctrl-C or an error, the job is cancelled.
+
+    check: sees every state of the job, because after an upgrade the server restarts it with its new engine.
+    """
+    job = _create(client, kind, json.dumps(body).encode())
     try:
-        job = _wait(client, noun, job, document, progress)
+        job = _wait(client, kind, job, progress, check)
     except BaseException:
-        _cancel(client, noun, job)
+        _cancel(client, kind, job)
         raise
-    page = f"{client.url}/{noun}s/{job['id']}/"
+    page = kind.locate_page(client, job)
     if job["state"] == "cancelled":
-        raise DistvizError(f"The {noun} {page} was cancelled on the server.", "server")
+        raise DistvizError(f"The {kind.noun} {page} was cancelled on the server.", "server")
     if job["state"] != "done" or job["error"]:
-        raise DistvizError(f"The {noun} {page} did not finish: {client.safe(job['error'] or 'the server gave no reason.')}", "server")
+        raise DistvizError(f"The {kind.noun} {page} did not finish: {client.safe(job['error'] or 'the server gave no reason.')}", "server")
     return job
 
 
-def _create(client: Client, noun: str, body: bytes) -> Job:
-    key = {"Idempotency-Key": uuid4().hex} if noun == "experiment" else {}
+def _create(client: Client, kind: JobKind, body: bytes) -> Job:
+    key = {"Idempotency-Key": uuid4().hex} if kind.stored_as == "experiment" else {}
     try:
-        return _job(client, client.request("POST", f"/api/{noun}s/", body, key))
+        return _job(client, kind, client.request("POST", kind.route, body, key))
     except KeyboardInterrupt:
         if key:  # the server may have created it; the same request returns its id
             with suppress(DistvizError):
-                _cancel(client, noun, _job(client, client.request("POST", f"/api/{noun}s/", body, key, CONNECT_S)))
+                _cancel(client, kind, _job(client, kind, client.request("POST", kind.route, body, key, CONNECT_S)))
         raise
 
 
-def _wait(client: Client, noun: str, job: Job, document: ScenarioDocument, progress: Progress | None) -> Job:
-    pause_s, unattended, version = FIRST_POLL_S, 0, engine_version(document.document())
+def _wait(client: Client, kind: JobKind, job: Job, progress: Progress | None, check: Callable[[Job], None] | None) -> Job:
+    pause_s, unattended = FIRST_POLL_S, 0
     while True:
-        _check_version(client, job, document, version)  # every time: after an upgrade, the server restarts the job with its new engine
+        if check:
+            check(job)
         if progress:
-            progress(job["done"], job.get("total", job["seeds"]))
+            progress(job["done"], job["total"] if "total" in job else job["seeds"])
         if job["state"] not in ("queued", "running"):
             return job
         unattended = unattended + 1 if job["unattended"] else 0
         if unattended == UNATTENDED_POLLS:
-            warnings.warn(f"The {noun} is queued, but no worker of {client.url} is responding.", RuntimeWarning, stacklevel=2)
+            warnings.warn(f"The {kind.noun} is queued, but no worker of {client.url} is responding.", RuntimeWarning, stacklevel=2)
         time.sleep(pause_s)
         pause_s = min(1.5 * pause_s, LAST_POLL_S)
-        found = client.get_with_retries(f"/api/{noun}s/{job['id']}/" + (f"?since={job['stamp']}" if "stamp" in job else ""))
+        found = client.get_with_retries(f"{kind.route}{job['id']}/" + (f"?since={job['stamp']}" if "stamp" in job else ""))
         if found is None:
-            raise DistvizError(f"The {noun} was deleted from the server {client.url}.", "server")
-        job = _job(client, found)
+            raise DistvizError(f"The {kind.noun} was deleted from the server {client.url}.", "server")
+        job = _job(client, kind, found)
 
 
-def _check_version(client: Client, job: Job, document: ScenarioDocument, version: str) -> None:
+def _make_version_check(client: Client, document: ScenarioDocument) -> Callable[[Job], None]:
+    return partial(_check_version, client, document, engine_version(document.document()))
+
+
+def _check_version(client: Client, document: ScenarioDocument, version: str, job: Job) -> None:
     theirs = client.safe(job["engine_version"])
     if theirs.partition("+")[0] != ENGINE_VERSION:
         raise DistvizError(
@@ -154,12 +183,12 @@ def _check_version(client: Client, job: Job, document: ScenarioDocument, version
         )
 
 
-def _cancel(client: Client, noun: str, job: Job) -> None:
+def _cancel(client: Client, kind: JobKind, job: Job) -> None:
     try:
-        client.request("POST", f"/api/{noun}s/{job['id']}/cancel/", timeout_s=CONNECT_S)
+        client.request("POST", f"/api/{kind.stored_as}s/{job['id']}/cancel/", timeout_s=CONNECT_S)
     except ServerError as error:
         if error.status != 404:
-            warnings.warn(f"The {noun} {client.url}/{noun}s/{job['id']}/ could not be cancelled. {error}", RuntimeWarning, stacklevel=2)
+            warnings.warn(f"The {kind.noun} {kind.locate_page(client, job)} could not be cancelled. {error}", RuntimeWarning, stacklevel=2)
 
 
 def _results(client: Client, path: str) -> object:
@@ -171,9 +200,9 @@ def _results(client: Client, path: str) -> object:
         return None
 
 
-def _job(client: Client, content: object) -> Job:
+def _job(client: Client, kind: JobKind, content: object) -> Job:
     with suppress(ValueError):
-        if isinstance(content, dict) and Job.__required_keys__ <= content.keys():
+        if isinstance(content, dict) and {*Job.__required_keys__, *kind.fields} <= content.keys():
             return cast(Job, content | {"id": str(UUID(str(content["id"])))})
     raise _too_old(client)
 
