@@ -18,7 +18,7 @@ from simulator.scenarios.size import expected_work
 from simulator.scenarios.stress.request import StressRequest
 from simulator.scenarios.stress.strategies.faults import Window, list_actions, list_suite
 from simulator.scenarios.stress.strategies.rows import Adapt, PlannedRow, Strategy, list_rows
-from simulator.scenarios.stress.strategies.server_fault import measure_remaining
+from simulator.scenarios.stress.strategies.server_fault import find_largest_server, measure_remaining
 from simulator.scenarios.stress.strategies.timing import STEPS, STEPS_BEFORE, STEPS_DURING, choose_timing
 from simulator.scenarios.stress.suite import NO_FAULT, OWN, PlannedTest, select_tests
 from simulator.scenarios.stress.tasks import Limits, Plan
@@ -78,7 +78,7 @@ def plan_strategies(
         has_default_slo=not (request.objective or document.objective),
         late_ms=late_ms,
         load=request.load,
-        example_scale=_scale_example(document, servers),
+        example_scale=_scale_example(document),
         fault_s=0,
         wanted_s=0,
         is_shortened=False,
@@ -134,11 +134,12 @@ def _choose_slo(document: ScenarioDocument, request: StressRequest, inputs: Mapp
     return given or Objective(percentile=0.99, below_ms=float(late_ms), failure_share=0.01), late_ms
 
 
-def _scale_example(document: ScenarioDocument, servers: int) -> float:
+def _scale_example(document: ScenarioDocument) -> float:
     """A small pool cannot lose a server at the load that an import makes up. That would fail it whatever its configuration."""
     if not (document.proxy and any(finding.reason == "example_traffic" for finding in document.proxy.report)):
         return 1.0
-    remaining = min(measure_remaining(cast(Config, document.options), [server]) for server in range(servers))
+    config = cast(Config, document.options)
+    remaining = measure_remaining(config, [find_largest_server(config)])
     return min(1.0, round(remaining / USUAL_REMAINING, 2)) or 1.0
 
 

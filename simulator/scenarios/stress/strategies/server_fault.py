@@ -32,11 +32,21 @@ def find_server_fault(document: ScenarioDocument, test: PlannedTest, ranked: Seq
 
 def measure_remaining(config: Config, lost: Sequence[int]) -> float:
     """The share of the capacity that is left without these servers; 1 if an autoscaler can replace them."""
-    groups = [group for group in config.servers for _server in range(group.count)]
-    capacities = [0 if group.backup or group.disabled else group.speed * group.slots for group in groups]
+    capacities = _list_capacities(config)
     if config.scaling.maximum is not None or not sum(capacities):
         return 1.0
-    return float(sum(capacity for server, capacity in enumerate(capacities) if server not in lost) / sum(capacities))
+    return sum(capacity for server, capacity in enumerate(capacities) if server not in lost) / sum(capacities)
+
+
+def find_largest_server(config: Config) -> int:
+    """The first of the servers with the most capacity."""
+    capacities = _list_capacities(config)
+    return capacities.index(max(capacities))
+
+
+def _list_capacities(config: Config) -> list[float]:
+    groups = [group for group in config.servers for _server in range(group.count)]
+    return [0.0 if group.backup or group.disabled else group.speed * group.slots for group in groups]
 
 
 def _recognise_fault(actions: Sequence[Mapping[str, JsonValue]]) -> ServerFault | None:
