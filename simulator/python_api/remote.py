@@ -1,4 +1,4 @@
-"""Runs experiments and hunts on a server's workers. It returns their raw results, so the API presents them as it does local ones."""
+"""Runs jobs on a server's workers. Experiments and hunts return raw results, so the API presents them as it does local ones."""
 
 import json
 import time
