@@ -109,9 +109,10 @@ def _apply_params(params: Mapping[str, float], tests: list[Json]) -> list[Json]:
     by_key = {str(test["key"]): test for test in tests}
     for path, value in json.loads(as_json(params, "params")).items():
         key, _dot, name = path.partition(".")
-        if key not in by_key or not name:
-            sentence = f"The parameter {path} must have the form TEST.NAME, with one of the selected tests: {', '.join(by_key)}."
-            raise DistvizError(sentence, "params")
+        if not name:
+            raise DistvizError(f"The parameter {path} must have the form TEST.NAME, such as slow.factor.", "params")
+        if key not in by_key:
+            raise DistvizError(f"The parameter {path} belongs to none of the selected tests: {', '.join(by_key)}.", "params")
         if not isinstance(value, int | float):
             raise DistvizError(f"The parameter {path} must be a number.", "params")
         by_key[key]["params"] = cast(Json, by_key[key].get("params", {})) | {name: int(value) if isinstance(value, bool) else value}

@@ -55,6 +55,12 @@ def test_processes_share_a_log_and_change_no_result(tmp_path):
     assert steps == sorted(steps) and steps[-1][0] == steps[-1][1] > len(alone.cells)
 
 
+@pytest.mark.parametrize(("fault_s", "is_short"), [(6, False), (40, True)])
+def test_a_log_with_fewer_requests_than_a_run_gets_a_warning(tmp_path, fault_s, is_short):
+    report = distviz.stress(queued_log(tmp_path), ["none"], seeds=2, fault_s=fault_s, jobs=1).report
+    assert any("fewer requests (1,500) than one run" in warning for warning in report.warnings) == is_short
+
+
 def test_a_diagram_fails_without_its_only_database():
     found = distviz.stress(DIAGRAM, ["one_down"], **SMALL, jobs=1)
     assert not found.ok and {cell["row"]: cell["passed"] for cell in found.cells}["products"] is False
@@ -81,6 +87,7 @@ def test_the_files_hold_the_summary_the_cells_and_the_page(found, tmp_path):
         ({"tests": ["crash", "flood"]}, "tests.1.key"),
         ({"strategies": ["fastest"]}, "strategies.0"),
         ({"params": {"factor": 2}}, "params"),
+        ({"tests": ["crash"], "params": {"slow.factor": 2}}, "params"),
         ({"params": {"slow.factor": "high"}}, "params"),
         ({"seeds": 1}, "seeds"),
         ({"load": 0}, "load"),

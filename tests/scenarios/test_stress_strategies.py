@@ -138,6 +138,23 @@ def test_example_traffic_leaves_a_small_pool_room_for_a_crash():
     assert table.result.tests[0].detail == "39 % load" and "remaining capacity" not in table.result.caveat
 
 
+def test_example_traffic_does_not_overload_a_server_with_a_backup():
+    text = "upstream app { server a:80; server b:80 backup; }\nserver { location / { proxy_pass http://app; } }\n"
+    assert compute(parse(proxies.apply(read(text), None)), "none", "crash").result.passed
+
+
+def test_the_assumptions_name_what_a_real_proxy_would_have_to_be_told():
+    unequal = pool(100, [{"count": 9}, {"count": 1, "speed": 0.5}], detection_ms=700)
+    implicit = [
+        "A crashed or unreachable server taken out of rotation after 700 ms",
+        "Weights that match the servers' capacities, in the weighted strategies",
+    ]
+    assert set(implicit) <= set(compute(unequal, "crash", seeds=2, proxy="nginx").result.report.assumptions)
+    imported = parse(proxies.apply(read(failure_samples.nginx()), None))
+    assumptions = " ".join(compute(imported, "crash", seeds=2).result.report.assumptions)
+    assert "rotation" not in assumptions and "Weights" not in assumptions
+
+
 def test_a_proxys_variant_of_the_users_strategy_has_another_title(reference):
     assert len({row.title for row in reference.result.rows}) == len(reference.result.rows)
 

@@ -14,8 +14,8 @@ from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.questions.wording import significant
 from simulator.scenarios.stress.strategies.faults import DEPLOY, SERVER_FAULTS, SPIKE, list_deployed
 from simulator.scenarios.stress.strategies.pilots import has_peaks
-from simulator.scenarios.stress.strategies.rows import OFFERS
-from simulator.scenarios.stress.strategies.timing import STEPS, STEPS_DURING, find_reaction_s
+from simulator.scenarios.stress.strategies.rows import OFFERS, has_capacity_weights
+from simulator.scenarios.stress.strategies.timing import NEVER_MS, STEPS, STEPS_DURING, find_reaction_s
 from simulator.scenarios.stress.suite import OWN
 from simulator.scenarios.stress.tasks import SETUP
 
@@ -50,9 +50,8 @@ def list_assumptions(grid: Grid) -> Iterator[str]:
     if details["load"] != 1:
         yield Phrase(N_("{factor}× the load"), factor=number(details["load"]))
     if details["example_scale"] != 1:
-        yield Phrase(N_("{factor}× the example traffic, to leave room for a crash"), factor=number(details["example_scale"]))
-    if details["product"] and not (config.health.on or config.retries.retries):
-        yield Phrase(N_("no health checks and no retries, as in your setup"))
+        yield Phrase(N_("{factor}× the example traffic, because the pool is small"), factor=number(details["example_scale"]))
+    yield from _list_implicit_settings(grid)
     chosen = [name_victims(grid, test) for test in grid.tests if details["tests"][test]["key"] in SERVER_FAULTS]
     if victims := max(chosen, key=len, default=""):
         yield Phrase(N_("faults on {victims}, whose loss hurts your setup most"), victims=victims)
@@ -89,3 +88,18 @@ def list_warnings(grid: Grid) -> Iterator[str]:
         yield Phrase(N_("Left out, because they conflict with your setup: {directives}."), directives=", ".join(missing))
     if any(cell.result["has_skipped"] for cell in grid.cells.values()):
         yield Phrase(N_("In some runs, an action was skipped because it did not apply at its time."))
+    requests_per_run = min(cell.counted for cell in grid.cells.values()) / details["seeds"]
+    if (log := grid.setup["log"]) and log["rows"] < requests_per_run:
+        template = N_("The log has fewer requests ({count}) than one run, so it may lack your slowest requests and your peaks.")
+        yield Phrase(template, count=number(log["rows"]))
+
+
+def _list_implicit_settings(grid: Grid) -> Iterator[str]:
+    """What a scenario's balancer knows or lacks without being told. A real proxy may need settings for the same."""
+    config = grid.config
+    if not config.health.on and config.detection_ms < NEVER_MS:
+        yield Phrase(N_("a crashed or unreachable server taken out of rotation after {time}"), time=duration(config.detection_ms))
+    elif grid.details["product"] and not (config.health.on or config.retries.retries):
+        yield Phrase(N_("no health checks and no retries, as in your setup"))
+    if has_capacity_weights(config):
+        yield Phrase(N_("weights that match the servers' capacities, in the weighted strategies"))

@@ -81,7 +81,7 @@ def list_findings(grid: Grid, tests: Sequence[StressTest], own: StressRow) -> It
         names = listed(mention_row(grid, row) for row in equals)
         is_best = all(grid.sum_shares(grid.leader) < grid.sum_shares(row) for row in equals)
         reason = Phrase(N_("Over all tests, fewer requests fail or are late with the recommended one.")) if is_best else ""
-        yield ReportFinding("tie", Severity.NOTE, Phrase(N_("As many tests are passed by {names}"), names=names), reason)
+        yield ReportFinding("tie", Severity.NOTE, Phrase(N_("Others that pass as many tests: {names}"), names=names), reason)
     for row in dict.fromkeys((OWN_ROW, grid.leader)):
         if close := [test for test in grid.tests if grid.cells[row, test].is_borderline]:
             title = Phrase(N_("{name} is close to the SLO in {tests}"), name=mention_row(grid, row), tests=_name_tests(tests, close))

@@ -32,6 +32,8 @@ KEPT = ("format", "system", "title", "proxy")
 """The fields that a cell's scenario takes over. The texts describe another run."""
 USUAL_REMAINING = 0.9
 """The capacity that ten equal servers have left after a crash."""
+LONE_SERVER_SCALE = 0.5
+"""Nothing remains of a single active server. At the full example load, its queue alone would miss the default SLO."""
 RATES = ("rate_per_s", "low_rate_per_s", "high_rate_per_s", "growth")
 
 
@@ -140,7 +142,7 @@ def _scale_example(document: ScenarioDocument) -> float:
         return 1.0
     config = cast(Config, document.options)
     remaining = measure_remaining(config, [find_largest_server(config)])
-    return min(1.0, round(remaining / USUAL_REMAINING, 2)) or 1.0
+    return min(1.0, round(remaining / USUAL_REMAINING, 2)) or LONE_SERVER_SCALE
 
 
 def _scale_arrivals(arrivals: Json, factor: float, is_whole: bool) -> Json:

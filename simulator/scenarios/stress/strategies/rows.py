@@ -14,6 +14,7 @@ from simulator.scenarios.stress.suite import OWN
 from simulator.systems.load_balancer.comparison import BASELINE_FAMILY
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.ignored import ignores_weights
+from simulator.systems.load_balancer.config.weights import set_weight
 from simulator.systems.load_balancer.suspects import AFFINITY_FAMILY
 
 Strategy = dict[str, JsonValue]
@@ -115,6 +116,13 @@ def keeps_affinity(row: PlannedRow) -> bool:
 def is_baseline(row: PlannedRow) -> bool:
     """Whether its strategy knows what no real balancer can."""
     return _find_family(row) == BASELINE_FAMILY
+
+
+def has_capacity_weights(config: Config) -> bool:
+    """Whether the servers differ, and weighted strategies know it although nobody has set their weights."""
+    groups = [group for group in config.servers if not group.disabled]
+    capacities = {group.speed * group.slots for group in groups}
+    return len(capacities) > 1 and any(set_weight(config, group) is None for group in groups)
 
 
 def misses_weights(document: ScenarioDocument) -> bool:
