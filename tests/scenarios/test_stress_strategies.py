@@ -10,7 +10,7 @@ from simulator.engine.clock import MS, S
 from simulator.importers import proxies
 from simulator.judges.ordering import Verdict
 from simulator.reports.stress.measures import relate_shares
-from simulator.scenarios.document import parse
+from simulator.scenarios.document import configured, parse
 from simulator.scenarios.stress.tasks import SETUP, Task
 from simulator.standalone.stress import subjects
 from tests.importers.proxies import failure_samples
@@ -163,6 +163,24 @@ def test_a_cookie_with_weights_comes_with_a_doubt():
     text = "backend app\n mode http\n cookie S insert\n server a a:80 cookie a weight 2\n server b b:80 cookie b\n"
     document = applied(text, pool(10, 2, sources={"population": 100}).document())
     assert compute(document, "none", seeds=2).result.caveat.startswith("The model of a cookie ignores your server weights")
+
+
+@pytest.mark.parametrize("later_clients", [0, 100])
+def test_a_cookie_that_was_not_simulated_is_named_and_rules_out_no_strategy(later_clients):
+    text = "backend app\n mode http\n cookie S insert\n server a a:80 cookie a\n server b b:80 cookie b\n"
+    imported = applied(text, pool(10, 2).document())
+    table = compute(configured(imported, imported.config | {"sources": {"population": later_clients}}), "none", seeds=2)
+    assert table.result.caveat.startswith("Your sticky sessions were not simulated")
+    assert table.row("least_connections").note == "balance leastconn"
+
+
+def test_a_recommendation_that_spares_the_faulty_server_says_so():
+    """Caddy's random_choose picks the first server less often than the others. Its least_conn has no such bias."""
+    options = "lb_policy round_robin\n lb_retries 2\n health_uri /health\n health_interval 5s"
+    document = applied(f"example.com {{\n reverse_proxy a:80 b:80 c:80 d:80 {{\n {options}\n }}\n}}\n", pool(32, 4).document())
+    biased, even = compute(document, "slow", "deploy", seeds=5), compute(document, "slow", seeds=5)
+    assert biased.recommended == "power_of_two" and "a fault elsewhere may hurt it more" in biased.result.caveat
+    assert even.recommended == "least_connections" and "elsewhere" not in even.result.caveat
 
 
 def test_a_varying_load_is_stated_at_its_peak():

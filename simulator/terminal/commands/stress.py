@@ -160,7 +160,7 @@ exit codes:
         if offer and set(offer.change) == {"load"}:
             yield f"{offer.label}:", repeat("--load", str(offer.change["load"]), without="load")
         if more and set(more.change) == {"all_strategies"}:
-            yield f"Add {more.label}:", repeat("--all-strategies")
+            yield f"{more.label}:", repeat("--all-strategies")
         if not self.options["open"]:
             yield "See each cell's cause and chart in the browser:", repeat("--open")
 

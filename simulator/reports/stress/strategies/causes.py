@@ -106,9 +106,7 @@ def _explain_avoidance(cell: Judged, traffic: Traffic, values: dict[str, str]) -
     else:
         title = Phrase(N_("{victim} loses most of its traffic within {time}"), time=duration(1000 * traffic.drop_s), **values)
     if traffic.early >= ATTRACTS * traffic.before:
-        share = Phrase(
-            N_("Until then it gets {early} of the attempts, instead of {usual}."), early=format_share(traffic.early), **values
-        )
+        share = Phrase(N_("Until then it gets {early} of the attempts, instead of {usual}."), early=format_share(traffic.early), **values)
     else:
         share = Phrase(N_("It gets {share} of the traffic during the fault, instead of {usual}."), **values)
     return Cause(title, joined(share, "" if cell.passes else Phrase(N_("That is not enough to meet the SLO."))), "watched")

@@ -21,7 +21,7 @@ from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.stress.tasks import Plan
 
-MORE = (N_("{count} more strategy"), N_("{count} more strategies"))
+MORE = (N_("Test again with {count} more strategy"), N_("Test again with {count} more strategies"))
 
 
 def describe_strategies(grid: Grid, plan: Plan, warnings: Sequence[str]) -> StressResult:

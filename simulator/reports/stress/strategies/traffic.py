@@ -60,6 +60,19 @@ def find_shortfall(grid: Grid, row: int, test: int) -> float | None:
     return load if load >= FULL_LOAD else None
 
 
+def find_spared_share(grid: Grid, row: int) -> tuple[int, float] | None:
+    """A test that the row passes, and its servers' usual share of the traffic, if the row sends them clearly less than the others."""
+    servers = sum(grid.config.active_counts().values())
+    for test in grid.list_passed(row):
+        fault = grid.find_fault(test)
+        if fault is None or grid.details["tests"][test]["key"] != fault.key:  # the user has chosen the server
+            continue
+        share = measure_traffic(grid.cells[row, test].result).before
+        if ATTRACTS * share * servers <= len(fault.servers):
+            return test, share
+    return None
+
+
 def find_end_s(result: CellResult) -> float:
     """A fault that begins with the last action lasts until the end of the run."""
     return result["until_s"] if result["until_s"] > result["from_s"] else result["step_s"] * len(result["series"]["attempts"])

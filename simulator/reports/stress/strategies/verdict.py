@@ -6,18 +6,22 @@ from simulator.engine.words import N_
 from simulator.judges.ordering import Verdict
 from simulator.reports.model import ReportFinding, Severity
 from simulator.reports.sentences import capitalised, joined, listed, quoted, sentence
-from simulator.reports.stress.measures import FAILED_OR_LATE
+from simulator.reports.stress.measures import FAILED_OR_LATE, format_share
 from simulator.reports.stress.model import Offer, StressRow, StressTest
 from simulator.reports.stress.strategies.grid import OWN_ROW, Grid
 from simulator.reports.stress.strategies.names import format_load, mention_row
-from simulator.reports.stress.strategies.traffic import find_shortfall, name_victims
+from simulator.reports.stress.strategies.traffic import find_shortfall, find_spared_share, name_victims
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.questions.wording import significant
 from simulator.scenarios.stress.strategies.pilots import BUSY_LOAD
-from simulator.scenarios.stress.strategies.rows import misses_weights
+from simulator.scenarios.stress.strategies.rows import misses_cookie, misses_weights
 
 IGNORED_WEIGHTS = N_("The model of a cookie ignores your server weights, so its rows may be too pessimistic.")
+IGNORED_COOKIE = N_(
+    "Your sticky sessions were not simulated, because the traffic had no returning clients when the file was read. "
+    "Keep them when you change the strategy."
+)
 MAX_NAMED = 3
 """The caveat counts further tests instead of naming them."""
 
@@ -49,11 +53,12 @@ def list_claims(grid: Grid) -> list[str]:
 
 def write_caveat(grid: Grid, tests: Sequence[StressTest]) -> str:
     """What must be known before acting on the headline. A loss of affinity is never left out."""
-    doubt = Phrase(IGNORED_WEIGHTS) if misses_weights(grid.document) else ""
+    doubt = _describe_cookie(grid)
     if grid.is_heavy:
         return joined(doubt, _describe_heavy_load(grid), _describe_affinity(grid))
     obstacles = joined(_describe_shortfall(grid), _describe_obstacles(grid))
-    return joined(doubt, obstacles or _describe_unsolved(grid, tests), _describe_regressions(grid, tests), _describe_light_load(grid))
+    drawbacks = joined(_describe_regressions(grid, tests), _describe_spared_server(grid))
+    return joined(doubt, obstacles or _describe_unsolved(grid, tests), drawbacks, _describe_light_load(grid))
 
 
 def offer_load(grid: Grid) -> Offer | None:
@@ -106,6 +111,21 @@ def _find_worst_shortfall(grid: Grid) -> tuple[float, int] | None:
     """The load on the remaining servers, and the test."""
     cells = [(row, test) for row in (OWN_ROW, grid.leader) for test in grid.tests]
     return max(((load, test) for row, test in cells if (load := find_shortfall(grid, row, test))), default=None)
+
+
+def _describe_cookie(grid: Grid) -> str:
+    if misses_cookie(grid.document):
+        return Phrase(IGNORED_COOKIE)
+    return Phrase(IGNORED_WEIGHTS) if misses_weights(grid.document) else ""
+
+
+def _describe_spared_server(grid: Grid) -> str:
+    """The faults hit the worst server for the user's setup, which may be the best one for the leader."""
+    if grid.leader == OWN_ROW or not (spared := find_spared_share(grid, grid.leader)):
+        return ""
+    test, share = spared
+    template = N_("{leader} sends only {share} of the traffic to {victims} even without a fault, so a fault elsewhere may hurt it more")
+    return sentence(Phrase(template, leader=mention_row(grid, grid.leader), share=format_share(share), victims=name_victims(grid, test)))
 
 
 def _describe_shortfall(grid: Grid) -> str:

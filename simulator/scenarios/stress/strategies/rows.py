@@ -131,6 +131,11 @@ def misses_weights(document: ScenarioDocument) -> bool:
     return document.proxy is not None and config.strategy.name == "sticky_cookie" and ignores_weights(config)
 
 
+def misses_cookie(document: ScenarioDocument) -> bool:
+    """Whether the imported file has sticky sessions that the scenario lacks, because no client returned when it was read."""
+    return document.proxy is not None and any(finding.reason == "not_sticky" for finding in document.proxy.report)
+
+
 def _find_family(row: PlannedRow) -> str:
     """Empty for a custom strategy that is no longer installed."""
     strategy = registry.strategies().get(str(row["strategy"]["name"]))
