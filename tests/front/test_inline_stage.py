@@ -16,6 +16,11 @@ FRAMES = "count => new Promise((done) => { const next = () => (count-- ? request
 START = re.compile(r"^0(\.0+)? s")
 
 
+def show(page, html):
+    page.goto("data:text/html,")  # Chromium 159 crashes on a sandboxed iframe in a page that has never navigated
+    page.set_content(f"<!doctype html>{html}")
+
+
 def test_executed_output_plays_inline(browser):
     with ThreadPoolExecutor(1) as thread:  # Playwright's event loop occupies this one
         output = thread.submit(executed, "custom_protocol", "stage").result()["stage"]["text/html"]
@@ -24,7 +29,7 @@ def test_executed_output_plays_inline(browser):
         page, errors = context.new_page(), []
         page.on("pageerror", lambda error: errors.append(error.message))
         page.on("console", lambda message: message.type == "error" and errors.append(message.text))
-        page.set_content(f'<!doctype html><input>{output}<div style="height: 3000px"></div>{output}')
+        show(page, f'<input>{output}<div style="height: 3000px"></div>{output}')
         page.focus("input")
         first, second = (page.frame_locator(f"iframe >> nth={number}") for number in (0, 1))
         expect(first.locator(".transport-now")).not_to_have_text(START)
@@ -53,5 +58,5 @@ def test_comparison_starts_although_one_lane_is_decoded_first(browser):
     with browser.new_context(viewport={"width": 1200, "height": 1400}, offline=True, reduced_motion="no-preference") as context:
         context.set_default_timeout(PATIENCE_MS)
         page = context.new_page()
-        page.set_content(f"<!doctype html>{output}")
+        show(page, output)
         expect(page.frame_locator("iframe").locator(".transport-now")).to_have_text(re.compile(r"^[1-9]"))
