@@ -67,8 +67,7 @@ class KeptPage:
             self.page = None
 
     def _hear(self, message: ConsoleMessage) -> None:
-        # Chromium requests /favicon.ico if a page declares no icon, and logs the error late. Every page except `home` declares one.
-        if message.type in ("error", "warning") and not message.location["url"].endswith("/favicon.ico"):
+        if message.type in ("error", "warning") and not _is_foreign(message):
             self._note(message.text)
 
     def _note(self, text: str) -> None:
@@ -83,6 +82,15 @@ def lent(keeper: KeptPage, session: pytest.Session) -> Iterator[Page]:
     troubles = list(page.troubles)
     keeper.take(good=session.testsfailed == before and not troubles)
     assert not troubles, troubles
+
+
+def _is_foreign(message: ConsoleMessage) -> bool:
+    url = message.location["url"]
+    # Chromium requests /favicon.ico if a page declares no icon, and logs the error late. Every page except `home` declares one.
+    if url.endswith("/favicon.ico"):
+        return True
+    # Django's admin closes its popups in an unload handler, which recent versions of Chromium refuse.
+    return "/admin/RelatedObjectLookups" in url and "unload is not allowed" in message.text
 
 
 def _spies(owner: object, methods: Iterable[str]) -> list[Mock]:
