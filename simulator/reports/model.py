@@ -11,7 +11,7 @@ from simulator.reports.sentences import enumerated
 from simulator.scenarios.mistake import Phrase
 
 Value = float | str | None
-Kind = Literal["run", "comparison", "experiment", "repeats", "hunt", "question", "history", "program", "stress"]
+Kind = Literal["run", "comparison", "experiment", "repeats", "hunt", "question", "history", "program", "stress", "fix"]
 
 
 class Severity(StrEnum):

@@ -43,7 +43,12 @@ class StressRequest(Part):
     @field_validator("tests", mode="before")
     @classmethod
     def _expand_keys(cls, tests: object) -> object:
-        return [{"key": test} if isinstance(test, str) else test for test in tests] if isinstance(tests, list) else tests
+        return expand_keys(tests)
+
+
+def expand_keys(tests: object) -> object:
+    """A list of tests in which each key has become the test that it stands for."""
+    return [{"key": test} if isinstance(test, str) else test for test in tests] if isinstance(tests, list) else tests
 
 
 def read_request(raw: Mapping[str, object]) -> StressRequest:

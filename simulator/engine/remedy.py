@@ -1,0 +1,30 @@
+"""The changes that a system offers against its failures. Advice, recovery maps and the search for a fix all choose from them."""
+
+from dataclasses import dataclass
+from typing import Literal
+
+from simulator.engine.suspect import Suspect
+
+Permission = Literal["unsafe_retries", "no_affinity"]
+"""What a fix may do only if the user allows it: repeat requests that are not idempotent, or drop client affinity."""
+
+SERVERS = "servers"
+"""The kind of the remedies that add capacity."""
+
+
+@dataclass(frozen=True, slots=True)
+class Remedy(Suspect):
+    """A change that an operator can make. Its values depend on what was measured, not on other remedies, so remedies can be combined.
+
+    kind: what a user can lock, such as "timeouts". setting: remedies with the same one are alternatives; by default the key.
+    title: names the change in a fix, such as "Retry once on another server". Like `phrase`, it may have placeholders.
+    companions: keys of remedies without which it may have no effect. It is tried both alone and together with them.
+    needs: the permission that it requires. added: how many servers or instances it adds, if its kind is SERVERS.
+    """
+
+    kind: str = ""
+    setting: str = ""
+    title: str = ""
+    companions: tuple[str, ...] = ()
+    needs: Permission | None = None
+    added: int = 0

@@ -1,0 +1,1 @@
+"""The result of the search for a fix: its table, its fixes and their verdict."""

@@ -1,0 +1,92 @@
+"""The search is computed in stages of independent tasks, like a stress test. Their results are plain JSON, without texts."""
+
+from collections.abc import Mapping
+from typing import Literal, NamedTuple, TypedDict, cast
+
+from pydantic import JsonValue
+
+Candidate = tuple[str, ...]
+"""The keys of some remedies, in the order of the menu, which is that in which they are applied. () is the user's setup."""
+
+Phase = Literal["setup", "screen", "search", "confirm"]
+"""screen: one seed, and perhaps shorter runs, to rank many candidates. search: a few more seeds. confirm: the seeds of the table."""
+
+Role = Literal["first", "goal", "check"]
+"""first: the usual load or the scenario's own faults, which matter most. goal: another test to pass. check: it must not get worse."""
+
+
+class Plan(TypedDict):
+    """What is decided before anything runs. With the scenario, it fixes every number.
+
+    request: the FixRequest, as given. runs, requests: how many to expect in all. seeds: those of each phase. details: the subject's own.
+    """
+
+    subject: Literal["balancer", "diagram"]
+    request: dict[str, JsonValue]
+    runs: int
+    requests: float
+    seeds: dict[str, list[int]]
+    details: dict[str, JsonValue]
+
+
+class Task(NamedTuple):
+    """Measures a candidate in some tests, which are indices into those of the setup."""
+
+    phase: Phase
+    candidate: Candidate = ()
+    tests: tuple[int, ...] = ()
+
+
+SETUP = Task("setup")
+"""The only task of the first stage. Its result is a Setup; that of any other is a list with a Measured for each test, or None."""
+
+Results = Mapping[Task, JsonValue]
+
+
+class Item(TypedDict):
+    """A remedy on the menu; see Remedy. Those that add servers form one ladder for each setting, with the smallest first."""
+
+    key: str
+    setting: str
+    companions: list[str]
+    added: int
+
+
+class SetupTest(TypedDict):
+    """A test as the search knows it."""
+
+    key: str
+    role: Role
+
+
+class Setup(TypedDict):
+    """menu: the remedies that apply and are allowed; of equally good ones, the earlier is taken. objective: the SLO.
+
+    load: without a fault, as a share of the bottleneck's capacity. details: the subject's own, such as the measured service times.
+    """
+
+    menu: list[Item]
+    tests: list[SetupTest]
+    objective: dict[str, JsonValue]
+    load: float
+    details: dict[str, JsonValue]
+
+
+class Measured(TypedDict):
+    """A candidate in one test. For each seed: the requests with a known outcome, and those of them that failed or were late.
+
+    passes: by the rule of the stress test, for all seeds together. attempts: the calls to servers for each request, retries included.
+    """
+
+    counted: list[int]
+    harmed: list[int]
+    failed: int
+    passes: bool
+    attempts: float
+    p99_ms: float | None
+
+
+def read_task(stored: JsonValue) -> Task:
+    """A task that has been through JSON."""
+    phase, candidate, tests = cast(tuple[Phase, list[str], list[int]], stored)
+    return Task(phase, tuple(candidate), tuple(tests))
