@@ -1,0 +1,41 @@
+"""A lock names a kind of remedy, or an option by its dotted path. An item of a list is addressed by its index or its name."""
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from typing import cast
+
+from pydantic import BaseModel
+
+from simulator.engine.words import N_
+from simulator.scenarios.mistake import Mistake, Phrase
+
+
+def check_locks(locks: Sequence[str], kinds: Collection[str], config: object) -> None:
+    """Raises Mistake for a lock that names nothing. config: the options, as a model or as JSON."""
+    for index, lock in enumerate(locks):
+        if lock not in kinds and not _find_values(config, lock):
+            sentence = N_("There is no setting “{name}” to lock. Name an option by its path, or one of: {kinds}.")
+            raise Mistake(f"locks.{index}", Phrase(sentence, name=lock[:60], kinds=", ".join(kinds)))
+
+
+def breaks_lock(locks: Iterable[str], before: object, after: object) -> bool:
+    """Whether a locked option differs. A kind is checked too if an option has its name."""
+    return any(_find_values(before, lock) != _find_values(after, lock) for lock in locks)
+
+
+def _find_values(config: object, path: str) -> list[object]:
+    """The different values at `path`. Without an index, it leads into all items of a list, so that new ones may copy the others."""
+    values = [config]
+    for name in path.removeprefix("config.").split("."):
+        values = [inner for value in values for inner in _descend(value, name)]
+    return [value for index, value in enumerate(values) if value not in values[:index]]
+
+
+def _descend(value: object, name: str) -> Iterator[object]:
+    """A model has the options that its JSON omits at their defaults."""
+    if isinstance(value, list | tuple):
+        named = [item for index, item in enumerate(value) if name == str(index) or name in _descend(item, "name")]
+        yield from named or (inner for item in value for inner in _descend(item, name))
+    elif isinstance(value, BaseModel) and name in type(value).model_fields:
+        yield getattr(value, name)
+    elif isinstance(value, dict) and name in value:
+        yield cast(dict[str, object], value)[name]
