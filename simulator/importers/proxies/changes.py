@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from typing import Generic, TypedDict
 
 from simulator.engine.words import N_
-from simulator.importers.proxies.comparison import behaviour, fates, flat, servers_of
+from simulator.importers.proxies.comparison import Matcher, behaviour, fates, flat, servers_of
 from simulator.importers.proxies.derivation import Derived, name_of, nested
 from simulator.importers.proxies.plan import Edit, Goal, Plan
-from simulator.importers.proxies.products import PRODUCTS, Product
+from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.report import Text
 from simulator.importers.proxies.responsibility import changed_facts, without_directive
 from simulator.importers.proxies.scenario import config_of
@@ -109,17 +109,9 @@ def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], se
         return None
     product, config = PRODUCTS[origin.product], config_of(wanted)
     has_file = setup is not None and setup.product == origin.product and setup.selection.directives == origin.directives
-    plan = Plan(origin.directives, setup.selection.originals if setup and has_file else _examples(origin, product), product.key)
+    plan = Plan(origin.directives, setup.selection.originals if setup and has_file else list_examples(origin), product.key)
     try:
-        today = config_of(origin.options)
-        in_file = _config(product.derive(origin.directives, config.sources.population), today)
-        today, config = _completed(today, config, in_file)
-        goal = Goal(
-            today,
-            config,
-            flat(servers_of(today, product.max_weight)),
-            fates(today, config, product.max_weight, has_first=origin.product == "haproxy"),
-        )
+        goal, in_file = make_goal(origin, config)
         has_strategy = product.write(plan, goal)
         edits = sorted(product.edits(plan), key=lambda edit: (edit.line is None, edit.file, edit.line))
         differences = _differences(origin, plan, goal, in_file, has_strategy)
@@ -130,8 +122,18 @@ def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], se
     return Changes(origin.product, tuple(edits), tuple(dict.fromkeys(notes if notes or edits else [Phrase(NOTHING)])), not differences)
 
 
-def _examples(origin: ProxyOrigin, product: Product) -> list[Original]:
-    originals, servers = [], 0
+def make_goal(origin: ProxyOrigin, wanted: Config, match: Matcher = fates) -> tuple[Goal, Config]:
+    """What a writer is to achieve, and the options that the directives give today. `match` pairs today's servers with the wanted ones."""
+    product, today = PRODUCTS[origin.product], config_of(origin.options)
+    in_file = _config(product.derive(origin.directives, wanted.sources.population), today)
+    today, wanted = _completed(today, wanted, in_file)
+    servers = flat(servers_of(today, product.max_weight))
+    return Goal(today, wanted, servers, match(today, wanted, product.max_weight, origin.product == "haproxy")), in_file
+
+
+def list_examples(origin: ProxyOrigin) -> list[Original]:
+    """The stored directives as a file could have them."""
+    product, originals, servers = PRODUCTS[origin.product], [], 0
     for directive in origin.directives:
         originals.append(product.example(directive.words, servers)._replace(file=directive.file))
         servers += product.key(directive.words) in ("server", "endpoint")

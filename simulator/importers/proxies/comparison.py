@@ -1,6 +1,6 @@
 """Compares load balancer options by what they do, so that equivalent spellings are equal."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from itertools import product
 from math import lcm
@@ -10,6 +10,9 @@ from simulator.importers.proxies.derivation import MAX_COUNT, Server
 from simulator.importers.proxies.responsibility import APPLICATION, BALANCER_SIDE
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.presets import NEVER_MS
+
+Matcher = Callable[[Config, Config, int, bool], list[list[Server]]]
+"""A function such as `fates`."""
 
 _SWITCHES = dict.fromkeys(("health", "outliers", "keep_alive"), ("on",)) | {
     "queue": ("on", "max_in_flight"),
@@ -58,6 +61,12 @@ def fates(today: Config, wanted: Config, max_weight: int, has_first: bool = True
         (found[-1] if found else ahead).extend(new[len(old) :])
     found[-1].extend(ahead)
     return found
+
+
+def match_by_position(today: Config, wanted: Config, max_weight: int, has_first: bool = True) -> list[list[Server]]:
+    """Like `fates`, but every server keeps its number, by which faults name it."""
+    count, new = sum(group.count for group in today.servers), flat(servers_of(wanted, max_weight, has_first))
+    return [*(new[index : index + 1] for index in range(count - 1)), new[count - 1 :]]
 
 
 def _aligned(old: Sequence[Mapping[str, object]], new: Sequence[Mapping[str, object]]) -> Iterator[tuple[range, range]]:

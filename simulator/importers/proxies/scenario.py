@@ -5,6 +5,7 @@ import re
 from collections.abc import Mapping
 from itertools import accumulate, groupby
 from operator import attrgetter
+from typing import NamedTuple
 
 from pydantic import JsonValue
 
@@ -29,6 +30,13 @@ _MAX_GROUPS = 100
 _PATH_HASHES = ("nginx_uri", "nginx_path", "haproxy_uri", "haproxy_uri_whole")
 
 
+class Clients(NamedTuple):
+    """timeout_ms: their own, apart from the proxy's. has_keys: the recording has the hashes of their addresses."""
+
+    timeout_ms: float | None
+    has_keys: bool
+
+
 def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: Recording | None = None) -> Json:
     """A scenario for `parse` with the balancer side of `setup`. Without a scenario, the traffic is an example.
 
@@ -43,14 +51,8 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
         )
     derived = setup.derive(old.sources.population)
     findings = [finding("traffic", "example_traffic")] if scenario is None else []
-    config: Json = {name: value for name, value in document.config.items() if name not in (*BALANCER_SIDE, "sessions")}
-    facts = {path: attrgetter(path)(old) for path in (*APPLICATION, *TRAFFIC) if "." in path}  # their groups are otherwise the proxy's
-    config |= nested(derived.options | facts)
-    config["servers"] = _groups(old, derived.servers, bool(document.actions), findings)
-    config["timeout_ms"] = _timeout(document, old, derived)
-    config["zones"] = old.zones.model_dump() | {"routing": "any"}
-    _fit_traffic(config, old, derived, recording, findings)
-    new = config_of(config)
+    has_keys = recording is not None and recording.hashed is not None
+    new = combine(old, derived, Clients(_client_timeout(document, old), has_keys), bool(document.actions), findings)
     actions = _actions(document, new, findings)
     canonical = new.model_dump(mode="json")
     options = {name: value for name, value in canonical.items() if name not in TRAFFIC}
@@ -60,6 +62,19 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
         "compare": _lanes(setup, derived, new),
         "proxy": setup.origin(derived, options, findings).model_dump(mode="json"),
     }
+
+
+def combine(old: Config, derived: Derived, clients: Clients, has_actions: bool, findings: list[Finding]) -> Config:
+    """The balancer side of `derived` with the traffic and the machines of `old`. What does not fit is added to `findings`."""
+    config: Json = old.model_dump(mode="json", exclude={*BALANCER_SIDE, "sessions"})
+    facts = {path: attrgetter(path)(old) for path in (*APPLICATION, *TRAFFIC) if "." in path}  # their groups are otherwise the proxy's
+    limits = (clients.timeout_ms, derived.options.get("timeout_ms"))
+    config |= nested(derived.options | facts)
+    config["servers"] = _groups(old, derived.servers, has_actions, findings)
+    config["timeout_ms"] = min((limit for limit in limits if isinstance(limit, int | float)), default=None)
+    config["zones"] = old.zones.model_dump() | {"routing": "any"}
+    _fit_traffic(config, old, derived, clients.has_keys, findings)
+    return config_of(config)
 
 
 def config_of(options: Mapping[str, object]) -> Config:
@@ -138,20 +153,19 @@ def _settings(server: Server) -> Json:
     return {name: value for name, value in server._asdict().items() if value != Server._field_defaults[name]}
 
 
-def _timeout(document: ScenarioDocument, old: Config, derived: Derived) -> float | None:
+def _client_timeout(document: ScenarioDocument, old: Config) -> float | None:
     """The client's timeout belongs to the traffic and stays, unless a preset or an earlier configuration put it there."""
     earlier = [preset.config for preset in PRESETS if preset.config["panic_share"] == old.panic_share]
     if document.proxy and document.proxy.product == "envoy":
         earlier.append(document.proxy.options)
-    own = None if any(options.get("timeout_ms") == old.timeout_ms for options in earlier) else old.timeout_ms
-    return min((limit for limit in (own, derived.options.get("timeout_ms")) if isinstance(limit, int | float)), default=None)
+    return None if any(options.get("timeout_ms") == old.timeout_ms for options in earlier) else old.timeout_ms
 
 
-def _fit_traffic(config: Json, old: Config, derived: Derived, recording: Recording | None, findings: list[Finding]) -> None:
+def _fit_traffic(config: Json, old: Config, derived: Derived, has_keys: bool, findings: list[Finding]) -> None:
     """Resolve what the scenario's traffic and the proxy's options cannot do together."""
     is_replay = old.arrivals.law == "recorded"
-    has_keys = derived.hash is not None and recording is not None and recording.hashed is not None
-    config["recorded_sources"] = is_replay and (has_keys or derived.hash in _PATH_HASHES or bool(config.get("recorded_sources")))
+    hashes_keys = has_keys and derived.hash is not None
+    config["recorded_sources"] = is_replay and (hashes_keys or derived.hash in _PATH_HASHES or bool(config.get("recorded_sources")))
     name = name_of(config["strategy"])
     if ("hash" in name or name == "maglev") and not config["recorded_sources"] and not old.sources.population:
         findings.append(finding("sources.population", "no_clients"))

@@ -1,0 +1,103 @@
+"""The options that a scenario would have if its proxy's file were patched and imported again. The stored directives are enough."""
+
+from collections.abc import Mapping
+
+from pydantic import JsonValue
+
+from simulator.engine.words import N_
+from simulator.importers.proxies.changes import list_examples, make_goal
+from simulator.importers.proxies.comparison import match_by_position
+from simulator.importers.proxies.derivation import Derived
+from simulator.importers.proxies.nginx.selection import server_hash
+from simulator.importers.proxies.plan import Goal, Plan
+from simulator.importers.proxies.products import PRODUCTS
+from simulator.importers.proxies.redaction import example_address
+from simulator.importers.proxies.responsibility import without_directive
+from simulator.importers.proxies.scenario import Clients, combine, config_of
+from simulator.importers.proxies.setup import ProxySetup
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.proxy_origin import ProxyOrigin
+from simulator.systems.load_balancer.config import Config
+
+_ROUNDS = 4
+
+
+def read_back(document: ScenarioDocument, wanted: Mapping[str, object]) -> dict[str, JsonValue]:
+    """The whole config that a patch towards `wanted` gives, with the traffic and the machines of `wanted`. Raises Mistake.
+
+    What the proxy cannot do is missing from the result. A patch towards the result gives the result again.
+    """
+    config = _drop_unwritable(document, config_of(wanted))
+    product = PRODUCTS[origin_of(document).product]
+    for _ in range(_ROUNDS):
+        plan, _goal = plan_patch(document, config)
+        result = import_again(document, config, product.derive(plan.directives(), config.sources.population))
+        if result == config:
+            return result.model_dump(mode="json")
+        config = result
+    raise Mistake("config", Phrase(N_("These options cannot be written as a configuration of {product}."), product=product.name))
+
+
+def origin_of(document: ScenarioDocument) -> ProxyOrigin:
+    """What the scenario keeps of its proxy's file. Raises Mistake if it has none."""
+    if document.proxy is None or document.system != "load_balancer":
+        raise Mistake("scenario", N_("This scenario was not imported from a proxy configuration, so there is no file to patch."))
+    return document.proxy
+
+
+def plan_patch(document: ScenarioDocument, config: Config, setup: ProxySetup | None = None) -> tuple[Plan, Goal]:
+    """The changes of directives that give `config`, in the user's own words if there is a `setup`."""
+    origin = origin_of(document)
+    product = PRODUCTS[origin.product]
+    if setup:
+        plan = Plan(setup.selection.directives, setup.selection.originals, product.key)
+    else:
+        plan = Plan(origin.directives, list_examples(origin), product.key)
+    goal, _in_file = make_goal(origin, config, match_by_position)
+    product.write(plan, goal)
+    return plan, goal
+
+
+def import_again(document: ScenarioDocument, config: Config, derived: Derived) -> Config:
+    """The patched file's options with the traffic and the machines of `config`. Raises Mistake if their servers do not match."""
+    origin, count = origin_of(document), sum(group.count for group in config.servers)
+    if derived.servers and len(derived.servers) != count:
+        raise Mistake("config", N_("The patched configuration would have another number of servers than the scenario."))
+    strategy = derived.options["strategy"]
+    if isinstance(strategy, dict) and strategy.get("method") == "consistent":
+        strategy["server_hashes"] = _list_hashes(origin, count)
+    clients = Clients(_find_client_timeout(origin, config), has_keys=bool(origin.options.get("recorded_sources")))
+    return combine(config, derived, clients, has_actions=True, findings=[])
+
+
+def _list_hashes(origin: ProxyOrigin, count: int) -> str:
+    """NGINX places servers on its ring by their addresses. Their hashes are stored only if the file had a ring."""
+    strategy = origin.options.get("strategy")
+    stored = str(strategy.get("server_hashes", "")).split() if isinstance(strategy, dict) else []
+    new = [server_hash(example_address(index)) for index in range(len(stored), count)] if stored else []
+    return " ".join([*stored, *new][:count])
+
+
+def _find_client_timeout(origin: ProxyOrigin, config: Config) -> float | None:
+    """Only Envoy has a timeout for the whole request. A scenario has the shorter of that and the clients' own."""
+    if origin.product != "envoy":
+        return config.timeout_ms
+    stored = origin.options.get("timeout_ms")
+    is_routes = stored == PRODUCTS["envoy"].derive(origin.directives, 0).options["timeout_ms"]
+    return stored if isinstance(stored, int | float) and not is_routes else None
+
+
+def _drop_unwritable(document: ScenarioDocument, wanted: Config) -> Config:
+    """`wanted` with the scenario's own values for the options that no proxy sets, such as load shedding at the servers."""
+    origin_of(document)
+    own = document.options
+    assert isinstance(own, Config)
+    for path in without_directive(own, wanted):
+        group, _, name = path.partition(".")
+        value = getattr(own, group)
+        if group == "servers":
+            values = [getattr(value[min(index, len(value) - 1)], name) for index in range(len(wanted.servers))]
+            value = [servers.model_copy(update={name: each}) for servers, each in zip(wanted.servers, values, strict=True)]
+        wanted = wanted.model_copy(update={group: value})
+    return wanted
