@@ -13,6 +13,8 @@ from simulator.python_api.errors import DistvizError as DistvizError
 from simulator.python_api.errors import InvariantViolation as InvariantViolation
 from simulator.python_api.experiment_results import Experiment as Experiment
 from simulator.python_api.experiments import experiment as experiment
+from simulator.python_api.fix_results import FixSearch as FixSearch
+from simulator.python_api.fixes import fix as fix
 from simulator.python_api.hunts import Hunt as Hunt
 from simulator.python_api.hunts import hunt as hunt
 from simulator.python_api.readers import Log as Log

@@ -1,7 +1,7 @@
 """Small pieces of text and HTML that the result objects share."""
 
 import os
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from html import escape
 from pathlib import Path
 
@@ -31,6 +31,12 @@ def as_html(verdict: str, parts: Iterable[str | Table]) -> str:
     """The same for a notebook. The classes keep MathJax away from dollar signs in users' text."""
     rest = "".join(part._repr_html_() if isinstance(part, Table) else f"<p>{escape(part)}</p>" for part in parts)
     return f'<div class="tex2jax_ignore mathjax_ignore"><p><strong>{escape(verdict)}</strong></p>{rest}</div>'
+
+
+def as_frame(title: str, page: str, height_px: int) -> str:
+    """A whole page inside a notebook."""
+    style = f"width:100%;height:{height_px}px;border:0"
+    return f'<iframe sandbox title="{escape(title)}" style="{style}" srcdoc="{escape(page)}"></iframe>'
 
 
 def report_text(report: Report, tables: bool = False) -> str:
@@ -76,3 +82,11 @@ def save_page(page: Callable[[], str], path: str | os.PathLike[str]) -> None:
     if file.suffix.lower() not in (".html", ".htm"):
         raise DistvizError("save() writes the stage, so the name must end in .html. For the scenario file, use .scenario.save().", "path")
     file.write_text(page(), encoding="utf-8")
+
+
+def save_as(path: str | os.PathLike[str], writers: Mapping[str, Callable[[], str]], refusal: str) -> None:
+    """Write the text that belongs to the file's suffix. refusal: the error for any other suffix."""
+    file = Path(file_name(path))
+    if (write := writers.get(file.suffix.lower())) is None:
+        raise DistvizError(refusal, "path")
+    file.write_text(write(), encoding="utf-8", newline="")

@@ -21,6 +21,7 @@ class ProxyConfig:
     """One upstream of an NGINX, HAProxy, Envoy, Caddy or Traefik configuration. Pass it to `simulate` or `read_log`."""
 
     setup: "ProxySetup"
+    path: str | None = None
 
     @cached_property
     def summary(self) -> dict[str, object]:
@@ -112,7 +113,7 @@ def read_proxy_config(path: File, upstream: str | None = None) -> ProxyConfig:
     """Read a configuration of NGINX, HAProxy, Envoy, Caddy or Traefik, or the output of `nginx -T`. `upstream` selects one of several."""
     require_type("upstream", upstream, str | None, "a string")
     with user_errors():
-        return ProxyConfig(simulation_inputs.read_proxy_setup(file_name(path), upstream))
+        return ProxyConfig(simulation_inputs.read_proxy_setup(file_name(path), upstream), file_name(path))
 
 
 def read_log(

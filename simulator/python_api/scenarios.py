@@ -153,6 +153,7 @@ def load_scenario(
         pairs=pairs,
         objective=objective,
         preset=preset,
+        proxy_config=proxy_config.path if proxy_config else None,
         today=log.servers if log else None,
         servers=None if servers is None else str(servers),
     )

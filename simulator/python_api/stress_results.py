@@ -2,14 +2,11 @@
 
 import json
 import os
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import cached_property
-from html import escape
-from pathlib import Path
 
 from simulator.python_api import display
-from simulator.python_api.arguments import file_name, require_choice
-from simulator.python_api.errors import DistvizError
+from simulator.python_api.arguments import require_choice
 from simulator.python_api.outcome import Outcome
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.tables import Table
@@ -53,13 +50,7 @@ class Stress(Outcome):
     def table(self, measure: str = "failed_or_late") -> Table:
         """The numbers of "failed_or_late" (a fraction), "p99" (ms) or "recovery" (s), with a column for each test."""
         require_choice("measure", measure, [known.key for known in self.result.measures])
-        rows = self.result.rows
-        numbers = {
-            test.key: [row.cells[index].values[measure].value if measure in row.cells[index].values else None for row in rows]
-            for index, test in enumerate(self.result.tests)
-        }
-        names = {"row.key": [row.key for row in rows], "row.title": [str(row.title) for row in rows]}  # no key of a test has a dot
-        return Table(names | numbers | {"row.passed": [row.passed for row in rows]})
+        return tabulate_numbers(self.result.tests, self.result.rows, measure)
 
     def html(self) -> str:
         """The verdict, the table and each cell's cause as one HTML page that works offline."""
@@ -77,23 +68,14 @@ class Stress(Outcome):
             ".html": self.html,
             ".htm": self.html,
         }
-        file = Path(file_name(path))
-        if (write := writers.get(file.suffix.lower())) is None:
-            raise DistvizError("The name must end in .csv (the cells), .json (the results) or .html (the report).", "path")
-        file.write_text(write(), encoding="utf-8", newline="")
+        display.save_as(path, writers, "The name must end in .csv (the cells), .json (the results) or .html (the report).")
 
     def __bool__(self) -> bool:
         raise TypeError("A stress test has no truth value. Use .ok or .assert_ok().")
 
     def __repr__(self) -> str:
         result = self.result
-        columns = {
-            test.key: [
-                f"{format_value(row.cells[index], result.measures[0].key)} {MARKS.get(row.cells[index].state, '')}" for row in result.rows
-            ]
-            for index, test in enumerate(result.tests)
-        }
-        table = Table({"": map(format_name, result.rows), **columns, "Passes": [row.passes for row in result.rows]})
+        table = tabulate_texts(result.tests, result.rows, result.measures[0].key)
         causes = (f"- {row.title}, {test.title}: {cell.cause}" for row, test, cell in list_own_failures(result))
         warnings = (f"Warning: {warning}" for warning in self.warnings)
         heading = f"{result.measures[0].heading} ({result.slo.text}):" if result.slo else result.measures[0].heading
@@ -102,8 +84,26 @@ class Stress(Outcome):
 
     def _repr_html_(self) -> str:
         height = max(LEAST_FRAME_PX, FRAME_PX + ROW_PX * sum(not row.is_folded for row in self.result.rows))
-        style = f"width:100%;height:{height}px;border:0"
-        return f'<iframe sandbox title="{escape(self.verdict)}" style="{style}" srcdoc="{escape(self.html())}"></iframe>'
+        return display.as_frame(self.verdict, self.html(), height)
+
+
+def tabulate_numbers(tests: Sequence[StressTest], rows: Sequence[StressRow], measure: str) -> Table:
+    """The numbers of one measure, with a column for each test."""
+    numbers = {
+        test.key: [row.cells[index].values[measure].value if measure in row.cells[index].values else None for row in rows]
+        for index, test in enumerate(tests)
+    }
+    names = {"row.key": [row.key for row in rows], "row.title": [str(row.title) for row in rows]}  # no key of a test has a dot
+    return Table(names | numbers | {"row.passed": [row.passed for row in rows]})
+
+
+def tabulate_texts(tests: Sequence[StressTest], rows: Sequence[StressRow], measure: str) -> Table:
+    """The same for a reader, with each cell's mark."""
+    columns = {
+        test.key: [f"{format_value(row.cells[index], measure)} {MARKS.get(row.cells[index].state, '')}" for row in rows]
+        for index, test in enumerate(tests)
+    }
+    return Table({"": map(format_name, rows), **columns, "Passes": [row.passes for row in rows]})
 
 
 def format_name(row: StressRow) -> str:

@@ -1,24 +1,17 @@
 """`stress`: validates the arguments, and runs the stress test on local cores or on a server."""
 
-import json
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
-from typing import cast
 
-from simulator.python_api.arguments import ActionLike, Options, as_json, check_progress, check_token, require_type
-from simulator.python_api.errors import DistvizError, user_errors
+from simulator.python_api.arguments import ActionLike, Options, check_progress, check_token
+from simulator.python_api.errors import user_errors
 from simulator.python_api.pool import Progress
 from simulator.python_api.scenarios import Scenario, Source, load_scenario, variable
 from simulator.python_api.stress_results import Stress
 from simulator.python_api.stress_runner import run_stress
-from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.slo_text import parse_slo
-from simulator.scenarios.stress.request import read_request
-from simulator.standalone.stress.subjects import Inputs, describe_stress, plan_stress
-
-Json = dict[str, object]
-
-_DEFAULTS: Json = {"strategies": [], "all_strategies": False, "load": 1, "first_seed": 1}
+from simulator.python_api.suite_requests import add_params, build_request, find_recordings, list_items
+from simulator.scenarios.document import parse
+from simulator.standalone.stress.subjects import describe_stress, plan_stress
 
 
 def stress(
@@ -56,22 +49,10 @@ def stress(
     loaded = variable(load_scenario(scenario, options, actions=actions))
     with user_errors():
         document = parse(loaded.to_dict())
-        inputs = _find_recordings(document, loaded)
-        wanted = {
-            "tests": None if tests is None else _list_items("tests", tests, '["crash", "slow"]'),
-            "strategies": _list_items("strategies", strategies, '["maglev"]'),
-            "all_strategies": all_strategies,
-            "proxy": proxy,
-            "objective": parse_slo(objective) if isinstance(objective, str) else objective,
-            "load": load,
-            "fault_s": fault_s,
-            "seeds": seeds,
-            "first_seed": first_seed,
-        }
-        given = {name: json.loads(as_json(value, name)) for name, value in wanted.items()}
-        request = {name: value for name, value in given.items() if as_json(value, name) != as_json(_DEFAULTS.get(name), name)}
-        if params is not None:
-            request["tests"] = _apply_params(params, _list_tests(document, request, inputs))
+        inputs = find_recordings(document, loaded)
+        rows = {"strategies": list_items("strategies", strategies, '["maglev"]'), "all_strategies": all_strategies, "proxy": proxy}
+        request = build_request(tests, objective, **rows, load=load, fault_s=fault_s, seeds=seeds, first_seed=first_seed)
+        request = add_params(params, document, request, inputs)
         plan, url = plan_stress(document, request, inputs), None
         if server is None:
             result = describe_stress(document, plan, run_stress(document, plan, inputs, jobs, progress))
@@ -80,40 +61,3 @@ def stress(
 
             result, url = run_remotely(server, token, document, request, inputs, progress)
     return Stress(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None), loaded.changes), result, url)
-
-
-def _find_recordings(document: ScenarioDocument, loaded: Scenario) -> Inputs:
-    """The recordings that the scenario replays. No other is sent to a server."""
-    for key in document.recordings():
-        if key not in loaded.recordings:
-            raise DistvizError(f"The recording {key} is not loaded. Pass its log: load_scenario(scenario, log=read_log(path)).", "scenario")
-    return {key: loaded.recordings[key] for key in document.recordings()}
-
-
-def _list_items(name: str, items: Iterable[object], example: str) -> list[object]:
-    if isinstance(items, str | bytes | Mapping | set | frozenset) or not isinstance(items, Iterable):
-        raise DistvizError(f"{name} must be a list, such as {example}, not {type(items).__name__}.", name)
-    return list(items)
-
-
-def _list_tests(document: ScenarioDocument, request: Json, inputs: Inputs) -> list[Json]:
-    """The selected tests in their long form. Only a plan knows which tests of the suite apply to a scenario."""
-    if chosen := read_request(request).tests:
-        return [test.model_dump(mode="json", exclude_unset=True) for test in chosen]
-    empty = describe_stress(document, plan_stress(document, request, inputs), {})
-    return [{"key": test.key} for test in empty.tests]
-
-
-def _apply_params(params: Mapping[str, float], tests: list[Json]) -> list[Json]:
-    require_type("params", params, Mapping, 'a mapping, such as {"slow.factor": 10}')
-    by_key = {str(test["key"]): test for test in tests}
-    for path, value in json.loads(as_json(params, "params")).items():
-        key, _dot, name = path.partition(".")
-        if not name:
-            raise DistvizError(f"The parameter {path} must have the form TEST.NAME, such as slow.factor.", "params")
-        if key not in by_key:
-            raise DistvizError(f"The parameter {path} belongs to none of the selected tests: {', '.join(by_key)}.", "params")
-        if not isinstance(value, int | float):
-            raise DistvizError(f"The parameter {path} must be a number.", "params")
-        by_key[key]["params"] = cast(Json, by_key[key].get("params", {})) | {name: int(value) if isinstance(value, bool) else value}
-    return tests

@@ -52,7 +52,7 @@ class Inputs:
     """A scenario that is ready to run. `log` and `setup` are the parsed --recording and --proxy-config.
 
     overridden: whether --set or --servers was given. one_group: whether --set changed the count of one of several groups.
-    programs: the recording of a program, by its key. `recordings` has only logs.
+    programs: the recording of a program, by its key. `recordings` has only logs. setup_file: the path from which `setup` was read.
     """
 
     document: ScenarioDocument
@@ -65,6 +65,7 @@ class Inputs:
     overridden: bool = False
     one_group: bool = False
     programs: Mapping[str, ProgramRecording] = field(default_factory=dict)
+    setup_file: str | None = None
 
     @property
     def replayed(self) -> dict[str, logs.Recording | ProgramRecording]:
@@ -119,6 +120,7 @@ def combined(options: Options, base: Inputs | None, log: logs.Recording | None, 
         changed or before.overridden,
         one_group or before.one_group,
         before.programs,
+        options.proxy_config or before.setup_file,
     )
 
 

@@ -1,0 +1,139 @@
+"""`FixSearch`, the result of `fix`."""
+
+import json
+import os
+from collections.abc import Iterator
+from dataclasses import replace
+from pathlib import Path
+
+from simulator.python_api import display
+from simulator.python_api.arguments import require_choice, require_type
+from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
+from simulator.python_api.fix_runner import Searched
+from simulator.python_api.readers import ProxyConfig
+from simulator.python_api.scenarios import Scenario
+from simulator.python_api.stress_results import tabulate_numbers, tabulate_texts
+from simulator.python_api.tables import Table
+from simulator.reports.fix.model import Change, Fix
+from simulator.scenarios.document import parse
+from simulator.standalone.fix import exports
+
+STOPPED = "The search was stopped, so no fix is confirmed."
+FRAME_PX, FIX_PX = 480, 420
+"""The height of the page in a notebook: down to the table, and for each fix."""
+
+
+class FixSearch:
+    """A search for a fix that has finished or was stopped. In Jupyter it displays the page that `html` returns.
+
+    `fixes` has at most two, with the keys "settings" and "servers". Where a method takes a `key`, the default is the recommended fix.
+    `passed` is whether the scenario's own setup passes every test, and None without a verdict. `summary` is a server's results.json.
+    `url` is the search's page if a server computed it.
+    """
+
+    def __init__(self, scenario: Scenario, searched: Searched) -> None:
+        self.scenario, self.result, self.url = scenario, searched.result, searched.url
+        self.fixes, self.report, self.passed = self.result.fixes, self.result.report, self.result.passed
+        self.summary = self.result.document()
+        self._documents = searched.documents
+
+    @property
+    def verdict(self) -> str:
+        """The headline."""
+        return str(self.result.headline)
+
+    @property
+    def is_confirmed(self) -> bool:
+        """Whether the search ran to its end. After Ctrl-C, `fixes` has the best so far, for which there is no patch."""
+        return self.report is not None
+
+    @property
+    def ok(self) -> bool:
+        """Whether the setup or a confirmed fix passes every test."""
+        return self.is_confirmed and self.result.is_solved is True
+
+    def assert_ok(self) -> None:
+        """Raise InvariantViolation, an AssertionError with the full report, unless `ok`."""
+        __tracebackhide__ = True
+        if not self.ok:
+            raise InvariantViolation(repr(self))
+
+    @property
+    def warnings(self) -> list[str]:
+        """Reasons to distrust the results. Each fix also has its own."""
+        return [str(warning) for warning in self.report.warnings] if self.report else [STOPPED]
+
+    def table(self) -> Table:
+        """The fraction of requests that failed or were late: a row for the setup and each fix, and a column for each test."""
+        return tabulate_numbers(self.result.tests, self.result.rows, self.result.measure.key)
+
+    def choose(self, key: str | None = None) -> Fix:
+        """One of `fixes`, with its `changes`, `warnings`, `costs`, `assumptions` and `config`."""
+        by_key = {fix.key: fix for fix in self.fixes}
+        if not by_key:
+            raise DistvizError(f"There is no fix to apply. {self.verdict}", "key")
+        if key is not None:
+            require_choice("key", key, list(by_key))
+        return by_key[key or self.result.best or self.fixes[0].key]
+
+    def apply(self, key: str | None = None) -> Scenario:
+        """The scenario with a fix, for `simulate`, `compare` or `stress`."""
+        document = parse(dict(self._documents[self.choose(key).key]))
+        return Scenario(replace(self.scenario.inputs, document=document, overridden=True), self.scenario.changes)
+
+    def patch(self, key: str | None = None, proxy_config: ProxyConfig | None = None) -> bytes:
+        """A fix as a unified diff against the proxy's configuration, in that file's encoding. The file is not changed.
+
+        proxy_config: the file that the scenario was made from, if it was not loaded with it.
+        """
+        from simulator.standalone.fix.patch import write_patch
+
+        require_type("proxy_config", proxy_config, ProxyConfig | None, "the result of read_proxy_config()")
+        if not self.is_confirmed:
+            raise DistvizError(f"{STOPPED} There is no patch.")
+        fix, inputs = self.choose(key), self.scenario.inputs
+        setup, path = (proxy_config.setup, proxy_config.path) if proxy_config else (inputs.setup, inputs.setup_file)
+        if setup is None:
+            raise DistvizError("A patch needs the proxy's configuration: pass proxy_config=read_proxy_config(path).", "proxy_config")
+        with user_errors():
+            return write_patch(self.scenario.document, fix, setup, "stdin" if path in (None, "-") else Path(str(path)).name)
+
+    def html(self) -> str:
+        """The verdict, the table and the fixes as one HTML page that works offline."""
+        return exports.as_html(self.result)
+
+    def save(self, path: str | os.PathLike[str]) -> None:
+        """Write `summary` to a .json file, or the page to an .html file."""
+        writers = {".json": lambda: json.dumps(self.summary, indent=1, ensure_ascii=False) + "\n", ".html": self.html, ".htm": self.html}
+        display.save_as(path, writers, "The name must end in .json (the results) or .html (the report).")
+
+    def __bool__(self) -> bool:
+        raise TypeError("A search for a fix has no truth value. Use .ok, .fixes or .assert_ok().")
+
+    def __repr__(self) -> str:
+        result = self.result
+        parts: list[str | Table] = [result.caveat, self.report.conditions if self.report else ""]
+        if result.tests:
+            parts.append(f"{result.measure.heading} ({result.slo.text}):" if result.slo else result.measure.heading)
+            parts.append(tabulate_texts(result.tests, result.rows, result.measure.key))
+        parts += [line for fix in self.fixes for line in _list_lines(fix)]
+        parts += [f"Rejected: {rejected.text}" for rejected in result.rejected]
+        parts += [f"Warning: {warning}" for warning in self.warnings]
+        return display.as_text(self.verdict, filter(None, parts))
+
+    def _repr_html_(self) -> str:
+        return display.as_frame(self.verdict, self.html(), FRAME_PX + FIX_PX * len(self.fixes))
+
+
+def format_change(change: Change) -> str:
+    """A change with its reason."""
+    return f"{change.title.removesuffix('.')}. {change.reason}".rstrip()
+
+
+def _list_lines(fix: Fix) -> Iterator[str]:
+    yield f"{fix.title}:"
+    yield from (f"- {format_change(change)}" for change in fix.changes)
+    yield from (f"    {exports.format_line(line)}" for line in fix.lines)
+    yield fix.remaining
+    for label, sentences in (("Warning", fix.warnings), ("Cost", fix.costs), ("Assumption", fix.assumptions)):
+        yield from (f"{label}: {sentence}" for sentence in sentences)

@@ -1,0 +1,71 @@
+"""Searches for a fix on local cores. Its tasks are those of a server's workers, so the result is the same."""
+
+import json
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import NamedTuple, cast
+
+from pydantic import JsonValue
+
+from simulator.engine.runtime import compiled
+from simulator.python_api.pool import Pool, Progress
+from simulator.python_api.shared_work import SharedWork
+from simulator.reports.fix.model import FixResult
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.fix.tasks import SETUP, Plan, Task
+from simulator.standalone.fix import steps
+from simulator.standalone.fix.subjects import Inputs
+from simulator.standalone.kernels import compile_on_demand
+
+PROGRESS_STEPS = 1000
+
+
+class Watchers(NamedTuple):
+    """progress: is called with thousandths, because the number of tasks is not known. interim: gets the result so far."""
+
+    progress: Progress | None = None
+    interim: Callable[[FixResult], None] | None = None
+
+
+class Searched(NamedTuple):
+    """The result, which has no report if the search was stopped. documents: the scenario of each fix, by its key."""
+
+    result: FixResult
+    documents: Mapping[str, Mapping[str, JsonValue]]
+    url: str | None = None
+
+
+class _Work(NamedTuple):
+    """What all tasks share."""
+
+    document: ScenarioDocument
+    plan: Plan
+    inputs: Inputs
+
+
+_works = SharedWork(_Work)
+
+
+def search_locally(document: ScenarioDocument, plan: Plan, inputs: Inputs, jobs: int | None, watchers: Watchers) -> Searched:
+    """Run all stages in one pool. Ctrl-C ends the search with the tasks that are done."""
+    results: dict[Task, JsonValue] = {}
+    with suppress(KeyboardInterrupt), Pool(jobs) as pool, _works.share(document, plan, inputs, pool.jobs) as path, compile_on_demand():
+        while tasks := steps.list_next_tasks(plan, results):
+            arguments = [(path, task, results.get(SETUP), plan["runs"] / pool.jobs) for task in tasks]
+            for task, outcome in zip(tasks, pool.map(_perform, arguments), strict=True):
+                results[task] = outcome
+                if watchers.progress:
+                    watchers.progress(int(PROGRESS_STEPS * steps.measure_progress(plan, results)), PROGRESS_STEPS)
+            if watchers.interim:
+                watchers.interim(steps.describe_fix(document, plan, results))
+    result = steps.describe_fix(document, plan, results)
+    return Searched(result, {fix.key: steps.apply_fix(document, plan, results, fix.key) for fix in result.fixes})
+
+
+def _perform(path: Path, task: Task, setup: JsonValue, runs: float) -> JsonValue:
+    """The result of a task, as a database would return it. runs: this process's share of all."""
+    work = _works.read(path)
+    with compiled.allow_compiling(lambda: None), compiled.expect_runs(runs):  # a fresh worker process inherits no permission
+        performed = steps.perform_task(work.document, work.plan, task, setup, work.inputs)
+    return cast(JsonValue, json.loads(json.dumps(performed.result)))

@@ -1,0 +1,62 @@
+"""`fix`: validates the arguments, and searches on local cores or on a server."""
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import replace
+
+from simulator.python_api.arguments import ActionLike, Options, check_progress, check_token
+from simulator.python_api.errors import DistvizError, user_errors
+from simulator.python_api.fix_results import FixSearch
+from simulator.python_api.fix_runner import Watchers, search_locally
+from simulator.python_api.pool import Progress
+from simulator.python_api.scenarios import Scenario, Source, load_scenario, variable
+from simulator.python_api.suite_requests import add_params, build_request, find_recordings, list_items
+from simulator.reports.fix.model import FixResult
+from simulator.scenarios.document import parse
+from simulator.standalone.fix import steps
+
+
+def fix(
+    scenario: Source,
+    tests: Iterable[str | Mapping[str, object]] | None = None,
+    *,
+    params: Mapping[str, float] | None = None,
+    options: Options | None = None,
+    objective: str | Mapping[str, object] | None = None,
+    actions: Iterable[ActionLike] = (),
+    locks: Iterable[str] = (),
+    allow: Iterable[str] = (),
+    load: float = 1,
+    fault_s: float | None = None,
+    seeds: int | None = None,
+    first_seed: int = 1,
+    jobs: int | None = None,
+    server: str | None = None,
+    token: str | None = None,
+    progress: Progress | None = None,
+    interim: Callable[[FixResult], None] | None = None,
+) -> FixSearch:
+    """Search for the fewest changes with which a load balancer or a diagram passes its stress test. Ctrl-C returns the best fix so far.
+
+    tests: those to pass, by default the whole suite. They, params, options, objective, actions, load and fault_s are as in `stress`.
+    locks: what must stay as it is: kinds of change such as "timeouts", or options by their dotted path.
+    allow: "unsafe_retries" (of requests that are not idempotent) and "no_affinity". Either can break an application.
+    seeds: how many runs confirm a fix. The search uses other seeds.
+    jobs: the number of processes, by default one per core. server, token: use that server's workers instead. Results are identical.
+    interim: is called with the unconfirmed result while the search runs.
+    """
+    check_progress(progress)
+    check_token(server, token)
+    if not (interim is None or callable(interim)):
+        raise DistvizError("interim must be a function that takes the result so far.", "interim")
+    loaded = variable(load_scenario(scenario, options, actions=actions))
+    with user_errors():
+        document = parse(loaded.to_dict())
+        inputs = find_recordings(document, loaded)
+        request = build_request(tests, objective, load=load, fault_s=fault_s, seeds=seeds, first_seed=first_seed)
+        request = add_params(params, document, request, inputs)
+        request |= build_request(
+            None, None, locks=list_items("locks", locks, '["timeouts"]'), allow=list_items("allow", allow, '["unsafe_retries"]')
+        )
+        plan, watchers = steps.plan_fix(document, request, inputs), Watchers(progress, interim)
+        searched = search_locally(document, plan, inputs, jobs, watchers)
+    return FixSearch(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None), loaded.changes), searched)
