@@ -9,7 +9,7 @@ import distviz
 from simulator.engine.clock import MS, S
 from simulator.importers import proxies
 from simulator.judges.ordering import Verdict
-from simulator.reports.stress.measures import relate_shares
+from simulator.judges.shares import relate_shares
 from simulator.scenarios.document import configured, parse
 from simulator.scenarios.stress.tasks import SETUP, Task
 from simulator.standalone.stress import subjects

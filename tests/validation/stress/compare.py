@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from simulator.judges.ordering import Verdict
 from simulator.judges.paired import difference
-from simulator.reports.stress.measures import relate_within
+from simulator.judges.shares import relate_within
 from tests.validation.services.store import ObsoleteRunError
 from tests.validation.stress import store
 from tests.validation.stress.cases import SLO, TABLES, TESTS, Table

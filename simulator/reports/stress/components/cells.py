@@ -5,11 +5,12 @@ from statistics import fmean
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
 from simulator.judges.ordering import Verdict
+from simulator.judges.shares import relate_shares
 from simulator.judges.statistics import mean_interval
 from simulator.reports.sentences import joined
 from simulator.reports.stress.components import causes
 from simulator.reports.stress.components.verdicts import Judged, Loss, list_shares
-from simulator.reports.stress.measures import FAILED_OR_LATE, P99, RECOVERY, choose_state, format_estimate, format_share, relate_shares
+from simulator.reports.stress.measures import FAILED_OR_LATE, P99, RECOVERY, choose_state, format_estimate, format_share
 from simulator.reports.stress.model import CellChart, Line, StressCell, Value
 from simulator.reports.units import UNKNOWN, duration, number
 from simulator.scenarios.mistake import Phrase

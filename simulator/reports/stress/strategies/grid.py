@@ -7,8 +7,8 @@ from typing import cast
 
 from simulator.judges.objective import Objective, RequestCounts, SloResult, judge
 from simulator.judges.ordering import Verdict
+from simulator.judges.shares import CLEAR_FACTOR, relate_shares
 from simulator.judges.statistics import mean_interval
-from simulator.reports.stress.measures import CLEAR_FACTOR, relate_shares
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.cell import is_stable
 from simulator.scenarios.proxy_origin import PRODUCT_NAMES
