@@ -59,6 +59,7 @@ class Request(NamedTuple):
     work_s: float
     path: str
     client: str
+    method: str = ""  # empty: the client draws it
 
 
 @dataclass(frozen=True)
@@ -115,7 +116,7 @@ class Setup:
         return requests
 
     def requests_csv(self) -> str:
-        rows = (f"{at:.6f},{work:.6f},{path},{client}\n" for at, work, path, client in self.requests())
+        rows = (f"{at:.6f},{work:.6f},{path},{client}\n" for at, work, path, client, _method in self.requests())
         return "arrival_s,work_s,path,client\n" + "".join(rows)
 
     def fingerprint(self) -> str:

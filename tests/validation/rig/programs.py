@@ -83,12 +83,12 @@ def wait_for_port(process: subprocess.Popen, folder: Path, port: int) -> None:
 def port_blocks(size: int) -> Iterator[int]:
     """The first ports of disjoint blocks of `size` free ports."""
     for first in PORTS[:-size:size]:
-        if all(_is_free(port) for port in range(first, first + size)):
+        if all(is_free(port) for port in range(first, first + size)):
             yield first
     raise RigError(f"Too few free ports between {PORTS.start} and {PORTS.stop}.")
 
 
-def _is_free(port: int) -> bool:
+def is_free(port: int) -> bool:
     with socket.socket() as sock:
         try:
             sock.bind((HOST, port))

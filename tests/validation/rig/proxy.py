@@ -65,6 +65,7 @@ class Client:
         self.late_ms: list[float] = []
         self.responses: list[Response] = []
         self.finished = 0
+        self.cookies: dict[str, str] = {}
 
     def send(self, request: Request) -> None:
         self.late_ms.append(self._ms_since(request))
@@ -76,11 +77,13 @@ class Client:
         sock.send(self._head(request))
 
     def _head(self, request: Request) -> bytes:
-        """The method is drawn again in each run, because the simulator knows only the share of POSTs."""
+        """Unless the request has a method, that is drawn again in each run, because the simulator knows only the share of POSTs."""
         headers = ["Host: shop", "User-Agent: load", f"X-Work: {request.work_s}", "Connection: close"]
-        method = "POST" if random.random() < self.post_share else "GET"
+        method = request.method or ("POST" if random.random() < self.post_share else "GET")
         if method == "POST":
             headers.append("Content-Length: 0")
+        if request.client in self.cookies:
+            headers.append(f"Cookie: {self.cookies[request.client]}")
         return "\r\n".join([f"{method} {request.path} HTTP/1.1", *headers, "", ""]).encode()
 
     def _receive(self, request: Request, sock: socket.socket) -> None:
@@ -109,7 +112,7 @@ def run(setup: Setup, port: int) -> tuple[Figures, bytes]:
             if setup.proxy in SLOW_TO_START:
                 wait_for_port(process, folder, port)
             if setup.proxy == "traefik":
-                _wait_for_routes(loop, port)
+                wait_for_routes(loop, port)
             start = time.monotonic() + 3 + 3 * random.random()  # at any phase of health checks up to 3 s apart
             client = Client(loop, port, start, setup.post_share)
             loop.at(client.start - 0.1, partial(check_alive, process, folder))
@@ -129,7 +132,7 @@ def run(setup: Setup, port: int) -> tuple[Figures, bytes]:
         return figures, written
 
 
-def _wait_for_routes(loop: Loop, port: int) -> None:
+def wait_for_routes(loop: Loop, port: int) -> None:
     """Traefik listens before it has loaded its file, and responds with 404 until then."""
     probe = Client(loop, port, time.monotonic())
     deadline = probe.start + START_S

@@ -72,7 +72,10 @@ def simulate_table(table: Table, pairs: Sequence[str] = ()) -> SimulatedTable:
 
 def _read_trial(document: ScenarioDocument, plan: Plan, results: Results, test: str) -> Trial:
     """From the scenario that the cell opens on the stage."""
-    scenario = subjects.watch_cell(document, plan, results, OWN, test).document
+    return read_trial(subjects.watch_cell(document, plan, results, OWN, test).document)
+
+
+def read_trial(scenario: Mapping[str, JsonValue]) -> Trial:
     actions = []
     for action in scenario["actions"]:
         server = int(action["target"].removeprefix("server-")) if action.get("target") else None

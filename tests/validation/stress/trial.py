@@ -1,7 +1,7 @@
 """What is done to the real proxy in one cell, and how its requests are counted. Nothing here uses the simulator."""
 
 import random
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from math import inf
 from typing import NamedTuple
 
@@ -10,7 +10,7 @@ from tests.validation.stress.cases import CLIENTS, MEAN_WORK_S, RATE_PER_S
 
 
 class Action(NamedTuple):
-    """One of the scenario's actions. server: None for a change of the load."""
+    """One of the scenario's actions. server: None for a change of the load, or for all servers."""
 
     at_s: float
     kind: str
@@ -43,20 +43,29 @@ class Counts(NamedTuple):
 
 
 def draw_requests(trial: Trial, seed: int) -> list[Request]:
-    """Poisson arrivals with exponential work. A `rate` action changes the speed of the arrivals' clock."""
+    """Those of the stress test's tables."""
+    return draw_arrivals(trial, seed, RATE_PER_S, _draw_request)
+
+
+def draw_arrivals(trial: Trial, seed: int, rate_per_s: float, draw_request: Callable[[random.Random, float], Request]) -> list[Request]:
+    """Poisson arrivals. A `rate` action changes the speed of the arrivals' clock."""
     rng = random.Random(seed)
     changes = [(action.at_s, float(action.params["factor"])) for action in trial.actions if action.kind == "rate"]
     requests, start_s, factor = [], 0.0, 1.0
-    gap_s = rng.expovariate(RATE_PER_S)
+    gap_s = rng.expovariate(rate_per_s)
     for end_s, next_factor in [*changes, (trial.duration_s, 1.0)]:
         while start_s + gap_s / factor < end_s:
             start_s += gap_s / factor
-            work_s = max(round(rng.expovariate(1 / MEAN_WORK_S), 6), 1e-6)
-            requests.append(Request(start_s, work_s, "/", _name_client(rng.randrange(CLIENTS))))
-            gap_s = rng.expovariate(RATE_PER_S)
+            requests.append(draw_request(rng, start_s))
+            gap_s = rng.expovariate(rate_per_s)
         gap_s -= (end_s - start_s) * factor
         start_s, factor = end_s, next_factor
     return requests
+
+
+def _draw_request(rng: random.Random, at_s: float) -> Request:
+    work_s = max(round(rng.expovariate(1 / MEAN_WORK_S), 6), 1e-6)
+    return Request(at_s, work_s, "/", _name_client(rng.randrange(CLIENTS)))
 
 
 def _name_client(number: int) -> str:
