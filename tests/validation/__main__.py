@@ -6,6 +6,7 @@ from pathlib import Path
 
 from tests.validation import store
 from tests.validation.cases import SETUPS
+from tests.validation.fix.cases import SETUPS as FIX_SETUPS
 from tests.validation.keep_alive import store as keep_alive
 from tests.validation.measure import OTHER_PROGRAMS, measure
 from tests.validation.rig.programs import RigError
@@ -37,7 +38,7 @@ def main() -> None:
     arguments = parser.parse_args()
     if not arguments.recorded:
         longest_first = [*OTHER_PROGRAMS, *sorted(SETUPS, key=lambda name: -SETUPS[name].runs * SETUPS[name].seconds)]
-        names = selected([*longest_first, *keep_alive.CASES, *systems.CASES, *TABLES], arguments.cases)
+        names = selected([*longest_first, *keep_alive.CASES, *systems.CASES, *TABLES, *FIX_SETUPS], arguments.cases)
         try:
             if programs := [name for name in names if name in longest_first]:
                 measure(programs, arguments.parallel, arguments.raw)
@@ -46,10 +47,12 @@ def main() -> None:
                 slots.jobs_of(systems.CASES[name] for name in names if name in systems.CASES), min(arguments.parallel, slots.SLOTS)
             )
             _measure_stress_tables([name for name in names if name in TABLES], arguments.parallel)
+            _measure_fixes([name for name in names if name in FIX_SETUPS], arguments.parallel)
         except RigError as error:
             raise SystemExit(str(error)) from None
     set_up_django()  # only now, so that the measuring processes are forked from a small one
     from tests.validation import compare, report
+    from tests.validation.fix import report as fixes
     from tests.validation.services import report as services
     from tests.validation.stress import report as stress
     from tests.validation.stress.compare import compare_tables
@@ -60,7 +63,7 @@ def main() -> None:
         tables = compare_tables(stress_runs)
     except (compare.ObsoleteMeasurementError, ObsoleteRunError) as error:
         raise SystemExit(str(error)) from None
-    report.write(results, stress.write_section(tables, stress_runs) + services.section(what_ifs))
+    report.write(results, stress.write_section(tables, stress_runs) + fixes.write_section() + services.section(what_ifs))
     scores = [stress.format_score(table, stress_runs) for table in tables]
     print(*report.target_rows(results), *scores, services.score_table(what_ifs), f"Wrote {report.PAGE}.", sep="\n")
 
@@ -72,6 +75,14 @@ def _measure_stress_tables(names: list[str], parallel: int) -> None:
 
     for name in names:
         measure_table(TABLES[name], simulate_table(TABLES[name]).trials, parallel)
+
+
+def _measure_fixes(names: list[str], parallel: int) -> None:
+    from tests.validation.fix import steps
+
+    if names:
+        steps.predict(names)
+        steps.measure(names, parallel)
 
 
 if __name__ == "__main__":
