@@ -15,6 +15,7 @@ A diagram passes through the subpackages in this order:
     tracing/       segments for the viewer
     bottlenecks/   what limits throughput, or why calls fail
     results/       verdicts and the summary
+    remedies/      the changes that an operator can make, for advice and for the search for a fix
 
 simulation.py drives these steps behind the interface of run.py, and world.py presents the instances as nodes to the engine's faults.
 replicate.py and probe.py run it without a trace, for experiments and questions. facts.py registers the system, with the actions,

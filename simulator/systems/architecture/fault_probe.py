@@ -24,7 +24,10 @@ STATEMENTS = {invariant.key: invariant.sentence for invariant in INVARIANTS.valu
 
 
 class Totals(NamedTuple):
-    """The measured part of a run. messages: the fields of judges.messages.Messages by queue. violated: statements of invariants."""
+    """The measured part of a run. messages: the fields of judges.messages.Messages by queue. violated: statements of invariants.
+
+    attempts: on all links, for each request that was sent, including the warm-up and hostile clients.
+    """
 
     counts: RequestCounts
     stable: bool
@@ -32,6 +35,7 @@ class Totals(NamedTuple):
     messages: dict[str, list[int]]
     violated: list[str]
     users: Users
+    attempts: float
 
 
 class Window(NamedTuple):
@@ -139,4 +143,5 @@ class FaultProbe(Probe):
         p99_ns = latencies.quantile(0.99)
         violated = [STATEMENTS[key] for key in sorted(violations(run))]
         messages, users = message_results(run, assessment), hanging_users(run, assessment.unfinished)
-        self.totals = Totals(counts, assessment.stability.stable, p99_ns and p99_ns / MS, messages, violated, users)
+        attempts = int(run.state.links["attempts"].sum()) / max(1, self.requests)
+        self.totals = Totals(counts, assessment.stability.stable, p99_ns and p99_ns / MS, messages, violated, users, attempts)

@@ -55,6 +55,7 @@ class Measurement:
     limiter: Limiter | None
     pools: dict[tuple[str, str], PoolUsage] = field(default_factory=dict)  # by the ends of each pooled link
     in_progress: dict[tuple[str, str], float] = field(default_factory=dict)  # the mean calls on each link; see also `Usage.present`
+    longest_ms: tuple[float, ...] = ()  # the highest latency of each request type
 
 
 class Sample(NamedTuple):
@@ -163,4 +164,5 @@ class Probe:
             in_progress={
                 (names[call.source], names[call.target]): call.awaited for call in calls(run.state, run.config.parts, before, now)
             },
+            longest_ms=tuple((run.state.request_types["latency_max"] / MS).tolist()),
         )

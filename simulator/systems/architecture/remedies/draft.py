@@ -1,0 +1,87 @@
+"""Turns changed options of components and links into a remedy, and applies one."""
+
+import json
+from collections.abc import Iterator, Mapping
+from functools import cached_property
+from typing import TypedDict, Unpack, cast
+
+from simulator.engine.remedy import Permission, Remedy
+from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.remedies.calls import Calls, list_links, name_link
+
+Edits = Mapping[str, Mapping[str, object]]
+"""New options by the name of a component or a link, or by WHOLE. A dict changes only the options of a group that it names."""
+WHOLE = ""
+MAX_NAMED = 6
+
+
+class Traits(TypedDict, total=False):
+    """As in a Remedy. The phrase is the title by default."""
+
+    phrase: str
+    setting: str
+    values: Mapping[str, str]
+    companions: tuple[str, ...]
+    needs: Permission | None
+    added: int
+
+
+class Draft:
+    """A diagram for which remedies are listed. links: including those that it does not list."""
+
+    def __init__(self, config: Config) -> None:
+        self.config, self.links = config, list_links(config)
+        self.parts = {part.name: part for part in config.parts}
+        self.services = [part for part in config.parts if part.kind == "service"]
+
+    @cached_property
+    def calls(self) -> Calls:
+        """What its links carry."""
+        return Calls(self.config)
+
+    def offer(self, key: str, kind: str, title: str, edits: Edits, **traits: Unpack[Traits]) -> Iterator[Remedy]:
+        """The remedy that makes `edits`, unless there are none. In its title, {where} names their components and links."""
+        if not edits:
+            return
+        names = [name for name in edits if name != WHOLE]
+        where = ", ".join(names[:MAX_NAMED]) + (", …" if names[MAX_NAMED:] else "")
+        yield Remedy(
+            key,
+            traits.get("phrase", title),
+            self._override(edits),
+            {"where": where, **traits.get("values", {})},
+            kind=kind,
+            setting=traits.get("setting", key),
+            title=title,
+            companions=traits.get("companions", ()),
+            needs=traits.get("needs"),
+            added=traits.get("added", 0),
+        )
+
+    @cached_property
+    def _dumped_parts(self) -> dict[str, dict[str, object]]:
+        return {name: part.model_dump(mode="json") for name, part in self.parts.items()}
+
+    def _override(self, edits: Edits) -> dict[str, object]:
+        """Lists are replaced whole. A link is listed only if it was before, or changes."""
+        override = dict(edits.get(WHOLE, {}))
+        if any(name in edits for name in self.parts):
+            override["parts"] = [_merge(part, edits.get(name, {})) for name, part in self._dumped_parts.items()]
+        if any(name_link(link) in edits for link in self.links):
+            listed = [link for index, link in enumerate(self.links) if index < len(self.config.links) or name_link(link) in edits]
+            override["links"] = [_merge(link.model_dump(mode="json"), edits.get(name_link(link), {})) for link in listed]
+        return override
+
+
+def apply_remedy(config: Config, remedy: Remedy) -> Config:
+    """`config` with one of its remedies. Raises ValidationError if that exceeds a limit of the options."""
+    return Config.model_validate_json(json.dumps({**config.model_dump(mode="json"), **remedy.config}))
+
+
+def _merge(options: Mapping[str, object], changes: Mapping[str, object]) -> dict[str, object]:
+    """A strategy is replaced, since each has options of its own."""
+    merged = dict(options)
+    for name, value in changes.items():
+        is_group = isinstance(value, dict) and name != "strategy"
+        merged[name] = {**cast(dict[str, object], options.get(name) or {}), **cast(dict[str, object], value)} if is_group else value
+    return merged
