@@ -141,6 +141,12 @@ class Lab:
         order = Order(document.duration_ns, document.warm_up_ns, SAMPLES, actions, inputs, self._beat, trial.slo)
         return Probe(cast(Config, document.options), trial.seed, order)
 
+    def replay(self, trial: Trial) -> dict[str, Recording]:
+        """The recordings as a trial with a duration replays them. It needs none once their load has been replaced by a steady one."""
+        if not self._inputs or is_steady(trial.config):
+            return {}
+        return replayed(parse(trial_document(self._raw, trial.overrides())), self._inputs, trial.seed, trial.actions)
+
     def applicable(self, trial: Trial) -> Trial:
         """`trial` without the faults that others make redundant, such as the failure of a zone whose instances are all down."""
         if len(trial.actions) < 2:

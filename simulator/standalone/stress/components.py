@@ -53,7 +53,7 @@ def describe(document: ScenarioDocument, plan: Plan, results: Results) -> Stress
     config = cast(Config, document.options)
     left_out = Phrase(N_("the nemesis left out")) if config.nemesis.rate_per_s else None
     assumed = [text for text in (inferred_assumption(config), left_out) if text]
-    return describe_components(document, plan, results, _collect_doubts(document), assumed)
+    return describe_components(document, plan, results, collect_doubts(document), assumed)
 
 
 def watch(document: ScenarioDocument, plan: Plan, results: Results, row: str, test: str) -> Watched:
@@ -71,7 +71,8 @@ def watch(document: ScenarioDocument, plan: Plan, results: Results, row: str, te
     return Watched(trial_document(document.document(), overrides), [], round(cell.test["timing"]["from_s"] * S))
 
 
-def _collect_doubts(document: ScenarioDocument) -> Doubts:
+def collect_doubts(document: ScenarioDocument) -> Doubts:
+    """What a verdict on a diagram has to admit about its guessed values and unknown limits."""
     config, unrecorded = cast(Config, document.options), unrecorded_warning(document)
     guesses, limits = list_guesses(config), unknown_limits(config)
     marks = [Phrase(mark) for mark, holds in ((GUESSED, unbounded(guesses, limits)), (AMPLE_LIMITS, limits or unrecorded)) if holds]

@@ -58,7 +58,7 @@ def describe_components(document: ScenarioDocument, plan: Plan, results: Results
         title=Phrase(N_("What breaks it? {title}"), title=document.told(get_language())["title"]),
         request=plan["request"],
         measures=MEASURES,
-        tests=tuple(_describe_column(test, available) for test in details["tests"]),
+        tests=tuple(describe_column(test, available) for test in details["tests"]),
         rows=tuple(_describe_row(details, setup, row, judged) for row in shown),
         slo=describe_slo(slo, chosen_slo is None) if slo else None,
         unused_tests=tuple(_describe_standard(test, {}) for test in available if test.key not in keys),
@@ -127,7 +127,8 @@ def _conclude(
     return replace(result, report=report, passed=summary.passed, caveat=summary.caveat, focus=focus, offer=_offer_load(setup, request))
 
 
-def _describe_column(test: TimedTest, available: Sequence[SuiteTest]) -> StressTest:
+def describe_column(test: TimedTest, available: Sequence[SuiteTest]) -> StressTest:
+    """A standard test, if it is one of `available`, or else a custom one."""
     standard = next((other for other in available if other.key == test["key"]), None)
     return _describe_standard(standard, test["params"]) if standard else StressTest(test["key"], test["title"], is_custom=True)
 

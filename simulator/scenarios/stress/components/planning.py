@@ -42,7 +42,7 @@ def plan_components(document: ScenarioDocument, request: StressRequest, inputs: 
     _check(config, request)
     rows, chosen = _list_rows(config), select_tests(list_available(document), request)
     events_per_s = Lab(document, inputs).events_per_s(config)
-    rate, settle_s = _estimate_rate(config, events_per_s), _estimate_settling_s(config)
+    rate, settle_s = estimate_rate(config, events_per_s), _estimate_settling_s(config)
     variants = [AS_DRAWN, *list_variants(document, request)]
     for number, (seeds, fault_s) in enumerate(_list_sizes(request, limits, rate, settle_s)):
         timing = _lay_out(document, config, fault_s)
@@ -100,7 +100,7 @@ def list_available(document: ScenarioDocument) -> list[SuiteTest]:
     return [test for test in suite.SUITE if (test.key != suite.FLUSH or has_cache) and (test.key != OWN or document.actions)]
 
 
-def _estimate_rate(config: Config, events_per_s: float) -> float:
+def estimate_rate(config: Config, events_per_s: float) -> float:
     """Requests per second. Where the options do not give it, a request is taken to be ten events."""
     rates = [getattr(clients.arrivals, "rate_per_s", 0.0) for clients in config.clients if not clients.hostile]
     return sum(rates) if all(rates) else events_per_s / 10

@@ -1,6 +1,6 @@
 """What the stress test of a diagram stores: its plan and the results of its tasks. All of it is plain JSON."""
 
-from typing import Literal, TypedDict, cast
+from typing import Literal, NotRequired, TypedDict, cast
 
 from pydantic import JsonValue
 
@@ -75,7 +75,7 @@ class RunRecord(TypedDict):
     """One seed. total, timely, missed: see RequestCounts. recovery: only of the first seeds, and of a fault that ends.
 
     unserved, bottleneck: in the last quarter of the fault. skipped: the indices of the actions that did not apply.
-    hanging_users, users: of closed loops, at the end.
+    hanging_users, users: of closed loops, at the end. attempts: the calls on all links for each request.
     """
 
     total: int
@@ -91,6 +91,7 @@ class RunRecord(TypedDict):
     bottleneck: Finding | None
     recovery: Recovery | None
     skipped: list[int]
+    attempts: NotRequired[float]  # not in the results of earlier releases
 
 
 class CellRecord(TypedDict):

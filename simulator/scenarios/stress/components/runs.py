@@ -25,6 +25,7 @@ from simulator.scenarios.stress.components.records import (
     Recovery,
     RunRecord,
     Setup,
+    TimedTest,
     Timing,
     find_baseline,
 )
@@ -80,7 +81,7 @@ class Runner:
     def __init__(self, lab: Lab, request: StressRequest, details: Details, beat: Beat) -> None:
         self.lab, self._request, self._details, self._beat = lab, request, details, beat
 
-    def set_up(self) -> Setup:
+    def set_up(self, finds_capacity: bool = True) -> Setup:
         """Find the SLO, and run each variant without a fault."""
         lab, drawn = self.lab, build_drawn(self.lab.document, self._request)
         rates = measure_mean_rates(lab, drawn)
@@ -92,17 +93,22 @@ class Runner:
         load, unit = load_of(drawn.config, now.measured)
         setup = Setup(slo=drawn.slo.model_dump(), rates=rates, load=load, load_unit=unit, unit_s=unit_s, baselines=[], capacity=0.0)
         setup["baselines"] = [self._run_baseline(setup, variant) for variant in self._details["variants"]]
-        if not judge_runs(setup["baselines"][0]["cell"]["runs"], drawn.slo).met:
+        if finds_capacity and not judge_runs(setup["baselines"][0]["cell"]["runs"], drawn.slo).met:
             setup["capacity"] = min(1.0, find_capacity(lab, drawn, now).factor)
         return setup
 
     def run_cell(self, setup: Setup, task: Task) -> CellRecord:
         """Run a cell on each of its seeds."""
         test, baseline = self._details["tests"][task.test], find_baseline(setup, task.variant)
-        trial, timing = build_cell_trial(self.lab.document, self._request, self._details, setup, task), test["timing"]
+        trial = build_cell_trial(self.lab.document, self._request, self._details, setup, task)
+        return self.run_trial(setup, trial, test, baseline, self._list_seeds(task.variant))
+
+    def run_trial(self, setup: Setup, trial: Trial, test: TimedTest, baseline: Baseline, seeds: list[int]) -> CellRecord:
+        """Run the trial of a test. Unless its fault lasts, the first seeds are followed until they have recovered."""
+        timing = test["timing"]
         horizon_s = min(3600.0, max(self._details["horizon_units"] * setup["unit_s"], HOLD_REQUESTS / baseline["rate"]))
         pace, cell = Pace(setup["unit_s"], horizon_s, baseline["rate"]), _Cell(timing)
-        for number, seed in enumerate(self._list_seeds(task.variant)):
+        for number, seed in enumerate(seeds):
             probe = self._start(trial, seed, timing, horizon_s)
             is_followed = number < FOLLOWED_SEEDS and not test["is_lasting"]
             recovery = _follow(probe, trial, timing, pace, baseline) if is_followed else None
@@ -144,7 +150,8 @@ class Runner:
         warm_ns, from_ns, until_ns, end_ns = (
             round(at_s * S) for at_s in (timing["warm_s"], timing["from_s"], timing["until_s"], timing["end_s"])
         )
-        order = Order(end_ns + round(horizon_s * S), warm_ns, SAMPLES, tuple(trial.actions), {}, self._beat, trial.slo)
+        inputs = self.lab.replay(replace(trial, seed=seed))
+        order = Order(end_ns + round(horizon_s * S), warm_ns, SAMPLES, tuple(trial.actions), inputs, self._beat, trial.slo)
         # A fault without a length, such as a flush, is observed just after it.
         window_ns = ((from_ns + 3 * until_ns) // 4, until_ns) if until_ns > from_ns else (from_ns, from_ns + (end_ns - from_ns) // 16)
         return FaultProbe(trial.config, seed, order, end_ns, window_ns)
@@ -192,6 +199,7 @@ class _Cell:
             unserved=probe.window.unserved,
             bottleneck=_read_bottleneck(probe),
             recovery=recovery,
+            attempts=totals.attempts,
             skipped=[index for index, action in enumerate(trial.actions) if any(action is other for other in probe.skipped)],
         )
         self._runs.append(record)

@@ -1,0 +1,68 @@
+"""Chooses the tests of the search. A diagram's stress test has a cell for each component and fault: too many to search on."""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from simulator.scenarios.fix.diagram.checks import CHECKS
+from simulator.scenarios.fix.diagram.records import Column, Layout
+from simulator.scenarios.fix.tasks import Role
+from simulator.scenarios.stress.components.records import SYSTEM_ROW, Setup
+from simulator.scenarios.stress.components.runs import has_cell
+from simulator.scenarios.stress.suite import NO_FAULT, OWN
+
+
+class Scouted(NamedTuple):
+    """A test of the user's diagram. harm: the share of requests that failed or were late, plus 1 if it has a worse consequence.
+
+    bottleneck: the component that the fault saturates, if any.
+    """
+
+    column: Column
+    passes: bool
+    harm: float
+    bottleneck: str
+
+
+def list_whole_tests(layout: Layout) -> list[Column]:
+    """The tests of the whole system, which are always columns: no fault, the scenario itself, custom tests, and the checks."""
+    columns = []
+    for index, test in enumerate(layout["stress"]["tests"]):
+        key, is_usual = test["key"], test["key"] in (NO_FAULT, OWN)
+        role: Role = "check" if key in CHECKS or key not in layout["selected"] else "first" if is_usual else "goal"
+        if is_usual or key in CHECKS or test["actions"]:
+            columns.append(Column(key=key, role=role, row=SYSTEM_ROW, test=index))
+    return columns
+
+
+def list_cells(layout: Layout, setup: Setup, utilisations: Mapping[str, float]) -> Iterator[Column]:
+    """The tests of single components, in the order in which they are worth a run: the selected ones first, and busy components first."""
+    details = layout["stress"]
+    rows = sorted(range(1, len(details["rows"])), key=lambda row: -utilisations[details["rows"][row]["name"]])
+    whole = {column["test"] for column in list_whole_tests(layout)}
+    for role in ("goal", "check"):
+        tests = [index for index, test in enumerate(details["tests"]) if (test["key"] in layout["selected"]) == (role == "goal")]
+        for row, test in ((row, test) for row in rows for test in tests if test not in whole and has_cell(details, setup, row, test)):
+            key = f"{details['tests'][test]['key']}:{details['rows'][row]['name']}"
+            yield Column(key=key, role="goal" if role == "goal" else "check", row=row, test=test)
+
+
+def choose_cells(layout: Layout, cells: Sequence[Scouted], needs_goal: bool) -> tuple[list[Column], list[Column]]:
+    """(the columns, the cells that fail but are left out). needs_goal: there is no other test to pass."""
+    ranked = _rank(cells)
+    selected = [cell for cell in ranked if cell.column["role"] == "goal"]
+    failing = [cell.column for cell in selected if not cell.passes]
+    goals = (failing or [cell.column for cell in selected if needs_goal])[: layout["goals"]]
+    others = [cell.column for cell in ranked if cell.column not in goals and (cell.passes or cell.column["role"] == "check")]
+    spare = layout["spare_checks"] + (layout["goals"] - len(goals)) // 2
+    return [*goals, *(column | {"role": "check"} for column in others[:spare])], failing[layout["goals"] :]
+
+
+def _rank(cells: Sequence[Scouted]) -> list[Scouted]:
+    """The worst cell of each fault, then the second worst of each, and so on. Otherwise one kind of fault would take all columns."""
+    seen, places = Counter[tuple[int, bool]](), []
+    for cell in sorted(cells, key=lambda cell: -cell.harm):
+        group = cell.column["test"], cell.passes
+        places.append((seen[group], cell))
+        seen[group] += 1
+    return [cell for _place, cell in sorted(places, key=lambda place: place[0])]

@@ -1,0 +1,97 @@
+"""Performs the tasks of the search for a diagram's fix. They are judged by the stress test's rule, which is above the scenarios' layer."""
+
+from collections.abc import Sequence
+from statistics import fmean
+from typing import cast
+
+from pydantic import JsonValue
+
+from simulator.judges.objective import Objective
+from simulator.reports.stress.components.verdicts import FAULTY, Judged, judge_cell
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.fix.diagram.candidates import build_menu, list_unlocked
+from simulator.scenarios.fix.diagram.checks import CHECKS
+from simulator.scenarios.fix.diagram.columns import Scouted, choose_cells, list_cells, list_whole_tests
+from simulator.scenarios.fix.diagram.observation import Observation, find_target
+from simulator.scenarios.fix.diagram.records import Column, Findings, read_layout
+from simulator.scenarios.fix.diagram.trials import Trials
+from simulator.scenarios.fix.request import read_request
+from simulator.scenarios.fix.tasks import Measured, Phase, Plan, Setup, SetupTest
+from simulator.scenarios.questions.trials import Lab, Trial
+from simulator.scenarios.stress.components import records as stress
+from simulator.scenarios.stress.components.runs import Runner, are_stable
+from simulator.scenarios.stress.suite import NO_FAULT
+from simulator.scenarios.stress.tasks import Beat
+
+
+class Tester:
+    """Runs one diagram in the tests of a plan: the user's, or a candidate. healthy: the stress test's setup of the user's."""
+
+    def __init__(self, lab: Lab, document: ScenarioDocument, plan: Plan, healthy: stress.Setup, beat: Beat) -> None:
+        self._lab, self._plan, self._beat = lab, plan, beat
+        self._details, self._slo = read_layout(plan)["stress"], Objective.model_validate(healthy["slo"])
+        self.trials = Trials(document, read_request(plan["request"]).as_stress(), self._details, healthy)
+
+    def measure(self, column: Column, phase: Phase) -> Measured:
+        """Following a recovery is expensive, and a run that meets the SLO has nearly always recovered, so only the confirmation does."""
+        judged = self._judge(column, phase, phase == "confirm" and column["role"] != "check")
+        runs = judged.record["runs"]
+        latencies_ms = [run["p99_ms"] for run in runs if run["stable"] and run["p99_ms"] is not None]
+        return Measured(
+            counted=[run["total"] for run in runs],
+            harmed=[run["total"] - run["timely"] for run in runs],
+            failed=sum(run["missed"] for run in runs),
+            passes=judged.passes,
+            attempts=fmean(run["attempts"] for run in runs),
+            p99_ms=fmean(latencies_ms) if latencies_ms and are_stable(runs) else None,
+        )
+
+    def scout(self, column: Column) -> Scouted:
+        """On one seed."""
+        judged = self._judge(column, "screen", False)
+        is_grave = bool(judged.violated or judged.never_recovers or judged.lost)
+        found = judged.run["bottleneck"]
+        bottleneck = found["component"] if found and found["saturated"] and found["resource"] not in FAULTY else ""
+        return Scouted(column, judged.passes, judged.share + is_grave, bottleneck)
+
+    def _judge(self, column: Column, phase: Phase, follows: bool) -> Judged:
+        test, baseline = self._details["tests"][column["test"]], self.trials.baseline
+        record = self.trials.run(self._lab, column, self._plan["seeds"][phase], self._beat, follows)
+        baseline = baseline | {"cell": record} if test["key"] == NO_FAULT else baseline
+        return judge_cell(self._details, column["row"], test, record, baseline, self._slo)
+
+
+def find_setup(lab: Lab, plan: Plan, beat: Beat) -> Setup:
+    """Run the stress test of the user's diagram on a seed of the search, and choose the tests and the menu from it."""
+    request, layout = read_request(plan["request"]), read_layout(plan)
+    healthy = Runner(lab, request.as_stress(), layout["stress"], beat).set_up(finds_capacity=False)
+    tester, whole = Tester(lab, lab.document, plan, healthy, beat), list_whole_tests(layout)
+    observation = Observation(lab, tester.trials.build(next(column for column in whole if column["key"] == NO_FAULT)))
+    utilisations = observation.list_utilisations()
+    cells = list(list_cells(layout, healthy, utilisations))
+    scouted = [tester.scout(column) for column in cells[: layout["scouted"]]]
+    wanted = [column for column in whole if column["role"] != "check"]
+    chosen, left_out = choose_cells(layout, scouted, needs_goal=not wanted)
+    columns = sorted([*whole, *chosen], key=lambda column: (("first", "goal", "check").index(column["role"]), column["key"] not in CHECKS))
+    goals = [cell for column in chosen for cell in scouted if cell.column == column and column["role"] == "goal"]
+    failed = [(cell, tester.trials.build(cell.column)) for cell in (*map(tester.scout, wanted), *goals) if not cell.passes]
+    troubled = _list_troubled(failed, sorted(utilisations, key=lambda name: -utilisations[name]))
+    observed = observation.sum_up(troubled, [action for _cell, trial in failed for action in trial.actions])
+    unscouted = sum(column["role"] == "goal" for column in cells[layout["scouted"] :])
+    findings = Findings(stress=healthy, observed=observed, columns=columns, left_out=left_out, unscouted=unscouted)
+    return Setup(
+        menu=build_menu(list_unlocked(lab.document, request, observed), request),
+        tests=[SetupTest(key=column["key"], role=column["role"]) for column in columns],
+        objective=healthy["slo"],
+        load=max(utilisations.values()),
+        details=cast(dict[str, JsonValue], findings),
+    )
+
+
+def _list_troubled(failed: Sequence[tuple[Scouted, Trial]], busiest: Sequence[str]) -> list[str]:
+    """What each failed test saturates and hits. If it hits no single component, as a change of the load does, the busiest stands in."""
+    names = []
+    for cell, trial in failed:
+        targets = [find_target(trial.config, action) for action in trial.actions]
+        names += [cell.bottleneck, *(target or busiest[0] for target in targets or [""])]
+    return [name for name in dict.fromkeys(names or busiest[:1]) if name in busiest]
