@@ -1,0 +1,158 @@
+"""The search for a diagram's fix: its tests, its locks and permissions, and its measurements."""
+
+import json
+from functools import cache
+from typing import NamedTuple
+
+import pytest
+
+from simulator.scenarios import library
+from simulator.scenarios.document import ScenarioDocument, bare, parse
+from simulator.scenarios.fix.request import read_request
+from simulator.scenarios.fix.tasks import Plan, Setup, Task
+from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.stress.tasks import Limits
+from simulator.standalone.fix import diagram
+from tests.quick import outcome
+from tests.scenarios.stressed_diagrams import stress
+from tests.systems.architecture.diagrams import at_rate, clients, constant, link, service
+
+
+class Prepared(NamedTuple):
+    """A search after its setup, which has been through JSON."""
+
+    document: ScenarioDocument
+    plan: Plan
+    setup: Setup
+
+    @property
+    def menu(self) -> set[str]:
+        return {item["key"] for item in self.setup["menu"]}
+
+    @property
+    def roles(self) -> dict[str, str]:
+        return {test["key"]: test["role"] for test in self.setup["tests"]}
+
+    def measure(self, *candidate: str, tests: tuple[str, ...] = ("none",)) -> list | None:
+        task = Task("confirm", candidate, tuple(map([*self.roles].index, tests)))
+        return diagram.measure(*self, task, {}, lambda: None).result
+
+
+def prepare(raw: dict, **request: object) -> Prepared:
+    document = parse(raw)
+    plan = json.loads(json.dumps(diagram.plan(document, read_request({"seeds": 2, **request}), {}, Limits())))
+    return Prepared(document, plan, json.loads(json.dumps(diagram.set_up(document, plan, {}, lambda: None).result)))
+
+
+def builtin(name: str) -> dict:
+    return bare(library.builtin()[f"architecture-{name}"].document())
+
+
+def scenario(*parts: dict, **config: object) -> dict:
+    return builtin("retry-storm") | {"config": {"parts": parts, **config}, "actions": [], "duration_s": 20}
+
+
+@cache
+def prepare_builtin(name: str) -> Prepared:
+    return prepare(builtin(name))
+
+
+@pytest.mark.parametrize(("name", "candidate"), [("retry-storm", ("retry_budget",)), ("stolen-passwords", ("rate_limit", "instances_3_2"))])
+def test_every_measurement_agrees_with_an_ordinary_run_of_the_watched_scenario(name, candidate):
+    prepared = prepare_builtin(name)
+    for index, measured in enumerate(prepared.measure(*candidate, tests=tuple(prepared.roles))):
+        watched = parse(diagram.watch(*prepared, candidate, index).document)
+        shares = [1 - outcome(watched, seed)["objective"]["timely_share"] for seed in prepared.plan["seeds"]["confirm"]]
+        assert shares == pytest.approx([harmed / counted for harmed, counted in zip(measured["harmed"], measured["counted"], strict=True)])
+
+
+def test_the_goals_are_the_cells_that_the_stress_test_fails_with_its_numbers():
+    prepared, table = prepare_builtin("retry-storm"), stress(builtin("retry-storm"))
+    cells = {f"{test.key}:checkout": table.cell("checkout", test.key) for test in table.result.tests}
+    goals = tuple(key for key, role in prepared.roles.items() if role == "goal")
+    assert set(goals) == {key for key, cell in cells.items() if cell.state in ("near", "fail")} != set()
+    for key, measured in zip(goals, prepared.measure(tests=goals), strict=True):
+        assert not measured["passes"]
+        assert sum(measured["harmed"]) / sum(measured["counted"]) == pytest.approx(cells[key].values["failed_or_late"].value, rel=0.01)
+    assert not set(prepared.plan["seeds"]["search"]) & set(prepared.plan["seeds"]["confirm"])
+
+
+def test_the_own_test_keeps_a_varying_load_and_the_nemesis():
+    curve = {"kind": "clients", "arrivals": {"law": "curve", "points": [[0, 5], [10, 90], [20, 5]]}}
+    raw = scenario(curve, service("shop", at_rate(60)), nemesis={"rate_per_s": 0.2})
+    prepared = prepare(raw, tests=["own"])
+    watched = parse(diagram.watch(*prepared, (), [*prepared.roles].index("own")).document)
+    assert (watched.options, watched.duration_s) == (prepared.document.options, 20)
+    assert [key for key, role in prepared.roles.items() if role != "check"] == ["own"] and prepared.roles["none"] == "check"
+
+
+def test_unprocessed_messages_fail_a_test_in_which_every_request_succeeds():
+    prepared = prepare(builtin("hidden-outage"), tests=["slow"])
+    [before], [after] = (prepared.measure(*candidate, tests=("slow:mailer",)) for candidate in ((), ("instances_3_5",)))
+    assert (before["harmed"], before["passes"], after["passes"]) == ([0, 0], False, True)
+
+
+@pytest.mark.parametrize(
+    ("lock", "gone", "kept"),
+    [
+        ("retries", "retry_budget", "deadline"),
+        ("timeouts", "deadline", "retry_budget"),
+        ("links.tries", "no_retries", "retry_budget"),
+        ("parts.checkout.instances", "instances_1_2", "load_shedding"),
+        ("detection_ms", "detection", "breakers"),
+    ],
+)
+def test_a_lock_removes_the_remedies_that_change_it(lock, gone, kept):
+    assert {gone, kept} <= prepare_builtin("retry-storm").menu
+    assert {gone, kept} & prepare(builtin("retry-storm"), locks=[lock]).menu == {kept}
+
+
+def test_a_lock_holds_for_a_value_that_another_component_has_and_for_a_link_that_is_not_listed():
+    parts = (
+        clients(20),
+        service("web", constant(1), "shop"),
+        service("shop", constant(1), "stock"),
+        service("stock", constant(1), instances=2),
+    )
+    free, locked = (prepare(scenario(*parts), locks=locks) for locks in ([], ["parts.instances", "links.timeout_ms"]))
+    assert {"instances_1_2", "timeouts", "retries"} <= free.menu
+    assert "retries" in locked.menu and "timeouts" not in locked.menu and not any(item["added"] for item in locked.setup["menu"])
+    assert locked.measure("instances_1_2") is None
+    with pytest.raises(Mistake, match="no setting"):
+        prepare(scenario(*parts), locks=["parts.nobody.instances"])
+
+
+def test_writes_are_retried_only_with_permission_and_a_warning():
+    raw = scenario(clients(20, asks=[{"part": "db", "endpoint": "write"}]), {"kind": "store", "name": "db"})
+    careful, allowed = prepare(raw, tests=["errors"]), prepare(raw, tests=["errors"], allow=["unsafe_retries"])
+    assert not any("retries" in key for key in careful.menu) and "unsafe_retries" in allowed.menu
+    assert [(choice.key, choice.is_chosen) for choice in diagram.describe_setup(*careful).permissions] == [("unsafe_retries", False)]
+    assert "twice" in diagram.describe_candidate(*allowed, ("unsafe_retries",)).warnings[0]
+
+
+def test_the_lines_list_each_changed_option():
+    texts = diagram.describe_candidate(*prepare_builtin("retry-storm"), ("retry_budget", "instances_1_3"))
+    assert [(line.kind, line.text) for line in texts.lines] == [
+        ("remove", "component checkout: instances: 1"),
+        ("add", "component checkout: instances: 3"),
+        ("remove", "link customers → checkout: budget: 0"),
+        ("add", "link customers → checkout: budget: 10"),
+    ]
+    assert (texts.size, texts.added) == ("3 instances", "2 more instances")
+    assert prepare_builtin("retry-storm").measure("no_retries", "long_backoff") is None
+
+
+def test_a_diagram_with_guesses_is_marked_and_checked_with_worse_ones():
+    prepared = prepare(scenario(clients(60), service("shop", at_rate(100), guessed=["cores"], cores=2), links=[link("clients", "shop")]))
+    assert diagram.describe_setup(*prepared).marks
+    usual, worse = prepared.measure(tests=("none", "check:guesses"))
+    assert worse["p99_ms"] > usual["p99_ms"]
+
+
+def test_the_load_is_measured_beyond_the_capacity():
+    assert prepare(scenario(clients(150), service("shop", at_rate(100))), tests=["none"]).setup["load"] == pytest.approx(1.5, rel=0.05)
+
+
+def test_a_diagram_that_would_take_hours_is_refused():
+    with pytest.raises(Mistake, match="too large"):
+        prepare(scenario(clients(500_000), service("shop", constant(0.1), cores=100)), seeds=None)
