@@ -1,0 +1,55 @@
+"""Finds the fewest servers with which a candidate does as well as with ample ones."""
+
+from collections.abc import Sequence
+
+from simulator.scenarios.fix.evidence import Evidence
+from simulator.scenarios.fix.loss import measure_risk
+from simulator.scenarios.fix.menu import Menu, remove
+from simulator.scenarios.fix.tasks import Candidate
+
+LIKELY = 0.5
+"""Up to this risk, a test is expected to pass on other seeds too."""
+RAISES = 2
+"""How often servers are added if the fresh seeds need more."""
+
+
+def add_ample(menu: Menu, candidate: Candidate) -> Candidate:
+    """`candidate` with the top rung of each ladder."""
+    return menu.combine(candidate, [ladder[-1] for ladder in menu.list_ladders()])
+
+
+def shrink(evidence: Evidence, menu: Menu, ample: Candidate) -> Candidate:
+    """Bisects one ladder after the other. ample: measured in all goals."""
+    passed, candidate = evidence.list_passed("search", ample), ample
+    for ladder in menu.list_ladders():
+        rungs = [remove(candidate, *ladder), *(menu.combine(candidate, [key]) for key in ladder)]
+        if not evidence.require("search", rungs[:1], passed):
+            continue
+        tests = [test for test in passed if not _holds(evidence, rungs[0], ample, [test])]
+        low, high = 0, len(rungs) - 1 if tests else 0
+        while high - low > 1:
+            middle = (low + high) // 2
+            is_enough = evidence.require("search", [rungs[middle]], tests) and _holds(evidence, rungs[middle], ample, tests)
+            low, high = (low, middle) if is_enough else (middle, high)
+        candidate = rungs[high]
+    return candidate
+
+
+def top_up(evidence: Evidence, menu: Menu, candidate: Candidate, ample: Candidate) -> Candidate:
+    """`candidate`, or one with a few more servers if only that passes on the fresh seeds what `ample` passed in the search."""
+    wanted, larger = evidence.list_passed("search", ample), candidate
+    evidence.require("confirm", [candidate], evidence.goals)
+    missed = [test for test in wanted if not evidence.get("confirm", candidate, test).passes]
+    for _raise in range(RAISES if missed else 0):
+        next_rungs = [above for ladder in menu.list_ladders() for key, above in zip(ladder, ladder[1:], strict=False) if key in larger]
+        larger = menu.combine(larger, next_rungs)
+        if evidence.require("confirm", [larger], missed) and all(evidence.get("confirm", larger, test).passes for test in missed):
+            return larger
+    return candidate
+
+
+def _holds(evidence: Evidence, candidate: Candidate, ample: Candidate, tests: Sequence[int]) -> bool:
+    def measure(one: Candidate, test: int) -> float:
+        return measure_risk(evidence, evidence.get("search", one, test))
+
+    return all(measure(candidate, test) <= max(LIKELY, measure(ample, test)) for test in tests)

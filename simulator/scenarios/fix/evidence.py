@@ -1,0 +1,112 @@
+"""The measurements that the search has so far. Asking for another one interrupts it, and it starts over once that is there."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import cast
+
+from simulator.judges.objective import Objective
+from simulator.judges.ordering import Verdict
+from simulator.judges.shares import relate_shares
+from simulator.scenarios.fix.tasks import SETUP, Candidate, Measured, Phase, Results, Setup, Task
+
+ORIGINAL: Candidate = ()
+TESTS_PER_TASK: dict[Phase, int] = {"screen": 20, "search": 5, "confirm": 2}
+"""Later phases have few candidates, whose tests must be spread over the cores."""
+
+
+class Pending(Exception):
+    """The search cannot go on without these tasks."""
+
+    def __init__(self, tasks: list[Task]) -> None:
+        super().__init__()
+        self.tasks = tasks
+
+
+@dataclass(frozen=True)
+class Score:
+    """A candidate in one test."""
+
+    measured: Measured
+
+    @property
+    def passes(self) -> bool:
+        """By the rule of the stress test."""
+        return self.measured["passes"]
+
+    @cached_property
+    def counted(self) -> int:
+        """The requests whose outcome is known."""
+        return sum(self.measured["counted"])
+
+    @cached_property
+    def share(self) -> float:
+        """Of the requests that failed or were late. Without any outcome, nothing was served."""
+        return sum(self.measured["harmed"]) / self.counted if self.counted else 1.0
+
+    @property
+    def shares(self) -> list[float]:
+        """The same for each seed."""
+        return [harmed / max(1, counted) for harmed, counted in zip(self.measured["harmed"], self.measured["counted"], strict=True)]
+
+    def is_worse_than(self, other: "Score") -> bool:
+        """Clearly, on the same seeds."""
+        return relate_shares(self.shares, other.shares) is Verdict.WORSE
+
+
+class Evidence:
+    """The results by phase, candidate and test. The search is deterministic, so it asks for the same ones each time."""
+
+    def __init__(self, results: Results) -> None:
+        self.setup = cast(Setup, results[SETUP])
+        self.objective = Objective.model_validate(self.setup["objective"])
+        self.tests = range(len(self.setup["tests"]))
+        self.goals = [test for test in self.tests if self.setup["tests"][test]["role"] != "check"]
+        self.checks = [test for test in self.tests if test not in self.goals]
+        self._invalid = {task.candidate for task, result in results.items() if result is None}
+        self._scores = {
+            (task.phase, task.candidate, test): Score(measured)
+            for task, result in results.items()
+            if task != SETUP and result is not None
+            for test, measured in zip(task.tests, cast(list[Measured], result), strict=True)
+        }
+
+    def require(self, phase: Phase, candidates: Iterable[Candidate], tests: Sequence[int]) -> list[Candidate]:
+        """Those of `candidates` whose remedies go together. Raises Pending until all have been measured in `tests`."""
+        distinct = list(dict.fromkeys(candidates))
+        self.require_each(phase, [(candidate, tests) for candidate in distinct])
+        return [candidate for candidate in distinct if candidate not in self._invalid]
+
+    def require_each(self, phase: Phase, wanted: Iterable[tuple[Candidate, Sequence[int]]]) -> None:
+        """The same with other tests for each candidate."""
+        size, tasks = TESTS_PER_TASK[phase], []
+        for candidate, tests in wanted:
+            missing = [test for test in tests if candidate not in self._invalid and (phase, candidate, test) not in self._scores]
+            tasks += [Task(phase, candidate, tuple(missing[first : first + size])) for first in range(0, len(missing), size)]
+        if tasks:
+            raise Pending(list(dict.fromkeys(tasks)))
+
+    def get(self, phase: Phase, candidate: Candidate, test: int) -> Score:
+        """One that has been required."""
+        return self._scores[phase, candidate, test]
+
+    def find(self, phase: Phase, candidate: Candidate, test: int) -> Score | None:
+        """For reports. The search must not use it, or its course would depend on later results."""
+        return self._scores.get((phase, candidate, test))
+
+    def is_first(self, test: int) -> bool:
+        """Whether it has the usual load or the scenario's own faults."""
+        return self.setup["tests"][test]["role"] == "first"
+
+    def list_passed(self, phase: Phase, candidate: Candidate) -> list[int]:
+        """The goals that it passes."""
+        return [test for test in self.goals if self.get(phase, candidate, test).passes]
+
+    def count_candidates(self) -> int:
+        """Those that have been simulated, without the user's setup."""
+        return len({candidate for _phase, candidate, _test in self._scores} - {ORIGINAL})
+
+    @property
+    def allowance(self) -> float:
+        """The share that the SLO allows to fail or be late."""
+        return round(1 - self.objective.percentile, 12) if self.objective.below_ms else self.objective.failure_share

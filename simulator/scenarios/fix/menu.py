@@ -1,0 +1,44 @@
+"""Builds candidates from the remedies on the menu."""
+
+from collections.abc import Iterable, Iterator
+
+from simulator.scenarios.fix.tasks import Candidate, Item
+
+
+class Menu:
+    """A candidate has at most one remedy of each setting."""
+
+    def __init__(self, items: Iterable[Item]) -> None:
+        self._items = {item["key"]: item for item in items}
+
+    def combine(self, candidate: Candidate, keys: Iterable[str]) -> Candidate:
+        """`candidate` with these remedies, each in place of the one that it had for the same setting."""
+        by_setting = {self._items[key]["setting"]: key for key in (*candidate, *keys)}
+        return tuple(key for key in self._items if key in by_setting.values())
+
+    def list_neighbours(self, candidate: Candidate) -> Iterator[Candidate]:
+        """With one other setting, alone or with its companions. The number of servers stays."""
+        taken = {self._items[key]["setting"] for key in candidate}
+        for key, item in self._items.items():
+            if item["added"] or key in candidate:
+                continue
+            companions = [other for other in item["companions"] if other in self._items and self._items[other]["setting"] not in taken]
+            yield self.combine(candidate, [key])
+            yield self.combine(candidate, [*companions, key])
+
+    def list_ladders(self) -> list[list[str]]:
+        """The keys that add servers, for each setting from the fewest."""
+        ladders: dict[str, list[str]] = {}
+        for key, item in self._items.items():
+            if item["added"]:
+                ladders.setdefault(item["setting"], []).append(key)
+        return list(ladders.values())
+
+    def count_added(self, candidate: Candidate) -> int:
+        """The servers that it adds."""
+        return sum(self._items[key]["added"] for key in candidate)
+
+
+def remove(candidate: Candidate, *keys: str) -> Candidate:
+    """`candidate` without these remedies."""
+    return tuple(key for key in candidate if key not in keys)

@@ -1,0 +1,98 @@
+"""Removes the changes that a fix does not need, and finds out why it needs the others."""
+
+from collections.abc import Sequence
+from typing import Literal, NamedTuple
+
+from simulator.scenarios.fix.evidence import ORIGINAL, Evidence
+from simulator.scenarios.fix.loss import CHANGE_COST, FIRST_WEIGHT, measure_loss, measure_risk, measure_size, measure_test
+from simulator.scenarios.fix.menu import remove
+from simulator.scenarios.fix.tasks import Candidate, Phase
+
+MORE_RISK = 0.25
+"""A smaller difference in the risk of failing is taken for noise."""
+
+
+class Need(NamedTuple):
+    """What happens in `tests` without a change. fails: they no longer pass. worse: they fail by more. harm: the fix would worsen them.
+
+    invalid: another change cannot be made without it.
+    """
+
+    kind: Literal["fails", "worse", "harm", "invalid"]
+    tests: tuple[int, ...] = ()
+
+
+def prune(evidence: Evidence, candidate: Candidate) -> Candidate:
+    """`candidate` without what the search's seeds do not need. Of several such changes, the least useful goes first."""
+    while True:
+        evidence.require("search", [candidate], evidence.tests)
+        others = {key: remove(candidate, key) for key in candidate}
+        valid = evidence.require("search", others.values(), evidence.goals)
+        doubtful = [other for other in valid if not _find_need(evidence, "search", candidate, other, evidence.goals)]
+        evidence.require("search", doubtful, evidence.checks)
+        spare = [other for other in doubtful if not _find_need(evidence, "search", candidate, other, evidence.checks)]
+        if not spare:
+            return candidate
+        candidate = min(spare, key=lambda other: measure_loss(evidence, "search", other, evidence.tests))
+
+
+def confirm(evidence: Evidence, candidate: Candidate) -> tuple[Candidate, dict[str, Need]]:
+    """`candidate` without what the fresh seeds do not need, and why it has each remaining change."""
+    suspected = _list_suspected(evidence, candidate)
+    evidence.require_each("confirm", [(ORIGINAL, evidence.tests), (candidate, evidence.tests), *suspected.items()])
+    needs = {}
+    for key in candidate:
+        other = remove(candidate, key)
+        need = _find_need(evidence, "confirm", candidate, other, suspected[other]) if other in suspected else Need("invalid")
+        if need is None:  # the search's seeds may have pointed at the wrong tests
+            evidence.require("confirm", [other], evidence.tests)
+            need = _find_need(evidence, "confirm", candidate, other, evidence.tests)
+        if need is None:
+            return confirm(evidence, other)
+        needs[key] = need
+    return candidate, needs
+
+
+def _list_suspected(evidence: Evidence, candidate: Candidate) -> dict[Candidate, list[int]]:
+    """For the candidate without each of its changes, the goals that get worse on the search's seeds."""
+    others = evidence.require("search", [candidate, *(remove(candidate, key) for key in candidate)], evidence.goals)[1:]
+    suspected = {}
+    for other in others:
+        risks = {test: _measure_rise(evidence, "search", candidate, other, test) for test in evidence.goals}
+        losses = {test: measure_test(evidence, "search", other, test) - measure_test(evidence, "search", candidate, test) for test in risks}
+        at_risk = [test for test in risks if risks[test] > MORE_RISK]
+        suspected[other] = at_risk or [test for test in losses if losses[test] > CHANGE_COST]
+    return suspected
+
+
+def _find_need(evidence: Evidence, phase: Phase, candidate: Candidate, other: Candidate, tests: Sequence[int]) -> Need | None:
+    """Why `candidate` cannot be replaced with `other`, which lacks one of its changes."""
+    goals = [test for test in tests if test in evidence.goals]
+    if failing := [test for test in goals if _fails_without(evidence, phase, candidate, other, test)]:
+        return Need("fails", tuple(failing))
+    worse = [test for test in tests if _is_much_worse(evidence, phase, other, candidate, test)]
+    # A change that only eases a failure must ease one that is certain to happen, unless the fix has nothing better to offer.
+    has_gained = bool(set(evidence.list_passed(phase, candidate)) - set(evidence.list_passed(phase, ORIGINAL)))
+    if eased := [test for test in worse if test in goals and (evidence.is_first(test) or not has_gained)]:
+        return Need("worse", tuple(eased))
+    harmed = [test for test in worse if _is_much_worse(evidence, phase, other, ORIGINAL, test)]
+    return Need("harm", tuple(harmed)) if harmed else None
+
+
+def _fails_without(evidence: Evidence, phase: Phase, candidate: Candidate, other: Candidate, test: int) -> bool:
+    """The search has too few seeds for a verdict, so it keeps a change that makes a pass safer."""
+    if phase == "confirm":
+        return evidence.get(phase, candidate, test).passes and not evidence.get(phase, other, test).passes
+    return _measure_rise(evidence, phase, candidate, other, test) > MORE_RISK
+
+
+def _measure_rise(evidence: Evidence, phase: Phase, candidate: Candidate, other: Candidate, test: int) -> float:
+    """By how much `other` is more likely to fail."""
+    return measure_risk(evidence, evidence.get(phase, other, test)) - measure_risk(evidence, evidence.get(phase, candidate, test))
+
+
+def _is_much_worse(evidence: Evidence, phase: Phase, first: Candidate, second: Candidate, test: int) -> bool:
+    """Whether `first` misses the SLO, and `second` is better by more than a change costs."""
+    worse, better = evidence.get(phase, first, test), evidence.get(phase, second, test)
+    is_much = measure_size(evidence, worse) - measure_size(evidence, better) > CHANGE_COST / (FIRST_WEIGHT if evidence.is_first(test) else 1)
+    return not worse.passes and is_much and (phase != "confirm" or worse.is_worse_than(better))

@@ -1,0 +1,144 @@
+"""The course of the search: the user's setup, the best fix with settings only, and the smallest with more servers.
+
+It is a function of the results so far. Each call starts over, and runs until it needs a measurement that is not there yet.
+"""
+
+from dataclasses import dataclass, field
+
+from simulator.scenarios.fix import capacity
+from simulator.scenarios.fix.evidence import ORIGINAL, Evidence, Pending
+from simulator.scenarios.fix.improvement import improve
+from simulator.scenarios.fix.loss import measure_harm, measure_loss
+from simulator.scenarios.fix.menu import Menu
+from simulator.scenarios.fix.necessity import Need, confirm, prune
+from simulator.scenarios.fix.tasks import Candidate, Results, Task
+
+ROUNDS, FEW_ROUNDS = 4, 2
+"""Of the search over settings. It gets fewer where little is left to find: beyond the capacity, or after an earlier search."""
+REJECTED, MUCH_HARM = 2, 0.5
+"""How many rejected candidates are shown, and the harm that makes one worth showing."""
+
+
+@dataclass
+class Found:
+    """A fix. needs: why it has each change; None until it has been confirmed."""
+
+    candidate: Candidate
+    needs: dict[str, Need] | None = None
+
+
+@dataclass
+class Outcome:
+    """rejected: harmful candidates, each with the test that shows it. tasks: the next stage; none at the end."""
+
+    evidence: Evidence
+    settings: Found | None = None
+    servers: Found | None = None
+    rejected: list[tuple[Candidate, int]] = field(default_factory=list)
+    tasks: list[Task] = field(default_factory=list)
+    progress: float = 0.02
+
+    @property
+    def is_overloaded(self) -> bool:
+        """Whether the usual load exceeds the capacity, which no setting can change."""
+        return self.evidence.setup["load"] >= 1
+
+
+def search(results: Results) -> Outcome:
+    """results: with that of the setup."""
+    outcome = Outcome(Evidence(results))
+    try:
+        _Search(outcome).run()
+    except Pending as pending:
+        outcome.tasks = pending.tasks
+    else:
+        outcome.progress = 1.0
+    return outcome
+
+
+class _Search:
+    """Keeps `outcome` up to date, so that it has the best fixes so far wherever the search is interrupted."""
+
+    def __init__(self, outcome: Outcome) -> None:
+        self._outcome, self._evidence = outcome, outcome.evidence
+        self._menu = Menu(outcome.evidence.setup["menu"])
+        self._finalists: list[Candidate] = []
+
+    def run(self) -> None:
+        evidence, outcome = self._evidence, self._outcome
+        evidence.require("confirm", [ORIGINAL], evidence.goals)
+        if self._passes_all(ORIGINAL) or not evidence.setup["menu"]:
+            return
+        evidence.require("search", [ORIGINAL], evidence.tests)
+        if outcome.is_overloaded:
+            self._find_servers(ORIGINAL, ROUNDS)
+            self._find_settings(FEW_ROUNDS)
+        else:
+            unpruned = self._find_settings(ROUNDS)
+            if not (outcome.settings and self._passes_all(outcome.settings.candidate)):
+                self._find_servers(unpruned, FEW_ROUNDS)
+        if outcome.servers and outcome.settings and not self._is_better(outcome.servers.candidate, outcome.settings.candidate):
+            outcome.servers = None
+        self._list_rejected()
+
+    def _find_settings(self, rounds: int) -> Candidate:
+        """Returns the best candidate before pruning: a change that only eases a failure may save servers."""
+        evidence, outcome, best = self._evidence, self._outcome, ORIGINAL
+        for best in improve(evidence, self._menu, ORIGINAL, rounds, self._finalists):
+            outcome.settings = Found(best) if best else None
+            self._advance()
+        candidate, needs = confirm(evidence, prune(evidence, best))
+        outcome.settings = Found(candidate, needs) if self._is_better(candidate, ORIGINAL) else None
+        self._advance(2)
+        return best
+
+    def _find_servers(self, settings: Candidate, rounds: int) -> None:
+        evidence, outcome, menu = self._evidence, self._outcome, self._menu
+        starts = [capacity.add_ample(menu, candidate) for candidate in (settings, ORIGINAL)] if menu.list_ladders() else []
+        valid = evidence.require("search", starts, evidence.tests)
+        if not valid:
+            return
+        ample = min(valid, key=lambda start: measure_loss(evidence, "search", start, evidence.tests))
+        for improved in improve(evidence, menu, ample, rounds, self._finalists):
+            ample = improved
+            self._advance()
+        smallest = prune(evidence, capacity.shrink(evidence, menu, ample))
+        self._advance()
+        if not menu.count_added(smallest):
+            return
+        outcome.servers = Found(smallest)
+        candidate, needs = confirm(evidence, capacity.top_up(evidence, menu, smallest, ample))
+        outcome.servers = Found(candidate, needs) if menu.count_added(candidate) and self._is_better(candidate, ORIGINAL) else None
+        self._advance(2)
+
+    def _list_rejected(self) -> None:
+        """Those with settings only that pass as many tests as the fix, but do harm where it does not."""
+        evidence, found = self._evidence, self._outcome.settings
+        fix = found.candidate if found else ORIGINAL
+        least = max(len(evidence.list_passed("search", fix)), len(evidence.list_passed("search", ORIGINAL)) + 1)
+        rivals = [one for one in self._finalists if not self._menu.count_added(one) and len(evidence.list_passed("search", one)) >= least]
+        rivals = sorted(rivals, key=lambda one: (-len(evidence.list_passed("search", one)), len(one)))[: 2 * REJECTED]
+        evidence.require("search", [fix, *rivals], evidence.tests)
+        by_test: dict[int, Candidate] = {}
+        for rival in rivals:
+            harm, test = max(
+                (measure_harm(evidence, "search", rival, test) - measure_harm(evidence, "search", fix, test), test) for test in evidence.tests
+            )
+            if harm > MUCH_HARM and len(by_test) < REJECTED:
+                by_test.setdefault(test, rival)
+        evidence.require_each("confirm", [(one, [test]) for test, rival in by_test.items() for one in (rival, ORIGINAL)])
+        for test, rival in by_test.items():
+            if evidence.get("confirm", rival, test).is_worse_than(evidence.get("confirm", ORIGINAL, test)):
+                self._outcome.rejected.append((rival, test))
+
+    def _passes_all(self, candidate: Candidate) -> bool:
+        return self._evidence.list_passed("confirm", candidate) == self._evidence.goals
+
+    def _is_better(self, candidate: Candidate, other: Candidate) -> bool:
+        """On the fresh seeds, and with its harm counted."""
+        evidence = self._evidence
+        return measure_loss(evidence, "confirm", candidate, evidence.tests) < measure_loss(evidence, "confirm", other, evidence.tests)
+
+    def _advance(self, steps: int = 1) -> None:
+        """The number of steps is not known in advance, so each covers a part of what remains."""
+        self._outcome.progress = 1 - (1 - self._outcome.progress) * 0.8**steps
