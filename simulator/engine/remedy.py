@@ -17,7 +17,7 @@ class Remedy(Suspect):
     """A change that an operator can make. Its values depend on what was measured, not on other remedies, so remedies can be combined.
 
     kind: what a user can lock, such as "timeouts". setting: remedies with the same one are alternatives; by default the key.
-    title: names the change in a fix, such as "Retry once on another server". Like `phrase`, it may have placeholders.
+    title: names the change in a fix, such as "Turn retries off"; by default the phrase. It may have the same placeholders.
     companions: keys of remedies without which it may have no effect. It is tried both alone and together with them.
     needs: the permission that it requires. added: how many servers or instances it adds, if its kind is SERVERS.
     """

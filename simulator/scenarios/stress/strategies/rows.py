@@ -15,7 +15,7 @@ from simulator.systems.load_balancer.comparison import BASELINE_FAMILY
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.ignored import ignores_weights
 from simulator.systems.load_balancer.config.weights import set_weight
-from simulator.systems.load_balancer.suspects import AFFINITY_FAMILY
+from simulator.systems.load_balancer.remedies.routing import AFFINITY_FAMILY
 
 Strategy = dict[str, JsonValue]
 Offers = Mapping[str, tuple[str, Strategy]]

@@ -1,0 +1,57 @@
+"""What the remedies of a load balancer have in common."""
+
+from dataclasses import dataclass
+
+from simulator.engine.clock import MS, text_s
+from simulator.engine.remedy import SERVERS, Remedy
+from simulator.engine.words import N_
+from simulator.systems.load_balancer.config import Config
+
+KINDS = {
+    "strategy": N_("Strategy"),
+    "affinity": N_("Affinity"),
+    "retries": N_("Retries"),
+    "retry_budget": N_("Retry budget"),
+    "timeouts": N_("Timeouts"),
+    "hedging": N_("Hedging"),
+    "health_checks": N_("Health checks"),
+    "ejection": N_("Ejection"),
+    "slow_start": N_("Slow start"),
+    "limits": N_("Limits"),
+    "shedding": N_("Load shedding"),
+    SERVERS: N_("Number of servers"),
+}
+"""In the order in which remedies are applied."""
+
+
+@dataclass(frozen=True, slots=True)
+class Scale:
+    """The measurements from which values are derived. The defaults serve advice, for which nothing is measured.
+
+    late_ms: when a request is late. service_ms: the mean. slowest_ms: the longest that a request takes without a fault.
+    rate_per_s, load: at the highest peak of any test; the load as a share of the capacity. product: the key of the user's proxy, or "".
+    """
+
+    late_ms: float = 1000
+    service_ms: float = 100
+    slowest_ms: float = 1000
+    rate_per_s: float = 1
+    load: float = 0
+    product: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class BalancerRemedy(Remedy):
+    """option: the dotted path of what its title promises. A proxy that cannot set this option lacks the remedy."""
+
+    option: str = ""
+
+
+def name_time(ms: float) -> dict[str, str]:
+    """The values of a phrase with the placeholder {time}."""
+    return {"time": text_s(round(ms * MS))}
+
+
+def edit_groups(config: Config, **options: object) -> dict[str, object]:
+    """The change that gives all servers these options."""
+    return {"servers": [group.model_dump(mode="json") | options for group in config.servers]}

@@ -1,0 +1,93 @@
+"""Remedies that change which server gets a request."""
+
+from collections.abc import Iterator
+from math import inf
+from typing import cast
+
+from simulator.engine.remedy import Permission
+from simulator.engine.round_numbers import round_up
+from simulator.engine.words import N_
+from simulator.parts.balancing.strategies import named
+from simulator.parts.balancing.strategies.peak_ewma import PeakEwma
+from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, name_time
+
+AFFINITY_FAMILY = "Client affinity"
+MAX_AGE_S, PENALTY_LIMITS = 10, 5
+STRATEGIES = {
+    "least_connections": N_("Least connections"),
+    "power_of_two": N_("Power of two choices"),
+    "round_robin": N_("Round robin"),
+    "least_response_time": N_("Least response time"),
+    "peak_ewma": N_("Peak EWMA"),
+}
+"""By the name of the general strategy. Those that most proxies offer come first."""
+
+
+def list_remedies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
+    """See the package."""
+    yield from _list_strategies(config, scale)
+    yield from _list_affinities(config)
+    if scale.product == "nginx" and config.balancers.count > 1:
+        title = N_("Share the upstream's state between the workers")
+        yield BalancerRemedy("zone", title, {"balancers": {"count": 1}}, kind="strategy", option="balancers.count")
+    if config.pins_clients() and config.sources.population and (config.sessions.max_age_s or inf) > MAX_AGE_S:
+        yield BalancerRemedy(
+            "max_age",
+            N_("With a maximum connection or cookie age of {time}"),
+            {"sessions": {"max_age_s": MAX_AGE_S}},
+            name_time(1000 * MAX_AGE_S),
+            kind="affinity",
+            title=N_("Balance each client again after {time}"),
+            needs=_find_permission(config),
+            option="sessions.max_age_s",
+        )
+
+
+def has_affinity(config: Config) -> bool:
+    """Whether its strategy sends a client or a key to the same server."""
+    return bool(named(config.strategy.name).family == AFFINITY_FAMILY)
+
+
+def _find_permission(config: Config) -> Permission | None:
+    """That of a remedy which moves clients to other servers."""
+    return "no_affinity" if has_affinity(config) else None
+
+
+def _list_strategies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
+    needs = _find_permission(config)
+    for name, title in STRATEGIES.items():
+        if name != config.strategy.name:
+            yield BalancerRemedy(name, title, {"strategy": {"name": name}}, kind="strategy", setting="strategy", needs=needs)
+    if isinstance(options := cast(object, config.strategy), PeakEwma) and options.error_penalty_ms is None:
+        penalty_ms = round_up(PENALTY_LIMITS * scale.late_ms)
+        yield BalancerRemedy(
+            "error_penalty",
+            N_("With an error penalty of {time}"),
+            {"strategy": {"error_penalty_ms": penalty_ms}},
+            name_time(penalty_ms),
+            kind="strategy",
+            title=N_("Count an error as a response time of {time}"),
+            companions=("peak_ewma",),
+            option="strategy.error_penalty_ms",
+        )
+
+
+def _list_affinities(config: Config) -> Iterator[BalancerRemedy]:
+    """Those that keep or add affinity."""
+    if getattr(config.strategy, "first", "least_connections") != "least_connections":
+        title, change = N_("Place new sessions by least connections"), {"strategy": {"first": "least_connections"}}
+        yield BalancerRemedy("sticky_least_connections", title, change, kind="strategy", setting="strategy", option="strategy.first")
+    if not config.server_cache.on or config.strategy.name == "sticky_cookie":
+        return
+    if config.strategy.name != "ring_hash":
+        change = {"strategy": {"name": "ring_hash"}}
+        yield BalancerRemedy("ring_hash", N_("Consistent hash"), change, kind="strategy", setting="strategy")
+    yield BalancerRemedy(
+        "bounded_ring_hash",
+        N_("Bounded-load ring hash"),
+        {"strategy": {"name": "bounded_ring_hash"}},
+        kind="strategy",
+        setting="strategy",
+        needs=_find_permission(config),
+    )
