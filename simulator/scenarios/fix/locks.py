@@ -12,17 +12,17 @@ from simulator.scenarios.mistake import Mistake, Phrase
 def check_locks(locks: Sequence[str], kinds: Collection[str], config: object) -> None:
     """Raises Mistake for a lock that names nothing. config: the options, as a model or as JSON."""
     for index, lock in enumerate(locks):
-        if lock not in kinds and not _find_values(config, lock):
+        if lock not in kinds and not find_values(config, lock):
             sentence = N_("There is no setting “{name}” to lock. Name an option by its path, or one of: {kinds}.")
             raise Mistake(f"locks.{index}", Phrase(sentence, name=lock[:60], kinds=", ".join(kinds)))
 
 
 def breaks_lock(locks: Iterable[str], before: object, after: object) -> bool:
     """Whether a locked option differs. A kind is checked too if an option has its name."""
-    return any(_find_values(before, lock) != _find_values(after, lock) for lock in locks)
+    return any(find_values(before, lock) != find_values(after, lock) for lock in locks)
 
 
-def _find_values(config: object, path: str) -> list[object]:
+def find_values(config: object, path: str) -> list[object]:
     """The different values at `path`. Without an index, it leads into all items of a list, so that new ones may copy the others."""
     values = [config]
     for name in path.removeprefix("config.").split("."):

@@ -47,3 +47,13 @@ class FixRequest(Part):
 def read_request(raw: Mapping[str, object]) -> FixRequest:
     """Raises Mistake, which names the first field that is wrong."""
     return cast(FixRequest, checked(FixRequest, loaded(dict(raw))))
+
+
+def list_seeds(request: FixRequest, confirming: int, searching: int = 2) -> dict[str, list[int]]:
+    """The seeds of each phase. The one after the table's possible seeds is that of the stress test's setup."""
+    screen = request.first_seed + MAX_SEEDS + 1
+    return {
+        "screen": [screen],
+        "search": [*range(screen + 1, screen + 1 + searching)],
+        "confirm": [*range(request.first_seed, request.first_seed + confirming)],
+    }

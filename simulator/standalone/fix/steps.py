@@ -7,50 +7,86 @@ result = describe_fix(document, plan, results)
 """
 
 from collections.abc import Mapping
+from functools import partial
+from typing import cast
 
 from pydantic import JsonValue
 
-from simulator.reports.fix.model import FixResult
+from simulator.engine.words import N_
+from simulator.reports.fix.model import SERVERS, SETTINGS, FixResult
+from simulator.reports.fix.result import describe_search, describe_start, list_rows
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.fix.tasks import Plan, Results, Task
+from simulator.scenarios.fix.evidence import ORIGINAL
+from simulator.scenarios.fix.fixed import with_options
+from simulator.scenarios.fix.request import read_request
+from simulator.scenarios.fix.search import search
+from simulator.scenarios.fix.tasks import SETUP, Plan, Results, Setup, Task
+from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.stress.tasks import Beat, Limits, Performed, Watched
-from simulator.standalone.fix.subjects import Inputs
+from simulator.standalone.fix.lanes import compare_runs
+from simulator.standalone.fix.subjects import SUBJECTS, Inputs, load_subject
 
 DEFAULT_LIMITS = Limits()
 
 
 def plan_fix(document: ScenarioDocument, request: Mapping[str, object], inputs: Inputs, limits: Limits = DEFAULT_LIMITS) -> Plan:
     """Check a FixRequest and decide what to run. inputs: the scenario's recordings by key. Raises Mistake."""
-    raise NotImplementedError
+    if document.system not in SUBJECTS:
+        sentence = N_("A fix can be found only for a load balancer or an architecture, not for {system}.")
+        raise Mistake("system", Phrase(sentence, system=document.system))
+    return load_subject(SUBJECTS[document.system]).plan(document, read_request(request), inputs, limits)
 
 
 def list_next_tasks(plan: Plan, results: Results) -> list[Task]:
     """The next stage, once all tasks of the earlier ones have their results. It is empty at the end."""
-    raise NotImplementedError
+    return search(results).tasks if SETUP in results else [SETUP]
 
 
 def perform_task(
     document: ScenarioDocument, plan: Plan, task: Task, setup: JsonValue, inputs: Inputs, beat: Beat = lambda: None
 ) -> Performed:
     """Compute a task. setup: the result of SETUP, or None for that task itself."""
-    raise NotImplementedError
+    subject = load_subject(plan["subject"])
+    if task == SETUP:
+        return subject.set_up(document, plan, inputs, beat)
+    return subject.measure(document, plan, cast(Setup, setup), task, inputs, beat)
 
 
 def measure_progress(plan: Plan, results: Results) -> float:
     """From 0 to 1. The number of tasks is not known in advance."""
-    raise NotImplementedError
+    return search(results).progress if SETUP in results else 0.0
 
 
 def describe_fix(document: ScenarioDocument, plan: Plan, results: Results) -> FixResult:
     """The fixes and their verdict, or the best so far, from any number of results. It runs nothing."""
-    raise NotImplementedError
+    start = describe_start(document, plan)
+    if SETUP not in results:
+        return start
+    subject, setup = load_subject(plan["subject"]), cast(Setup, results[SETUP])
+    describe = partial(subject.describe_candidate, document, plan, setup)
+    return describe_search(start, search(results), subject.describe_setup(document, plan, setup), describe)
 
 
 def watch_cell(document: ScenarioDocument, plan: Plan, results: Results, row: str, test: str) -> Watched:
     """A run of a row, or of a rejected candidate, beside the user's setup. Raises Mistake if there is none, or none yet."""
-    raise NotImplementedError
+    outcome = search(results) if SETUP in results else None
+    rows, keys = (list_rows(outcome), [one["key"] for one in outcome.evidence.setup["tests"]]) if outcome else ({}, [])
+    if outcome is None or row not in rows or test not in keys:
+        raise Mistake("row", Phrase(N_("The search has no result for {row} in {test}."), row=row[:100], test=test[:100]), status=404)
+    evidence, column = outcome.evidence, keys.index(test)
+    score = evidence.find("confirm", rows[row], column)
+    shares = score.shares if score else [0.0]
+    seed = plan["seeds"]["confirm"][sorted(range(len(shares)), key=shares.__getitem__)[len(shares) // 2]]
+    watch = partial(load_subject(plan["subject"]).watch, document, plan, evidence.setup)
+    before, after = watch(ORIGINAL, column), watch(rows[row], column)
+    watched = compare_runs(before, after, is_fix=row in (SETTINGS, SERVERS)) if rows[row] else before
+    return watched._replace(document=watched.document | {"seed": seed})
 
 
 def apply_fix(document: ScenarioDocument, plan: Plan, results: Results, key: str) -> dict[str, JsonValue]:
     """The scenario with the fix of this key, and with its own load and actions. Raises Mistake if there is none."""
-    raise NotImplementedError
+    rows = list_rows(search(results)) if SETUP in results else {}
+    if key not in (SETTINGS, SERVERS) or key not in rows:
+        raise Mistake("key", Phrase(N_("The search has found no fix “{key}”."), key=key[:100]), status=404)
+    texts = load_subject(plan["subject"]).describe_candidate(document, plan, cast(Setup, results[SETUP]), rows[key])
+    return cast(dict[str, JsonValue], with_options(document, texts.config).document())

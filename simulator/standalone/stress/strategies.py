@@ -49,7 +49,7 @@ def perform(document: ScenarioDocument, plan: Plan, task: Task, setup: JsonValue
     runner = Runner(details["late_ms"], inputs, beat)
     result: object
     if task == SETUP:
-        result = run_setup(document, details, runner, inputs) | {"warnings": _list_log_warnings(document, inputs)}
+        result = run_setup(document, details, runner, inputs) | {"warnings": list_log_warnings(document, inputs)}
     elif task in (LOWER_LOADS, HIGHER_LOADS):
         objective = Objective.model_validate(details["objective"])
         loads = list_loads(cast(SetupOptions, document.options), known, is_higher=task == HIGHER_LOADS)
@@ -67,8 +67,13 @@ def describe(document: ScenarioDocument, plan: Plan, results: Results) -> Stress
     grid = Grid(document, read_details(plan), results)
     if not grid.has_all_cells:
         return describe_strategies(grid, plan, ())
-    of_log = [restored(stored) if isinstance(stored, dict) else str(stored) for stored in grid.setup["warnings"]]
-    return describe_strategies(grid, plan, [*of_log, *scenario_warnings(document)])
+    return describe_strategies(grid, plan, list_input_warnings(document, grid.setup))
+
+
+def list_input_warnings(document: ScenarioDocument, setup: Setup) -> list[str]:
+    """Those on the log and on the scenario."""
+    of_log = [restored(stored) if isinstance(stored, dict) else str(stored) for stored in setup["warnings"]]
+    return [*of_log, *scenario_warnings(document)]
 
 
 def watch(document: ScenarioDocument, plan: Plan, results: Results, row: str, test: str) -> Watched:
@@ -87,7 +92,7 @@ def watch(document: ScenarioDocument, plan: Plan, results: Results, row: str, te
     return Watched(scenario | {"seed": details["first_seed"] + median}, lanes, at_ns)
 
 
-def _list_log_warnings(document: ScenarioDocument, inputs: Inputs) -> list[JsonValue]:
+def list_log_warnings(document: ScenarioDocument, inputs: Inputs) -> list[JsonValue]:
     """Rejected rows are counted but not quoted, because a stress test can be shared without its log."""
     logs = [inputs[key] for key in document.recordings()]
     return [kept(warning) for log in logs for warning in reading_warnings(_summarise_reading(log))]

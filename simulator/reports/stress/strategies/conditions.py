@@ -44,6 +44,13 @@ def list_general(grid: Grid) -> list[str]:
 
 def list_assumptions(grid: Grid) -> Iterator[str]:
     """Noun phrases."""
+    yield from list_setup_assumptions(grid)
+    if grid.details["rows"][grid.leader]["kind"] == "join_idle_queue":
+        yield Phrase(N_("instant idle notifications in join idle queue"))
+
+
+def list_setup_assumptions(grid: Grid) -> Iterator[str]:
+    """Those that need no cells."""
     details, config = grid.details, grid.config
     if details["has_default_slo"]:
         yield Phrase(N_("a default SLO, because the scenario has none"))
@@ -60,14 +67,31 @@ def list_assumptions(grid: Grid) -> Iterator[str]:
     has_clients = config.sources.population or config.recorded_sources
     if not (has_clients or config.server_cache.on) and grid.keeps_affinity(OWN_ROW):
         yield Phrase(N_("a new client for each request, so affinity has no benefit"))
-    if details["rows"][grid.leader]["kind"] == "join_idle_queue":
-        yield Phrase(N_("instant idle notifications in join idle queue"))
     if config.retries.retries and config.retries.idempotent_only and not config.non_idempotent_share:
         yield Phrase(N_("only idempotent requests, which may be retried"))
 
 
 def list_warnings(grid: Grid) -> Iterator[str]:
     """What was left out or cut short."""
+    details = grid.details
+    yield from list_setup_warnings(grid)
+    offered = {row["directive"] for row in details["rows"]}
+    if missing := [directive for directive, _strategy in OFFERS.get(details["product"], {}).values() if directive not in offered]:
+        yield Phrase(N_("Left out, because they conflict with your setup: {directives}."), directives=", ".join(missing))
+    if any(cell.result["has_skipped"] for cell in grid.cells.values()):
+        yield Phrase(N_("In some runs, an action was skipped because it did not apply at its time."))
+    yield from warn_of_short_log(grid, min(cell.counted for cell in grid.cells.values()) / details["seeds"])
+
+
+def warn_of_short_log(grid: Grid, requests_per_run: float) -> Iterator[str]:
+    """One warning or none."""
+    if (log := grid.setup["log"]) and log["rows"] < requests_per_run:
+        template = N_("The log has fewer requests ({count}) than one run, so it may lack your slowest requests and your peaks.")
+        yield Phrase(template, count=number(log["rows"]))
+
+
+def list_setup_warnings(grid: Grid) -> Iterator[str]:
+    """Those that need no cells."""
     details, config, keys = grid.details, grid.config, [test["key"] for test in grid.details["tests"]]
     fault = duration(1000 * details["fault_s"])
     if details["is_shortened"]:
@@ -83,15 +107,6 @@ def list_warnings(grid: Grid) -> Iterator[str]:
         yield Phrase(N_("The deploy restarts only the first {count} servers."), count=number(deployed))
     if grid.document.actions and OWN not in keys:
         yield Phrase(N_("The scenario's own actions are in none of the selected tests."))
-    offered = {row["directive"] for row in details["rows"]}
-    if missing := [directive for directive, _strategy in OFFERS.get(details["product"], {}).values() if directive not in offered]:
-        yield Phrase(N_("Left out, because they conflict with your setup: {directives}."), directives=", ".join(missing))
-    if any(cell.result["has_skipped"] for cell in grid.cells.values()):
-        yield Phrase(N_("In some runs, an action was skipped because it did not apply at its time."))
-    requests_per_run = min(cell.counted for cell in grid.cells.values()) / details["seeds"]
-    if (log := grid.setup["log"]) and log["rows"] < requests_per_run:
-        template = N_("The log has fewer requests ({count}) than one run, so it may lack your slowest requests and your peaks.")
-        yield Phrase(template, count=number(log["rows"]))
 
 
 def _list_implicit_settings(grid: Grid) -> Iterator[str]:

@@ -5,14 +5,14 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import cast
 
-from simulator.judges.objective import Objective, RequestCounts, SloResult, judge
+from simulator.judges.objective import Objective, SloResult
 from simulator.judges.ordering import Verdict
 from simulator.judges.shares import CLEAR_FACTOR, relate_shares
 from simulator.judges.statistics import mean_interval
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.cell import is_stable
 from simulator.scenarios.proxy_origin import PRODUCT_NAMES
-from simulator.scenarios.stress.strategies.cells import CellResult
+from simulator.scenarios.stress.strategies.cells import CellResult, judge_cell
 from simulator.scenarios.stress.strategies.pilots import BUSY_LOAD, LIGHT_LOAD, BetterLoad, Setup, list_loads
 from simulator.scenarios.stress.strategies.plan import Details, SetupOptions
 from simulator.scenarios.stress.strategies.rows import RARE, is_baseline, keeps_affinity
@@ -65,8 +65,7 @@ class Judged:
     @cached_property
     def slo(self) -> SloResult:
         """By the rule of a single run."""
-        timely = self.counted - sum(self.result["harmed"])
-        return judge(self.objective, self.is_stable, RequestCounts(self.counted, timely, self.result["unanswered"]))
+        return judge_cell(self.result, self.objective)
 
     @property
     def passes(self) -> bool:

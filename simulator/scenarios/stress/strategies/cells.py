@@ -10,8 +10,10 @@ from numpy.typing import NDArray
 
 from simulator.engine.clock import MS, S
 from simulator.engine.replication import Order
+from simulator.judges.objective import Objective, RequestCounts, SloResult, judge
 from simulator.judges.tail import together
 from simulator.scenarios.document import parse
+from simulator.scenarios.experiments.cell import is_stable
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.replayed import replayed
 from simulator.scenarios.stress.strategies.plan import Json
@@ -101,6 +103,13 @@ class Runner:
             until_s=until_s,
             has_skipped=any(run.has_skipped for run in runs),
         )
+
+
+def judge_cell(result: CellResult, objective: Objective) -> SloResult:
+    """By the rule of a single run. The seeds are pooled, so each request counts once."""
+    counted = sum(result["counted"])
+    counts = RequestCounts(counted, counted - sum(result["harmed"]), result["unanswered"])
+    return judge(objective, is_stable(result["unstable"], len(result["counted"])), counts)
 
 
 def _count_steps(scenario: Json) -> int:

@@ -112,6 +112,12 @@ def count_warm_up_steps(document: ScenarioDocument, fault_s: float) -> int:
     return min(STEPS_DURING, ceil(document.warm_up_s / fault_s * STEPS_DURING))
 
 
+def find_window(document: ScenarioDocument, fault_s: float) -> Window:
+    """When a standard fault begins and ends."""
+    step_s, warm = fault_s / STEPS_DURING, count_warm_up_steps(document, fault_s)
+    return Window(*(ns_from_s(step_s * (warm + STEPS_BEFORE + steps)) for steps in (0, STEPS_DURING)))
+
+
 def build_scenario(document: ScenarioDocument, details: Details, strategy: Strategy, test: PlannedTest, victims: Sequence[int]) -> Json:
     """The scenario of a cell, without a seed. victims: see `list_actions`."""
     raw, is_own = document.document(), test["key"] == OWN
@@ -121,7 +127,7 @@ def build_scenario(document: ScenarioDocument, details: Details, strategy: Strat
     if is_own:
         return scenario | {name: raw[name] for name in ("duration_s", "warm_up_s", "actions")}
     step_s, warm = details["fault_s"] / STEPS_DURING, count_warm_up_steps(document, details["fault_s"])
-    window = Window(*(ns_from_s(step_s * (warm + STEPS_BEFORE + steps)) for steps in (0, STEPS_DURING)))
+    window = find_window(document, details["fault_s"])
     faults = list_actions(test["key"], test["params"], cast(Config, document.options), victims, window)
     actions = test["actions"] or [action.document() for action in faults]
     times = {"duration_s": round(step_s * (warm + STEPS), 9), "warm_up_s": round(step_s * warm, 9)}

@@ -48,12 +48,12 @@ def choose_timing(
     if config.arrivals.law == "curve" or config.attacks:  # the runs have to cover what the scenario schedules
         needs_s.append(duration_s * STEPS_DURING / STEPS)
     wanted_s = min(MAX_FAULT_S, ROUND_S * ceil(max(needs_s) / ROUND_S))
-    fault_s = request.fault_s or _shorten(wanted_s, limits.cell_requests / MIN_SEEDS / max(count_requests(wanted_s), 1))
+    fault_s = request.fault_s or shorten(wanted_s, limits.cell_requests / MIN_SEEDS / max(count_requests(wanted_s), 1))
     affordable = floor(limits.cell_requests / max(count_requests(fault_s), 1))
     return Timing(fault_s, wanted_s, request.seeds or max(MIN_SEEDS, min(limits.seeds, affordable)))
 
 
-def _shorten(fault_s: float, factor: float) -> float:
+def shorten(fault_s: float, factor: float) -> float:
     """To a multiple of three, so that the parts of the run are round too."""
     if factor >= 1:
         return fault_s

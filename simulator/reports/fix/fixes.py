@@ -1,0 +1,116 @@
+"""What is said about one fix: why it has each change, what it costs, and what remains."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from simulator.engine.words import N_
+from simulator.reports.fix.model import Change, Fix, Rejected
+from simulator.reports.fix.subject_texts import CandidateTexts
+from simulator.reports.fix.table import Entry, Sheet
+from simulator.reports.sentences import counted, enumerated, listed
+from simulator.reports.stress.measures import format_share
+from simulator.reports.units import number
+from simulator.scenarios.fix.evidence import ORIGINAL, Score
+from simulator.scenarios.fix.loss import measure_test
+from simulator.scenarios.fix.menu import remove
+from simulator.scenarios.fix.necessity import Need
+from simulator.scenarios.fix.tasks import Candidate
+from simulator.scenarios.mistake import Phrase
+
+NOTICEABLE = 0.002
+"""Less extra load or fewer extra errors are not mentioned."""
+UNCONFIRMED = N_("This fix is not confirmed: it has had only the search's own runs, and may have needless or harmful changes.")
+REMAINING = (N_("It still fails {tests}."), N_("It still fails {count} tests: {tests}."))
+
+
+def describe_fix(sheet: Sheet, entry: Entry) -> Fix:
+    """It may be unconfirmed."""
+    texts, title = entry.texts, Phrase(N_("Fix {letter}"), letter=entry.letter)
+    fix = Fix(entry.key, title, texts.changes, texts.config, texts.lines, texts.warnings, texts.costs, texts.assumptions)
+    if entry.needs is None:
+        return replace(fix, warnings=(Phrase(UNCONFIRMED), *fix.warnings), focus=sheet.texts.tests[0].key)
+    evidence, harm = sheet.evidence, list(_list_harm(sheet, entry))
+    failed = [test for test in evidence.goals if test not in sheet.list_passed(entry)]
+    gains = {test: measure_test(evidence, "confirm", ORIGINAL, test) - measure_test(evidence, "confirm", entry.candidate, test) for test in evidence.goals}
+    return replace(
+        fix,
+        changes=tuple(_explain(sheet, entry, change, entry.needs[change.key]) for change in texts.changes),
+        warnings=(*harm, *fix.warnings),
+        costs=(_summarise_harm(sheet, entry), *_list_costs(sheet, entry), *fix.costs),
+        remaining=counted(len(failed), REMAINING, tests=_list_shares(sheet, entry.candidate, failed)) if failed else "",
+        focus=sheet.texts.tests[max(gains, key=gains.__getitem__)].key,
+    )
+
+
+def describe_rejected(sheet: Sheet, key: str, candidate: Candidate, texts: CandidateTexts, test: int) -> Rejected:
+    """test: the one in which it does harm."""
+    after, before = (sheet.evidence.get("confirm", one, test) for one in (candidate, ORIGINAL))
+    text = Phrase(
+        N_("{changes}. This passed {count} of {all} tests in the search, but raises “{test}” from {before} to {after}."),
+        changes=enumerated([change.title for change in texts.changes]),
+        count=number(len(sheet.evidence.list_passed("search", candidate))),
+        all=number(len(sheet.evidence.goals)),
+        test=sheet.name(test),
+        before=sheet.format(before),
+        after=sheet.format(after),
+    )
+    return Rejected(key, sheet.texts.tests[test].key, text)
+
+
+def list_worse(sheet: Sheet, entry: Entry) -> list[int]:
+    """The goals and checks in which it is worse than the user's setup."""
+    return [test for test in sheet.evidence.tests if sheet.is_worse(entry, test)]
+
+
+def _explain(sheet: Sheet, entry: Entry, change: Change, need: Need) -> Change:
+    other = remove(entry.candidate, change.key)
+    if need.kind == "invalid":
+        return replace(change, reason=Phrase(N_("Another change depends on it.")))
+    if need.kind == "fails":
+        forms = (N_("Without it, {tests} fails."), N_("Without it, {tests} fail."))
+        return replace(change, reason=counted(len(need.tests), forms, tests=_list_shares(sheet, other, need.tests)))
+    test = need.tests[0]
+    without, with_it = (sheet.format(sheet.evidence.get("confirm", one, test)) for one in (other, entry.candidate))
+    eased = N_("Without it, {without} fail or are late in “{test}” instead of {with_it}.")
+    harmed = N_("Without it, the fix would be worse than your setup: {without} instead of {with_it} in “{test}”.")
+    return replace(change, reason=Phrase(eased if need.kind == "worse" else harmed, test=sheet.name(test), without=without, with_it=with_it))
+
+
+def _list_shares(sheet: Sheet, candidate: Candidate, tests: Sequence[int]) -> str:
+    scores = {test: sheet.evidence.get("confirm", candidate, test) for test in tests}
+    return listed(Phrase(N_("{test} ({share})"), test=sheet.name(test), share=sheet.format(scores[test])) for test in tests)
+
+
+def _list_harm(sheet: Sheet, entry: Entry) -> Iterator[str]:
+    for test in list_worse(sheet, entry):
+        after, before = (sheet.evidence.get("confirm", one, test) for one in (entry.candidate, ORIGINAL))
+        worse = N_("Worse than your setup in “{test}”: {after} fail or are late instead of {before}.")
+        missed = N_("It misses the SLO in “{test}” ({after}), which your setup meets ({before}).")
+        template = worse if after.is_worse_than(before) else missed
+        yield Phrase(template, test=sheet.name(test), after=sheet.format(after), before=sheet.format(before))
+
+
+def _summarise_harm(sheet: Sheet, entry: Entry) -> Phrase:
+    if worse := list_worse(sheet, entry):
+        return Phrase(N_("It is worse than your setup in {tests}."), tests=listed(map(sheet.name, worse)))
+    template = N_("No test gets clearly worse, nor any of the {count} further checks.")
+    return Phrase(template, count=number(len(sheet.evidence.checks)))
+
+
+def _list_costs(sheet: Sheet, entry: Entry) -> Iterator[str]:
+    """What the table does not show: more calls to the servers, and errors in place of late responses."""
+    evidence = sheet.evidence
+    pairs = {test: [evidence.get("confirm", one, test) for one in (ORIGINAL, entry.candidate)] for test in evidence.tests}
+    extra, test = max((after.measured["attempts"] - before.measured["attempts"], test) for test, (before, after) in pairs.items())
+    if extra > NOTICEABLE:
+        template = N_("Repeated requests add up to {share} to the calls to the servers, in “{test}”.")
+        yield Phrase(template, share=format_share(extra), test=sheet.name(test))
+    more, test = max((_share_failed(after) - _share_failed(before), test) for test, (before, after) in pairs.items())
+    if more > NOTICEABLE:
+        before, after = (format_share(_share_failed(score)) for score in pairs[test])
+        template = N_("More requests fail outright: {after} instead of {before} in “{test}”.")
+        yield Phrase(template, test=sheet.name(test), before=before, after=after)
+
+
+def _share_failed(score: Score) -> float:
+    return score.measured["failed"] / max(1, score.counted)

@@ -1,0 +1,120 @@
+"""Assembles the result of the search for a fix."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+
+from simulator.engine.words import N_
+from simulator.reports.fix import verdict
+from simulator.reports.fix.fixes import describe_fix, describe_rejected
+from simulator.reports.fix.model import OWN, SERVERS, SETTINGS, Choice, FixResult
+from simulator.reports.fix.subject_texts import CandidateTexts, SetupTexts
+from simulator.reports.fix.table import Entry, Sheet, build_row
+from simulator.reports.headline import headline
+from simulator.reports.language import get_language
+from simulator.reports.model import Report, ReportFinding, Severity
+from simulator.reports.sentences import capitalised, counted, enumerated
+from simulator.reports.stress.measures import LEGEND, MEASURES
+from simulator.reports.stress.model import StressRow
+from simulator.reports.stress.tables import build_tables
+from simulator.reports.units import number
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.fix.evidence import ORIGINAL
+from simulator.scenarios.fix.request import read_request
+from simulator.scenarios.fix.search import Outcome
+from simulator.scenarios.fix.tasks import Candidate, Plan
+from simulator.scenarios.mistake import Phrase
+
+Describe = Callable[[Candidate], CandidateTexts]
+CHANGES = (N_("{count} change"), N_("{count} changes"))
+TITLES = {SETTINGS: N_("{letter}. Settings only"), SERVERS: N_("{letter}. With more servers")}
+
+
+def describe_start(document: ScenarioDocument, plan: Plan) -> FixResult:
+    """The result before anything has run."""
+    title = Phrase(N_("Find a fix: {title}"), title=document.told(get_language())["title"])
+    return FixResult(plan["subject"], title, plan["request"], Phrase(N_("No fix so far.")), MEASURES[0], seeds=len(plan["seeds"]["confirm"]))
+
+
+def list_rows(outcome: Outcome) -> dict[str, Candidate]:
+    """The candidates by the key of their row, with the rejected ones."""
+    fixes = {key: found.candidate for key, found in ((SETTINGS, outcome.settings), (SERVERS, outcome.servers)) if found}
+    return {OWN: ORIGINAL, **fixes, **{f"rejected-{index + 1}": rival for index, (rival, _test) in enumerate(outcome.rejected)}}
+
+
+def describe_search(start: FixResult, outcome: Outcome, texts: SetupTexts, describe: Describe) -> FixResult:
+    """start: from `describe_start`."""
+    sheet, own = Sheet(outcome.evidence, texts), Entry(OWN, "", ORIGINAL, describe(ORIGINAL), {})
+    evidence, locks = sheet.evidence, read_request(start.request).locks
+    found = [(key, fix) for key, fix in ((SETTINGS, outcome.settings), (SERVERS, outcome.servers)) if fix]
+    fixes = [Entry(key, letter, fix.candidate, describe(fix.candidate), fix.needs) for letter, (key, fix) in zip("AB", found, strict=False)]
+    best, (heading, caveat) = verdict.choose_best(sheet, fixes), verdict.describe_progress(sheet, fixes)
+    checks = evidence.checks if fixes else []
+    result = replace(
+        start,
+        headline=heading,
+        caveat=caveat,
+        tests=tuple(texts.tests[test] for test in evidence.goals),
+        rows=_build_rows(sheet, [own, *fixes], evidence.goals, best),
+        checks=tuple(texts.tests[test] for test in checks),
+        check_rows=_build_rows(sheet, [own, *fixes], checks, best) if checks else (),
+        fixes=tuple(describe_fix(sheet, entry) for entry in fixes),
+        best=best.key if best else "",
+        slo=texts.slo,
+        legend=LEGEND,
+        basis=Phrase(N_("Each cell pools {count} runs; all rows get the same requests."), count=number(start.seeds)),
+        locks=(
+            *(Choice(kind, title, kind in locks) for kind, title in texts.kinds.items()),
+            *(Choice(lock, lock, True) for lock in dict.fromkeys(locks) if lock not in texts.kinds),
+        ),
+        permissions=texts.permissions,
+        product=texts.product,
+        candidates=evidence.count_candidates(),
+        progress=outcome.progress,
+    )
+    if outcome.tasks:
+        return result
+    rivals = zip([*list_rows(outcome)][1 + len(fixes) :], outcome.rejected, strict=True)
+    rejected = tuple(describe_rejected(sheet, key, rival, describe(rival), test) for key, (rival, test) in rivals)
+    return _refuse(result, texts) if texts.refusal else _add_verdict(replace(result, rejected=rejected), sheet, own, fixes)
+
+
+def _build_rows(sheet: Sheet, entries: Sequence[Entry], tests: Sequence[int], best: Entry | None) -> tuple[StressRow, ...]:
+    return tuple(build_row(sheet, entry, _name_row(entry), _annotate_row(entry), tests, entry is best) for entry in entries)
+
+
+def _name_row(entry: Entry) -> Phrase:
+    return Phrase(TITLES[entry.key], letter=entry.letter) if entry.candidate else Phrase(N_("Your setup"))
+
+
+def _annotate_row(entry: Entry) -> str:
+    settings = sum(change.kind != SERVERS for change in entry.texts.changes)
+    if entry.key == SETTINGS:
+        return counted(settings, CHANGES)
+    return Phrase(N_("{first}, {second}"), first=entry.texts.size, second=counted(settings, CHANGES)) if settings else entry.texts.size
+
+
+def _refuse(result: FixResult, texts: SetupTexts) -> FixResult:
+    heading = Phrase(N_("No fix can be proposed, because the simulation does not match your system."))
+    finding = ReportFinding("no_prediction", Severity.UNDECIDED, heading, texts.refusal)
+    report = Report("fix", Severity.UNDECIDED, heading, findings=(finding,), warnings=texts.warnings, outcome="no verdict")
+    return replace(result, headline=heading, caveat=texts.refusal, report=report)
+
+
+def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[Entry]) -> FixResult:
+    texts, counts = sheet.texts, [len(sheet.list_passed(entry)) for entry in (own, *fixes)]
+    passed, is_solved = counts[0] == len(result.tests), len(result.tests) in counts
+    findings = [ReportFinding("fix", Severity.NOTE, fix.title, enumerated([change.title for change in fix.changes])) for fix in result.fixes]
+    report = Report(
+        "fix",
+        Severity.OK if passed else Severity.WARNING if fixes else Severity.FAILURE,
+        headline(texts.marks, verdict.list_claims(sheet, own, fixes)),
+        result.basis,
+        tuple(capitalised(text) for text in (*texts.marks, *texts.assumptions)),
+        tuple(findings),
+        build_tables(result.tests, result.rows, Phrase(N_("Setup")), result.basis)[:1],
+        texts.warnings,
+        " ".join([*(entry.key for entry in fixes), *map(str, counts)]),
+        late_ms=sheet.evidence.objective.below_ms,
+    )
+    caveat = verdict.write_caveat(sheet, own, fixes, result.seeds)
+    return replace(result, headline=report.headline, caveat=caveat, report=report, passed=passed, is_solved=is_solved)

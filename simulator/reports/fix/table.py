@@ -1,0 +1,103 @@
+"""The rows of the search's table: the user's setup and the fixes, in the goals or in the checks."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from simulator.engine.words import N_
+from simulator.judges.statistics import mean_interval
+from simulator.reports.fix.subject_texts import CandidateTexts, SetupTexts
+from simulator.reports.stress.measures import FAILED_OR_LATE, P99, choose_state, format_estimate, format_share
+from simulator.reports.stress.model import StressCell, StressRow, Value
+from simulator.reports.stress.tables import count_passes
+from simulator.reports.units import duration, number
+from simulator.scenarios.fix.evidence import ORIGINAL, Evidence, Score
+from simulator.scenarios.fix.necessity import Need
+from simulator.scenarios.fix.tasks import Candidate, Phase
+from simulator.scenarios.mistake import Phrase
+
+
+@dataclass(frozen=True)
+class Entry:
+    """A row. needs: why it has each change; None until it has been confirmed."""
+
+    key: str
+    letter: str
+    candidate: Candidate
+    texts: CandidateTexts
+    needs: dict[str, Need] | None
+
+    @property
+    def phase(self) -> Phase:
+        """That of the numbers to show."""
+        return "search" if self.needs is None else "confirm"
+
+
+@dataclass(frozen=True)
+class Sheet:
+    """The measurements with their names."""
+
+    evidence: Evidence
+    texts: SetupTexts
+
+    def find(self, entry: Entry, test: int) -> Score | None:
+        """None while it is pending."""
+        return self.evidence.find(entry.phase, entry.candidate, test)
+
+    def name(self, test: int) -> str:
+        """The title of its column."""
+        return self.texts.tests[test].title
+
+    def format(self, score: Score) -> str:
+        """Its share, as a cell shows it."""
+        return format_share(score.share, self.evidence.allowance)
+
+    def list_passed(self, entry: Entry) -> list[int]:
+        """The goals that it is known to pass."""
+        return [test for test in self.evidence.goals if (score := self.find(entry, test)) and score.passes]
+
+    def is_worse(self, entry: Entry, test: int) -> bool:
+        """Whether a confirmed fix is clearly worse than the user's setup, or fails where that passes."""
+        after, before = (self.evidence.find("confirm", candidate, test) for candidate in (entry.candidate, ORIGINAL))
+        if entry.needs is None or after is None or before is None:
+            return False
+        return after.is_worse_than(before) or (before.passes and not after.passes)
+
+
+def build_row(sheet: Sheet, entry: Entry, title: str, note: str, tests: Sequence[int], is_best: bool) -> StressRow:
+    """The row of `entry` in these tests."""
+    cells = tuple(_describe_cell(sheet, entry, test) for test in tests)
+    passed, passes = count_passes(cells)
+    return StressRow(entry.key, title, cells, note, is_own=not entry.candidate, is_recommended=is_best, passed=passed, passes=passes)
+
+
+def _describe_cell(sheet: Sheet, entry: Entry, test: int) -> StressCell:
+    score = sheet.find(entry, test)
+    if score is None:
+        return StressCell("pending")
+    is_worse = sheet.is_worse(entry, test)
+    p99_ms = score.measured["p99_ms"]
+    values = {FAILED_OR_LATE: Value(score.share, sheet.format(score), _find_half(score)), P99: Value(p99_ms, duration(p99_ms, 2))}
+    watch = N_("Watch before and after") if entry.candidate else N_("Watch this run")
+    return StressCell(
+        choose_state(score.passes, score.share),
+        values,
+        Phrase(N_("worse")) if is_worse else "",
+        is_worse,
+        comparison=_compare(sheet, entry, test, score),
+        watch=Phrase(watch),
+    )
+
+
+def _compare(sheet: Sheet, entry: Entry, test: int, score: Score) -> Phrase:
+    def estimate(one: Score) -> str:
+        return format_estimate(one.share, _find_half(one), sheet.evidence.allowance)
+
+    before = sheet.evidence.find(entry.phase, ORIGINAL, test)
+    if not entry.candidate or before is None:
+        return Phrase(N_("{share} failed or were late, over {count} runs."), share=estimate(score), count=number(len(score.shares)))
+    template = N_("{share} failed or were late, against {other} with {name}.")
+    return Phrase(template, share=estimate(score), other=estimate(before), name=Phrase(N_("your setup")))
+
+
+def _find_half(score: Score) -> float:
+    return float(mean_interval(score.shares).half) if score.shares[1:] else 0.0

@@ -1,0 +1,98 @@
+"""The headline of the search for a fix, the line below it, and which fix comes first."""
+
+from collections.abc import Sequence
+
+from simulator.engine.words import N_
+from simulator.reports.fix.fixes import list_worse
+from simulator.reports.fix.model import SERVERS, SETTINGS
+from simulator.reports.fix.table import Entry, Sheet
+from simulator.reports.sentences import counted, joined, listed
+from simulator.reports.units import number, percent
+from simulator.scenarios.fix.evidence import ORIGINAL
+from simulator.scenarios.fix.loss import measure_test
+from simulator.scenarios.mistake import Phrase
+
+PASSES_ALL = (N_("one change passes every test"), N_("{count} changes pass every test"))
+PASSES_SOME = (N_("one change passes {passed} of {all} tests"), N_("{count} changes pass {passed} of {all} tests"))
+EASES = (
+    N_("one change lowers “{test}” from {before} to {after}"),
+    N_("{count} changes lower “{test}” from {before} to {after}"),
+)
+SMALLEST = (
+    N_("The smallest fix found among {candidates} candidates, confirmed on {seeds} runs of each test that the search did not use."),
+    N_("The smallest fixes found among {candidates} candidates, confirmed on {seeds} runs of each test that the search did not use."),
+)
+BOTH = N_("{first}; {second}")
+
+
+def choose_best(sheet: Sheet, fixes: Sequence[Entry]) -> Entry | None:
+    """Settings are free, so more servers come first only if the usual load or the user's own faults need them."""
+    firsts = [test for test in sheet.evidence.goals if sheet.evidence.is_first(test)]
+    return max(fixes, key=lambda entry: sum(test in firsts for test in sheet.list_passed(entry)), default=None)
+
+
+def list_claims(sheet: Sheet, own: Entry, fixes: Sequence[Entry]) -> list[str]:
+    """Clauses for the headline, the fullest first."""
+    by_key, total = {entry.key: entry for entry in fixes}, len(sheet.evidence.goals)
+    now = Phrase(N_("your setup passes {passed} of {all}"), passed=number(len(sheet.list_passed(own))), all=number(total))
+    if len(sheet.list_passed(own)) == total:
+        return [Phrase(N_("your setup passes every test, so there is nothing to fix"))]
+    load = sheet.evidence.setup["load"]
+    overload = Phrase(N_("the load is {load} of the capacity, so no setting is enough"), load=percent(load, 0)) if load >= 1 else None
+    if not fixes:
+        return [Phrase(BOTH, first=Phrase(N_("no fix was found")), second=overload or now)]
+    settings = _claim_settings(sheet, own, by_key[SETTINGS]) if SETTINGS in by_key else None
+    if SERVERS not in by_key:
+        assert settings is not None
+        return [Phrase(BOTH, first=settings, second=overload or now), settings]
+    servers = _claim_servers(sheet, by_key[SERVERS])
+    firsts = [overload, settings, Phrase(N_("no setting is enough"))]
+    return [Phrase(BOTH, first=first, second=servers) for first in firsts if first]
+
+
+def write_caveat(sheet: Sheet, own: Entry, fixes: Sequence[Entry], seeds: int) -> str:
+    """How far the verdict reaches, and where a fix does harm."""
+    values = {"candidates": number(sheet.evidence.count_candidates()), "seeds": number(seeds)}
+    if not fixes:
+        is_passed = sheet.list_passed(own) == sheet.evidence.goals
+        passed = N_("Each test had {seeds} runs. Another fault, or a larger one, may still break it.")
+        searched = N_("None of {candidates} candidates was better than your setup without doing harm elsewhere.")
+        template = passed if is_passed else searched if sheet.evidence.setup["menu"] else N_("No remedy applies that is not locked.")
+        return Phrase(template, **values)
+    harm = [
+        Phrase(N_("Fix {letter} is worse than your setup in {tests}."), letter=entry.letter, tests=listed(map(sheet.name, worse)))
+        for entry in fixes
+        if (worse := list_worse(sheet, entry))
+    ]
+    return joined(counted(len(fixes), SMALLEST, **values), *harm)
+
+
+def describe_progress(sheet: Sheet, fixes: Sequence[Entry]) -> tuple[Phrase, Phrase]:
+    """The headline and the line below it while the search is incomplete. They also have to be true once it has been stopped."""
+    caveat = Phrase(N_("The search is not complete: {count} candidates have been tried."), count=number(sheet.evidence.count_candidates()))
+    best = max(fixes, key=lambda entry: len(sheet.list_passed(entry)), default=None)
+    if best is None:
+        return Phrase(N_("No fix so far.")), caveat
+    template = N_("The best fix so far passes {passed} of {all} tests.")
+    return Phrase(template, passed=number(len(sheet.list_passed(best))), all=number(len(sheet.evidence.goals))), caveat
+
+
+def _claim_settings(sheet: Sheet, own: Entry, entry: Entry) -> Phrase:
+    evidence, passed, count = sheet.evidence, len(sheet.list_passed(entry)), len(entry.candidate)
+    if passed == len(evidence.goals):
+        return counted(count, PASSES_ALL)
+    if passed > len(sheet.list_passed(own)):
+        return counted(count, PASSES_SOME, passed=number(passed), all=number(len(evidence.goals)))
+
+    def measure_gain(test: int) -> float:
+        return measure_test(evidence, "confirm", ORIGINAL, test) - measure_test(evidence, "confirm", entry.candidate, test)
+
+    test = max(evidence.goals, key=measure_gain)
+    before, after = (sheet.format(evidence.get("confirm", one, test)) for one in (ORIGINAL, entry.candidate))
+    return counted(count, EASES, test=sheet.name(test), before=before, after=after)
+
+
+def _claim_servers(sheet: Sheet, entry: Entry) -> Phrase:
+    passed, total = len(sheet.list_passed(entry)), len(sheet.evidence.goals)
+    template = N_("a fix with {added} passes every test") if passed == total else N_("a fix with {added} passes {passed} of {all}")
+    return Phrase(template, added=entry.texts.added, passed=number(passed), all=number(total))

@@ -1,0 +1,118 @@
+"""Performs the tasks of the search in a load balancer: the setup, which measures what the remedies' values depend on, and the tests."""
+
+from collections.abc import Mapping
+from dataclasses import asdict
+from typing import TypedDict, cast
+
+import numpy as np
+from pydantic import JsonValue
+
+from simulator.engine.clock import MS
+from simulator.engine.remedy import Permission
+from simulator.judges.objective import Objective
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.fix.balancer.checks import plan_checks
+from simulator.scenarios.fix.balancer.plan import Details, build_scenario
+from simulator.scenarios.fix.tasks import Measured, Phase, Role, Setup, SetupTest
+from simulator.scenarios.recordings.recording import Recording
+from simulator.scenarios.stress.request import StressRequest
+from simulator.scenarios.stress.strategies import pilots
+from simulator.scenarios.stress.strategies.cells import Runner, judge_cell
+from simulator.scenarios.stress.strategies.faults import SPIKE, list_suite
+from simulator.scenarios.stress.suite import NO_FAULT, OWN, PlannedTest, select_tests
+from simulator.systems.load_balancer.comparison import service_time_ms
+from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.remedies.base import Scale
+from simulator.systems.load_balancer.slowest import find_slowest_ms
+
+SLOWEST = 0.999
+"""The quantile of each endpoint's response times that a timeout must not cut off."""
+
+
+class SetupDetails(TypedDict):
+    """pilot: the stress test's setup. tests: the goals, and then the checks. scale: the fields of a Scale.
+
+    permissions: those that some remedy needs.
+    """
+
+    pilot: pilots.Setup
+    tests: list[PlannedTest]
+    scale: dict[str, JsonValue]
+    permissions: list[Permission]
+
+
+def read_setup(setup: Setup) -> SetupDetails:
+    """The part of a setup that this subject has written."""
+    return cast(SetupDetails, setup["details"])
+
+
+def read_scale(setup: Setup) -> Scale:
+    """What the values of the remedies are derived from."""
+    return Scale(**read_setup(setup)["scale"])  # type: ignore[arg-type]  # JSON of its fields
+
+
+def build_setup(document: ScenarioDocument, details: Details, pilot: pilots.Setup, inputs: Mapping[str, Recording]) -> Setup:
+    """The setup without its menu. The tests of the suite that the user left out become checks."""
+    config, goals = cast(Config, document.options), details["stress"]["tests"]
+    suite = select_tests(list_suite(document, config), StressRequest())
+    others = [test for test in suite if all(test["key"] != goal["key"] for goal in goals)]
+    spike = next((test["params"]["factor"] for test in (*goals, *others) if test["key"] == SPIKE), 1)
+    checks = [check for check in plan_checks(config, pilot["load"], spike) if all(check["key"] != goal["key"] for goal in goals)]
+    peak = max(_find_peak(document, test) for test in goals)
+    scale = Scale(
+        late_ms=details["stress"]["late_ms"],
+        service_ms=max(service_time_ms(config, inputs), 0.001),
+        slowest_ms=max([find_slowest_ms(config, inputs, SLOWEST), *(_find_slowest_logged_ms(inputs[key]) for key in document.recordings())]),
+        rate_per_s=peak * pilot["rate_per_s"],
+        load=peak * pilot["load"],
+        product=details["stress"]["product"],
+    )
+    roles = [*map(_choose_role, goals), *["check"] * (len(others) + len(checks))]
+    own = SetupDetails(pilot=pilot, tests=[*goals, *others, *checks], scale=asdict(scale), permissions=[])
+    return Setup(
+        menu=[],
+        tests=[SetupTest(key=test["key"], role=cast(Role, role)) for test, role in zip(own["tests"], roles, strict=True)],
+        objective=details["stress"]["objective"],
+        load=pilot["load"] if config.scaling.maximum is None else 0.0,
+        details=cast(dict[str, JsonValue], own),
+    )
+
+
+def measure_test(
+    document: ScenarioDocument, details: Details, setup: Setup, phase: Phase, test: int, seeds: list[int], runner: Runner
+) -> Measured:
+    """document: with the candidate's options."""
+    own = read_setup(setup)
+    cell = runner.measure(build_scenario(document, details, phase, own["tests"][test], own["pilot"]["victims"]), seeds)
+    return Measured(
+        counted=cell["counted"],
+        harmed=cell["harmed"],
+        failed=cell["unanswered"],
+        passes=judge_cell(cell, Objective.model_validate(setup["objective"])).met and any(cell["counted"]),
+        attempts=cell["attempts_per_request"],
+        p99_ms=cell["p99_ms"],
+    )
+
+
+def _choose_role(test: PlannedTest) -> Role:
+    return "first" if test["key"] in (NO_FAULT, OWN) else "goal"
+
+
+def _find_peak(document: ScenarioDocument, test: PlannedTest) -> float:
+    """The highest factor by which a test raises the load."""
+    actions = [action.model_dump() for action in document.actions] if test["key"] == OWN else test["actions"]
+    factors = [cast(dict[str, float], action["params"]).get("factor", 2) for action in actions if action["kind"] == "rate"]
+    return max([1.0, *factors, *([test["params"]["factor"]] if test["key"] == SPIKE else [])])
+
+
+def _find_slowest_logged_ms(log: Recording) -> float:
+    """Of the successful requests of the slowest endpoint, however rare that is."""
+    if log.duration_ns is None:
+        return 0.0
+    is_kept = log.duration_ns >= 0 if log.failures is None else (log.duration_ns >= 0) & ~log.failures
+    durations_ns = log.duration_ns[is_kept]
+    endpoints = np.zeros(len(durations_ns), np.int64) if log.endpoint is None else log.endpoint[is_kept]
+    order = np.lexsort((durations_ns, endpoints))
+    _endpoints, firsts, counts = np.unique(endpoints[order], return_index=True, return_counts=True)
+    places = firsts + np.ceil(SLOWEST * (counts - 1)).astype(np.int64)
+    return float(durations_ns[order][places].max(initial=0)) / MS

@@ -1,0 +1,141 @@
+"""What the result of a search says about a load balancer's tests and candidates."""
+
+from collections.abc import Iterator
+from typing import cast
+
+from pydantic import JsonValue
+
+from simulator.engine.words import N_
+from simulator.reports.fix.model import Change, Choice, DiffLine
+from simulator.reports.fix.option_lines import list_option_lines
+from simulator.reports.fix.subject_texts import CandidateTexts, SetupTexts
+from simulator.reports.sentences import counted, joined
+from simulator.reports.stress.measures import describe_slo
+from simulator.reports.stress.model import StressTest
+from simulator.reports.stress.strategies import conditions
+from simulator.reports.stress.strategies.grid import Grid
+from simulator.reports.stress.strategies.names import SERVERS, describe_tests
+from simulator.reports.stress.strategies.verdict import IGNORED_WEIGHTS
+from simulator.reports.stress.tables import describe_test
+from simulator.reports.units import duration, number, percent
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.fix.balancer.candidates import Applied
+from simulator.scenarios.fix.balancer.checks import ALL_ERRORS, CHECKS
+from simulator.scenarios.fix.balancer.plan import read_details
+from simulator.scenarios.fix.balancer.runs import read_scale, read_setup
+from simulator.scenarios.fix.request import read_request
+from simulator.scenarios.fix.tasks import Plan, Setup
+from simulator.scenarios.mistake import Phrase, restored
+from simulator.scenarios.stress.strategies.rows import misses_cookie, misses_weights
+from simulator.scenarios.stress.suite import PlannedTest
+from simulator.scenarios.stress.tasks import SETUP
+from simulator.standalone.stress.strategies import list_input_warnings
+from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.remedies.base import KINDS
+from simulator.systems.load_balancer.remedies.retries import repeats_more
+
+PERMISSIONS = {"unsafe_retries": N_("Retry requests that are not idempotent"), "no_affinity": N_("Drop client affinity")}
+MORE_SERVERS = (N_("{count} more server"), N_("{count} more servers"))
+IGNORED_COOKIE = N_("Your sticky sessions stay in the file, but were not simulated, so the numbers may be too good.")
+
+
+def describe_setup(document: ScenarioDocument, plan: Plan, setup: Setup) -> SetupTexts:
+    """The stress test's own sentences, and the names of the checks."""
+    own, details, allowed = read_setup(setup), read_details(plan)["stress"], read_request(plan["request"]).allow
+    suite = [test for test in own["tests"] if not _is_check(test)]
+    grid = Grid(document, details, {SETUP: cast(JsonValue, own["pilot"])})
+    columns, _unused = describe_tests(Grid(document, details | {"tests": suite}, grid.results))
+    log = own["pilot"]["log"]
+    reasons = [restored(reason) if isinstance(reason, dict) else reason for reason in log["withheld"]] if log else []
+    return SetupTexts(
+        (*columns, *(_describe_check(test) for test in own["tests"] if _is_check(test))),
+        describe_slo(grid.objective, details["has_default_slo"]),
+        {kind: Phrase(title) for kind, title in KINDS.items()},
+        tuple(Choice(key, Phrase(title), key in allowed) for key, title in PERMISSIONS.items() if key in (*own["permissions"], *allowed)),
+        tuple(conditions.list_general(grid)),
+        tuple(conditions.list_setup_assumptions(grid)),
+        (*_list_warnings(grid), *list_input_warnings(document, own["pilot"])),
+        joined(*reasons),
+        grid.product_name,
+    )
+
+
+def describe_candidate(document: ScenarioDocument, setup: Setup, applied: Applied) -> CandidateTexts:
+    """Without remedies, it is the user's setup."""
+    config, added = applied.config.model_dump(mode="json"), sum(remedy.added for remedy in applied.remedies)
+    size = counted(sum(applied.config.active_counts().values()), SERVERS)
+    if not applied.remedies:
+        return CandidateTexts(config, (), (), size)
+    changes = tuple(Change(one.key, one.kind, Phrase(one.title or one.phrase, **one.values)) for one in applied.remedies)
+    lines, warnings = _describe_patch(document, applied) if document.proxy else (list_option_lines(document.options, applied.config), ())
+    costs = tuple(_list_costs(cast(Config, document.options), applied))
+    assumptions = tuple(_list_assumptions(document, setup, applied))
+    return CandidateTexts(config, changes, lines, size, counted(added, MORE_SERVERS) if added else "", warnings, costs, assumptions)
+
+
+def _is_check(test: PlannedTest) -> bool:
+    return test["key"] in CHECKS and not test["actions"]
+
+
+def _describe_check(test: PlannedTest) -> StressTest:
+    params = test["params"]
+    detail = percent(params["share"], 0) if test["key"] == ALL_ERRORS else Phrase(N_("{factor}×"), factor=number(params["factor"]))
+    return describe_test(CHECKS[test["key"]], {}, detail)
+
+
+def _list_warnings(grid: Grid) -> Iterator[str]:
+    yield from conditions.list_setup_warnings(grid)
+    yield from conditions.warn_of_short_log(grid, 2 * grid.details["fault_s"] * grid.setup["rate_per_s"])
+    if (log := grid.setup["log"]) and log["failed"]:
+        template = N_("{failed} of {rows} logged requests failed. The simulation does not reproduce these failures, so no fix addresses them.")
+        yield Phrase(template, failed=number(log["failed"]), rows=number(log["rows"]))
+
+
+def _describe_patch(document: ScenarioDocument, applied: Applied) -> tuple[tuple[DiffLine, ...], tuple[str, ...]]:
+    """The lines and the warnings beside them."""
+    from simulator.importers.proxies.listing import list_lines, list_notes  # only an imported scenario needs the importers
+
+    assert document.proxy is not None
+    config = applied.config.model_dump(mode="json")
+    is_example = any(finding.reason == "example_traffic" for finding in document.proxy.report)
+    doubts = {
+        N_("Not validated: distviz has not been compared with a real Envoy."): document.proxy.product == "envoy",
+        N_("This patch rests on example traffic. Add your access log before you apply it."): is_example,
+        IGNORED_COOKIE: misses_cookie(document),
+        IGNORED_WEIGHTS: misses_weights(document),
+    }
+    warnings = (*(Phrase(text) for text, holds in doubts.items() if holds), *list_notes(document, config))
+    return tuple(DiffLine(line.kind, line.text) for line in list_lines(document, config)), warnings
+
+
+def _list_costs(original: Config, applied: Applied) -> Iterator[str]:
+    if any(remedy.needs == "no_affinity" for remedy in applied.remedies):
+        yield Phrase(N_("Clients no longer stay with one server, as you allowed."))
+    if repeats_more(original, applied.config):
+        yield Phrase(N_("A request that is not idempotent can run twice, as you allowed."))
+
+
+def _list_assumptions(document: ScenarioDocument, setup: Setup, applied: Applied) -> Iterator[str]:
+    config, kinds, keys = applied.config, {remedy.kind for remedy in applied.remedies}, {remedy.key for remedy in applied.remedies}
+    if config.retries.idempotent_only and (config.retries.retries and kinds & {"retries", "timeouts"} or "hedging" in keys):
+        yield _describe_repeats(document, config)
+    if config.retries.try_timeout_ms and keys & {"attempt_timeout", "generous_timeout"}:
+        logged = N_("No request needs more than {timeout}: the slowest endpoint in your log takes up to {time}.")
+        modelled = N_("No request needs more than {timeout}: all but one in a thousand take up to {time} on an idle server.")
+        values = {"timeout": duration(config.retries.try_timeout_ms), "time": duration(read_scale(setup).slowest_ms, 2)}
+        yield Phrase(logged if document.recordings() else modelled, **values)
+    if "health_checks" in kinds and not config.health.queued:
+        yield Phrase(N_("An overloaded server still answers its health check in time."))
+    if kinds & {"limits", "shedding"} or document.recordings():
+        template = N_("Workers per server: {count}, fitted to the log.") if document.recordings() else N_("Workers per server: {count}.")
+        yield Phrase(template, count=" / ".join(str(slots) for slots in sorted({group.slots for group in config.servers})))
+    if any(remedy.added for remedy in applied.remedies):
+        yield Phrase(N_("New servers are like your usual ones, and what they depend on can take the load."))
+
+
+def _describe_repeats(document: ScenarioDocument, config: Config) -> Phrase:
+    if config.non_idempotent_share:
+        template = N_("Only idempotent requests are repeated. The other {share} still fail with their server.")
+        return Phrase(template, share=percent(config.non_idempotent_share))
+    logged = N_("Requests can be repeated: your log shows no POST, PATCH or LOCK.")
+    return Phrase(logged if document.recordings() else N_("All requests are idempotent. Any others would not be repeated."))
