@@ -31,7 +31,10 @@ def describe_fix(sheet: Sheet, entry: Entry) -> Fix:
         return replace(fix, warnings=(Phrase(UNCONFIRMED), *fix.warnings), focus=sheet.texts.tests[0].key)
     evidence, harm = sheet.evidence, list(_list_harm(sheet, entry))
     failed = [test for test in evidence.goals if test not in sheet.list_passed(entry)]
-    gains = {test: measure_test(evidence, "confirm", ORIGINAL, test) - measure_test(evidence, "confirm", entry.candidate, test) for test in evidence.goals}
+    gains = {
+        test: measure_test(evidence, "confirm", ORIGINAL, test) - measure_test(evidence, "confirm", entry.candidate, test)
+        for test in evidence.goals
+    }
     return replace(
         fix,
         changes=tuple(_explain(sheet, entry, change, entry.needs[change.key]) for change in texts.changes),
@@ -73,7 +76,9 @@ def _explain(sheet: Sheet, entry: Entry, change: Change, need: Need) -> Change:
     without, with_it = (sheet.format(sheet.evidence.get("confirm", one, test)) for one in (other, entry.candidate))
     eased = N_("Without it, {without} fail or are late in “{test}” instead of {with_it}.")
     harmed = N_("Without it, the fix would be worse than your setup: {without} instead of {with_it} in “{test}”.")
-    return replace(change, reason=Phrase(eased if need.kind == "worse" else harmed, test=sheet.name(test), without=without, with_it=with_it))
+    return replace(
+        change, reason=Phrase(eased if need.kind == "worse" else harmed, test=sheet.name(test), without=without, with_it=with_it)
+    )
 
 
 def _list_shares(sheet: Sheet, candidate: Candidate, tests: Sequence[int]) -> str:

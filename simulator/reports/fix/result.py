@@ -32,7 +32,9 @@ TITLES = {SETTINGS: N_("{letter}. Settings only"), SERVERS: N_("{letter}. With m
 def describe_start(document: ScenarioDocument, plan: Plan) -> FixResult:
     """The result before anything has run."""
     title = Phrase(N_("Find a fix: {title}"), title=document.told(get_language())["title"])
-    return FixResult(plan["subject"], title, plan["request"], Phrase(N_("No fix so far.")), MEASURES[0], seeds=len(plan["seeds"]["confirm"]))
+    return FixResult(
+        plan["subject"], title, plan["request"], Phrase(N_("No fix so far.")), MEASURES[0], seeds=len(plan["seeds"]["confirm"])
+    )
 
 
 def list_rows(outcome: Outcome) -> dict[str, Candidate]:
@@ -103,7 +105,9 @@ def _refuse(result: FixResult, texts: SetupTexts) -> FixResult:
 def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[Entry]) -> FixResult:
     texts, counts = sheet.texts, [len(sheet.list_passed(entry)) for entry in (own, *fixes)]
     passed, is_solved = counts[0] == len(result.tests), len(result.tests) in counts
-    findings = [ReportFinding("fix", Severity.NOTE, fix.title, enumerated([change.title for change in fix.changes])) for fix in result.fixes]
+    findings = [
+        ReportFinding("fix", Severity.NOTE, fix.title, enumerated([change.title for change in fix.changes])) for fix in result.fixes
+    ]
     report = Report(
         "fix",
         Severity.OK if passed else Severity.WARNING if fixes else Severity.FAILURE,

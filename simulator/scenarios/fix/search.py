@@ -122,7 +122,8 @@ class _Search:
         by_test: dict[int, Candidate] = {}
         for rival in rivals:
             harm, test = max(
-                (measure_harm(evidence, "search", rival, test) - measure_harm(evidence, "search", fix, test), test) for test in evidence.tests
+                (measure_harm(evidence, "search", rival, test) - measure_harm(evidence, "search", fix, test), test)
+                for test in evidence.tests
             )
             if harm > MUCH_HARM and len(by_test) < REJECTED:
                 by_test.setdefault(test, rival)

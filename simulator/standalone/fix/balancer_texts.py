@@ -87,7 +87,9 @@ def _list_warnings(grid: Grid) -> Iterator[str]:
     yield from conditions.list_setup_warnings(grid)
     yield from conditions.warn_of_short_log(grid, 2 * grid.details["fault_s"] * grid.setup["rate_per_s"])
     if (log := grid.setup["log"]) and log["failed"]:
-        template = N_("{failed} of {rows} logged requests failed. The simulation does not reproduce these failures, so no fix addresses them.")
+        template = N_(
+            "{failed} of {rows} logged requests failed. The simulation does not reproduce these failures, so no fix addresses them."
+        )
         yield Phrase(template, failed=number(log["failed"]), rows=number(log["rows"]))
 
 
@@ -117,7 +119,7 @@ def _list_costs(original: Config, applied: Applied) -> Iterator[str]:
 
 def _list_assumptions(document: ScenarioDocument, setup: Setup, applied: Applied) -> Iterator[str]:
     config, kinds, keys = applied.config, {remedy.kind for remedy in applied.remedies}, {remedy.key for remedy in applied.remedies}
-    if config.retries.idempotent_only and (config.retries.retries and kinds & {"retries", "timeouts"} or "hedging" in keys):
+    if config.retries.idempotent_only and ((config.retries.retries and kinds & {"retries", "timeouts"}) or "hedging" in keys):
         yield _describe_repeats(document, config)
     if config.retries.try_timeout_ms and keys & {"attempt_timeout", "generous_timeout"}:
         logged = N_("No request needs more than {timeout}: the slowest endpoint in your log takes up to {time}.")

@@ -74,7 +74,7 @@ def _list_limits(config: Config) -> Iterator[Suspect]:
 def _list_strategies(config: Config, remedies: Remedies) -> Iterator[Suspect]:
     if "ring_hash" in remedies and not has_affinity(config):
         yield replace(remedies["ring_hash"], key="affinity", phrase=N_("With ring hash"), lane=N_("Ring hash"))
-    yield from _pick(remedies, "error_penalty")
+    yield from _pick(remedies, "error_penalty") if config.strategy.name == "peak_ewma" else ()
     for remedy in _pick(remedies, "least_connections"):
         if has_affinity(config):
             yield replace(remedy, key="no_affinity", phrase=N_("With least connections instead of affinity"), lane=remedy.phrase)

@@ -78,7 +78,7 @@ class Candidates:
         """The remedies of the user's setup, and then those that appear after a remedy that others name as their companion."""
         first = {remedy.key: remedy for remedy in self._list_remedies(self.original)}
         yield from (((), remedy) for remedy in first.values())
-        for key in [key for key in ("peak_ewma", "one_retry", "health_checks", "slot_connections") if key in first]:
+        for key in [key for key in ("one_retry", "health_checks", "slot_connections") if key in first]:
             try:
                 changed = _change(self.original, first[key].config)
             except Mistake:

@@ -62,7 +62,9 @@ def build_setup(document: ScenarioDocument, details: Details, pilot: pilots.Setu
     scale = Scale(
         late_ms=details["stress"]["late_ms"],
         service_ms=max(service_time_ms(config, inputs), 0.001),
-        slowest_ms=max([find_slowest_ms(config, inputs, SLOWEST), *(_find_slowest_logged_ms(inputs[key]) for key in document.recordings())]),
+        slowest_ms=max(
+            [find_slowest_ms(config, inputs, SLOWEST), *(_find_slowest_logged_ms(inputs[key]) for key in document.recordings())]
+        ),
         rate_per_s=peak * pilot["rate_per_s"],
         load=peak * pilot["load"],
         product=details["stress"]["product"],

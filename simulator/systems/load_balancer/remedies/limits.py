@@ -38,7 +38,11 @@ def list_remedies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
 def _list_connection_limits(config: Config, queued: float) -> Iterator[BalancerRemedy]:
     """With as many connections as slots, requests wait in the proxy for the next free server. Each balancer counts its own."""
     slots = max(group.slots for group in config.servers) / config.balancers.count
-    counts = {"slot_connections": ceil(slots), "double_connections": ceil(2 * slots), "queue_connections": round_count(slots * (1 + queued))}
+    counts = {
+        "slot_connections": ceil(slots),
+        "double_connections": ceil(2 * slots),
+        "queue_connections": round_count(slots * (1 + queued)),
+    }
     for count, key in {count: key for key, count in reversed(counts.items())}.items():
         yield BalancerRemedy(
             key,
@@ -67,9 +71,13 @@ def _list_other_limits(config: Config, scale: Scale, queued: float) -> Iterator[
 
     slots = sum(config.servers[index].slots * count for index, count in config.active_counts().items())
     count = round_count(slots * (1 + queued) / config.balancers.count)
-    yield limit("breaker", N_("Circuit breaker at {count} open requests"), "breakers.max_requests", count, {"breakers": {"max_requests": count}})
+    yield limit(
+        "breaker", N_("Circuit breaker at {count} open requests"), "breakers.max_requests", count, {"breakers": {"max_requests": count}}
+    )
     count = round_count(max(group.slots for group in config.servers) * queued)
-    yield limit("queue_limit", N_("Queue limit of {count} at each server"), "servers.queue_limit", count, edit_groups(config, queue_limit=count))
+    yield limit(
+        "queue_limit", N_("Queue limit of {count} at each server"), "servers.queue_limit", count, edit_groups(config, queue_limit=count)
+    )
     count = round_count(HEADROOM * scale.rate_per_s / config.balancers.count)
     if (config.rate_limit.rate_per_s or inf) < count:
         change: dict[str, object] = {"rate_limit": {"rate_per_s": count}}

@@ -142,7 +142,9 @@ def _list_hedging(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
         yield BalancerRemedy("no_hedging", N_("Without hedged requests"), change, kind="hedging", title=title, option="hedging.after_ms")
         return
     after_ms, title = round_up(scale.late_ms / 2.5), N_("Hedge a request after {time}")
-    yield BalancerRemedy("hedging", title, {"hedging": {"after_ms": after_ms}}, name_time(after_ms), kind="hedging", option="hedging.after_ms")
+    yield BalancerRemedy(
+        "hedging", title, {"hedging": {"after_ms": after_ms}}, name_time(after_ms), kind="hedging", option="hedging.after_ms"
+    )
 
 
 def _add(failures: Sequence[str], failure: str) -> list[str]:

@@ -2,13 +2,11 @@
 
 from collections.abc import Iterator
 from math import inf
-from typing import cast
 
 from simulator.engine.remedy import Permission
 from simulator.engine.round_numbers import round_up
 from simulator.engine.words import N_
 from simulator.parts.balancing.strategies import named
-from simulator.parts.balancing.strategies.peak_ewma import PeakEwma
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, name_time
 
@@ -59,17 +57,17 @@ def _list_strategies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     for name, title in STRATEGIES.items():
         if name != config.strategy.name:
             yield BalancerRemedy(name, title, {"strategy": {"name": name}}, kind="strategy", setting="strategy", needs=needs)
-    if isinstance(options := cast(object, config.strategy), PeakEwma) and options.error_penalty_ms is None:
+    if getattr(config.strategy, "error_penalty_ms", None) is None:
         penalty_ms = round_up(PENALTY_LIMITS * scale.late_ms)
         yield BalancerRemedy(
             "error_penalty",
             N_("With an error penalty of {time}"),
-            {"strategy": {"error_penalty_ms": penalty_ms}},
+            {"strategy": {"name": "peak_ewma", "error_penalty_ms": penalty_ms}},
             name_time(penalty_ms),
             kind="strategy",
-            title=N_("Count an error as a response time of {time}"),
-            companions=("peak_ewma",),
-            option="strategy.error_penalty_ms",
+            setting="strategy",
+            title=N_("Peak EWMA that counts an error as a response after {time}"),
+            needs=needs,
         )
 
 
