@@ -40,6 +40,8 @@ def _filled(route: str, objects: dict[str, list[str]], events: tuple[int, ...]) 
         return
     for key in objects[COLLECTIONS.get(first, first)]:
         address = PARAMETER.sub(key, route.replace("{number}", "0"))
+        if route.endswith("/fixes/{id}/scenario/"):
+            address += "?key=settings"
         yield from (f"{address}?event={event}" for event in events) if route.endswith("/why/") else [address]
 
 

@@ -47,7 +47,7 @@ def test_no_route_reveals_the_bug(visitor, key):
     assignment = service.create_assignment("My own", [challenge], who_of(visitor))
     service.submit(assignment, challenge, run, who_of(visitor), "Me")
     objects = {name: [] for name in ("scenarios", "comparisons", "hunts", "experiments", "questions", "repeats", "recordings", "classes")}
-    objects |= {"stress-tests": [], "runs": [str(run.pk)], "challenges": [key], "assignments": [str(assignment.pk)]}
+    objects |= {"stress-tests": [], "fixes": [], "runs": [str(run.pk)], "challenges": [key], "assignments": [str(assignment.pk)]}
     breaches = tuple(row["event"] for row in prepare(run).story().breaches[:1])
     bug, twins = document.solution.answer, document.facts.twins
     answers = {address: read(visitor, address) for address in addresses(objects, breaches)}

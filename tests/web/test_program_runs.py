@@ -89,7 +89,7 @@ def test_every_page_and_export_works_or_refuses_in_a_sentence(visitor, imported,
     assert visitor.patch(f"/api/runs/{run.pk}/", {"visibility": "unlisted"}, content_type="application/json").status_code == 200
     objects = dict.fromkeys(
         ("scenarios", "comparisons", "hunts", "experiments", "recordings", "challenges", "assignments", "classes", "questions"), ()
-    ) | {"runs": [str(run.pk)], "repeats": [], "stress-tests": []}
+    ) | {"runs": [str(run.pk)], "repeats": [], "stress-tests": [], "fixes": []}
     addresses = [
         url
         for url in every_route.addresses(objects, (run.summary["breaches"][0]["event"],))

@@ -13,7 +13,9 @@ from schemathesis import GenerationMode, checks
 
 from simulator.runs import service
 from simulator.runs.experiments.creation import create_question, create_repeats
-from simulator.runs.experiments.stress_creation import Source, create_stress_test
+from simulator.runs.experiments.fix_creation import create_search
+from simulator.runs.experiments.staged_creation import Source
+from simulator.runs.experiments.stress_creation import create_stress_test
 from simulator.runs.scheduling import task_queue
 from simulator.runs.models import Challenge, Experiment, Hunt, Run, State
 from simulator.runs.runs import worker
@@ -84,6 +86,7 @@ def known(visitor, scenario_of, run_of, recording_of, monkeypatch, settings, pat
         "experiments": lambda: str(service.create_experiment(DOCUMENT, who, {"axes": [{"path": "servers.0.count", "values": [1, 2]}], "seeds": 2}).pk),
         "questions": lambda: str(create_question(single(10), who, "down", "api").pk),
         "stress-tests": lambda: str(create_stress_test(Source(DOCUMENT), {"seeds": 2}, who).pk),
+        "fixes": lambda: str(create_search(Source(DOCUMENT), {"seeds": 2}, who).pk),
         "scenarios": lambda: scenario_of(who).key, "recordings": lambda: recording_of(who).key, "systems": lambda: "load_balancer",
     }
     return make.get(noun_of(path), str)()

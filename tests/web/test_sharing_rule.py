@@ -14,7 +14,7 @@ from simulator.runs.owners.ownership import owned_models
 from simulator.runs.runs import worker
 from simulator.scenarios.challenges.library import challenges
 from tests.scenarios.questions import single
-from tests.web import stress
+from tests.web import fixes, stress
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.every_route import addresses, read
 from tests.web.test_experiments import finish
@@ -66,10 +66,10 @@ def build_diagram(owner) -> dict:
     return diagram
 
 
-def shared_stress_tests(owner) -> list[str]:
-    """The ids of finished, public stress tests of a load balancer and of a diagram."""
+def shared_tables(owner, compute) -> list[str]:
+    """The ids of finished, public stress tests or searches for a fix, of a load balancer and of a diagram."""
     sources = ({"scenario": "hush-hush"}, {"document": build_diagram(owner)})
-    keys = [stress.compute(owner, source | {"tests": ["slow"]})["id"] for source in sources]
+    keys = [compute(owner, source | {"tests": ["slow"]})["id"] for source in sources]
     for row in Experiment.objects.filter(pk__in=keys):
         with pytest.raises(Mistake, match="private recordings"):
             service.set_visibility(row, "public", owner.who)
@@ -141,7 +141,8 @@ def test_no_route_leaks_names_or_endpoints(owner, things, client_of):
         objects[COLLECTIONS[type(thing)]].append(key_of(thing))
     objects["questions"] = [shared_question(owner)]
     objects["repeats"] = [shared_repeats(owner, thing) for thing in things if isinstance(thing, Run | Comparison)]
-    objects["stress-tests"] = shared_stress_tests(owner)
+    objects["stress-tests"] = shared_tables(owner, stress.compute)
+    objects["fixes"] = shared_tables(owner, fixes.compute)
     assert {*Run.objects.values_list("state", flat=True), *Experiment.objects.values_list("state", flat=True)} == {"done"}
     stranger = client_of()
     answers = {address: read(stranger, address) for address in addresses(objects)}

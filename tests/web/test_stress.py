@@ -175,7 +175,7 @@ def test_my_work_lists_it_with_its_run_and_shows_its_verdict(visitor):
 def test_the_routes_of_other_experiments_and_the_admin_cope_with_its_id(visitor, boss, begin):
     key = begin(visitor, {"pool": POOL, "tests": ["errors"]})["id"]
     others = ("runs", "scenarios", "comparisons", "hunts", "recordings", "challenges", "assignments", "classes")
-    objects = {name: [] for name in others} | {name: [key] for name in ("experiments", "questions", "repeats", "stress-tests")}
+    objects = {name: [] for name in others} | {name: [key] for name in ("experiments", "questions", "repeats", "stress-tests", "fixes")}
     statuses = {url: read(visitor, url)[0] for url in addresses(objects) if key in url and "proposal" not in url}
     found = {url for url, status in statuses.items() if status != 404 and not url.startswith(STRESS_TESTS)}
     assert set(statuses.values()) == {200, 404} and {f"/experiments/{key}/", f"/api/experiments/{key}/"} <= found

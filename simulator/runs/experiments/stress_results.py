@@ -9,6 +9,7 @@ from simulator.runs.models import Comparison, Experiment, Run
 from simulator.runs.privacy.redaction import known_scenario, redact, redacted_document
 from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.scenarios.document import parse
+from simulator.scenarios.stress.tasks import Watched
 from simulator.standalone.stress.colours import choose_colours
 from simulator.standalone.stress.subjects import describe_stress, watch_cell
 
@@ -35,6 +36,11 @@ def show_result(row: Experiment, who: Who) -> dict[str, object]:
 def open_cell(row: Experiment, who: Who, row_key: str, test_key: str) -> Opened:
     """Create one of a cell's own runs, beside the user's setup if that is another row."""
     watched = watch_cell(parse(redacted_document(row, who)), get_plan(row), read_results(row), row_key, test_key)
+    return open_watched(watched, row, who)
+
+
+def open_watched(watched: Watched, row: Experiment, who: Who) -> Opened:
+    """Create the run or comparison that shows a cell of `row`."""
     scenario = known_scenario(row, who)
     if watched.lanes:
         return Opened(create_comparison(watched.document, watched.lanes, who, scenario), watched.at_ns)

@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from typing import Protocol
 
 from simulator.runs import Phrase
-from simulator.runs.experiments import questions, repeats, stress
+from simulator.runs.experiments import fix, questions, repeats, stress
 from simulator.runs.models import Experiment, ExperimentCell
 
 
@@ -14,14 +14,14 @@ class TaskKind(Protocol):
     def heading(self, row: Experiment) -> Phrase:
         """What lists call it."""
 
-    def next_tasks(self, row: Experiment, count: int) -> Sequence[Sequence[int]]:
+    def next_tasks(self, row: Experiment, count: int) -> Sequence[Sequence[object]]:
         """The `at` of each cell of the stage that follows the first `count` cells. There are none at the end."""
 
     def perform(self, row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> dict[str, object]:
         """Compute a cell and return its record."""
 
 
-TASK_KINDS: dict[str, TaskKind] = {questions.KIND: questions, repeats.KIND: repeats, stress.KIND: stress}
+TASK_KINDS: dict[str, TaskKind] = {questions.KIND: questions, repeats.KIND: repeats, stress.KIND: stress, fix.KIND: fix}
 
 
 def task_kind(row: Experiment) -> TaskKind | None:

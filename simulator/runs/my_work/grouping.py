@@ -1,7 +1,8 @@
 """Decides to which row of My work an object belongs.
 
-A branch, a repeat, a stress test and a hunt's run follow their origin, like all that the browser creates from an object's page (`join`).
-The rest is grouped by its recording, its scenario or its title. Diagrams of the same title must also share half their components.
+A branch, a repeat, a stress test, a search for a fix and a hunt's run follow their origin, like all that the browser creates from an
+object's page (`join`). The rest is grouped by its recording, its scenario or its title.
+Diagrams of the same title must also share half their components.
 """
 
 from collections.abc import Iterator, Mapping
@@ -128,13 +129,13 @@ def translations(title: object) -> list[str]:
 def _role(subject: Owned) -> Role:
     if getattr(subject, "branch_at_ns", None) is not None:
         return Role.BRANCH
-    if isinstance(subject, Experiment) and subject.plan["kind"] in (Role.QUESTION, Role.STRESS):
+    if isinstance(subject, Experiment) and subject.plan["kind"] in (Role.QUESTION, Role.STRESS, Role.FIX):
         return Role(subject.plan["kind"])
     return Role(subject._meta.model_name)
 
 
 def _find_origin(row: Experiment) -> Key | None:
-    """What repeats or a stress test were started from."""
+    """What repeats, a stress test or a search for a fix were started from."""
     if source := row.plan.get("source"):
         return "comparison" if row.plan["lanes"][1:] else "run", UUID(source)
     if origin := row.plan.get("origin"):

@@ -35,7 +35,7 @@ class Row:
 
     @property
     def lead_role(self) -> str:
-        """The role of the item that stands for the row: the latest stress test or item with a stage, or else the latest."""
+        """The role of the item that stands for the row: the latest stress test, search or item with a stage, or else the latest."""
         return max(self.latest, key=lambda role: (role in LEADING, self.latest[role]))
 
 

@@ -29,6 +29,7 @@ class Role(StrEnum):
     BRANCH = "branch"
     QUESTION = "question"
     STRESS = "stress"
+    FIX = "fix"
     EXPERIMENT = "experiment"
     HUNT = "hunt"
     SCENARIO = "scenario"
@@ -36,7 +37,7 @@ class Role(StrEnum):
 
 
 ON_STAGE = (Role.RUN, Role.COMPARISON, Role.BRANCH)
-LEADING = (*ON_STAGE, Role.STRESS)
+LEADING = (*ON_STAGE, Role.STRESS, Role.FIX)
 """The roles of the items that stand for their row, if it has any."""
 SAVED = (Role.SCENARIO, Role.RECORDING)
 

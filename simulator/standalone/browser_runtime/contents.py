@@ -23,7 +23,7 @@ _is_excluded = matcher("""
     standalone/what_if/answer_range standalone/what_if/doubts standalone/what_if/question standalone/what_if/recovery*
     standalone/advice/experiment_changes standalone/browser_runtime standalone/custom_systems/checking standalone/experiment_report
     standalone/experiments standalone/inputs/architectures standalone/inputs/import_inputs standalone/inputs/proxy_terms standalone/lessons
-    standalone/stress/default_proxies
+    standalone/stress/default_proxies reports/fix scenarios/fix standalone/fix
 """)
 
 WITH_NUMPY = (

@@ -7,7 +7,7 @@ from drf_spectacular.utils import OpenApiResponse, extend_schema
 from simulator.reports.model import Report
 from simulator.web.api import shapes
 from simulator.web.api.typed_shapes import shape_of
-from simulator.web.recordings.proxy_serializers import NewProxyConfig, PreviewProxyConfig
+from simulator.web.recordings.proxy_serializers import NewProxyConfig, PatchedProxyConfig, PreviewProxyConfig
 
 MEANINGS = {
     400: "The request is invalid; `field` names the offending field.",
@@ -24,7 +24,7 @@ MEANINGS = {
 }
 BINARY = OpenApiTypes.BINARY
 REPORT = shape_of(Report, "Report")
-UPLOADS = (shapes.NewRecording, shapes.PreviewRecording, NewProxyConfig, PreviewProxyConfig)
+UPLOADS = (shapes.NewRecording, shapes.PreviewRecording, NewProxyConfig, PreviewProxyConfig, PatchedProxyConfig)
 
 
 class SessionScheme(OpenApiAuthenticationExtension):

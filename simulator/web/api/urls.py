@@ -6,6 +6,7 @@ from simulator.web.api import docs, scenarios, systems
 from simulator.web.challenges import api as challenges
 from simulator.web.course import api as course
 from simulator.web.experiments import api as experiments, exports_api as experiment_exports, questions_api as questions, repeats_api as repeats
+from simulator.web.experiments import fix_api as fixes
 from simulator.web.experiments import stress_api as stress
 from simulator.web.histories import api as histories
 from simulator.web.hunts import api as hunts
@@ -90,6 +91,13 @@ urlpatterns = [
     path("stress-tests/<uuid:id>/results.json", stress.ResultsJSON.as_view()),
     path("stress-tests/<uuid:id>/results.csv", stress.ResultsCSV.as_view()),
     path("stress-tests/<uuid:id>/report.html", stress.Report.as_view()),
+    path("fixes/", fixes.Searches.as_view()),
+    path("fixes/<uuid:id>/", fixes.OneSearch.as_view()),
+    path("fixes/<uuid:id>/watch/", fixes.Watch.as_view()),
+    path("fixes/<uuid:id>/scenario/", fixes.FixedScenario.as_view()),
+    path("fixes/<uuid:id>/patch/", fixes.Patch.as_view()),
+    path("fixes/<uuid:id>/results.json", fixes.ResultsJSON.as_view()),
+    path("fixes/<uuid:id>/report.html", fixes.Report.as_view()),
     path("judge/", histories.Judge.as_view(), name="api-judge"),
     path("challenges/", challenges.Challenges.as_view()),
     path("challenges/<slug:key>/", challenges.OneChallenge.as_view()),

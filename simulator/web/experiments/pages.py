@@ -24,6 +24,9 @@ repeats.html            GET /experiments/<uuid>/         the same address, for r
 
 stress.html             GET /experiments/<uuid>/         the same address, for a stress test
     stress_test as /api/stress-tests/<uuid>/ returns it; also in page_data
+
+fix.html                GET /experiments/<uuid>/         the same address, for a search for a fix
+    search      as /api/fixes/<uuid>/ returns it; also in page_data, with "suite": the title and faults of its stress test, or null
 """
 
 from django.core.paginator import Paginator
@@ -31,6 +34,7 @@ from django.http import HttpRequest
 from django.shortcuts import render
 
 from simulator.runs import access, service
+from simulator.runs.experiments.fix_results import show_suite
 from simulator.runs.models import Experiment, Recording, Run
 from simulator.runs.gallery.search import matching
 from simulator.runs.my_work.listing import mark_opened
@@ -38,6 +42,7 @@ from simulator.standalone.series_colours import series_colours, strategy_of
 from simulator.web import lookup, shown
 from simulator.web.catalogue import choices
 from simulator.web.experiments import presentation as experiment_presentation
+from simulator.web.experiments.fix_api import show_search
 from simulator.web.experiments.page_data import facts_of
 from simulator.web.experiments.questions_api import shown_question
 from simulator.web.experiments.repeats_api import shown_repeats
@@ -121,6 +126,10 @@ def experiment(request: HttpRequest, id):
         mark_opened(row, who)
         stress_test = show_stress_test(row, who)
         return render(request, "stress.html", {"stress_test": stress_test, "page_data": data_of(request, stress_test=stress_test)})
+    if row.plan["kind"] == "fix":
+        mark_opened(row, who)
+        search = show_search(row, who)
+        return render(request, "fix.html", {"search": search, "page_data": data_of(request, search=search, suite=show_suite(row, who))})
     facts = experiment_presentation.experiment(row, who)
     card = shown.scenario_card(row, who)
     return render(request, "experiment.html", {

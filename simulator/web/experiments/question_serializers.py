@@ -111,7 +111,7 @@ class RecoveryMap(s.Serializer):
 
 
 class TaskExperiment(s.Serializer):
-    """What questions, repeats and stress tests have in common."""
+    """What questions, repeats, stress tests and searches for a fix have in common."""
 
     id = s.UUIDField()
     url = s.CharField()

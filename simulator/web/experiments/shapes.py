@@ -268,7 +268,7 @@ class EntryShape(s.Serializer):
     state = s.ChoiceField(choices=("queued", "running", "done", "cancelled", "failed", "budget"))
     phase = s.ChoiceField(choices=("warm_up", "replications", "probes"), allow_null=True)
     unattended = s.BooleanField(help_text=N_("Whether the job is queued and no worker is responding."))
-    kind = s.ChoiceField(choices=("grid", "sizing", "question", "repeats", "stress"))
+    kind = s.ChoiceField(choices=("grid", "sizing", "question", "repeats", "stress", "fix"))
     heading = s.CharField(required=False, help_text=N_("For a question, its text. Its answer is at `/api/questions/{id}/`."))
     title = s.CharField()
     system = s.CharField()

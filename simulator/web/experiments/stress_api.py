@@ -1,32 +1,28 @@
 """Stress tests. They are listed, cancelled, shared and deleted as experiments."""
 
-from collections.abc import Callable, Mapping
 from typing import cast
 from uuid import UUID
 
-from django.http import HttpResponse, JsonResponse
-from django.urls import reverse
+from django.http import HttpResponse
 from django.utils.translation import gettext_noop as N_
 from drf_spectacular.types import OpenApiTypes
 from rest_framework.request import Request
 from rest_framework.response import Response
-from rest_framework.throttling import BaseThrottle
 
-from simulator.runs import access, service
+from simulator.runs import access
 from simulator.runs.access import Who
 from simulator.runs.deduplication.idempotency import attempt
 from simulator.runs.experiments import stress, stress_results
-from simulator.runs.experiments.stress_creation import Json, Source, create_stress_test, read_pool, read_source
-from simulator.runs.models import Comparison, Experiment
-from simulator.runs.owners.owned import Owned, Visibility
+from simulator.runs.experiments.staged import Json
+from simulator.runs.experiments.stress_creation import create_stress_test
+from simulator.runs.models import Experiment
 from simulator.standalone.stress import exports
-from simulator.web import lookup
-from simulator.web.api.base import CONFIRM, Api, checked, confirmed, whole
+from simulator.web.api.base import CONFIRM, Api, checked, whole
 from simulator.web.api.schema import operation
-from simulator.web.api.throttles import Heavy
+from simulator.web.experiments import staged_api
 from simulator.web.experiments.api import KEY
 from simulator.web.experiments.exports_api import named
-from simulator.web.experiments.question_serializers import TaskExperiment
+from simulator.web.experiments.staged_api import Export, find_stress_test
 from simulator.web.experiments.stress_serializers import (
     SOURCES,
     NewStressTest,
@@ -38,36 +34,11 @@ from simulator.web.experiments.stress_serializers import (
 )
 from simulator.web.sharing.display import ANONYMOUS
 
-S = 1_000_000_000
-
-
-def find_stress_test(key: UUID, who: Who) -> Experiment:
-    """The experiment with this id, if it is a stress test that `who` may see."""
-    return cast(Experiment, lookup.found(Experiment.objects.select_related("scenario").filter(plan__kind=stress.KIND), who, pk=key))
-
 
 def show_stress_test(row: Experiment, who: Who) -> dict[str, object]:
     """A stress test as its page and the API show it."""
     result = stress_results.show_result(row, who)
-    own = {"url": reverse("experiment", args=[row.pk]), "report": cast(Json, result["stress"])["report"]}
-    entry = service.experiment_entry(row, who) | own
-    return {name: entry[name] for name in TaskExperiment().fields} | result
-
-
-def _find_source(wanted: Mapping[str, object], who: Who) -> Source:
-    ((name, value),) = wanted.items()
-    if name == "document":
-        return Source(cast(Json, value))
-    if name == "pool":
-        return read_pool(cast(Json, value))
-    finders: dict[str, Callable[..., Owned]] = {
-        "scenario": lookup.scenario,
-        "run": lookup.run,
-        "comparison": lookup.comparison,
-        "recording": lookup.recording,
-        "stress_test": find_stress_test,
-    }
-    return read_source(finders[name](value, who), who)
+    return staged_api.show_entry(row, cast(Json, result["stress"]), who) | result
 
 
 class StressTests(Api):
@@ -91,7 +62,7 @@ class StressTests(Api):
         body = whole(request)
         # With the kind, so that the key and body of a grid do not return that grid.
         again = attempt(request.headers.get(KEY.name, ""), [stress.KIND, body], self.who)
-        source = _find_source(checked(StressSource, request), self.who)
+        source = staged_api.find_source(checked(StressSource, request), self.who)
         choices = {name: value for name, value in body.items() if name not in SOURCES}
         return Response(show_stress_test(create_stress_test(source, choices, self.who, again), self.who), status=201)
 
@@ -121,17 +92,7 @@ class Watch(Api):
     def post(self, request: Request, id: UUID) -> Response:
         """Create the run or comparison."""
         row, wanted = find_stress_test(id, self.who), checked(StressPosition, request)
-        stage, at_ns = stress_results.open_cell(row, self.who, wanted["row"], wanted["test"])
-        page = reverse("compare" if isinstance(stage, Comparison) else "run", args=[stage.pk])
-        return Response({"url": f"{page}?t={at_ns / S:.9f}"}, status=201)
-
-
-class Export(Api):
-    """The base of the downloads."""
-
-    def get_throttles(self) -> list[BaseThrottle]:
-        """They count as heavy, like those of other experiments."""
-        return [*super().get_throttles(), Heavy()]
+        return staged_api.respond_with_stage(stress_results.open_cell(row, self.who, wanted["row"], wanted["test"]))
 
 
 class ResultsJSON(Export):
@@ -141,7 +102,7 @@ class ResultsJSON(Export):
     def get(self, request: Request, id: UUID) -> HttpResponse:
         """The same as `distviz stress` writes."""
         table = stress_results.show_result(find_stress_test(id, self.who), self.who)["stress"]
-        return named(JsonResponse(table, json_dumps_params={"ensure_ascii": False, "indent": 1}), id, "results", "json")
+        return staged_api.respond_with_json(table, id, "results")
 
 
 class ResultsCSV(Export):
@@ -161,8 +122,6 @@ class Report(Export):
         N_("Download a stress test as one HTML file that works offline."), OpenApiTypes.STR, 409, media="text/html", parameters=CONFIRM
     )
     def get(self, request: Request, id: UUID) -> HttpResponse:
-        """A report is made to be sent to others, so it is redacted as for a stranger."""
+        """It is redacted as for a stranger."""
         row = find_stress_test(id, self.who)
-        service.needs_consent(service.sharing_warning(row, str(Visibility.UNLISTED)), confirmed(request))
-        page = exports.as_html(stress_results.describe_result(row, ANONYMOUS))
-        return named(HttpResponse(page, content_type="text/html; charset=utf-8"), id, "report", "html")
+        return staged_api.respond_with_report(row, request, lambda: exports.as_html(stress_results.describe_result(row, ANONYMOUS)))

@@ -70,7 +70,7 @@ def details_of(row: Row, part: int, words: str, entries: Entries, who: Who) -> D
     is_filtered = 0 < matching.count() < row.counts.total()
     columns = (
         ("branches", _("Runs and branches"), ON_STAGE),
-        ("stress", _("Stress tests"), (Role.STRESS,)),
+        ("stress", _("Stress tests and fixes") if row.counts[Role.FIX] else _("Stress tests"), (Role.STRESS, Role.FIX)),
         ("questions", _("Questions"), (Role.QUESTION,)),
         ("experiments", _("Experiments and hunts") if row.counts[Role.HUNT] else _("Experiments"), (Role.EXPERIMENT, Role.HUNT)),
         ("saved", _("Saved"), SAVED),
@@ -104,6 +104,7 @@ def contents(counts: Mapping[str, int]) -> list[str]:
         Role.BRANCH: lambda count: ngettext("%(count)s branch", "%(count)s branches", count),
         Role.QUESTION: lambda count: ngettext("%(count)s question", "%(count)s questions", count),
         Role.STRESS: lambda count: ngettext("%(count)s stress test", "%(count)s stress tests", count),
+        Role.FIX: lambda count: ngettext("%(count)s search for a fix", "%(count)s searches for a fix", count),
         Role.EXPERIMENT: lambda count: ngettext("%(count)s experiment", "%(count)s experiments", count),
         Role.HUNT: lambda count: ngettext("%(count)s hunt", "%(count)s hunts", count),
         Role.SCENARIO: lambda count: ngettext("%(count)s saved scenario", "%(count)s saved scenarios", count),

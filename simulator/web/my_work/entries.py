@@ -21,6 +21,7 @@ from django.utils.translation import gettext_noop as N_
 
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who
+from simulator.runs.experiments import fix
 from simulator.runs.jobs.web_jobs import ClientGone
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Hunt, Recording, Run, Scenario, State
 from simulator.runs.my_work.chart import Chart, Json, experiment_chart, repeats_chart
@@ -33,6 +34,7 @@ from simulator.standalone.series_colours import series_colours, strategy_of
 from simulator.standalone.stage.lane_titles import lane_title
 from simulator.standalone.told import in_language, told
 from simulator.web import shown
+from simulator.web.experiments.fix_api import show_search
 from simulator.web.experiments.questions_api import shown_question
 from simulator.web.experiments.repeats_api import shown_repeats
 from simulator.web.experiments.stress_api import show_stress_test
@@ -43,7 +45,7 @@ BATCH_SIZE = 20
 UNIT = re.compile(r"(?<=\d) (?=(?:%|ns|µs|ms|s|min|h)(?![a-z]))")
 PAGES = {"comparison": "compare"}
 CACHED = ("stamp", "verdict", "severity", "chart", "words")
-WORDED_BY = ("simulator.reports", "simulator.reports.stress", "simulator.runs.my_work", __package__)
+WORDED_BY = ("simulator.reports", "simulator.reports.stress", "simulator.reports.fix", "simulator.runs.my_work", __package__)
 
 
 @dataclass(frozen=True, slots=True)
@@ -194,6 +196,8 @@ def _results(subject: Experiment | Hunt, who: Who) -> tuple[Json | None, Chart |
         return cast(Json | None, shown_question(subject, who)["report"]), None
     if subject.plan["kind"] == "stress":
         return cast(Json | None, show_stress_test(subject, who)["report"]), None
+    if subject.plan["kind"] == fix.KIND:
+        return cast(Json | None, show_search(subject, who)["report"]), None
     if subject.plan["kind"] == "repeats":
         report = cast(Json | None, shown_repeats(subject, who)["report"])
         strategies = [strategy_of(lane["document"]["config"]) for lane in subject.plan["lanes"]]
@@ -211,6 +215,8 @@ def _progress(parts: Sequence[Run | Experiment | Hunt]) -> str:
 def _share(part: Run | Experiment | Hunt) -> float:
     if isinstance(part, Run):
         return float(part.progress_ns / part.duration_ns)
+    if isinstance(part, Experiment) and part.plan["kind"] == fix.KIND:
+        return fix.measure_progress(part)
     return float(part.progress / max(1, part.seeds if isinstance(part, Hunt) else part.total))
 
 

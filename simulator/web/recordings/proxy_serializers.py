@@ -86,3 +86,11 @@ class AdviceFields(s.Serializer):
             "Best configuration first. Empty until the results are complete, and unless the scenario came from a proxy configuration."
         ),
     )
+
+
+class PatchedProxyConfig(s.Serializer):
+    """The configuration that a scenario was imported from, and the fix to apply to it. The file is not stored."""
+
+    file = s.FileField()
+    upstream = s.CharField(required=False, max_length=1000, help_text=N_("The upstream, backend or cluster. By default the scenario's."))
+    key = s.CharField(max_length=100, help_text=N_("The key of a fix: settings or servers."))

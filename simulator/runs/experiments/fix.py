@@ -1,0 +1,53 @@
+"""The search for a fix as an experiment; see staged.py."""
+
+from collections.abc import Callable
+from typing import cast
+
+from pydantic import JsonValue
+
+from simulator.engine.runtime.compiled import expect_runs
+from simulator.engine.words import N_
+from simulator.runs import Phrase
+from simulator.runs.experiments import staged
+from simulator.runs.models import Experiment, ExperimentCell
+from simulator.runs.recordings.storage import inputs_of
+from simulator.runs.scheduling.task_queue import CHAINS
+from simulator.scenarios.fix.tasks import SETUP, Plan, Task, read_task
+from simulator.standalone.fix import steps
+
+KIND = "fix"
+
+
+def get_plan(row: Experiment) -> Plan:
+    """The plan that the subject made."""
+    return cast(Plan, row.plan[KIND])
+
+
+def heading(row: Experiment) -> Phrase:
+    """What lists call it."""
+    load = cast(float, get_plan(row)["request"].get("load", 1))
+    return Phrase(N_("Search for a fix")) if load == 1 else Phrase(N_("Search for a fix at {factor}× the load"), factor=f"{load:.3g}")
+
+
+def next_tasks(row: Experiment, count: int) -> list[Task]:
+    """The tasks that follow the first `count`, all of which are done."""
+    return steps.list_next_tasks(get_plan(row), read_results(row)) if count else [SETUP]
+
+
+def perform(row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> dict[str, object]:
+    """Compute a cell and return its record."""
+    document, plan, task = staged.load_document(row), get_plan(row), read_task(cell.at)
+    setup = None if task == SETUP else staged.load_setup(row)
+    with expect_runs(plan["runs"] / CHAINS):
+        performed = steps.perform_task(document, plan, task, setup, inputs_of(document, row), beat)
+    return staged.build_record(document, performed)
+
+
+def read_results(row: Experiment) -> dict[Task, JsonValue]:
+    """The results of the finished tasks."""
+    return {read_task(at): result for at, result in staged.read_finished(row)}
+
+
+def measure_progress(row: Experiment) -> float:
+    """From 0 to 1. The row's `total` counts only the stages so far."""
+    return steps.measure_progress(get_plan(row), read_results(row))

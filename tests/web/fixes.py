@@ -1,0 +1,32 @@
+"""Small searches for a fix over REST, computed without a worker."""
+
+from collections.abc import Mapping
+
+from django.test import Client
+
+from tests.web.stress import post, take_step
+
+FIXES = "/api/fixes/"
+SMALL = {"tests": ["none", "errors"], "seeds": 2, "fault_s": 4}
+
+
+def start(client: Client, body: Mapping[str, object]) -> dict:
+    """A queued search; SMALL unless `body` says otherwise."""
+    response = post(client, FIXES, {**SMALL, **body})
+    assert response.status_code == 201, response.content
+    return response.json()
+
+
+def fetch(client: Client, search: Mapping[str, object]) -> dict:
+    response = client.get(f"{FIXES}{search['id']}/")
+    assert response.status_code == 200, response.content
+    return response.json()
+
+
+def compute(client: Client, body: Mapping[str, object]) -> dict:
+    """A finished search."""
+    search = start(client, body)
+    assert not all(take_step(search) for _step in range(2000)), "the search does not end"
+    search = fetch(client, search)
+    assert search["state"] == "done", search["error"]
+    return search
