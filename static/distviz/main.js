@@ -22,6 +22,7 @@ const PAGES = {
   exercise: () => import("./course/exercise.js"),
   experiment: () => import("./experiment/experiment.js"),
   experiment_new: () => import("./experiment/new_experiment.js"),
+  fix: () => import("./fix/page.js"),
   home: () => import("./home/home.js"),
   hunt: () => import("./hunt/hunt.js"),
   judge: () => import("./history/judge.js"),

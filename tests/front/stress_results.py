@@ -78,12 +78,11 @@ def describe(result: StressResult, state: str = "done", **fields: object) -> dic
     return entry | {"stress": result.document(str), "document": pages.document(), "colours": colours} | fields
 
 
-def open_page(page: Page, site: Site, test: dict[str, object], fragment: str = "") -> None:
+def open_page(page: Page, site: Site, test: dict[str, object], fragment: str = "", may_create: bool = True) -> None:
     """Open the page of `test`. Any other experiment is an empty page."""
     site.answer("/experiments/", lambda _: Answer(pages.GONE))
-    site.answer(
-        "/experiments/1/", lambda _: Answer(pages.html("stress", {"stress_test": test, "system": {"key": "load_balancer"}}, STYLES))
-    )
+    data = {"stress_test": test, "who": {"may_create": may_create}, "system": {"key": "load_balancer"}}
+    site.answer("/experiments/1/", lambda _: Answer(pages.html("stress", data, STYLES)))
     site.answer("/api/systems/load_balancer/", lambda _: told(pages.system()))
     page.goto(f"{site}/experiments/1/{fragment}")
     page.wait_for_selector(".stress-table")

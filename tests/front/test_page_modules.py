@@ -82,6 +82,7 @@ SHOWN = {
     "experiment/question.js": {"controls", "experiment", "lib", "results", "vendor"},
     "experiment/repeats.js": {"experiment", "lib", "results", "vendor"},
     "stress/page.js": {"controls", "lib", "stress", "vendor"},
+    "fix/page.js": {"controls", "fix", "lib", "stress", "vendor"},
     "history/judge.js": {"controls", "history", "inspector", "lib", "marks", "results", "spacetime", "stage", "trace", "vendor"},
     "systems/load_balancer/stage.js": STAGE | {"systems"},
     "stage/stage_actors.js": STAGE | {"history", "pictures"},

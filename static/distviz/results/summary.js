@@ -21,7 +21,7 @@ import { ProxyChanges } from "./proxy_changes.js";
 import { RepeatsCard, RepeatsNeedServer } from "./repeats.js";
 import { Report, Tables, lanesOfReport } from "./report.js";
 import { LaneName } from "./report_lanes.js";
-import { StressCard } from "./stress_card.js";
+import { FixCard, StressCard } from "./stress_card.js";
 import { tableCsv } from "./table_csv.js";
 import { Calibration } from "./trace_calibration.js";
 
@@ -48,7 +48,7 @@ export function Results({ desk }) {
     ${lanes.some(({ run }) => isGoing(run) || !(run.summary || stoppedText(run))) && html`<p class="note" role="status">${t("Results appear when the run has finished.")}</p>`}
     <${Missing} ...${state} />
     ${state.report && html`<${Report} report=${withoutOwnTables(state.report, desk)} colours=${colours} show=${(finding) => show(desk, finding)} linkOf=${linkOf}
-      next=${html`${needsSeeds && repeats}${causes}`} afterFindings=${html`<${StressCard} desk=${desk} />`}
+      next=${html`${needsSeeds && repeats}${causes}`} afterFindings=${html`<${FixCard} desk=${desk} /><${StressCard} desk=${desk} />`}
       beside=${!needsSeeds && repeats} changeLimit=${pagesOf(desk).configure?.href} />`}
     ${!state.loading && lanes.every(({ run }) => run.summary) && html`<${AllLanes} desk=${desk} lane=${lane} />`}
     ${!state.loading && lanes.length > 1 && html`<div class="results-lanes" role="group" aria-label=${t("Lane details")}><h2>${t("Lane details")}</h2>

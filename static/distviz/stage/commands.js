@@ -13,7 +13,7 @@ import { cutAllowed, partition } from "./partition_drawing.js";
 import { possible } from "./actions.js";
 import { zoomCommands } from "./timeline_span.js";
 import { alternatives, compareWith } from "./alternatives.js";
-import { stressCommand } from "./stress_command.js";
+import { fixCommand, stressCommand } from "./stress_command.js";
 
 const ACTS = new Set(["act", "parent", "partition", "heal"]); // what a stage that only shows leaves out
 const SERVED = new Set(["share", "save-svg", "save-gif", "follow-me"]); // these need a distviz server
@@ -24,6 +24,7 @@ export function commands(desk, acting) {
   const uncut = cutAllowed(desk) ? "" : desk.kernel.hands().uncut;
   const unseen = desk.pictured?.peek() === false ? t("There is nothing to show yet.") : "";
   const stress = stressCommand(desk);
+  const fix = fixCommand(desk);
   const list = [
     ["play", ["Space"], t("Play or pause"), () => desk.toggle()],
     ["back", ["ArrowLeft"], t("Previous sample"), () => desk.step(-1)],
@@ -53,6 +54,7 @@ export function commands(desk, acting) {
     ...views(desk).map(({ key, title }, at) => [`show-${key}`, [String(at + 1)], t("Show: {view}", { view: title }), () => (desk.tab.value = key)]),
     ...Object.entries(pagesOf(desk)).filter(([, page]) => page).map(([key, { title, hint, href }]) => [key, [], t("{what}: {value}", { what: title, value: hint }), () => location.assign(href)]),
     ...(stress ? [["stress", [], t("{what}: {value}", { what: t("Stress test"), value: stress.hint }), stress.run]] : []),
+    ...(fix ? [["fix", [], fix.title, fix.run]] : []),
     ...alternatives(desk).map((other) => [`compare-${other.title}`, [], t("Compare with: {choice} (same traffic)", { choice: other.title }), () => compareWith(desk, other)]),
     ...(desk.scenario?.compare_url ? [["compare", [], t("Compare with another configuration…"), () => location.assign(desk.scenario.compare_url)]] : []),
     ...(desk.who?.may_create && !backend.local ? [["follow-me", [], t("Present to a class (Follow me)"), () => desk.lesson.lead()]] : []),

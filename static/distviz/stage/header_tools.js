@@ -8,7 +8,7 @@ import { shareCommands } from "../sharing/share_tools.js";
 import { alternatives, compareWith } from "./alternatives.js";
 import { pagesOf } from "./commands.js";
 import { cutAllowed, partition } from "./partition_drawing.js";
-import { stressCommand } from "./stress_command.js";
+import { fixCommand, stressCommand } from "./stress_command.js";
 
 const SMALL = "(max-width: 700px), (max-height: 540px)"; // as in style/stage_small.css
 
@@ -67,7 +67,8 @@ function moreCommands(desk, acting) {
     isFolded && { title: t("Help"), shortcut: "?", run: () => (desk.dialog.value = "help") },
   ];
   return [
-    ...(isFolded ? [compareCommand(desk), configure] : []), (isFolded || !hasStressButton(desk)) && stressCommand(desk), experiment, hunt,
+    ...(isFolded ? [compareCommand(desk), configure] : []), (isFolded || !hasStressButton(desk)) && stressCommand(desk), fixCommand(desk),
+    experiment, hunt,
     cutAllowed(desk) && { title: desk.cutting.value ? t("Cancel the network partition tool") : t("Draw a network partition"), shortcut: "P", run: () => partition(desk, acting, []) },
     ...view.filter(Boolean).map((command) => ({ ...command, about: t("View") })),
     ...(isFolded && !desk.reader ? shareCommands(desk).map((command) => ({ ...command, about: t("Share") })) : []),

@@ -57,7 +57,7 @@ export function statusAt(lanes, t_ns, desk) {
   const loading = lanes.some(({ store }) => store.contiguous < store.shownAt(t_ns));
   if (status && (t_ns >= desk.duration_ns || status.hasEnded)) {
     const { report, loading: request } = desk.report(lanes);
-    if (report) return { ...status, tone: TONES[report.severity] ?? "", words: report.headline, more: report.conditions, impact: "", level: DEGRADED, remedy: null };
+    if (report) return { ...status, tone: TONES[report.severity] ?? "", words: report.headline, more: report.conditions, impact: "", level: DEGRADED, remedy: null, report };
     if (request) return { tone: "", words: t("Loading the results…"), loading: request };
   }
   return status && loading ? { tone: "", words: t("Loading the run up to this moment…"), loading } : status;

@@ -1,4 +1,4 @@
-// The stage's way to a stress test of what it shows.
+// The stage's way to a stress test of what it shows, and to the search for a fix.
 
 import { backend } from "../lib/rest.js";
 import { t } from "../lib/text.js";
@@ -13,13 +13,33 @@ export function stressCommand(desk) {
   return key === "architecture" ? { title: t("What breaks it?"), hint: t("Every component against every failure, in one table"), run } : null;
 }
 
-async function startFromStage(desk) {
+/** {title, hint, run}, or null. The search needs a server. */
+export function fixCommand(desk) {
+  if (backend.local || !stressCommand(desk)) return null;
+  const run = () => startOnServer(desk, "/api/fixes/");
+  return { title: t("Find a fix"), hint: t("Search for the smallest changes that meet the SLO"), run };
+}
+
+/** Whether the report of a run calls for a fix. */
+export function isFailing(report) {
+  return ["violation", "failure", "warning"].includes(report?.severity);
+}
+
+function findSource(desk) {
   const lanes = desk.lanes.peek();
-  const source = lanes.length > 1 ? { comparison: desk.comparison.peek().id } : { run: lanes[0].run.id };
-  if (backend.local) return location.assign(`stress.html#run=${source.comparison ?? source.run}`); // a stage cannot be replaced in place
+  return lanes.length > 1 ? { comparison: desk.comparison.peek().id } : { run: lanes[0].run.id };
+}
+
+function startFromStage(desk) {
+  if (!backend.local) return startOnServer(desk);
+  const source = findSource(desk);
+  location.assign(`stress.html#run=${source.comparison ?? source.run}`); // a stage cannot be replaced in place
+}
+
+async function startOnServer(desk, route) {
   try {
     const { startStressTest } = await import("../stress/start.js");
-    await startStressTest(source);
+    await startStressTest(findSource(desk), route);
   } catch (error) {
     desk.toast(error.message, { bad: true });
   }

@@ -7,9 +7,10 @@ import { barred } from "./actions.js";
 import { openMenu } from "./commands.js";
 import { FaultButtons, faultCommands } from "./first_fault.js";
 import { statusAt } from "./status_line.js";
+import { fixCommand, isFailing } from "./stress_command.js";
 import { alternatives, compareWith } from "./alternatives.js";
 
-/** `first`: {title, run}, a more specific step that a system offers before the usual one. */
+/** `first`: {title, run}, a more specific step that a system offers before the usual one, unless the run has ended in a failure. */
 export function VerdictStrip({ desk, acting, first = null }) {
   const now_ns = desk.readout;
   const current = useMemo(() => computed(() => {
@@ -19,13 +20,15 @@ export function VerdictStrip({ desk, acting, first = null }) {
   }), []).value;
   const faults = desk.inspecting.value ? [] : faultCommands(desk, acting); // an open inspector has them
   const next = current && !current.loading && !faults.length && nextStep(desk, acting, current);
+  const fix = desk.lanes.value.length === 1 && isFailing(current?.report) && fixCommand(desk);
+  const primary = fix || first;
   const warnings = new Set(desk.lanes.value.flatMap(({ run }) => run.summary?.warnings ?? [])).size;
   return html`<div class=${`verdict-strip ${current?.tone ?? ""}`} role="group" aria-label=${t("Current status")}>
     <p title=${current && sentences(current.words, current.more)}>${emphasised(current)}${current?.more && html` <span>${current.more}</span>`}</p>
     ${warnings > 0 && html`<button type="button" class="tag unknown"
       onClick=${() => (desk.tab.value = "results")}>${tn("{count} warning", "{count} warnings", warnings, { count: warnings })}</button>`}
     <${FaultButtons} commands=${faults} />
-    ${first && html`<button type="button" class="button small primary" onClick=${first.run}>${first.title}</button>`}
+    ${primary && html`<button type="button" class="button small primary" onClick=${primary.run}>${primary.title}</button>`}
     ${next && html`<button type="button" class="button small" onClick=${() => next.run(desk)}>${next.title}</button>`}
   </div>`;
 }

@@ -13,9 +13,14 @@ const EDITORS = {
   scenario: { Form: ScenarioForm, title: () => t("Edit the scenario"), size: "widest", needsSystem: true },
 };
 
-/** name: a key of EDITORS. startAgain(change of the request, options of `transport.startAgain`). open(name): shows another dialog. */
-export function Editor({ name, test, transport, startAgain, close, open }) {
-  const { Form, title, size, needsSystem } = EDITORS[name];
+function describeStressTest() {
+  return { label: t("Run the stress test"), busyLabel: t("Starting the stress test") };
+}
+
+/** name: a key of EDITORS. result: the table. startAgain(change of the request, options of `transport.startAgain`).
+ *  open(name): shows another dialog. labels, editors: replace those of a stress test. */
+export function Editor({ name, test, result, transport, startAgain, close, open, labels = describeStressTest(), editors = {} }) {
+  const { Form, title, size, needsSystem } = { ...EDITORS[name], ...editors[name] };
   const [{ system, refusal }, setLoaded] = useState({});
   useEffect(() => {
     if (!needsSystem) return;
@@ -27,6 +32,6 @@ export function Editor({ name, test, transport, startAgain, close, open }) {
   if (needsSystem && !system && !refusal) return null;
   return html`<${Dialog} title=${title()} size=${size} close=${close}>
     ${refusal ? html`<div class="stress-dialog-body"><p class="note error" role="alert">${refusal}</p></div>`
-      : html`<${Form} ...${{ test, system, startAgain, close, open }} />`}
+      : html`<${Form} ...${{ test, result, system, startAgain, open }} frame=${{ close, ...labels }} />`}
   </${Dialog}>`;
 }

@@ -73,13 +73,13 @@ function renumber(error, tests) {
   return error.field ? Object.assign(error, { field: inForm(error.field), message: inForm(error.message) }) : error;
 }
 
-export function FaultsForm({ test: { stress, document }, system, startAgain, close }) {
+export function FaultsForm({ test: { document }, result, system, startAgain, frame }) {
   const { specs, targets } = formOf(system).schedule(system, whole(document, system).config);
-  const duration = describeDuration(stress);
+  const duration = describeDuration(result);
   const form = useForm(() => ({
     document: {
-      fault_s: stress.request.fault_s ?? null,
-      tests: [...stress.tests, ...stress.unused_tests].map((column) => draftTest(column, stress.request, stress.tests.includes(column))),
+      fault_s: result.request.fault_s ?? null,
+      tests: [...result.tests, ...result.unused_tests].map((column) => draftTest(column, result.request, result.tests.includes(column))),
     },
     check: (now) => findProblems(now, duration, specs),
   }));
@@ -93,7 +93,7 @@ export function FaultsForm({ test: { stress, document }, system, startAgain, clo
     const actions = [fresh(specs[0], targets, FIRST_ACTION_S * SECOND)];
     form.set("tests", [...tests, { key: `custom-${count}`, isOn: true, title: t("Custom {number}", { number: count }), actions }]);
   };
-  return html`<${RequestForm} form=${form} submit=${submit} close=${close}>
+  return html`<${RequestForm} form=${form} submit=${submit} frame=${frame}>
     <ul class="stress-tests" data-path="tests">${tests.map((test, index) => html`<li key=${test.key}>
       <${test.actions ? CustomTest : SuiteTest} ...${{ form, test, specs, targets }} path=${`tests.${index}`} />
       <${ErrorAt} form=${form} path=${`tests.${index}`} />

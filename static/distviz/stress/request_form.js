@@ -1,4 +1,4 @@
-// A form that starts a stress test again. Its paths are those of the request, so that the server's errors appear at their fields.
+// A form that starts a stress test or a search again. Its paths are those of the request, so that errors appear at their fields.
 
 import { Busy, Refusal } from "../controls/progress_button.js";
 import { useAttempt } from "../controls/submit.js";
@@ -11,12 +11,12 @@ export function useForm(describe) {
   return useState(() => new FormState({ root: {}, ...describe() }))[0];
 }
 
-/** submit(signal): sends the form once it has no errors. extra: a further button. */
-export function RequestForm({ form, submit, close, extra, children }) {
+/** submit(signal): sends the form once it has no errors. extra: a further button. frame: {close, label, busyLabel}. */
+export function RequestForm({ form, submit, frame: { close, label, busyLabel }, extra, children }) {
   const { task, refusal, attempt } = useAttempt(form);
   const send = (event) => {
     event.preventDefault();
-    attempt(t("Starting the stress test"), async ({ signal }) => {
+    attempt(busyLabel, async ({ signal }) => {
       await submit(signal);
       close(); // the browser's Back button may restore this page
     });
@@ -27,7 +27,7 @@ export function RequestForm({ form, submit, close, extra, children }) {
       <${Refusal} text=${refusal} />
       <${Busy} task=${task} />
       <div class="row">
-        <button type="submit" class="button primary" aria-disabled=${Boolean(task)}>${t("Run the stress test")}</button>
+        <button type="submit" class="button primary" aria-disabled=${Boolean(task)}>${label}</button>
         <button type="button" class="button" onClick=${close}>${t("Cancel")}</button>
         ${extra}
       </div>

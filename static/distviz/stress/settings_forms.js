@@ -11,10 +11,10 @@ import { RequestForm, useForm } from "./request_form.js";
 
 const PROXIES = { nginx: "NGINX", haproxy: "HAProxy", envoy: "Envoy", caddy: "Caddy", traefik: "Traefik" };
 
-export function SloForm({ test: { stress }, startAgain, close }) {
-  const fields = sloFields(stress.slo.objective);
+export function SloForm({ result, startAgain, frame }) {
+  const fields = sloFields(result.slo.objective);
   const form = useForm(() => ({
-    document: { objective: stress.slo.objective },
+    document: { objective: result.slo.objective },
     check: ({ objective }) => (objective.below_ms === null ? [] : problems(fields.below_ms, {}, objective.below_ms, "objective.below_ms")),
   }));
   const restore = () => form.set("isRestored", true);
@@ -23,17 +23,16 @@ export function SloForm({ test: { stress }, startAgain, close }) {
     form.set("isRestored", false);
     return startAgain({ objective }, { signal });
   };
-  const extra = stress.request.objective && html`<button type="submit" class="button quiet" onClick=${restore}>${t("Use the original SLO")}</button>`;
-  return html`<${RequestForm} form=${form} submit=${submit} close=${close} extra=${extra}>
+  const extra = result.request.objective && html`<button type="submit" class="button quiet" onClick=${restore}>${t("Use the original SLO")}</button>`;
+  return html`<${RequestForm} form=${form} submit=${submit} frame=${frame} extra=${extra}>
     <p>${t("A cell passes if its requests meet this service level objective (SLO).")}</p>
     <div class="fields">${Object.entries(fields).map(([key, node]) => html`
       <${Field} key=${key} form=${form} node=${node} path=${`objective.${key}`} value=${form.get(`objective.${key}`)} nullable=${key === "below_ms"} />`)}</div>
   </${RequestForm}>`;
 }
 
-/** The limits are those of StressRequest. */
-function describeSettings({ stress, document }) {
-  const ownProxy = PROXIES[document.proxy?.product];
+/** The fields that a search for a fix has too. The limits are those of StressRequest. */
+export function describeSharedSettings() {
   return {
     load: {
       type: "number", title: t("Load factor"), minimum: 0.001, maximum: 1000, default: 1,
@@ -43,28 +42,49 @@ function describeSettings({ stress, document }) {
       type: "integer", title: t("Seeds"), minimum: 2, maximum: 100, empty: t("automatic"),
       description: t("The number of runs in each cell. More seeds give narrower confidence intervals and take longer."),
     },
-    ...(stress.subject === "strategies" && { proxy: {
-      type: "string", title: t("Proxy"), enum: ["", ...Object.keys(PROXIES)],
-      labels: { "": ownProxy ? t("As in the scenario ({proxy})", { proxy: ownProxy }) : t("Any proxy"), ...PROXIES },
-      description: t("Only strategies that this proxy offers are recommended."),
-    } }),
   };
 }
 
-export function SettingsForm({ test, system, startAgain, close, open }) {
-  const { request, subject, rows } = test.stress;
-  const fields = describeSettings(test);
-  const form = useForm(() => ({
-    document: { load: request.load ?? 1, seeds: request.seeds ?? null, proxy: request.proxy ?? "", strategies: request.strategies ?? [] },
+/** The form of these `fields`, with the load and seeds of `request` and the values of `others`. */
+export function useSettings(fields, request, others) {
+  return useForm(() => ({
+    document: { load: request.load ?? 1, seeds: request.seeds ?? null, ...others },
     check: ({ load, seeds }) => [...problems(fields.load, {}, load, "load"), ...(seeds === null ? [] : problems(fields.seeds, {}, seeds, "seeds"))],
   }));
-  const submit = (signal) => startAgain({ ...form.document.value, proxy: form.get("proxy") || null }, { signal });
+}
+
+/** "Configure": the `fields`, then the children, and the way to the scenario. */
+export function Settings({ form, fields, submit, frame, open, children }) {
   const extra = html`<button type="button" class="button quiet" onClick=${() => open("scenario")}>${t("Edit the scenario…")}</button>`;
-  return html`<${RequestForm} form=${form} submit=${submit} close=${close} extra=${extra}>
+  return html`<${RequestForm} form=${form} submit=${submit} frame=${frame} extra=${extra}>
     <div class="fields">${Object.entries(fields).map(([key, node]) => html`
       <${Field} key=${key} form=${form} node=${node} path=${key} value=${form.get(key)} nullable=${key === "seeds"} />`)}</div>
-    ${subject === "strategies" && html`<${Strategies} form=${form} schema=${system.schema} rows=${rows} />`}
+    ${children}
   </${RequestForm}>`;
+}
+
+function describeProxy(document) {
+  const ownProxy = PROXIES[document.proxy?.product];
+  return {
+    type: "string", title: t("Proxy"), enum: ["", ...Object.keys(PROXIES)],
+    labels: { "": ownProxy ? t("As in the scenario ({proxy})", { proxy: ownProxy }) : t("Any proxy"), ...PROXIES },
+    description: t("Only strategies that this proxy offers are recommended."),
+  };
+}
+
+export function SettingsForm({ test, result: { request, subject, rows }, system, startAgain, frame, open }) {
+  const fields = { ...describeSharedSettings(), ...(subject === "strategies" && { proxy: describeProxy(test.document) }) };
+  const form = useSettings(fields, request, { proxy: request.proxy ?? "", strategies: request.strategies ?? [] });
+  const submit = (signal) => startAgain({ ...form.document.value, proxy: form.get("proxy") || null }, { signal });
+  return html`<${Settings} ...${{ form, fields, submit, frame, open }}>
+    ${subject === "strategies" && html`<${Strategies} form=${form} schema=${system.schema} rows=${rows} />`}
+  </${Settings}>`;
+}
+
+/** Adds `item` to the list at `path`, or removes it. */
+export function toggleItem(form, path, item) {
+  const items = form.get(path);
+  form.set(path, items.includes(item) ? items.filter((other) => other !== item) : [...items, item]);
 }
 
 /** A checkbox for each strategy that the table does not show by itself. */
@@ -72,7 +92,6 @@ function Strategies({ form, schema, rows }) {
   const chosen = form.get("strategies");
   const isShown = (name) => !form.baseAt("strategies").includes(name) && rows.some((row) => row.strategy === name && !row.is_folded);
   const { choices } = union(unwrap(schema.properties.strategy, schema).node, schema);
-  const toggle = (name) => form.set("strategies", chosen.includes(name) ? chosen.filter((other) => other !== name) : [...chosen, name]);
   const error = form.errorAt("strategies");
   return html`<fieldset class="stress-strategies" id=${idOf("strategies")} tabindex="-1">
     <legend>${t("Further strategies")}</legend>
@@ -80,7 +99,7 @@ function Strategies({ form, schema, rows }) {
     <div>${families(choices.filter(({ name }) => !isShown(name))).map((group) => html`<div key=${group.family}>
       ${group.family && html`<h3>${group.family}</h3>`}
       ${group.choices.map((choice) => html`<label class="check" key=${choice.name}>
-        <input type="checkbox" checked=${chosen.includes(choice.name)} onChange=${() => toggle(choice.name)} />${choiceTitle(choice)}</label>`)}
+        <input type="checkbox" checked=${chosen.includes(choice.name)} onChange=${() => toggleItem(form, "strategies", choice.name)} />${choiceTitle(choice)}</label>`)}
     </div>`)}</div>
   </fieldset>`;
 }
@@ -90,14 +109,14 @@ function readTitle(title) {
   return typeof title === "string" ? title : title[document.documentElement.lang.toLowerCase()] ?? title.en;
 }
 
-export function ScenarioForm({ test, system, startAgain, close }) {
+export function ScenarioForm({ test, system, startAgain, frame }) {
   const form = useForm(() => ({ root: system.schema, document: whole(test.document, system), check: (now) => documentProblems(now, system) }));
   const submit = (signal) => {
     const document = inOrder(form.document.value);
     const hasNewSlo = !same(document.objective, form.baseAt("objective"));
     return startAgain(hasNewSlo ? { objective: null } : {}, { document, signal });
   };
-  return html`<${RequestForm} form=${form} submit=${submit} close=${close}>
+  return html`<${RequestForm} form=${form} submit=${submit} frame=${frame}>
     <${Field} form=${form} node=${{ type: "string", title: t("Title") }} path="title" value=${readTitle(form.get("title"))} />
     <div class="setup-sheet"><${ScenarioFields} form=${form} system=${system} scenario=${{}} /></div>
   </${RequestForm}>`;

@@ -1,4 +1,4 @@
-// Starts a stress test and goes to its page.
+// Starts a stress test, or a search for a fix, and goes to its page.
 
 import { Refusal, ask } from "../lib/rest.js";
 import { visit } from "../lib/visit.js";
@@ -8,10 +8,10 @@ const started = new Map();
 window.addEventListener("pagehide", () => started.clear());
 document.addEventListener("distviz:shown", () => started.clear());
 
-/** `body`: as for POST /api/stress-tests/. Throws Refusal. Repeated clicks start only one. */
-export async function startStressTest(body) {
-  const key = JSON.stringify(body);
-  if (!started.has(key)) started.set(key, ask("POST", "/api/stress-tests/", body));
+/** `body`: as for POST to `route`. Throws Refusal. Repeated clicks start only one. */
+export async function startStressTest(body, route = "/api/stress-tests/") {
+  const key = route + JSON.stringify(body);
+  if (!started.has(key)) started.set(key, ask("POST", route, body));
   try {
     const { url } = await started.get(key);
     await visit(url);

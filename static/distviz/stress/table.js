@@ -17,6 +17,8 @@ export function TableCard({ stress, view, changeView, selected, colourOf, action
   const isUnfolded = view.rows === "all";
   const rows = stress.rows.filter((row) => !row.is_folded || (folded.includes(row) && (isUnfolded || row === selected?.row)));
   const select = (row, column) => changeView({ row: row.key, test: column.key });
+  const renderTitle = (row) => html`
+    <span style=${{ color: isColoured(stress, row, selected) ? colourOf(row.key) : "" }}>${row.title}</span> <small>${row.note}</small>`;
   const refusal = actions.refusalAt("more");
   return html`<section class=${`stress-card stress-results ${isRunning ? "is-running" : ""}`} aria-labelledby="stress-measure">
     <div class="row apart">
@@ -24,20 +26,26 @@ export function TableCard({ stress, view, changeView, selected, colourOf, action
       <div class="switch" role="group" aria-label=${t("Measure")}>${stress.measures.map(({ key, title }) => html`
         <button type="button" key=${key} aria-pressed=${key === measure.key} onClick=${() => changeView({ measure: key })}>${title}</button>`)}</div>
     </div>
-    <${Table} ...${{ stress, rows, measure, selected, colourOf, select, reveal }} />
+    <${Table} ...${{ rows, measure, selected, select, reveal, renderTitle }} tests=${stress.tests} isMainMeasure=${measure === stress.measures[0]}
+      corner=${stress.subject === "strategies" ? t("Strategy") : t("Component")} labelledBy="stress-measure" />
     ${folded.length > 0 && html`<button type="button" class="stress-more" aria-expanded=${isUnfolded}
       onClick=${() => changeView({ rows: isUnfolded ? "" : "all" })}>${icon("down")}${describeFold(stress, folded.length, isUnfolded)}</button>`}
     ${stress.more && (isUnfolded || folded.length === 0) && html`<button type="button" class="stress-more" aria-disabled=${actions.busy === "more"}
       onClick=${actions.computeMore}>${icon("down")}${stress.more.label}</button>`}
     ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
-    <div class="stress-basis">
-      <ul aria-label=${t("Legend")}>${STATES.filter((state) => stress.legend[state]).map((state) => html`
-        <li class=${`is-${state}`}>${state === "pass" && "✓ "}${stress.legend[state]}</li>`)}
-        ${measure !== stress.measures[0] && html`<li>${t("The colours are those of “{measure}”.", { measure: stress.measures[0].title })}</li>`}
-      </ul>
-      <p>${keepUnits(stress.basis)}</p>
-    </div>
+    <${Basis} result=${stress}>
+      ${measure !== stress.measures[0] && html`<li>${t("The colours are those of “{measure}”.", { measure: stress.measures[0].title })}</li>`}
+    </${Basis}>
   </section>`;
+}
+
+/** The legend, with further items as children, and what the numbers rest on. */
+export function Basis({ result: { legend, basis }, children }) {
+  return html`<div class="stress-basis">
+    <ul aria-label=${t("Legend")}>${STATES.filter((state) => legend[state]).map((state) => html`
+      <li class=${`is-${state}`}>${state === "pass" && "✓ "}${legend[state]}</li>`)}${children}</ul>
+    <p>${keepUnits(basis)}</p>
+  </div>`;
 }
 
 function describeFold({ subject }, count, isUnfolded) {
@@ -56,7 +64,7 @@ function useKeptFocus(table) {
 /** Where the table is wider or higher than its box, scrolls the box, but not the page, to the selected cell. */
 function useVisibleSelection(table, selected) {
   useLayoutEffect(() => {
-    const cell = table.current.querySelector("[aria-pressed=true]")?.getBoundingClientRect();
+    const cell = table.current.querySelector(".stress-cell[aria-pressed=true]")?.getBoundingClientRect();
     if (!cell) return;
     const box = table.current.parentElement;
     const frame = box.getBoundingClientRect();
@@ -68,21 +76,21 @@ function useVisibleSelection(table, selected) {
   }, [selected?.row.key, selected?.column.key]);
 }
 
-function Table({ stress, rows, measure, selected, colourOf, select, reveal }) {
-  const { tests, subject } = stress;
+/** corner: what the rows are. renderTitle(row): its heading. outlined: a row to mark as a whole. */
+export function Table({ tests, rows, measure, isMainMeasure, corner, labelledBy, renderTitle, selected, outlined, select, reveal }) {
   const table = useRef(null);
   useKeptFocus(table);
   useVisibleSelection(table, selected);
-  const tabStop = rows.includes(selected?.row) ? selected : { row: rows[0], column: tests[0] };
+  const tabStop = rows.includes(selected?.row) ? selected : { row: outlined ?? rows[0], column: tests[0] };
   const move = (event, from) => {
     if (!(event.key in MOVES) || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     const [y, x] = [rows, tests].map((all, axis) => Math.max(0, Math.min(all.length - 1, from[axis] + MOVES[event.key][axis])));
-    table.current.tBodies[0].rows[y].querySelectorAll("button")[x].focus();
+    table.current.tBodies[0].rows[y].querySelectorAll(".stress-cell")[x].focus();
     select(rows[y], tests[x]);
   };
   const renderCell = (row, y, column, x) => html`<td key=${column.key}><${Cell} cell=${row.cells[x]} measure=${measure}
-    isMainMeasure=${measure === stress.measures[0]} aria-pressed=${row === selected?.row && column === selected.column}
+    isMainMeasure=${isMainMeasure} aria-pressed=${row === selected?.row && column === selected.column}
     tabindex=${row === tabStop.row && column === tabStop.column ? 0 : -1}
     data-cell=${`${row.key}/${column.key}`} onKeyDown=${(event) => move(event, [y, x])}
     onClick=${() => {
@@ -90,14 +98,14 @@ function Table({ stress, rows, measure, selected, colourOf, select, reveal }) {
       reveal();
     }} /></td>`;
   return html`<div class=${`stress-table ${rows.length > MANY_ROWS ? "is-long" : ""}`}>
-    <table ref=${table} aria-labelledby="stress-measure" style=${{ "--tests": tests.length }}>
+    <table ref=${table} aria-labelledby=${labelledBy} style=${{ "--tests": tests.length }}>
       <thead><tr>
-        <th scope="col"><span class="visually-hidden">${subject === "strategies" ? t("Strategy") : t("Component")}</span></th>
+        <th scope="col"><span class="visually-hidden">${corner}</span></th>
         ${tests.map(({ key, title, detail, reason }) => html`<th scope="col" key=${key} title=${reason}>${title} <small>${keepUnits(detail)}</small></th>`)}
         <th scope="col">${t("Passes")}</th>
       </tr></thead>
-      <tbody>${rows.map((row, y) => html`<tr key=${row.key}>
-        <th scope="row"><span style=${{ color: isColoured(stress, row, selected) ? colourOf(row.key) : "" }}>${row.title}</span> <small>${row.note}</small></th>
+      <tbody>${rows.map((row, y) => html`<tr key=${row.key} class=${row === outlined ? "is-outlined" : undefined}>
+        <th scope="row">${renderTitle(row)}</th>
         ${tests.map((column, x) => renderCell(row, y, column, x))}
         <td class="stress-passes">${emphasizePassed(row)}</td>
       </tr>`)}</tbody>

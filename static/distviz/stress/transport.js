@@ -1,10 +1,11 @@
 // Everything that the page of a stress test asks of a server. The interactive site passes an object of the same shape to `mount`.
-// `test` is a stress test as the REST API returns it. A method rejects with a Refusal (lib/rest.js).
+// `test` is a stress test or a search for a fix, as the REST API returns it. A method rejects with a Refusal (lib/rest.js).
 
 import { savePage } from "../controls/file_transfer.js";
 import { ask, askSure, Refusal } from "../lib/rest.js";
 
-const STRESS_TESTS = "/api/stress-tests/";
+export const STRESS_TESTS = "/api/stress-tests/";
+export const FIXES = "/api/fixes/";
 const FIRST_POLL_MS = 200;
 const LAST_POLL_MS = 1000;
 const FILES = { json: "results.json", csv: "results.csv", html: "report.html" };
@@ -13,65 +14,77 @@ export function isRunning({ state }) {
   return state === "queued" || state === "running";
 }
 
-function fetchAgain({ id }) {
-  return ask("GET", `${STRESS_TESTS}${id}/`);
+/** Calls `show` with each new state until the test has ended. Outlasts a server that is restarting. */
+async function follow(fetchAgain, test, show) {
+  for (let wait = FIRST_POLL_MS; isRunning(test); wait = Math.min(LAST_POLL_MS, wait * 1.2)) {
+    await new Promise((done) => setTimeout(done, wait));
+    try {
+      test = await fetchAgain(test);
+      show(test);
+    } catch (error) {
+      if (error.field === undefined || [401, 403, 404].includes(error.status)) throw error;
+      wait = LAST_POLL_MS;
+    }
+  }
 }
 
-export const server = {
-  /** Calls `show` with each new state until the test has ended. Outlasts a server that is restarting. */
-  async follow(test, show) {
-    for (let wait = FIRST_POLL_MS; isRunning(test); wait = Math.min(LAST_POLL_MS, wait * 1.2)) {
-      await new Promise((done) => setTimeout(done, wait));
-      try {
-        test = await fetchAgain(test);
-        show(test);
-      } catch (error) {
-        if (error.field === undefined || [401, 403, 404].includes(error.status)) throw error;
-        wait = LAST_POLL_MS;
-      }
-    }
-  },
+/** route: STRESS_TESTS or FIXES. sourceName: the field that names one of them as a source. otherRoute: the other of the two. */
+export function connect(route, sourceName, otherRoute) {
+  const fetchAgain = ({ id }) => ask("GET", `${route}${id}/`);
+  const requestCancellation = ({ id }) => ask("POST", `/api/experiments/${id}/cancel/`);
+  return {
+    follow: (test, show) => follow(fetchAgain, test, show),
 
-  /** Starts a stress test with `request` and opens it. document: another scenario. view: the fragment to open it with (view.js). */
-  async startAgain(test, request, { document, view = "", signal } = {}) {
-    const source = document ? { document } : { stress_test: test.id };
-    const started = await ask("POST", STRESS_TESTS, { ...request, ...source }, { signal });
-    if (isRunning(test) && test.mine) await server.cancel(test).catch(ignoreRefusal); // it would hold up the new one
-    location.assign(view ? `${started.url}#${view}` : started.url);
-  },
+    /** Starts another one with `request` and opens it. document: another scenario. view: the fragment to open it with (view.js). */
+    async startAgain(test, request, { document, view = "", signal } = {}) {
+      const source = document ? { document } : { [sourceName]: test.id };
+      const started = await ask("POST", route, { ...request, ...source }, { signal });
+      if (isRunning(test) && test.mine) await requestCancellation(test).catch(ignoreRefusal); // it would hold up the new one
+      location.assign(view ? `${started.url}#${view}` : started.url);
+    },
 
-  /** Opens a run of the cell with these keys. */
-  async watch(test, row, column) {
-    const { url } = await ask("POST", `${STRESS_TESTS}${test.id}/watch/`, { row, test: column });
-    location.assign(url);
-  },
+    /** Opens the other tab, and starts it with `request` if it does not exist. It may have been started since this page was loaded. */
+    async openCounterpart(test, request) {
+      const { counterpart } = await fetchAgain(test);
+      location.assign(counterpart ?? (await ask("POST", otherRoute, { ...request, [sourceName]: test.id })).url);
+    },
 
-  /** Resolves to the new state. */
-  async cancel(test) {
-    await ask("POST", `/api/experiments/${test.id}/cancel/`);
-    return fetchAgain(test);
-  },
+    /** Opens a run of the cell with these keys. */
+    async watch(test, row, column) {
+      const { url } = await ask("POST", `${route}${test.id}/watch/`, { row, test: column });
+      location.assign(url);
+    },
 
-  /** Lets anyone with the link see it, unless the user declines a warning. Resolves to the new state. */
-  async share(test) {
-    await askSure("PATCH", `/api/experiments/${test.id}/`, { visibility: "unlisted" });
-    return fetchAgain(test);
-  },
+    /** Resolves to the new state. */
+    async cancel(test) {
+      await requestCancellation(test);
+      return fetchAgain(test);
+    },
 
-  /** The address to pass on. */
-  getLink: () => location.href,
+    /** Lets anyone with the link see it, unless the user declines a warning. Resolves to the new state. */
+    async share(test) {
+      await askSure("PATCH", `/api/experiments/${test.id}/`, { visibility: "unlisted" });
+      return fetchAgain(test);
+    },
 
-  /** format: "json", "csv" or "html". */
-  async download(test, format) {
-    const href = `${STRESS_TESTS}${test.id}/${FILES[format]}`;
-    if (format !== "html") return Object.assign(document.createElement("a"), { href, download: "" }).click();
-    const refusal = await savePage(href); // the server may ask for a confirmation, which a plain link cannot give
-    if (refusal) throw new Refusal(refusal);
-  },
+    /** The address to pass on. */
+    getLink: () => location.href,
 
-  /** Resolves to the SYSTEM of the scenario, with its schema and actions. */
-  getSystem: (test) => ask("GET", `/api/systems/${test.document.system}/`),
-};
+    download: (test, format) => download(`${route}${test.id}/${FILES[format]}`, format),
+
+    /** Resolves to the SYSTEM of the scenario, with its schema and actions. */
+    getSystem: (test) => ask("GET", `/api/systems/${test.document.system}/`),
+  };
+}
+
+export const server = connect(STRESS_TESTS, "stress_test", FIXES);
+
+/** format: "json", "csv" or "html". */
+async function download(href, format) {
+  if (format !== "html") return Object.assign(document.createElement("a"), { href, download: "" }).click();
+  const refusal = await savePage(href); // the server may ask for a confirmation, which a plain link cannot give
+  if (refusal) throw new Refusal(refusal);
+}
 
 /** The test may have ended in the meantime. */
 function ignoreRefusal(error) {

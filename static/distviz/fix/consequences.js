@@ -1,0 +1,34 @@
+// Beside a fix: what it costs, what it assumes, and the candidates that were rejected.
+
+import { html } from "../lib/html.js";
+import { t } from "../lib/text.js";
+import { keepUnits } from "../stress/text.js";
+import { Cells } from "./table.js";
+
+/** fix: the one that is shown, if any. */
+export function ConsequencesCard({ result, fix, view, changeView, actions }) {
+  const { costs = [], assumptions = [] } = fix ?? {};
+  const { rejected, report, checks, check_rows, measure } = result;
+  const hasChecks = Boolean(fix && report) && checks.length > 0;
+  if (!costs.length && !assumptions.length && !rejected.length && !hasChecks) return null;
+  const refusal = actions.refusalAt("rejected");
+  return html`<section class="stress-card fix-consequences" aria-label=${t("Costs and assumptions")}>
+    ${(costs.length > 0 || hasChecks) && html`<${List} title=${t("What it costs")} items=${costs.map(keepUnits)} />`}
+    ${hasChecks && html`<details class="stress-results fix-checks">
+      <summary id="fix-checks">${t("Checks that the search did not optimise")}</summary>
+      <${Cells} ...${{ measure, view, changeView, actions }} tests=${checks} rows=${check_rows} labelledBy="fix-checks" />
+    </details>`}
+    ${assumptions.length > 0 && html`<${List} title=${t("What it assumes")} items=${assumptions.map(keepUnits)} />`}
+    ${rejected.length > 0 && html`<${List} title=${t("Tried and rejected")} items=${rejected.map((one) => renderRejected(one, actions))} />`}
+    ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
+  </section>`;
+}
+
+function List({ title, items }) {
+  return html`<h2>${title}</h2>${items.length > 0 && html`<ul class="fix-list">${items.map((item) => html`<li>${item}</li>`)}</ul>`}`;
+}
+
+function renderRejected({ key, test, text }, actions) {
+  return html`${keepUnits(text)} ${actions.mayCreate && html`<button type="button" class="fix-show" aria-disabled=${actions.busy === "rejected"}
+    onClick=${() => actions.watch("rejected", key, test)}>${t("Show me")}<span aria-hidden="true"> ▸</span></button>`}`;
+}

@@ -1,0 +1,79 @@
+// The page of a search for a fix. It renders a FixResult (simulator/reports/fix/model.py) and decides nothing.
+
+import { Guard } from "../controls/error_boundary.js";
+import { LazyModule } from "../controls/lazy.js";
+import { html, render, useState } from "../lib/html.js";
+import { t } from "../lib/text.js";
+import { Head } from "../stress/head.js";
+import { useFollowed, useRequests } from "../stress/page_state.js";
+import { ShareDialog } from "../stress/share_dialog.js";
+import { isRunning } from "../stress/transport.js";
+import { Notes } from "../stress/verdict.js";
+import { useView } from "../stress/view.js";
+import { ChangesCard } from "./changes.js";
+import { ConsequencesCard } from "./consequences.js";
+import { PatchDialog } from "./patch_dialog.js";
+import { TableCard } from "./table.js";
+import { server } from "./transport.js";
+import { Verdict } from "./verdict.js";
+
+const editors = new LazyModule(() => import("./editors.js"));
+const Editor = editors.component("Editor");
+
+/** suite: the title and the faults of the corresponding stress test, or null. */
+function Page({ first, suite, mayCreate }) {
+  const [search, show] = useFollowed(first, server);
+  const [view, changeView] = useView();
+  const [dialog, setDialog] = useState("");
+  const requests = useRequests();
+  const result = search.fix;
+  const fix = result.fixes.find(({ key }) => key === view.row) ?? result.fixes.find(({ key }) => key === result.best);
+  const startAgain = (change, options) => server.startAgain(search, { ...result.request, ...change }, options);
+  const actions = {
+    ...requests,
+    mayCreate,
+    open: setDialog,
+    stop: () => requests.attempt("verdict", async () => show(await server.cancel(search))),
+    repeat: () => requests.attempt("verdict", () => startAgain({})),
+    lock: (kind) => requests.attempt("changes", () => startAgain({ locks: [...(result.request.locks ?? []), kind] })),
+    adopt: () => requests.attempt("changes", () => server.adopt(search, fix.key)),
+    watch: (place, row, test) => requests.attempt(place, () => server.watch(search, row, test)),
+  };
+  const openOther = () => requests.attempt("tabs", () => server.openCounterpart(search, selectShared(result.request)));
+  const hasTabs = Boolean(search.counterpart || (mayCreate && suite));
+  const withSuite = { ...result, ...suite };
+  const close = () => setDialog("");
+  return html`<${Head} result=${withSuite} open=${setDialog} preload=${Editor.load} requests=${requests} hasFaults=${Boolean(suite)}
+      tabs=${hasTabs && { current: "fix", other: search.counterpart, openOther }} />
+    <div class="stress-cards fix-cards">
+      <${Verdict} search=${search} actions=${actions} />
+      ${result.tests.length > 0 && html`<${TableCard} ...${{ result, fix, view, changeView, actions }} isRunning=${isRunning(search)} />`}
+      ${fix && html`<${ChangesCard} ...${{ search, fix, actions }} />`}
+      <${ConsequencesCard} ...${{ result, fix, view, changeView, actions }} />
+      ${result.report && html`<${Notes} report=${result.report} />`}
+    </div>
+    ${dialog === "share" && html`<${ShareDialog} ...${{ show, close, requests }} test=${search} transport=${server}
+      texts=${describeSharing()} formats=${["html", "json"]} />`}
+    ${dialog === "patch" && html`<${PatchDialog} ...${{ search, fix, close }} />`}
+    ${!["", "share", "patch"].includes(dialog) && html`<${Guard} key=${dialog} View=${Editor} title=${t("Configure")}
+      given=${{ name: dialog, test: search, result: withSuite, transport: server, startAgain, close, open: setDialog }} />`}`;
+}
+
+/** The fields of a request that a stress test has too. */
+function selectShared(request) {
+  return Object.fromEntries(Object.entries(request).filter(([name]) => name !== "locks" && name !== "allow"));
+}
+
+function describeSharing() {
+  return {
+    ifPrivate: t("This search is private."),
+    ifShared: t("Anyone with the link can see this search, its fixes and its scenario."),
+    ifRunning: t("Downloads are available when the search has finished."),
+  };
+}
+
+export function start(root, { search, suite, who }) {
+  const place = root.querySelector("#stress");
+  place.replaceChildren();
+  render(html`<${Page} first=${search} suite=${suite} mayCreate=${who.may_create} />`, place);
+}

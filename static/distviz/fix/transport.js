@@ -1,0 +1,31 @@
+// Everything that the page of a search for a fix asks of the server. See also stress/transport.js.
+
+import { saveBlob } from "../controls/file_transfer.js";
+import { ask, csrf, Refusal } from "../lib/rest.js";
+import { t } from "../lib/text.js";
+import { connect, FIXES, STRESS_TESTS } from "../stress/transport.js";
+
+export const PATCH_FILE = "fix.patch";
+
+export const server = {
+  ...connect(FIXES, "fix", STRESS_TESTS),
+
+  /** The address from which the scenario with the fix of this key is downloaded. */
+  locateScenario: (search, key) => `${FIXES}${search.id}/scenario/?${new URLSearchParams({ key })}`,
+
+  /** Saves that scenario and opens it. */
+  async adopt(search, key) {
+    const { url } = await ask("POST", `${FIXES}${search.id}/scenario/`, { key });
+    location.assign(url);
+  },
+
+  /** form: the FormData of the request. The patch is saved as bytes, because it has the encoding of the user's file. */
+  async downloadPatch(search, form) {
+    const options = { method: "POST", headers: { "X-CSRFToken": csrf() }, body: form };
+    const response = await fetch(`${FIXES}${search.id}/patch/`, options).catch(() => null);
+    if (!response) throw new Refusal(t("The server could not be reached."));
+    if (response.ok) return saveBlob(PATCH_FILE, await response.blob());
+    const { error, field } = await response.json().catch(() => ({})); // a proxy may respond with HTML
+    throw new Refusal(error ?? t("The server returned error {status}.", { status: response.status }), field, response.status);
+  },
+};
