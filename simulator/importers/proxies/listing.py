@@ -1,18 +1,31 @@
 """What a patch changes, for display: from the stored directives, so documentation addresses stand for the servers."""
 
+import re
 from collections.abc import Iterator, Mapping
+from difflib import SequenceMatcher
 from textwrap import dedent
 from typing import Literal, NamedTuple
 
 from simulator.engine.words import N_
-from simulator.importers.proxies.plan import Edit
+from simulator.importers.proxies.plan import Edit, Goal, Plan
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.read_back import origin_of, plan_patch
 from simulator.importers.proxies.scenario import config_of
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.proxy_origin import ProductKey, ProxyOrigin
 
 _INDENT = "    "
+_VERSIONS: dict[ProductKey, dict[str, str]] = {
+    "haproxy": {"2.0": r"retry-on|http-request disable-l7-retry"},
+    "caddy": {"2.8": r"health_passes|health_fails", "2.6": r"lb_retries"},
+    "traefik": {
+        "3.7": r"retry\.(?:timeout|retryNonIdempotentMethod)",
+        "3.6": r"passiveHealthCheck|strategy (?:leasttime|hrw)",
+        "3.4": r"strategy",
+    },
+}
+"""The newest first: the version that a new directive needs."""
 
 
 class Line(NamedTuple):
@@ -24,34 +37,80 @@ class Line(NamedTuple):
 
 def list_lines(document: ScenarioDocument, config: Mapping[str, object]) -> list[Line]:
     """The lines that a patch towards `config` removes and adds, below the headers of their blocks."""
+    product = origin_of(document).product
     plan, _goal = plan_patch(document, config_of(config))
-    edits = PRODUCTS[origin_of(document).product].edits(plan)
+    edits = sorted(PRODUCTS[product].edits(plan), key=lambda edit: (edit.file, edit.line))
     blocks: dict[str, list[Edit]] = {}
-    for edit in sorted(edits, key=lambda edit: (edit.line is None, edit.file, edit.line)):
-        blocks.setdefault(edit.block or edit.after, []).append(edit)
+    for edit in edits:
+        blocks.setdefault(_find_header(product, plan, edit), []).append(edit)
     lines = [line for header, own in blocks.items() for line in (Line("gap"), *_list_block(header, own))]
     return lines[1:]
 
 
+def _find_header(product: ProductKey, plan: Plan, edit: Edit) -> str:
+    if product == "caddy":
+        is_handler = edit.remove.startswith(("reverse_proxy", "php_fastcgi"))
+        return "" if is_handler else f"{plan.find('handler')[0].directive.words[0]} … {{"
+    if product == "traefik" and edit.after.startswith(("- ", "[[")):
+        return "servers:" if edit.after.startswith("- ") else ""
+    if product == "traefik" and not edit.after and not edit.block:
+        path = next(step.directive.words[0] for step in plan.steps if not step.is_added and step.directive.line == edit.line)
+        parent = path.rpartition(".")[0].rpartition(".")[2] or "loadBalancer"
+        return f"[….{parent}]" if plan.find("http", "tcp")[0].directive.words[-1] == "toml" else f"{parent}:"
+    return edit.block or edit.after
+
+
 def _list_block(header: str, edits: list[Edit]) -> Iterator[Line]:
+    """Lines that an edit repeats, such as the keys around a nested field, are context."""
     indent = _INDENT if header else ""
     yield from (Line("context", text) for text in header.splitlines())
     for edit in edits:
-        yield from (Line("remove", indent + text) for text in edit.remove.expandtabs(4).splitlines())
-        yield from (Line("add", indent + text) for text in dedent(edit.add.expandtabs(4)).splitlines())
+        old, new = ([indent + line for line in dedent(text.expandtabs(4)).splitlines()] for text in (edit.remove, edit.add))
+        for tag, old_start, old_end, new_start, new_end in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
+            yield from (Line("context" if tag == "equal" else "remove", text) for text in old[old_start:old_end])
+            yield from (Line("add", text) for text in new[new_start:new_end] if tag != "equal")
 
 
 def list_notes(document: ScenarioDocument, config: Mapping[str, object]) -> list[Phrase]:
     """What the user must know or edit before applying a patch towards `config`."""
     origin = origin_of(document)
     plan, goal = plan_patch(document, config_of(config))
-    PRODUCTS[origin.product].edits(plan)  # it adds notes
-    notes = list(plan.notes)
-    has_new_servers = any(fate[1:] for fate in goal.fates)
-    if has_new_servers and not origin.servers:
-        notes.append(Phrase(N_("The configuration does not list its servers, so the patch adds none. Register the new ones yourself.")))
-    elif has_new_servers and plan.find("server", "endpoint")[-1].directive.words[0] == "server-template":
-        notes.append(Phrase(N_("A server template gets only as many servers as DNS returns.")))
-    elif has_new_servers:
-        notes.append(Phrase(N_("Replace 192.0.2.x with the addresses of the new servers.")))
-    return list(dict.fromkeys(notes))
+    return list(dict.fromkeys([*_note_servers(origin, plan, goal), *plan.notes, *_note_version(origin, plan), *_note_reach(origin, plan)]))
+
+
+def _note_servers(origin: ProxyOrigin, plan: Plan, goal: Goal) -> Iterator[Phrase]:
+    if not any(fate[1:] for fate in goal.fates):
+        return
+    if not origin.servers:
+        yield Phrase(N_("The configuration does not list its servers, so the patch adds none. Register the new ones yourself."))
+    elif plan.find("server", "endpoint")[-1].directive.words[0] == "server-template":
+        yield Phrase(N_("A server template gets only as many servers as DNS returns."))
+    else:
+        yield Phrase(N_("Replace 192.0.2.x with the addresses of the new servers."))
+
+
+def _note_version(origin: ProxyOrigin, plan: Plan) -> Iterator[Phrase]:
+    """A writer's own note about a version is about a newer one than these."""
+    if any(note.endswith(" or later.") for note in plan.notes):
+        return
+    old, new = ("\n".join(" ".join(each.words) for each in directives) for directives in (origin.directives, plan.directives()))
+    for version, pattern in _VERSIONS.get(origin.product, {}).items():
+        if re.search(f"(?m)^(?:{pattern})", old):
+            return
+        if re.search(f"(?m)^(?:{pattern})", new):
+            yield Phrase(N_("These lines need {product} {version} or later."), product=PRODUCTS[origin.product].name, version=version)
+            return
+
+
+def _note_reach(origin: ProxyOrigin, plan: Plan) -> Iterator[Phrase]:
+    """Where the patch changes fewer routes than the simulation assumes, or more."""
+    changed = [step.directive for step in plan.steps if step.is_changed]
+    is_per_route = origin.product == "caddy" or any(directive.scope in ("route", "inherited") for directive in changed)
+    if changed and is_per_route and any(found.reason in ("same_route", "other_route") for found in origin.report):
+        yield Phrase(
+            N_("Other routes lead to the same servers and keep their settings. Copy the changes there if their requests are alike.")
+        )
+    location = plan.header("route", "location", "server_block")
+    written = [step.directive for step in plan.steps if step.is_changed and not step.is_added and step.directive.scope == "route"]
+    if location and any(directive.file != location.directive.file for directive in written):
+        yield Phrase(N_("Some of these lines are in an included file, so they change every location that includes it."))

@@ -2,13 +2,17 @@
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
+from itertools import count
 from typing import NamedTuple
 
+from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Server
 from simulator.importers.proxies.selection import Original, Words
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.proxy_origin import Directive, Scope
 from simulator.systems.load_balancer.config import Config
+
+CHECK_PATH = N_("The health check requests the path /. Enter that of your health endpoint: a wrong one takes every server out of rotation.")
 
 Change = Callable[[Words], list[Words]]
 """From a directive's words to the directives that replace it. It is applied to the user's words and to the redacted ones."""
@@ -65,12 +69,22 @@ class Step:
 
 
 class Plan:
-    """The directives of an upstream, with the changes that a product's writer asks for."""
+    """The directives of an upstream, with the changes that a product's writer asks for.
+
+    is_patch: a program applies the edits, so they must be complete, safe as they are, and as few as possible.
+    is_incomplete: they need a block that the file lacks. file_text: that of the user's files, whose names new blocks must not take.
+    """
 
     def __init__(self, directives: Sequence[Directive], originals: Sequence[Original], key: Callable[[Words], str]) -> None:
         self.steps = [Step(directive, original) for directive, original in zip(directives, originals, strict=True)]
         self.notes: list[Phrase] = []
+        self.is_patch = self.is_incomplete = False
+        self.file_text = ""
         self._key = key
+
+    def choose_name(self, name: str) -> str:
+        """`name` for a new block, with a number if the file has it already."""
+        return next(each for number in count(1) if (each := f"{name}{number if number > 1 else ''}") not in self.file_text)
 
     def find(self, *keys: str) -> list[Step]:
         """The file's directives with one of these keys."""

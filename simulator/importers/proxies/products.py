@@ -48,7 +48,7 @@ class Product(NamedTuple):
     name: str
     max_weight: int
     strategies: dict[str, Json]
-    parse: Callable[[str, Path | None], Configuration]
+    parse: Callable[[str, Path | None, dict[str, bytes]], Configuration]
     key: Callable[[Words], str]
     derive: Callable[[Sequence[Directive], int], Derived]
     write: Callable[[Plan, Goal], bool]

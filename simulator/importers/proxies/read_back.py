@@ -54,8 +54,12 @@ def plan_patch(document: ScenarioDocument, config: Config, setup: ProxySetup | N
         plan = Plan(setup.selection.directives, setup.selection.originals, product.key)
     else:
         plan = Plan(origin.directives, list_examples(origin), product.key)
+    plan.is_patch = True
+    plan.file_text = b"\n".join(setup.files.values()).decode("latin-1") if setup else ""
     goal, _in_file = make_goal(origin, config, match_by_position)
     product.write(plan, goal)
+    if any(edit.line is None for edit in product.edits(plan)) or plan.is_incomplete:
+        raise Mistake("config", N_("These options belong in a part of the configuration that is not in the file."))
     return plan, goal
 
 
@@ -66,7 +70,8 @@ def import_again(document: ScenarioDocument, config: Config, derived: Derived) -
         raise Mistake("config", N_("The patched configuration would have another number of servers than the scenario."))
     strategy = derived.options["strategy"]
     if isinstance(strategy, dict) and strategy.get("method") == "consistent":
-        strategy["server_hashes"] = _list_hashes(origin, count)
+        hashes = _list_hashes(origin, count)
+        strategy["server_hashes"] = hashes and strategy.get("server_hashes", hashes)
     clients = Clients(_find_client_timeout(origin, config), has_keys=bool(origin.options.get("recorded_sources")))
     return combine(config, derived, clients, has_actions=True, findings=[])
 

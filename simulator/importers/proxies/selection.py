@@ -11,6 +11,8 @@ from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, MAX_WORDS, Directiv
 from simulator.systems.load_balancer.config import SERVERS_AT_MOST
 
 Words = Sequence[str]
+DataPath = tuple[str | int, ...]
+"""The keys and indices that lead to a value in a list of YAML documents."""
 _NAMES_LISTED = 30
 
 
@@ -36,6 +38,7 @@ class Original(NamedTuple):
     text: str
     file: str = ""
     layout: Layout = Layout()
+    path: DataPath = ()
 
 
 @dataclass

@@ -1,7 +1,8 @@
 """A proxy's setup for one upstream, read from its configuration file."""
 
+import io
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import BinaryIO
 
@@ -13,21 +14,30 @@ from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS
 from simulator.importers.proxies.report import Report, Text, condensed, report_on, warnings_in
 from simulator.importers.proxies.selection import Selection
-from simulator.importers.proxies.source import product_in, text_of
+from simulator.importers.proxies.source import MAX_BYTES, product_in, text_of
 from simulator.importers.unsupported import unsupported_kind
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import Finding, ProductKey, ProxyOrigin
 from simulator.scenarios.recordings.current import CurrentSetup
 
 EXAMPLE_CLIENTS = 10_000
+MAIN = ""
+"""The key of the main file among a setup's files."""
 
 
 @dataclass(frozen=True, repr=False)
 class ProxySetup:
-    """It holds the user's own lines and addresses, so only `origin` may be stored."""
+    """It holds the user's own lines and addresses, so only `origin` may be stored. files: the content of each, by its path."""
 
     product: ProductKey
     selection: Selection
+    files: dict[str, bytes] = field(default_factory=dict)
+    include_root: Path | None = None
+
+    @property
+    def included_paths(self) -> list[Path]:
+        """The files that were read from the disk in addition to the main one."""
+        return [Path(path) for path in self.files if path != MAIN]
 
     @property
     def upstream(self) -> str:
@@ -84,26 +94,28 @@ def read(file: BinaryIO, filename: str, upstream: str | None = None, include_roo
     include_root: the folder below which includes and imports are read. With None, as for uploads, the disk is never touched.
     The product is recognised by the content, not by `filename`.
     """
-    product, configuration = _parsed(file, include_root)
+    files = {MAIN: file.read(MAX_BYTES + 1)}
+    product, configuration = parse_files(files, include_root)
     selection = configuration.select(upstream)
     if repeated := len(selection.addresses) - len(set(selection.addresses)):
         selection.findings.append(finding(ADDRESS, "repeated_address", count=repeated))
-    return ProxySetup(product, selection)
+    return ProxySetup(product, selection, files, include_root)
 
 
 def upstreams(file: BinaryIO, filename: str, include_root: Path | None = None) -> list[str]:
     """The names that `read` accepts as `upstream`. They may be host names, so they are not to be stored."""
-    return _parsed(file, include_root)[1].names()
+    return parse_files({MAIN: file.read(MAX_BYTES + 1)}, include_root)[1].names()
 
 
-def _parsed(file: BinaryIO, include_root: Path | None) -> tuple[ProductKey, Configuration]:
-    text = text_of(file)
+def parse_files(files: dict[str, bytes], include_root: Path | None) -> tuple[ProductKey, Configuration]:
+    """Parse the main file. An included file that is not among `files` is read from the disk and added to them."""
+    text = text_of(io.BytesIO(files[MAIN]))
     product = product_in(text)
     try:
         if product is None:
             sentence = N_("This is not a configuration of NGINX, HAProxy, Envoy, Caddy or Traefik: it has no upstream, backend or cluster.")
             raise Mistake("file", sentence)
-        configuration = PRODUCTS[product].parse(text, include_root)
+        configuration = PRODUCTS[product].parse(text, include_root, files)
         configuration.names()
     except Mistake:
         if kind := unsupported_kind(text):

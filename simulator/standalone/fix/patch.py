@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from simulator.reports.fix.model import Fix
+from simulator.reports.language import gettext
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Phrase
 
 if TYPE_CHECKING:
     from simulator.importers.proxies import ProxySetup
@@ -13,4 +16,20 @@ if TYPE_CHECKING:
 
 def write_patch(document: ScenarioDocument, fix: Fix, setup: ProxySetup, name: str) -> bytes:
     """The diff, in the file's own encoding, below the fix's warnings as comments. name: the file's. Raises Mistake for another file."""
-    raise NotImplementedError
+    from simulator.importers.proxies.patching.patch import make_patch
+    from simulator.importers.proxies.patching.text import write_comments
+
+    patch = make_patch(document, fix.config, setup, name)
+    return write_comments(_translate([*fix.warnings, *patch.notes]), patch.encoding) + patch.diff
+
+
+def write_scenario_patch(text: bytes, fix: Fix, name: str) -> bytes:
+    """The diff that gives a scenario's JSON file the options of the fix, below its warnings as comments. Raises Mistake."""
+    from simulator.importers.proxies.patching.scenario_file import patch_scenario
+    from simulator.importers.proxies.patching.text import write_comments
+
+    return write_comments(_translate(fix.warnings)) + patch_scenario(text, fix.config, name)
+
+
+def _translate(sentences: Iterable[str]) -> list[str]:
+    return [sentence.say(gettext) if isinstance(sentence, Phrase) else sentence for sentence in sentences]

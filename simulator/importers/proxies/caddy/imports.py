@@ -26,7 +26,8 @@ _INSTALLED = "/etc/caddy/"
 class Imports:
     """The files of one configuration. Without `root`, nothing is read from the disk. An import that cannot be resolved stays."""
 
-    def __init__(self, root: Path | None) -> None:
+    def __init__(self, root: Path | None, files: dict[str, bytes] | None = None) -> None:
+        self._contents = files
         self._root = posixpath.abspath(root) if root else None
         self._snippets: dict[str, list[Node]] = {}
         self._files: dict[str, list[Node]] = {}
@@ -81,7 +82,7 @@ class Imports:
             if len(self._files) == MAX_FILES:
                 raise too_large()
             label = redaction.file_label(re.sub(r"\.caddy(?:file)?$", "", path, flags=re.I), len(self._files) + 2)
-            text = read_included(path, label)
+            text = read_included(path, label, self._contents)
             self._take(len(text))
             self._files[path] = parse(text, label, path)
         return self._files[path]

@@ -42,8 +42,8 @@ class Route(NamedTuple):
 class Configuration:
     """A parsed Caddyfile. An upstream is a list of addresses, and is named after its first."""
 
-    def __init__(self, text: str, include_root: Path | None) -> None:
-        self._imports = Imports(include_root)
+    def __init__(self, text: str, include_root: Path | None, files: dict[str, bytes] | None = None) -> None:
+        self._imports = Imports(include_root, files)
         top = self._imports.expanded(parse(text))
         self._global = [node for node in top if node.text == OPEN]
         self._unresolved = [node for node in top if node.name == "import"]

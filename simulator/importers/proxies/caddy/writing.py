@@ -11,7 +11,7 @@ from simulator.importers.proxies.caddy.vocabulary import OPEN
 from simulator.importers.proxies.derivation import DAY_MS, MAX_RETRIES, Json, Server, retried
 from simulator.importers.proxies.go_proxies import ejection_ms
 from simulator.importers.proxies.methods import METHODS
-from simulator.importers.proxies.plan import Edit, Goal, Plan, Step, time_text
+from simulator.importers.proxies.plan import CHECK_PATH, Edit, Goal, Plan, Step, time_text
 from simulator.importers.proxies.redaction import OMITTED, UNREADABLE, example_address
 from simulator.importers.proxies.selection import Original, Words
 from simulator.scenarios.mistake import Phrase
@@ -265,12 +265,17 @@ def _checks(plan: Plan, goal: Goal) -> None:
     elif wanted.on and not plan.find("dynamic"):
         if not today.on:
             _set(plan, "health_uri", "/")
-            plan.notes.append(Phrase(N_("Replace / with the path of your servers' health check.")))
+            plan.notes.append(Phrase(CHECK_PATH))
         _duration(plan, "health_interval", today.interval_ms if today.on else None, wanted.interval_ms)
         _duration(plan, "health_timeout", today.timeout_ms if today.on else None, wanted.timeout_ms)
         for name, before, after in (("health_passes", today.rise, wanted.rise), ("health_fails", today.fall, wanted.fall)):
-            if not today.on or before != after:
+            if (not today.on or before != after) and not _is_default(plan, name, after):
                 _set(plan, name, after)
+
+
+def _is_default(plan: Plan, name: str, threshold: int) -> bool:
+    """Whether a patch can leave a threshold out."""
+    return plan.is_patch and threshold == 1 and not plan.find(name)
 
 
 def _passive_checks(plan: Plan, goal: Goal) -> None:
@@ -279,7 +284,8 @@ def _passive_checks(plan: Plan, goal: Goal) -> None:
         plan.remove("fail_duration", "max_fails")
     elif outliers.on:
         _duration(plan, "fail_duration", ejection_ms(goal.today) if was_on else None, ejection_ms(goal.wanted))
-        if not was_on or outliers.consecutive != goal.today.outliers.consecutive:
+        is_new = not was_on or outliers.consecutive != goal.today.outliers.consecutive
+        if is_new and not _is_default(plan, "max_fails", outliers.consecutive):
             _set(plan, "max_fails", outliers.consecutive)
         if not was_on or set(outliers.statuses) != set(goal.today.outliers.statuses):
             _unhealthy_statuses(plan, set(outliers.statuses))

@@ -9,6 +9,7 @@ import yaml
 
 from simulator.engine.words import N_
 from simulator.importers.compose.loader import Loader
+from simulator.importers.proxies.selection import DataPath
 from simulator.importers.proxies.source import syntax_error
 from simulator.importers.proxies.templates import PLACEHOLDER, TEMPLATE
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -24,6 +25,7 @@ class Value:
     text: str = ""
     fields: "dict[str, Value]" = field(default_factory=dict)
     items: "list[Value]" = field(default_factory=list)
+    path: DataPath = ()
 
     def at(self, *path: str) -> "Value":
         """The value at a path of keys; an empty one if there is none."""
@@ -60,7 +62,7 @@ def load(text: str) -> Value:
         loader = Loader(text.replace("\t", " ") if is_json(text) else text)
         while loader.check_node():
             if node := loader.get_node():
-                documents.append(_value(loader, node, node.start_mark.line + 1))
+                documents.append(_value(loader, node, node.start_mark.line + 1, (len(documents),)))
     return Value(items=documents)
 
 
@@ -86,23 +88,26 @@ def yaml_errors(text: str) -> Iterator[None]:
         raise Mistake("file", N_("The file contains a character or value that is not valid in YAML.")) from None
 
 
-def _value(loader: Loader, node: yaml.Node, line: int) -> Value:
+def _value(loader: Loader, node: yaml.Node, line: int, path: DataPath) -> Value:
     if isinstance(node, yaml.MappingNode):
         loader.flatten_mapping(node)
         return Value(
             line,
             fields={
-                _snake_case(key.value): _value(loader, inner, key.start_mark.line + 1)
+                snake_case(key.value): _value(loader, inner, key.start_mark.line + 1, (*path, key.value))
                 for key, inner in node.value
                 if not inner.tag.endswith(":null")
             },
+            path=path,
         )
     if isinstance(node, yaml.SequenceNode):
-        return Value(line, items=[_value(loader, inner, inner.start_mark.line + 1) for inner in node.value])
+        items = [_value(loader, inner, inner.start_mark.line + 1, (*path, index)) for index, inner in enumerate(node.value)]
+        return Value(line, items=items)
     if node.start_mark.line >= line and not getattr(node, "style", None) and PLACEHOLDER.match(node.value):  # on a line below its key
         raise syntax_error("", node.start_mark.line + 1, TEMPLATE)
     return Value(line, node.value)
 
 
-def _snake_case(key: str) -> str:
+def snake_case(key: str) -> str:
+    """A field's name as the API defines it."""
     return re.sub(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[a-z])(?=5xx)", "_", key).lower()

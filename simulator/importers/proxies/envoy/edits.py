@@ -47,7 +47,7 @@ def edits(plan: Plan) -> list[Edit]:
             groups.setdefault((step.directive.scope, step.directive.words[0].partition(".")[0]), []).append(step)
         elif step.is_changed:
             is_kept = [list(words) for words in step.result[:1]] == [list(step.original.words)]
-            old, new = _text([_endpoint(step.original.words)], as_json), [_endpoint(words) for words in step.result[is_kept:]]
+            old, new = _text([make_endpoint(step.original.words)], as_json), [make_endpoint(words) for words in step.result[is_kept:]]
             found.append(
                 Edit("", step.directive.line, "" if is_kept else old, _text([*new], as_json), old if is_kept else "", block="lb_endpoints")
             )
@@ -68,7 +68,7 @@ def edits(plan: Plan) -> list[Edit]:
                     block=header.original.text if header else "route",
                 )
             )
-    if any("\n" in edit.add and edit.block != "lb_endpoints" for edit in found):
+    if not plan.is_patch and any("\n" in edit.add and edit.block != "lb_endpoints" for edit in found):
         plan.notes.append(Phrase(N_("Merge the nested fields into those that the file already has.")))
     return found
 
@@ -85,13 +85,14 @@ def _tree(directives: Sequence[Words]) -> Json:
     tree: Json = {}
     for words in directives:
         *parents, name = words[0].split(".")
-        reduce(_child, parents, tree)[name] = _value(name, words[-1])
+        reduce(_child, parents, tree)[name] = make_value(name, words[-1])
     return json.loads(json.dumps(tree))  # without shared objects, which YAML would write as aliases
 
 
-def _value(name: str, word: str) -> JsonValue:
+def make_value(name: str, word: str) -> JsonValue:
+    """The value of a field, from its word in a directive."""
     if name == "retriable_status_codes":
-        return [_value("", code) for code in word.split(",")]
+        return [make_value("", code) for code in word.split(",")]
     if name == "retriable_request_headers" and word != OMITTED:
         return [{"name": ":method", "string_match": {"safe_regex": {"regex": word.replace(",", "|")}}}]
     value = _LITERALS.get(word, json.loads(word) if re.fullmatch(r"(?:0|[1-9][0-9]*)(?:\.[0-9]+)?", word) else word)
@@ -111,7 +112,8 @@ def _child(parent: Json, name: str) -> Json:
     return child
 
 
-def _endpoint(words: Words) -> Json:
+def make_endpoint(words: Words) -> Json:
+    """An entry of lb_endpoints."""
     host, _, port = "".join(words[1:2]).rpartition(":")
     address: Json = {"socket_address": {"address": host.strip("[]"), "port_value": int(port) if port.isdecimal() else port}}
     fields = _tree([[name, value] for name, value in assignments(words[2:]).items() if name != "priority"])

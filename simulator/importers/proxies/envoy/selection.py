@@ -13,7 +13,7 @@ from simulator.importers.proxies.envoy.document import Value, is_json, load
 from simulator.importers.proxies.envoy.unread import filter_name, unread, unread_filters
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS, OMITTED, UNREADABLE
-from simulator.importers.proxies.selection import Original, Selection, Words, choose
+from simulator.importers.proxies.selection import DataPath, Original, Selection, Words, choose
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import Finding, Scope
 
@@ -56,7 +56,7 @@ class Route(NamedTuple):
 class Configuration:
     """The clusters and routes of a file, wherever they are in it."""
 
-    def __init__(self, text: str, include_root: Path | None = None) -> None:
+    def __init__(self, text: str, include_root: Path | None = None, files: dict[str, bytes] | None = None) -> None:
         self._is_json = is_json(text)
         self._clusters: dict[str, Value] = {}
         self._assignments: dict[str, Value] = {}
@@ -96,14 +96,13 @@ class Configuration:
         )
         _add_endpoints(selection, cluster, assignment)
         selection.label = redaction.identifier(name, selection.addresses)
-        selection.add(
-            "pool", ["cluster", selection.label, *(["json"] if self._is_json else [])], ("", cluster.line), Original([], f"cluster {name}")
-        )
+        header = Original([], f"cluster {name}", path=cluster.path)
+        selection.add("pool", ["cluster", selection.label, *(["json"] if self._is_json else [])], ("", cluster.line), header)
         _add_cluster(selection, cluster)
         if routes:
             route = next((route for route in routes if route.entry.at("match", "prefix").text == "/"), routes[0])
             for scope, words, line in _route_fields(route):
-                _add(selection, scope, words, line)
+                _add(selection, scope, words, line, _find_block(route, words[0]).path)
             selection.findings += [*_unread_route(route), *self._unread_listener(route)]
             own = [words for _, words, _ in _route_fields(route)]
             for position, other in enumerate(other for other in routes if other is not route):
@@ -141,8 +140,15 @@ class Configuration:
             self._routes.setdefault(name, []).append(route)
 
 
-def _add(selection: Selection, scope: Scope, words: Words, line: int) -> None:
-    selection.add(scope, words, ("", line), Original(words, " ".join(words)))
+def _add(selection: Selection, scope: Scope, words: Words, line: int, path: DataPath = ()) -> None:
+    selection.add(scope, words, ("", line), Original(words, " ".join(words), path=path))
+
+
+def _find_block(route: Route, header: str) -> Value:
+    """The mapping that a directive stands for; an empty one if the directive is a field."""
+    if header == "stateful_session":
+        return next(entry for entry in route.manager.at("http_filters").listed() if filter_name(entry) == header)
+    return {"route": route.action, "tcp_proxy": route.action, "virtual_host": route.host}.get(header, Value())
 
 
 def _add_cluster(selection: Selection, cluster: Value) -> None:
@@ -239,7 +245,8 @@ def _add_endpoint(selection: Selection, entry: Value, address: Value, parameters
     host, port = address.at("socket_address", "address").text, address.at("socket_address", "port_value").text
     written = (f"[{host}]:{port}" if ":" in host else f"{host}:{port}") if host else address.at("pipe", "path").text or ADDRESS
     selection.add_server(written, written)
-    selection.add("pool", ["endpoint", ADDRESS, *parameters], ("", entry.line), Original(["endpoint", written, *parameters], ""))
+    original = Original(["endpoint", written, *parameters], "", path=entry.path)
+    selection.add("pool", ["endpoint", ADDRESS, *parameters], ("", entry.line), original)
     try:
         ipaddress.ip_address(host or "::")
     except ValueError:

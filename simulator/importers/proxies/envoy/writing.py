@@ -10,9 +10,10 @@ from simulator.importers.proxies.envoy.edits import example as example  # a rele
 from simulator.importers.proxies.envoy.failures import CODES, GATEWAY_STATUSES, MEANINGS, METHODS
 from simulator.importers.proxies.envoy.options import PLAIN_FIELDS, THRESHOLDS, plain_fields
 from simulator.importers.proxies.methods import IDEMPOTENT
-from simulator.importers.proxies.plan import Goal, Plan, with_assignments
+from simulator.importers.proxies.plan import CHECK_PATH, Goal, Plan, with_assignments
 from simulator.importers.proxies.redaction import UNREADABLE, example_address
 from simulator.importers.proxies.selection import Words
+from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.proxy_origin import Scope
 from simulator.systems.load_balancer.config import Config, Retries
 
@@ -82,8 +83,11 @@ def _strategy(plan: Plan, goal: Goal) -> bool:
     policy = next((policy for policy, names in _POLICIES.items() if name in names), None)
     if policy is None:
         return False
+    if goal.wanted.strategy == goal.today.strategy and policy not in ("ROUND_ROBIN", "LEAST_REQUEST"):  # it has no slow start
+        return True
     _remove_below(plan, *vocabulary.LB_CONFIGS, _BALANCE_FACTOR)
-    plan.set("pool", "lb_policy", policy)
+    if policy != "ROUND_ROBIN" or plan.find("lb_policy"):
+        plan.set("pool", "lb_policy", policy)
     if goal.today.strategy.name == "sticky_cookie" and not is_sticky:
         plan.remove("stateful_session")
     fields: dict[str, object] = {}
@@ -162,8 +166,9 @@ def _checks(plan: Plan, goal: Goal) -> None:
             _remove_below(plan, path)
     if wanted.health.on and (not today.health.on or wanted.health.connect_only != today.health.connect_only):
         _remove_below(plan, *(f"health_checks.{kind}_health_check" for kind in ("http", "tcp", "grpc", "custom")))
-        kind, value = ("tcp", "{}") if wanted.health.connect_only else ("http", "/")
-        plan.add("pool", [f"health_checks.{kind}_health_check", value])
+        is_tcp = wanted.health.connect_only or (plan.is_patch and bool(plan.find("tcp_proxy")))  # a database would fail every HTTP check
+        plan.add("pool", ["health_checks.tcp_health_check", "{}"] if is_tcp else ["health_checks.http_health_check", "/"])
+        plan.notes += [] if is_tcp else [Phrase(CHECK_PATH)]
 
 
 def _outliers(plan: Plan, goal: Goal) -> None:

@@ -25,7 +25,7 @@ _ROLE_CHECK = re.compile(r"(?:option httpchk|(?:http|tcp)-check) .{0,200}?(?:rol
 class Configuration:
     """A whole configuration, or some of its sections. HAProxy has no includes."""
 
-    def __init__(self, text: str, include_root: Path | None = None) -> None:
+    def __init__(self, text: str, include_root: Path | None = None, files: dict[str, bytes] | None = None) -> None:
         self._sections, self._conditions = parse(text)
         self._backends: dict[str, Section] = {}
         for section in self._sections:

@@ -9,16 +9,13 @@ from simulator.importers.proxies.derivation import MAX_COUNT, Json, Server, retr
 from simulator.importers.proxies.haproxy import vocabulary
 from simulator.importers.proxies.haproxy.options import server_count
 from simulator.importers.proxies.haproxy.retries import ALL_ERRORS, MEANINGS, TURN_AROUND_MS
-from simulator.importers.proxies.plan import Edit, Goal, Plan, line_edits, time_text
+from simulator.importers.proxies.haproxy.server_lines import Parameters, add_check_ports, shorten_servers, with_parameters
+from simulator.importers.proxies.plan import CHECK_PATH, Edit, Goal, Plan, line_edits, time_text
 from simulator.importers.proxies.redaction import ADDRESS, NAME, OMITTED, UNREADABLE, example_address
 from simulator.importers.proxies.selection import Original, Words
 from simulator.scenarios.mistake import Phrase
 from simulator.systems.load_balancer.config import Config
 
-Parameters = dict[str, str]
-"""By parameter, the words that set it; empty to remove it."""
-
-_SAME_PARAMETER = {"no-check": "check", "no-backup": "backup", "enabled": "disabled"}
 _INCOMPLETE = {OMITTED, UNREADABLE, "ssl", "check-ssl", "agent-check"}
 """These mark the parameters that are not valid without something that is not stored."""
 
@@ -68,7 +65,8 @@ def example(words: Words, index: int) -> Original:
 
 def edits(plan: Plan) -> list[Edit]:
     """The edits of the plan."""
-    return list(line_edits(plan.steps, " ".join, lambda scope: plan.header(scope, "frontend", "backend", "listen")))
+    steps = sorted(plan.steps, key=lambda step: step.is_added and step.directive.words[0] == "default-server")  # next to the servers
+    return list(line_edits(steps, " ".join, lambda scope: plan.header(scope, "frontend", "backend", "listen")))
 
 
 def _is_http(plan: Plan) -> bool:
@@ -197,6 +195,10 @@ def _servers(plan: Plan, goal: Goal) -> None:
         else:
             step.change = partial(_server_lines, changes, [(next(names), next(addresses)) for _ in changes[1:]], cookies)
         position += size
+    if plan.is_patch:
+        shorten_servers(plan)
+    if goal.wanted.health.on and not goal.today.health.on:
+        add_check_ports(plan)
     if goal.wanted.first_backup_only != goal.today.first_backup_only:
         plan.set("pool", *(["no"] if goal.wanted.first_backup_only else []), "option", "allbackups")
 
@@ -204,10 +206,12 @@ def _servers(plan: Plan, goal: Goal) -> None:
 def _server_lines(changes: list[Parameters], new: list[tuple[str, str]], cookies: bool, words: Words) -> list[Words]:
     """New servers copy the parameters of the one before them, except those that identify it."""
     had_cookie = "cookie" in dict(vocabulary.parameters(words))
-    lines = [_with(words, change | ({"cookie": f"cookie {words[1]}"} if cookies and not had_cookie else {})) for change in changes[:1]]
+    lines = [
+        with_parameters(words, change | ({"cookie": f"cookie {words[1]}"} if cookies and not had_cookie else {})) for change in changes[:1]
+    ]
     for (name, address), change in zip(new, changes[1:], strict=True):
         own = {"cookie": f"cookie {name}" if cookies or had_cookie else "", "id": "", "guid": "", "addr": ""}
-        lines.append(_with([words[0], name, address, *words[3:]], change | own))
+        lines.append(with_parameters([words[0], name, address, *words[3:]], change | own))
     return lines
 
 
@@ -217,17 +221,11 @@ def _template_lines(changes: list[Parameters], words: Words) -> list[Words]:
     first = first if "-" in words[2] else 1
     for change, run in groupby(changes):
         last = first + len(list(run)) - 1
-        lines.append(_with([*words[:2], str(last) if first == 1 and "-" not in words[2] else f"{first}-{last}", *words[3:]], change))
+        lines.append(
+            with_parameters([*words[:2], str(last) if first == 1 and "-" not in words[2] else f"{first}-{last}", *words[3:]], change)
+        )
         first = last + 1
     return lines
-
-
-def _with(words: Words, changes: Parameters) -> Words:
-    rest, result = dict(changes), list(words[: vocabulary.head_length(words)])
-    for written, taken in vocabulary.parameters(words):
-        name = _SAME_PARAMETER.get(written, written)
-        result += rest.pop(name, "").split() if name in changes else taken
-    return [*result, *(word for text in rest.values() for word in text.split())]
 
 
 def _checks(plan: Plan, goal: Goal) -> None:
@@ -236,9 +234,11 @@ def _checks(plan: Plan, goal: Goal) -> None:
         return
     if wanted.connect_only != today.connect_only or not today.on:
         kinds = plan.find("option check")
-        if not wanted.connect_only and (today.on or not kinds):
-            plan.set("pool", "option", "httpchk")
-            plan.notes.append(Phrase(N_("option httpchk sends OPTIONS /. Add the path of your health endpoint.")))
+        may_be_http = _is_http(plan) or not plan.is_patch  # a database would fail every HTTP check
+        if not wanted.connect_only and (today.on or not kinds) and may_be_http:
+            plan.remove("tcp-check")
+            plan.set("pool", "option", "httpchk", "GET", "/")
+            plan.notes.append(Phrase(CHECK_PATH))
         elif wanted.connect_only and kinds:
             plan.remove("http-check", "tcp-check")
             plan.set("pool", "option", "tcp-check")
@@ -292,6 +292,11 @@ def _connect_timeout(plan: Plan, goal: Goal) -> bool:
 def _limits(plan: Plan, goal: Goal) -> None:
     today, wanted = goal.today.queue, goal.wanted.queue
     changes_default = _connect_timeout(plan, goal)
+    has_limits = any(server.max_connections for fate in goal.fates for server in fate)
+    if plan.is_patch and plan.find("timeout queue"):
+        changes_default = False
+    elif plan.is_patch and (not has_limits or wanted.timeout_ms == goal.wanted.retries.connect_timeout_ms):
+        wanted = wanted.model_copy(update={"timeout_ms": None})  # nothing is queued, or the default is right
     if wanted.timeout_ms and (wanted.timeout_ms != today.timeout_ms or changes_default):  # by default it follows `timeout connect`
         plan.set("pool", "timeout", "queue", time_text(wanted.timeout_ms))
     if wanted.max_in_flight == today.max_in_flight:

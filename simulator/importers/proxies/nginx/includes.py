@@ -1,6 +1,7 @@
 """Expands `include`: from the files embedded in the output of `nginx -T`, or from a folder that the caller allows."""
 
 import glob
+import io
 import posixpath
 import re
 from dataclasses import replace
@@ -32,7 +33,8 @@ _INSTALLED = re.compile(r"^(?:/usr/local)?/etc/nginx/|^/usr/local/(?:openresty/)
 class Includes:
     """The files of one configuration. Without `root`, nothing is read from the disk."""
 
-    def __init__(self, text: str, root: Path | None) -> None:
+    def __init__(self, text: str, root: Path | None, files: dict[str, bytes] | None = None) -> None:
+        self._contents = files
         before, *parts = _HEADER.split(_MESSAGE.sub("", text))
         is_dump = bool(parts) and not re.search(r"^[^#\n]*[;{]", before, re.M)
         self._embedded = dict(zip(parts[0::2], parts[1::2], strict=True)) if is_dump else {}
@@ -103,7 +105,7 @@ class Includes:
             if len(self._parsed) == MAX_FILES:
                 raise too_large()
             label = redaction.file_label(path, len(self._parsed) + 2)
-            text = self._embedded[path] if self._embedded else read_included(path, label)
+            text = self._embedded[path] if self._embedded else read_included(path, label, self._contents)
             self._parsed[path] = parse(text, label, path), len(text)
         nodes, size = self._parsed[path]
         self._size += size + _INCLUDE_COST
@@ -112,13 +114,16 @@ class Includes:
         return nodes
 
 
-def read_included(path: str, label: str) -> str:
-    """The text of an included file. Raises Mistake."""
+def read_included(path: str, label: str, files: dict[str, bytes] | None = None) -> str:
+    """The text of an included file. It is taken from `files`, or else read and added to them. Raises Mistake."""
+    files = {} if files is None else files
     try:
-        with open(path, "rb") as file:
-            return text_of(file) if Path(path).stat().st_size else ""
+        if path not in files:
+            with open(path, "rb") as file:
+                files[path] = file.read(MAX_BYTES + 1)
     except OSError:
         raise Mistake("file", Phrase(N_("The included file {file} cannot be read."), file=label)) from None
+    return text_of(io.BytesIO(files[path])) if files[path] else ""
 
 
 def too_large() -> Mistake:

@@ -38,8 +38,8 @@ class Route(NamedTuple):
 class Configuration:
     """A whole configuration, the output of `nginx -T`, or a snippet of any level."""
 
-    def __init__(self, text: str, include_root: Path | None) -> None:
-        self._includes = Includes(text, include_root)
+    def __init__(self, text: str, include_root: Path | None, files: dict[str, bytes] | None = None) -> None:
+        self._includes = Includes(text, include_root, files)
         self._top = self._includes.tree()
         self._upstreams: dict[str, Route] = {}
         self._zones: dict[tuple[str, str], Node] = {}

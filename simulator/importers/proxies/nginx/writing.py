@@ -16,6 +16,7 @@ from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.proxy_origin import Scope
 
 NEW_UPSTREAM, NEW_ZONE = "backend_pool", "backend_rate"
+_WITHOUT_GATEWAY_STATUSES = ("fastcgi", "uwsgi", "scgi")
 _HEADERS = ("upstream", "location", "server_block", "events", "stream")
 
 
@@ -69,7 +70,9 @@ def edits(plan: Plan) -> list[Edit]:
     if header("pool") or not passes or not any(step.is_changed for step in pool):
         return list(line_edits(plan.steps, _text, header))
     lines = [f"    {_text(words)}" for step in sorted(pool, key=lambda step: not step.is_added) for words in step.result]
-    target = re.sub(r"^((?:\w+://)?)(?:unix:[^:]*:?|[^/]*)", rf"\g<1>{NEW_UPSTREAM}", passes[0].original.words[-1].strip("\"'"), count=1)
+    name, scheme = plan.choose_name(NEW_UPSTREAM), "".join(passes[0].directive.words[-1].rpartition("://")[:2])
+    target = re.sub(r"^(?:\$?\w+://)?(?:unix:[^:]*:?|[^/]*)", scheme + name, passes[0].original.words[-1].strip("\"'"), count=1)
+    plan.is_incomplete |= any("$" in step.original.words[1] for step in plan.find("server"))  # the address is known only at run time
     replaced = Step(passes[0].directive, passes[0].original, lambda words: [[words[0], target]])
     others = [replaced if step is passes[0] else step for step in plan.steps if step.directive.scope != "pool"]
     plan.notes.append(
@@ -81,7 +84,7 @@ def edits(plan: Plan) -> list[Edit]:
         )
     )
     return [
-        addition("\n".join([f"upstream {NEW_UPSTREAM} {{", *lines, "}"]), header("inherited"), is_before=True),
+        addition("\n".join([f"upstream {name} {{", *lines, "}"]), header("inherited"), is_before=True),
         *line_edits(others, _text, header),
     ]
 
@@ -155,7 +158,7 @@ def _workers(plan: Plan, goal: Goal) -> None:
     if wanted == 1 and today > 1:
         header = plan.header("pool", "upstream")
         name = header.original.words[-1].strip("\"'<>") if header else NEW_UPSTREAM
-        plan.set("pool", "zone", f"{name}_state", "256k" if len(goal.servers) < 100 else "4m")
+        plan.set("pool", "zone", plan.choose_name(f"{name}_state"), "256k" if len(goal.servers) < 100 else "4m")
     elif wanted != today:
         plan.remove("zone")
         plan.set("process", "worker_processes", wanted)
@@ -165,6 +168,10 @@ def _retries(plan: Plan, goal: Goal) -> None:
     today, wanted, is_stream = goal.today.retries, goal.wanted.retries, bool(plan.find("stream"))
     module = next((step.directive.words[0].removesuffix("_pass") for step in plan.find("*_pass")), "proxy")
     conditions = [name for name, meant in MEANINGS.items() if (name == "on") == is_stream and set(meant) & retried(wanted)]
+    if module in _WITHOUT_GATEWAY_STATUSES:
+        conditions = [name for name in conditions if name not in ("http_502", "http_504")]
+    elif module == "memcached":
+        conditions = [name for name in conditions if not name.startswith("http_")]
     if conditions and not is_stream and not wanted.idempotent_only:
         conditions.append("non_idempotent")
     if retried(today) != retried(wanted) or (today.idempotent_only != wanted.idempotent_only and not is_stream):
@@ -209,7 +216,8 @@ def _rate_limit(plan: Plan, goal: Goal) -> None:
         zone.change = lambda words: [with_assignments(words, {"rate": rate}, 1)]
         limit.change = lambda words: [with_assignments(words, parameters, 1)]
     if not limits:
-        plan.add("route", with_assignments(["limit_req", f"zone={NEW_ZONE}"], parameters))
-        plan.add("inherited", ["limit_req_zone", "$server_port", f"zone={NEW_ZONE}:1m", f"rate={rate}"])
+        name = plan.choose_name(NEW_ZONE)
+        plan.add("route", with_assignments(["limit_req", f"zone={name}"], parameters))
+        plan.add("inherited", ["limit_req_zone", "$server_port", f"zone={name}:1m", f"rate={rate}"])
         if any(step.directive.scope == "inherited" for step in plan.find("limit_req")):
             plan.notes.append(Phrase(N_("A limit_req in the location replaces those of the outer blocks, so repeat them there.")))

@@ -1,6 +1,7 @@
 """Turns planned keys into edits of a YAML or TOML file, in the style of the block that each goes into."""
 
 import json
+import re
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import TypeAlias
@@ -17,7 +18,8 @@ Keys: TypeAlias = "dict[str, Keys | str]"
 
 NEW_TRANSPORT = "pool-transport"
 NEW_MIDDLEWARES = {"retry": "pool-retry", "inFlightReq": "pool-in-flight", "rateLimit": "pool-rate-limit"}
-_BLOCKS = (*vocabulary.BLOCKS, "loadBalancer", "router", "transport", "middlewares", "serversTransports", "http", "tcp")
+_SECTIONS = ("middlewares", "serversTransports", "http", "tcp")
+_BLOCKS = (*vocabulary.BLOCKS, "loadBalancer", "router", "transport", *_SECTIONS)
 
 
 def example(words: Words, index: int) -> Original:
@@ -30,7 +32,7 @@ def edits(plan: Plan) -> list[Edit]:
     sections = plan.find("http", "tcp")
     if not sections:
         return []
-    syntax = _Syntax(sections[0].directive.words[-1] == "toml", "address" if plan.find("tcp") else "url")
+    syntax = _Syntax(sections[0].directive.words[-1] == "toml", "address" if plan.find("tcp") else "url", bool(plan.file_text))
     steps = [step if step.is_added or step.original.text else syntax.described(step) for step in plan.steps]
     existing = {step.directive.words[0]: step for step in steps if not step.is_added}
     found = [
@@ -84,11 +86,11 @@ def _additions(plan: Plan, existing: dict[str, Step]) -> dict[str, Keys]:
         if length:
             put(".".join(parts[:length]), parts[length:], value)
         elif owner in NEW_MIDDLEWARES:
-            define("middlewares", [NEW_MIDDLEWARES[owner], *parts], value)
+            define("middlewares", [plan.choose_name(NEW_MIDDLEWARES[owner]), *parts], value)
         elif owner == "transport" and owner not in existing:
-            define("serversTransports", [NEW_TRANSPORT, *parts], value)
+            define("serversTransports", [plan.choose_name(NEW_TRANSPORT), *parts], value)
             if "serversTransport" not in existing:
-                put("loadBalancer", ["serversTransport"], json.dumps(NEW_TRANSPORT))
+                put("loadBalancer", ["serversTransport"], json.dumps(plan.choose_name(NEW_TRANSPORT)))
         else:
             put("transport" if owner == "transport" else "loadBalancer", parts, value)
     return found
@@ -100,19 +102,41 @@ def _references(plan: Plan, existing: dict[str, Step], syntax: "_Syntax") -> Ite
     if "transport" in owners and (reference := existing.get("serversTransport")):
         yield Edit("", reference.directive.line, reference.original.text, reference.original.layout.opening + json.dumps(NEW_TRANSPORT))
         plan.notes.append(Phrase(N_("The new serversTransport replaces one that is not in this file. Copy its settings.")))
-    new = [NEW_MIDDLEWARES[owner] for owner in owners if owner in NEW_MIDDLEWARES]
+        plan.is_incomplete = True
+    elif "transport" in owners and plan.is_patch:
+        plan.notes.append(
+            Phrase(N_("The new serversTransport replaces that of the static configuration. Copy any TLS settings from there."))
+        )
+    new = [plan.choose_name(NEW_MIDDLEWARES[owner]) for owner in owners if owner in NEW_MIDDLEWARES]
     gone = [step.original.words[-1] for kind in NEW_MIDDLEWARES if (step := existing.get(kind)) and not step.result]
     listed = existing.get("router.middlewares")
     names = list(listed.original.words[1:]) if listed else []
     if gone and not set(gone) <= set(names):
         plan.notes.append(Phrase(N_("Remove the inFlightReq middleware from the list that has it.")))
+        plan.is_incomplete |= bool(plan.file_text)  # the names are not stored
     wanted = json.dumps([*(name for name in names if name not in gone), *new], ensure_ascii=False)
-    if listed and (new or set(gone) & set(names)):
+    if listed and new and not gone and plan.file_text and names and (extended := _extend(listed, new)):
+        yield extended
+    elif listed and (new or set(gone) & set(names)):
         yield Edit("", listed.directive.line, listed.original.text, syntax.key_of(listed) + wanted, block="router")
     elif new and "router" in existing:
         yield syntax.added(existing["router"], {"middlewares": wanted})
     elif new:
         plan.notes.append(Phrase(N_("Add {names} to the middlewares of the service's router."), names=", ".join(new)))
+        plan.is_incomplete = True
+
+
+def _extend(listed: Step, new: list[str]) -> Edit | None:
+    """The edit that appends to a list and keeps its layout. None for an alias, a string, or a comment before the closing bracket."""
+    text, edit = listed.original.text, Edit("", listed.directive.line)
+    if last := re.search(r"""\n( *- +)(["']?)[^\n]*\Z""", text):
+        return edit._replace(add="\n".join(f"{last[1]}{last[2]}{name}{last[2]}" for name in new), after=text)
+    items = text.removesuffix("]").rstrip(", \t\n")
+    _, line_end, last_line = items.rpartition("\n")
+    if not text.endswith("]") or "#" in last_line:
+        return None
+    separator = line_end + last_line.removesuffix(last_line.lstrip()) or " "
+    return edit._replace(remove=items, add=items + "".join(f",{separator}{json.dumps(name)}" for name in new))
 
 
 def _value(words: Words) -> str:
@@ -123,9 +147,13 @@ def _value(words: Words) -> str:
 
 
 class _Syntax:
-    """Writes YAML or TOML. Lines after an edit's first have the indentation that they need in the file."""
+    """Writes YAML or TOML. Lines after an edit's first have the indentation that they need in the file.
 
-    def __init__(self, is_toml: bool, address_key: str) -> None:
+    appends: keys go to the end of their block. Its whole text is then the edit's place, which is too long to show.
+    """
+
+    def __init__(self, is_toml: bool, address_key: str, appends: bool) -> None:
+        self._appends = appends
         self._is_toml, self._address_key, self._sign = is_toml, address_key, " = " if is_toml else ": "
 
     def described(self, step: Step) -> Step:
@@ -174,10 +202,18 @@ class _Syntax:
             is_empty = not text.removeprefix(layout.opening).strip(" \n}")
             inline = ", ".join(self._dotted(keys) if self._is_toml else self._flow(keys))
             return edit._replace(remove=layout.opening, add=layout.opening + inline + ("" if is_empty else ", "))
+        if self._appends and layout.style in ("table", "implicit") and block.directive.words[0] in _SECTIONS:
+            return edit._replace(add="\n".join(self._tables(keys, layout.prefix or layout.opening.strip("[] \t"))), after=text)
         if layout.style == "implicit":
             return edit._replace(add="\n".join([f"[{layout.prefix}]", *self._dotted(keys)]), before=layout.opening)
         lines = self._dotted(keys, layout.prefix) if self._is_toml else self._block(keys, layout.indent)
-        return edit._replace(add="\n".join(lines), after=layout.opening)
+        return edit._replace(add="\n".join(lines), after=text if self._appends and not self._is_toml else layout.opening)
+
+    def _tables(self, keys: Keys, name: str) -> Iterator[str]:
+        values = [f"{key} = {value}" for key, value in keys.items() if isinstance(value, str)]
+        yield from ["", f"[{name}]", *values] if values else ()
+        for key, value in keys.items():
+            yield from () if isinstance(value, str) else self._tables(value, f"{name}.{key}")
 
     def _dotted(self, keys: Keys, prefix: str = "") -> Iterator[str]:
         for name, value in keys.items():

@@ -23,7 +23,7 @@ _STATIC = "tls udp global api log accesslog metrics ping tracing providers certi
 class Configuration:
     """A parsed file. An upstream is a service. A TCP service is called NAME@tcp if an HTTP service has its name."""
 
-    def __init__(self, text: str, _include_root: Path | None) -> None:
+    def __init__(self, text: str, _include_root: Path | None, _files: dict[str, bytes] | None = None) -> None:
         self._root, self._format = document.load(text), "toml" if document.is_toml(text) else "yaml"
         self._services: dict[str, tuple[str, Value]] = {}
         for protocol in ("http", "tcp"):

@@ -8,7 +8,7 @@ from math import ceil
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Json, Server, retried
 from simulator.importers.proxies.go_proxies import ejection_ms
-from simulator.importers.proxies.plan import Goal, Plan, time_text, with_assignments
+from simulator.importers.proxies.plan import CHECK_PATH, Goal, Plan, time_text, with_assignments
 from simulator.importers.proxies.redaction import example_address
 from simulator.importers.proxies.selection import Words
 from simulator.importers.proxies.traefik import vocabulary
@@ -120,7 +120,7 @@ def _active_checks(plan: Plan, goal: Goal, is_http: bool) -> None:
     elif wanted.on:
         if not today.on and is_http:
             _set(plan, "healthCheck.path", "/")
-            plan.notes.append(Phrase(N_("Replace / with the path of your servers' health check.")))
+            plan.notes.append(Phrase(CHECK_PATH))
         _duration(plan, "healthCheck.interval", today.interval_ms if today.on else None, wanted.interval_ms)
         _duration(plan, "healthCheck.timeout", today.timeout_ms if today.on else None, wanted.timeout_ms)
         if wanted.down_interval_ms:
@@ -134,7 +134,8 @@ def _passive_checks(plan: Plan, goal: Goal) -> None:
     if today.on and not wanted.on:
         _remove(plan, "passiveHealthCheck")
     elif wanted.on:
-        _duration(plan, "passiveHealthCheck.failureWindow", ejection_ms(goal.today) if today.on else None, ejection_ms(goal.wanted))
+        if not (plan.is_patch and goal.wanted.health.on):  # then a successful check ends the ejection
+            _duration(plan, "passiveHealthCheck.failureWindow", ejection_ms(goal.today) if today.on else None, ejection_ms(goal.wanted))
         if not today.on or today.consecutive != wanted.consecutive:
             _set(plan, "passiveHealthCheck.maxFailedAttempts", wanted.consecutive)
 
@@ -156,7 +157,8 @@ def _retries(plan: Plan, goal: Goal) -> None:
     if not wanted.retries:
         return
     before, after = ((each.wait_ms or 0) + min(each.backoff_ms, each.backoff_most_ms) / 2 for each in (today, wanted))  # mean first waits
-    _duration(plan, "retry.initialInterval", before if today.retries else 0, after)
+    if not plan.is_patch or after != before:  # the simulator's default backoff is not a wish
+        _duration(plan, "retry.initialInterval", before if today.retries else 0, after)
     _duration(plan, "retry.timeout", today.within_ms, wanted.within_ms)
     if today.idempotent_only != wanted.idempotent_only:
         _set(plan, "retry.retryNonIdempotentMethod", str(not wanted.idempotent_only).lower())

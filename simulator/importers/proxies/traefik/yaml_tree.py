@@ -36,10 +36,11 @@ class _Builder:
             value.text, value.raw = "" if node.tag.endswith(":null") else node.value, text[node.start_mark.index : end]
             opening, indent = text[start : node.start_mark.index], mark.column + 2
         else:
+            own_key = node.value[0][0] if isinstance(node, yaml.MappingNode) and node.value else None  # merged keys will come first
             ends = self._children(node, value)
             end = end if is_flow or not ends else max(ends)
             first = next(iter(value.fields.values()), None)
-            indent = node.value[0][0].start_mark.column if first else node.start_mark.column
+            indent = (own_key or node).start_mark.column
             if is_flow:
                 opening = text[start : text.find("{" if isinstance(node, yaml.MappingNode) else "[", node.start_mark.index) + 1]
             else:

@@ -1,0 +1,65 @@
+"""The patch that gives a scenario's JSON file other options."""
+
+from collections.abc import Mapping
+from contextlib import suppress
+
+import yaml
+from pydantic import JsonValue
+
+from simulator.engine.words import N_
+from simulator.importers.proxies.patching.text import Source, make_relative, write_diff
+from simulator.importers.proxies.patching.tree import Tree
+from simulator.scenarios.document import configured, parse
+from simulator.scenarios.mistake import Mistake
+
+_KINDS = ("name", "law", "kind")
+"""If one of these keys changes, the other options of its mapping have another meaning."""
+
+
+def patch_scenario(content: bytes, config: Mapping[str, JsonValue], name: str) -> bytes:
+    """The diff towards `config`, a whole config. Options that the file leaves at their defaults stay out of it. Raises Mistake."""
+    source = Source(content)
+    document = parse(source.text)
+    wanted = configured(document, dict(config)).config
+    with suppress(yaml.YAMLError):
+        tree = Tree(source.text)
+        (data,) = tree.load()
+        assert isinstance(data, dict), "it was parsed as a scenario"
+        brief = _change(data.get("config", {}), document.config, wanted)
+        for options in (brief, _change(brief, _complete(data, brief), wanted), wanted):  # a default may depend on a changed option
+            patched = source.apply(tree.rewrite([data | {"config": options}]))
+            with suppress(Mistake):
+                if parse(Source(patched).text).config == wanted:
+                    return write_diff(make_relative(name), content, patched)
+    raise Mistake("file", N_("distviz cannot patch this scenario's file. Save the fixed scenario as a new file instead."))
+
+
+def _complete(data: dict[str, JsonValue], options: JsonValue) -> JsonValue:
+    """All options that these give; none if they are not valid."""
+    try:
+        return parse(data | {"config": options}).config
+    except Mistake:
+        return None
+
+
+def _change(written: JsonValue, old: JsonValue, new: JsonValue) -> JsonValue:
+    """`written`, which gives `old` once the defaults are added, changed so that it gives `new`."""
+    if old == new:
+        return written
+    if isinstance(old, dict) and isinstance(new, dict) and all(old.get(key) == new.get(key) for key in _KINDS):
+        own = written if isinstance(written, dict) else {key: old[key] for key in _KINDS if key in old}
+        kept = {key: value for key, value in own.items() if key in new or key not in old}
+        return kept | {key: _change(own.get(key), old.get(key), value) for key, value in new.items() if key not in old or old[key] != value}
+    if isinstance(old, list) and isinstance(new, list) and isinstance(written, list) and len(written) == len(old):
+        added = [_change(written[-1], old[-1], item) if old else _simplify(item) for item in new[len(old) :]]
+        return [*(_change(*each) for each in zip(written, old, new, strict=False)), *added]
+    return _simplify(new)
+
+
+def _simplify(value: JsonValue) -> JsonValue:
+    """With 500 for 500.0."""
+    if isinstance(value, dict):
+        return {key: _simplify(inner) for key, inner in value.items()}
+    if isinstance(value, list):
+        return [_simplify(item) for item in value]
+    return int(value) if isinstance(value, float) and value.is_integer() else value

@@ -1,0 +1,61 @@
+"""Patches for public configurations apply, pass the proxy's own check wherever the original does, and read back as simulated.
+
+The files are kept beside the repository.
+"""
+
+import io
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+
+from simulator.importers import proxies
+from simulator.importers.proxies.listing import list_lines
+from tests.importers.proxies.local_proxies import Ports, check_syntax, point_at_loopback
+from tests.importers.proxies.patching import REMEDIES, fix_config, import_file, import_patched, patch_file
+from tests.importers.proxies.reading import read
+
+pytestmark = pytest.mark.proof
+
+FOLDER = Path(__file__).resolve().parents[4] / "shared" / "samples" / "fix-configs"
+ABSENT = pytest.param(None, marks=pytest.mark.skip(reason="shared/samples/fix-configs is not here"))
+FILES = [pytest.param(path, id=path.name) for path in sorted(FOLDER.glob("*__*"))] or [ABSENT]
+TOGETHER = [
+    ("two choices", "statuses", "attempt timeout", "more servers"),
+    ("least connections", "retries", "connect timeout", "checks and ejection", "no max_fails"),
+    tuple(REMEDIES),
+]
+
+
+@pytest.fixture
+def ports():
+    with closing(Ports()) as reserved:
+        yield reserved
+
+
+def find_largest_upstream(content):
+    return max(proxies.upstreams(io.BytesIO(content), "proxy.conf"), key=lambda name: len(read(content, name).selection.addresses))
+
+
+def check_patches(document, setup, configs, folder, ports):
+    """By the name of a config, what is wrong with its patch."""
+    complaints, faults = check_syntax(setup.product, setup.files[""], folder, ports), {}
+    for name, config in configs.items():
+        try:
+            patched = patch_file(document, config, setup, folder)
+            assert import_patched(patched, config, setup.upstream) == config
+            assert check_syntax(setup.product, patched, folder, ports) in ("", complaints)
+        except (AssertionError, ValueError) as error:
+            faults[name] = str(error)[:600]
+    print(f"{len(configs)} patches, {len(faults)} faults. The original: {complaints or 'accepted'}")
+    return faults
+
+
+@pytest.mark.parametrize("path", FILES)
+def test_every_kind_of_change_is_patched(path, tmp_path, ports):
+    content = point_at_loopback(path.read_bytes(), ports)
+    document, setup = import_file(content, find_largest_upstream(content))
+    configs = {names: fix_config(document, *names) for names in [*zip(REMEDIES), *TOGETHER]}
+    changed = {names: config for names, config in configs.items() if list_lines(document, config)}
+    assert len(changed) >= 6
+    assert check_patches(document, setup, changed, tmp_path, ports) == {}
