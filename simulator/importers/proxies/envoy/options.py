@@ -181,7 +181,7 @@ def _hashing(reader: Reader, strategy: Json) -> Json:
         reader.setting(path, counts(101, 10_000), "strategy.balance_factor", "nearest")
         for path in ("common_lb_config.consistent_hashing_lb_config.hash_balance_factor", "lb.hash_balance_factor")
     ]
-    return next(({"name": "bounded_ring_hash", "balance_factor": factor / 100} for factor in factors if factor), strategy)
+    return next(({"name": "bounded_ring_hash", "balance_factor": factor} for factor in factors if factor), strategy)
 
 
 def _sessions(reader: Reader) -> None:

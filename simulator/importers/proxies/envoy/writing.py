@@ -107,7 +107,7 @@ def _strategy(plan: Plan, goal: Goal) -> bool:
         if not plan.find("hash_policy", "tcp_proxy"):
             plan.add("route", ["hash_policy", "source_ip"])
         if "balance_factor" in wanted:
-            plan.add("pool", [_BALANCE_FACTOR, str(round(100 * wanted["balance_factor"]))])
+            plan.add("pool", [_BALANCE_FACTOR, str(round(wanted["balance_factor"]))])
     if ramp.window_ms and policy in ("ROUND_ROBIN", "LEAST_REQUEST"):
         fields |= {
             "slow_start_config.slow_start_window": f"{_number(ramp.window_ms / 1000)}s",

@@ -144,7 +144,7 @@ def _hashing(reader: Reader, balance: Directive, hash_type: Directive | None) ->
     is_exact = hash_type.words[2:] == [] or hash_type.words[1:] in (["map-based", "sdbm"], ["consistent", "sdbm", "avalanche"])
     reader.note(hash_type, "sets" if is_exact else "other_function", option="strategy.consistent")
     if "consistent" in hash_type.words and (factor := reader.setting("hash-balance-factor", counts(0, 10_000), "strategy", "nearest")):
-        reader.set({"strategy": {"name": "bounded_ring_hash", "balance_factor": max(factor, 101) / 100}})
+        reader.set({"strategy": {"name": "bounded_ring_hash", "balance_factor": max(factor, 101)}})
 
 
 def _persistence(reader: Reader, members: list[Member], is_http: bool) -> None:

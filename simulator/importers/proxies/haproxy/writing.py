@@ -90,7 +90,7 @@ def _strategy(plan: Plan, goal: Goal) -> bool:
         is_modulo = wanted["name"] == "source_hash" or wanted.get("consistent") is False or wanted.get("method") in ("ip", "modulo")
         plan.set("pool", "hash-type", "map-based" if is_modulo else "consistent")
         if "balance_factor" in wanted or plan.find("hash-balance-factor"):
-            plan.set("pool", "hash-balance-factor", round(100 * wanted.get("balance_factor", 0)))
+            plan.set("pool", "hash-balance-factor", round(wanted.get("balance_factor", 0)))
     if algorithm == "first" and wanted["maxconn"] != MAX_COUNT and not all(group.max_connections for group in goal.wanted.servers):
         plan.notes.append(
             Phrase(

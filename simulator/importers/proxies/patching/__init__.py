@@ -1,4 +1,4 @@
 """Turns the options of a fix into a unified diff against the user's own files.
 
-patch.py plans the changes, has lines.py or tree.py find their places, and reads the result back. text.py keeps the bytes of everything else.
+patch.py plans the changes, has lines.py or tree.py find their places, and reads the result back. text.py keeps all other bytes.
 """

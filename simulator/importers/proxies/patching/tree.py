@@ -1,4 +1,4 @@
-"""Rewrites YAML or JSON so that it holds other data. Only the values that differ are touched, and new ones are written in the file's style."""
+"""Rewrites YAML or JSON so that it holds other data. Only values that differ are touched, and new ones follow the style of the file."""
 
 import json
 import re
