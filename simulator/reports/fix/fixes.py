@@ -68,17 +68,23 @@ def list_worse(sheet: Sheet, entry: Entry) -> list[int]:
 def _explain(sheet: Sheet, entry: Entry, change: Change, need: Need) -> Change:
     other = remove(entry.candidate, change.key)
     if need.kind == "invalid":
-        return replace(change, reason=Phrase(N_("Another change depends on it.")))
+        return replace(change, reason=_name_dependant(sheet, entry, change))
     if need.kind == "fails":
         forms = (N_("Without it, {tests} fails."), N_("Without it, {tests} fail."))
         return replace(change, reason=counted(len(need.tests), forms, tests=_list_shares(sheet, other, need.tests)))
-    test = need.tests[0]
-    without, with_it = (sheet.format(sheet.evidence.get("confirm", one, test)) for one in (other, entry.candidate))
-    eased = N_("Without it, {without} fail or are late in “{test}” instead of {with_it}.")
-    harmed = N_("Without it, the fix would be worse than your setup: {without} instead of {with_it} in “{test}”.")
-    return replace(
-        change, reason=Phrase(eased if need.kind == "worse" else harmed, test=sheet.name(test), without=without, with_it=with_it)
-    )
+    test, is_eased = need.tests[0], need.kind == "worse"
+    without, rival = (sheet.format(sheet.evidence.get("confirm", one, test)) for one in (other, entry.candidate if is_eased else ORIGINAL))
+    eased = N_("Without it, {without} fail or are late in “{test}” instead of {rival}.")
+    harmed = N_("Without it, the other changes raise “{test}” from {rival} to {without}.")
+    return replace(change, reason=Phrase(eased if is_eased else harmed, test=sheet.name(test), without=without, rival=rival))
+
+
+def _name_dependant(sheet: Sheet, entry: Entry, change: Change) -> Phrase:
+    items = {item["key"]: item for item in sheet.evidence.setup["menu"]}
+    for other in entry.texts.changes:
+        if any(items[key]["setting"] == items[change.key]["setting"] for key in items[other.key]["companions"] if key in items):
+            return Phrase(N_("Without it, “{change}” has no effect."), change=other.title)
+    return Phrase(N_("Another change depends on it."))
 
 
 def _list_shares(sheet: Sheet, candidate: Candidate, tests: Sequence[int]) -> str:

@@ -1,6 +1,7 @@
 """Finds the fewest servers with which a candidate does as well as with ample ones."""
 
 from collections.abc import Sequence
+from itertools import pairwise
 
 from simulator.scenarios.fix.evidence import Evidence
 from simulator.scenarios.fix.loss import measure_risk
@@ -41,11 +42,17 @@ def top_up(evidence: Evidence, menu: Menu, candidate: Candidate, ample: Candidat
     evidence.require("confirm", [candidate], evidence.goals)
     missed = [test for test in wanted if not evidence.get("confirm", candidate, test).passes]
     for _raise in range(RAISES if missed else 0):
-        next_rungs = [above for ladder in menu.list_ladders() for key, above in zip(ladder, ladder[1:], strict=False) if key in larger]
-        larger = menu.combine(larger, next_rungs)
+        larger = menu.combine(larger, _list_next_rungs(menu, larger))
         if evidence.require("confirm", [larger], missed) and all(evidence.get("confirm", larger, test).passes for test in missed):
             return larger
     return candidate
+
+
+def _list_next_rungs(menu: Menu, candidate: Candidate) -> list[str]:
+    """On the ladders that it uses, or else the first of each."""
+    if not menu.count_added(candidate):
+        return [ladder[0] for ladder in menu.list_ladders()]
+    return [above for ladder in menu.list_ladders() for key, above in pairwise(ladder) if key in candidate]
 
 
 def _holds(evidence: Evidence, candidate: Candidate, ample: Candidate, tests: Sequence[int]) -> bool:

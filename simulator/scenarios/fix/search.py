@@ -104,11 +104,13 @@ class _Search:
             self._advance()
         smallest = prune(evidence, capacity.shrink(evidence, menu, ample))
         self._advance()
-        if not menu.count_added(smallest):
-            return
-        outcome.servers = Found(smallest)
+        outcome.servers = Found(smallest) if menu.count_added(smallest) else None
         candidate, needs = confirm(evidence, capacity.top_up(evidence, menu, smallest, ample))
-        outcome.servers = Found(candidate, needs) if menu.count_added(candidate) and self._is_better(candidate, ORIGINAL) else None
+        has_servers = bool(menu.count_added(candidate))
+        outcome.servers = Found(candidate, needs) if has_servers and self._is_better(candidate, ORIGINAL) else None
+        # Ample servers can lead to settings that do without them.
+        if not has_servers and self._is_better(candidate, outcome.settings.candidate if outcome.settings else ORIGINAL):
+            outcome.settings = Found(candidate, needs)
         self._advance(2)
 
     def _list_rejected(self) -> None:

@@ -113,6 +113,8 @@ def _describe_patch(document: ScenarioDocument, applied: Applied) -> tuple[tuple
 def _list_costs(original: Config, applied: Applied) -> Iterator[str]:
     if any(remedy.needs == "no_affinity" for remedy in applied.remedies):
         yield Phrase(N_("Clients no longer stay with one server, as you allowed."))
+    if any(remedy.key == "rate_limit" for remedy in applied.remedies):
+        yield Phrase(N_("The higher rate limit also lets more unwanted traffic through."))
     if repeats_more(original, applied.config):
         yield Phrase(N_("A request that is not idempotent can run twice, as you allowed."))
 

@@ -107,5 +107,5 @@ def _list_retries(config: Config, remedies: Remedies) -> Iterator[Suspect]:
     """Advice has too few runs to try a retry and its conditions one by one."""
     if "one_retry" in remedies:
         yield Suspect("retries", N_("With one retry"), {"retries": {"retries": 1, "statuses": STATUSES}})
-    elif config.retries.retries and not config.retries.statuses:
+    elif "retry_statuses" in remedies and not config.retries.statuses:
         yield replace(remedies["retry_statuses"], phrase=N_("With retries on 5xx responses"))

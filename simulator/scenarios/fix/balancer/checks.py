@@ -29,14 +29,14 @@ SLOW_FACTOR, ERROR_SHARE = 2, 0.2
 def plan_checks(config: Config, load: float, spike_factor: float) -> list[PlannedTest]:
     """load: the usual one. Closed-loop clients have no rate to raise."""
     factor = round_up(max(SPIKE_GROWTH * spike_factor, min(MAX_SPIKE, OVERLOAD / load if load else MAX_SPIKE)))
-    params = {
+    params: dict[str, dict[str, float]] = {
         LARGER_SPIKE: {"factor": factor},
         ALL_SLOW: {"factor": SLOW_FACTOR},
         ALL_ERRORS: {"share": ERROR_SHARE},
         LONGER_SERVICE: {"factor": SLOWER},
     }
     keys = [key for key in CHECKS if key != LARGER_SPIKE or config.arrivals.law != "closed"]
-    return [PlannedTest(key=key, params=dict(params[key]), title="", actions=[]) for key in keys]
+    return [PlannedTest(key=key, params=params[key], title="", actions=[]) for key in keys]
 
 
 def list_check_actions(key: str, params: Mapping[str, float], config: Config, window: Window) -> list[Action]:

@@ -20,12 +20,14 @@ from simulator.scenarios.stress.suite import PlannedTest
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.remedies.base import KINDS
 
-RUNS: dict[Phase, int] = {"screen": 450, "search": 500}
+RUNS = {"screen": 450, "search": 500}
 CONFIRMED_CELLS = 55
 """What a search usually takes: the runs of the first two phases, and the cells of the last."""
-RUN_SHARES: dict[Phase, float] = {"screen": 1 / 150, "search": 1 / 60}
+RUN_SHARES = {"screen": 1 / 150, "search": 1 / 60}
+MAX_SEARCH_SEEDS = 4
+"""Small runs are noisy and cheap, so they get more seeds."""
 CELL_SHARE = 1 / 8
-"""Of the requests that a stress test may have in a cell: those of one run, and of one confirmed cell. A search has many more cells."""
+"""RUN_SHARES limit a run, and this a confirmed cell. Both are shares of the requests in a cell of a stress test, which has far fewer."""
 
 
 class Details(TypedDict):
@@ -42,6 +44,7 @@ def plan_search(document: ScenarioDocument, request: FixRequest, tested: stress.
     affordable = max(MIN_SEEDS + 1, floor(CELL_SHARE * limits.cell_requests / run_requests))
     seeds, fault_s = request.seeds or min(details["seeds"], affordable), details["fault_s"]
     faults_s = {phase: min(fault_s, shorten(fault_s, share * limits.cell_requests / run_requests)) for phase, share in RUN_SHARES.items()}
+    searching = min(MAX_SEARCH_SEEDS, max(MIN_SEEDS, floor(RUN_SHARES["search"] * limits.cell_requests / run_requests)))
     full_runs = CONFIRMED_CELLS * seeds + sum(runs * faults_s[phase] / fault_s for phase, runs in RUNS.items())
     planned = Details(stress=details | {"seeds": seeds}, fault_s={**faults_s, "confirm": fault_s})
     return Plan(
@@ -49,7 +52,7 @@ def plan_search(document: ScenarioDocument, request: FixRequest, tested: stress.
         request=request.model_dump(mode="json", exclude_unset=True),
         runs=CONFIRMED_CELLS * seeds + sum(RUNS.values()),
         requests=full_runs * run_requests,
-        seeds=list_seeds(request, seeds),
+        seeds=list_seeds(request, seeds, searching),
         details=cast(Json, planned),
     )
 

@@ -15,7 +15,7 @@ from simulator.scenarios.fix.balancer.checks import plan_checks
 from simulator.scenarios.fix.balancer.plan import Details, build_scenario
 from simulator.scenarios.fix.tasks import Measured, Phase, Role, Setup, SetupTest
 from simulator.scenarios.recordings.recording import Recording
-from simulator.scenarios.stress.request import StressRequest
+from simulator.scenarios.stress.request import read_request
 from simulator.scenarios.stress.strategies import pilots
 from simulator.scenarios.stress.strategies.cells import Runner, judge_cell
 from simulator.scenarios.stress.strategies.faults import SPIKE, list_suite
@@ -54,7 +54,7 @@ def read_scale(setup: Setup) -> Scale:
 def build_setup(document: ScenarioDocument, details: Details, pilot: pilots.Setup, inputs: Mapping[str, Recording]) -> Setup:
     """The setup without its menu. The tests of the suite that the user left out become checks."""
     config, goals = cast(Config, document.options), details["stress"]["tests"]
-    suite = select_tests(list_suite(document, config), StressRequest())
+    suite = select_tests(list_suite(document, config), read_request({}))
     others = [test for test in suite if all(test["key"] != goal["key"] for goal in goals)]
     spike = next((test["params"]["factor"] for test in (*goals, *others) if test["key"] == SPIKE), 1)
     checks = [check for check in plan_checks(config, pilot["load"], spike) if all(check["key"] != goal["key"] for goal in goals)]

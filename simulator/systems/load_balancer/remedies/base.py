@@ -47,6 +47,11 @@ class BalancerRemedy(Remedy):
     option: str = ""
 
 
+def sees_requests(config: Config) -> bool:
+    """A layer 4 balancer forwards connections, so it can neither move a request nor read a status."""
+    return config.balancers.kind.name not in ("layer_4", "hardware")
+
+
 def name_time(ms: float) -> dict[str, str]:
     """The values of a phrase with the placeholder {time}."""
     return {"time": text_s(round(ms * MS))}

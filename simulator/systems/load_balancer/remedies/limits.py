@@ -6,7 +6,8 @@ from math import ceil, inf
 from simulator.engine.round_numbers import round_count, round_up
 from simulator.engine.words import N_
 from simulator.systems.load_balancer.config import Config
-from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, edit_groups, name_time
+from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, edit_groups, name_time, sees_requests
+from simulator.systems.load_balancer.remedies.routing import find_permission
 
 WAIT_SHARE = 0.4
 """A request may be queued for this share of the time after which it is late or given up."""
@@ -17,7 +18,7 @@ def list_remedies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     """See the package."""
     wait_ms = WAIT_SHARE * min(scale.late_ms, config.timeout_ms or inf, config.retries.try_timeout_ms or inf)
     queued = wait_ms / scale.service_ms  # for each slot
-    yield from _list_connection_limits(config, queued)
+    yield from _list_connection_limits(config, scale, queued) if sees_requests(config) else ()
     yield from _list_other_limits(config, scale, queued)
     after_ms = round_up(wait_ms)
     if config.queue.on and (config.queue.timeout_ms or inf) > after_ms:
@@ -35,7 +36,7 @@ def list_remedies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
         yield BalancerRemedy("shedding", title, change, name_time(after_ms), kind="shedding", option="shedding.after_ms")
 
 
-def _list_connection_limits(config: Config, queued: float) -> Iterator[BalancerRemedy]:
+def _list_connection_limits(config: Config, scale: Scale, queued: float) -> Iterator[BalancerRemedy]:
     """With as many connections as slots, requests wait in the proxy for the next free server. Each balancer counts its own."""
     slots = max(group.slots for group in config.servers) / config.balancers.count
     counts = {
@@ -44,13 +45,15 @@ def _list_connection_limits(config: Config, queued: float) -> Iterator[BalancerR
         "queue_connections": round_count(slots * (1 + queued)),
     }
     for count, key in {count: key for key, count in reversed(counts.items())}.items():
+        is_queued = key != "queue_connections" and scale.product != "nginx"
         yield BalancerRemedy(
             key,
             N_("Connection limit of {count} for each server"),
-            edit_groups(config, max_connections=count) | {"queue": {"on": key != "queue_connections"}},
+            edit_groups(config, max_connections=count) | {"queue": {"on": is_queued}},
             {"count": str(count)},
             kind="limits",
             setting="max_connections",
+            needs=None if is_queued else find_permission(config),  # without a queue, a full server's clients go elsewhere
             option="servers.max_connections",
         )
     if any(group.max_connections is not None for group in config.servers):

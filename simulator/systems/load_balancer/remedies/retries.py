@@ -6,7 +6,7 @@ from math import inf
 from simulator.engine.round_numbers import round_up
 from simulator.engine.words import N_
 from simulator.systems.load_balancer.config import Config
-from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, name_time
+from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, name_time, sees_requests
 
 STATUSES = [500, 502, 503, 504]
 """Those that every proxy can retry. A 501 would fail on any server."""
@@ -28,7 +28,7 @@ def list_remedies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
         yield from _list_conditions(config, scale)
         yield from _list_budgets(config, scale)
     yield from _list_timeouts(config, scale)
-    yield from _list_hedging(config, scale)
+    yield from _list_hedging(config, scale) if sees_requests(config) else ()
 
 
 def repeats_more(before: Config, after: Config) -> bool:
@@ -70,7 +70,7 @@ def _list_conditions(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     if retries.target == "same":
         yield condition("retry_elsewhere", N_("Send a retry to another server"), "target", target="redispatch", redispatch_every=1)
     # Most releases of Caddy accept the directive, but ignore it.
-    if not set(STATUSES) <= set(retries.statuses) and scale.product != "caddy":
+    if not set(STATUSES) <= set(retries.statuses) and scale.product != "caddy" and sees_requests(config):
         statuses, failures = sorted({*retries.statuses, *STATUSES}), _add(retries.retry_on, "rejected")
         title = N_("Retry 5xx responses")
         yield condition("retry_statuses", title, "statuses", "fewer_retries", "no_passive_checks", statuses=statuses, retry_on=failures)

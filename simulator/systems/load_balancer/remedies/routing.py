@@ -37,7 +37,7 @@ def list_remedies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
             name_time(1000 * MAX_AGE_S),
             kind="affinity",
             title=N_("Balance each client again after {time}"),
-            needs=_find_permission(config),
+            needs=find_permission(config),
             option="sessions.max_age_s",
         )
 
@@ -47,13 +47,13 @@ def has_affinity(config: Config) -> bool:
     return bool(named(config.strategy.name).family == AFFINITY_FAMILY)
 
 
-def _find_permission(config: Config) -> Permission | None:
+def find_permission(config: Config) -> Permission | None:
     """That of a remedy which moves clients to other servers."""
     return "no_affinity" if has_affinity(config) else None
 
 
 def _list_strategies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
-    needs = _find_permission(config)
+    needs = find_permission(config)
     for name, title in STRATEGIES.items():
         if name != config.strategy.name:
             yield BalancerRemedy(name, title, {"strategy": {"name": name}}, kind="strategy", setting="strategy", needs=needs)
@@ -87,5 +87,5 @@ def _list_affinities(config: Config) -> Iterator[BalancerRemedy]:
         {"strategy": {"name": "bounded_ring_hash"}},
         kind="strategy",
         setting="strategy",
-        needs=_find_permission(config),
+        needs=find_permission(config),
     )
