@@ -17,6 +17,7 @@ from simulator.python_api.tables import Table
 from simulator.reports.fix.model import Change, Fix
 from simulator.scenarios.document import parse
 from simulator.standalone.fix import exports
+from simulator.standalone.inputs.simulation_inputs import Inputs
 
 STOPPED = "The search was stopped, so no fix is confirmed."
 FRAME_PX, FIX_PX = 480, 420
@@ -78,25 +79,32 @@ class FixSearch:
 
     def apply(self, key: str | None = None) -> Scenario:
         """The scenario with a fix, for `simulate`, `compare` or `stress`."""
-        document = parse(dict(self._documents[self.choose(key).key]))
+        fix = self.choose(key)
+        if fix.key not in self._documents:
+            raise DistvizError("The search was stopped on the server, which has the scenario of its best fix so far.", "key")
+        document = parse(dict(self._documents[fix.key]))
         return Scenario(replace(self.scenario.inputs, document=document, overridden=True), self.scenario.changes)
 
     def patch(self, key: str | None = None, proxy_config: ProxyConfig | None = None) -> bytes:
-        """A fix as a unified diff against the proxy's configuration, in that file's encoding. The file is not changed.
+        """A fix as a unified diff against the proxy's configuration, or else the scenario's file. That file is not changed.
 
         proxy_config: the file that the scenario was made from, if it was not loaded with it.
         """
-        from simulator.standalone.fix.patch import write_patch
+        from simulator.standalone.fix import patch
 
         require_type("proxy_config", proxy_config, ProxyConfig | None, "the result of read_proxy_config()")
         if not self.is_confirmed:
             raise DistvizError(f"{STOPPED} There is no patch.")
         fix, inputs = self.choose(key), self.scenario.inputs
-        setup, path = (proxy_config.setup, proxy_config.path) if proxy_config else (inputs.setup, inputs.setup_file)
-        if setup is None:
-            raise DistvizError("A patch needs the proxy's configuration: pass proxy_config=read_proxy_config(path).", "proxy_config")
+        if proxy_config:
+            inputs = replace(inputs, setup=proxy_config.setup, setup_file=proxy_config.path)
+        file = locate_patched(inputs)
         with user_errors():
-            return write_patch(self.scenario.document, fix, setup, "stdin" if path in (None, "-") else Path(str(path)).name)
+            if inputs.setup:
+                return patch.write_patch(self.scenario.document, fix, inputs.setup, file.name if file else "stdin")
+            if file:
+                return patch.write_scenario_patch(file.read_bytes(), fix, file.name)
+        raise DistvizError("A patch needs a file: pass proxy_config=read_proxy_config(path), or use .apply().save(path).", "proxy_config")
 
     def html(self) -> str:
         """The verdict, the table and the fixes as one HTML page that works offline."""
@@ -123,6 +131,14 @@ class FixSearch:
 
     def _repr_html_(self) -> str:
         return display.as_frame(self.verdict, self.html(), FRAME_PX + FIX_PX * len(self.fixes))
+
+
+def locate_patched(inputs: Inputs) -> Path | None:
+    """The file that a patch is for. It is the target of a symbolic link, because `patch` refuses to change a link."""
+    name = inputs.setup_file if inputs.setup else inputs.scenario_file
+    if name is None or name == "-":
+        return None
+    return Path(name).resolve() if Path(name).is_symlink() else Path(name)
 
 
 def format_change(change: Change) -> str:

@@ -58,5 +58,10 @@ def fix(
             None, None, locks=list_items("locks", locks, '["timeouts"]'), allow=list_items("allow", allow, '["unsafe_retries"]')
         )
         plan, watchers = steps.plan_fix(document, request, inputs), Watchers(progress, interim)
-        searched = search_locally(document, plan, inputs, jobs, watchers)
+        if server is None:
+            searched = search_locally(document, plan, inputs, jobs, watchers)
+        else:
+            from simulator.python_api.remote_fix import search_remotely
+
+            searched = search_remotely(server, token, document, request, inputs, watchers)
     return FixSearch(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None), loaded.changes), searched)

@@ -30,7 +30,7 @@ Json = dict[str, object]
 
 
 class Job(TypedDict):
-    """The fields of an experiment, a hunt or a stress test that the client reads."""
+    """The fields of an experiment, a hunt, a stress test or a search for a fix that the client reads."""
 
     id: str
     state: str
@@ -44,6 +44,7 @@ class Job(TypedDict):
     stamp: NotRequired[int]
     raw: NotRequired[dict[str, Json]]
     stress: NotRequired[Json]
+    fix: NotRequired[Json]
 
 
 class JobKind(NamedTuple):

@@ -13,8 +13,10 @@ from typing import TYPE_CHECKING
 from simulator.engine.action import Action
 from simulator.scenarios.checked import loaded
 from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, parse, with_config
+from simulator.scenarios.files import builtin_files
 from simulator.scenarios.slo_text import parse_slo
 from simulator.scenarios.spelling import did_you_mean
+from simulator.standalone.custom_systems.keys import custom_scenario
 from simulator.standalone.inputs.documents import checked_journal, recordings_in
 from simulator.standalone.inputs.errors import InputError
 from simulator.standalone.inputs.overrides import overridden
@@ -52,7 +54,8 @@ class Inputs:
     """A scenario that is ready to run. `log` and `setup` are the parsed --recording and --proxy-config.
 
     overridden: whether --set or --servers was given. one_group: whether --set changed the count of one of several groups.
-    programs: the recording of a program, by its key. `recordings` has only logs. setup_file: the path from which `setup` was read.
+    programs: the recording of a program, by its key. `recordings` has only logs.
+    setup_file, scenario_file: the paths from which `setup` and the scenario were read, if they were.
     """
 
     document: ScenarioDocument
@@ -66,6 +69,7 @@ class Inputs:
     one_group: bool = False
     programs: Mapping[str, ProgramRecording] = field(default_factory=dict)
     setup_file: str | None = None
+    scenario_file: str | None = None
 
     @property
     def replayed(self) -> dict[str, logs.Recording | ProgramRecording]:
@@ -121,13 +125,16 @@ def combined(options: Options, base: Inputs | None, log: logs.Recording | None, 
         one_group or before.one_group,
         before.programs,
         options.proxy_config or before.setup_file,
+        before.scenario_file,
     )
 
 
 def named_inputs(name: str) -> Inputs:
     """The scenario or exported run with this key or file name."""
     with explain_failure(name, "scenario"):
-        return inputs_of(document_in(name))
+        inputs = inputs_of(document_in(name))
+    is_key = name == "-" or name in builtin_files() or custom_scenario(name)
+    return replace(inputs, scenario_file=name if not is_key and Path(name).is_file() else None)
 
 
 def inputs_of(exported: dict[str, object]) -> Inputs:
