@@ -14,6 +14,7 @@ COMMANDS = {
     "compare": "run variants of a scenario side by side",
     "experiment": "sweep options over many seeds and report confidence intervals",
     "stress": "test every strategy, or every component, against a suite of faults",
+    "fix": "search for the smallest change that passes the stress test, as a patch",
     "import": "create a scenario from traces, a Compose file or Kubernetes manifests",
     "hunt": "search seeds for an invariant violation under fault injection",
     "maelstrom": "test your own program, in any language, with Maelstrom's workloads",

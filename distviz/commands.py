@@ -7,7 +7,20 @@ from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext
 from importlib import import_module
 
-STANDALONE = ("simulate", "hunt", "judge", "import", "list", "compare", "experiment", "stress", "check-system", "maelstrom", "lesson")
+STANDALONE = (
+    "simulate",
+    "hunt",
+    "judge",
+    "import",
+    "list",
+    "compare",
+    "experiment",
+    "stress",
+    "fix",
+    "check-system",
+    "maelstrom",
+    "lesson",
+)
 
 GC_THRESHOLD = 50_000
 """New objects between garbage collections. Imports create many objects and almost no garbage."""

@@ -88,19 +88,19 @@ def add_output(parser: ArgumentParser, purpose: str) -> None:
     parser.add_argument("--force", action="store_true", help="replace that file if it exists")
 
 
-def output_path(options: Mapping[str, object]) -> Path | None:
-    """The file of --output. Call this before the work, so that no result is lost to a wrong path."""
-    if options.get("output") is None:
+def output_path(options: Mapping[str, object], name: str = "output") -> Path | None:
+    """The file of --output, or of another option. Call this before the work, so that no result is lost to a wrong path."""
+    if options.get(name) is None:
         return None
-    path = Path(str(options["output"]))
-    if options["output"] == "-" or path.is_dir():
-        raise CommandError(f"--output needs the name of a file, not {'-' if options['output'] == '-' else 'a folder'}.")
+    path, flag = Path(str(options[name])), f"--{name.replace('_', '-')}"
+    if options[name] == "-" or path.is_dir():
+        raise CommandError(f"{flag} needs the name of a file, not {'-' if options[name] == '-' else 'a folder'}.")
     if not path.parent.is_dir():
-        raise CommandError(f"--output: the folder {path.parent} does not exist.")
+        raise CommandError(f"{flag}: the folder {path.parent} does not exist.")
     if path.exists() and not options.get("force"):
         raise CommandError(f"{path} exists. Add --force to replace it.")
     if not os.access(path if path.exists() else path.parent, os.W_OK):
-        raise CommandError(f"--output: {path} cannot be written.")
+        raise CommandError(f"{flag}: {path} cannot be written.")
     return path
 
 

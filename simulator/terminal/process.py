@@ -11,6 +11,7 @@ from simulator.terminal.screen import Screen
 
 INTERRUPTED = 130
 BROKEN_PIPE = 141
+FIND_A_FIX = "Search for the smallest change that fixes it:"
 INPUT_OPTIONS = (
     "recording",
     "mapping",

@@ -26,6 +26,7 @@ class Progress:
         self._stream, self._screen = stream, Screen.of(stream, no_color)
         self._step = ("Loading", "")
         self._count: tuple[int, int | None] = (0, None)
+        self._note = ""
         self._over = threading.Event()
         self._has_bar = self._screen.is_terminal and not is_dumb()
         self._show_at = time.monotonic() + DELAY_S
@@ -63,6 +64,10 @@ class Progress:
         self._step, self._count = (title, unit), (0, None)
         return self._update if self._has_bar else None
 
+    def note(self, line: str) -> None:
+        """Show a line below the bar, in place of the previous one."""
+        self._note = self._screen.safe(line)
+
     def _update(self, done: int, total: int | None = None) -> None:
         self._count = done, total
 
@@ -70,7 +75,9 @@ class Progress:
         if self._over.wait(max(0, self._show_at - time.monotonic())):
             return
         from rich import progress
-        from rich.console import Console
+        from rich.console import Console, Group
+        from rich.live import Live
+        from rich.text import Text
 
         console = Console(
             file=self._stream,
@@ -87,7 +94,8 @@ class Progress:
             progress.TextColumn("{task.fields[count]}"),
             progress.TextColumn("{task.fields[time]}", style="dim"),
         )
-        with progress.Progress(*columns, console=console, transient=True, auto_refresh=False, redirect_stdout=False) as bar:
+        bar = progress.Progress(*columns, console=console)
+        with Live(console=console, transient=True, auto_refresh=False, redirect_stdout=False) as live:
             shown, task = None, None
             while not self._over.is_set():
                 step, (done, total) = self._step, self._count
@@ -97,7 +105,9 @@ class Progress:
                     shown, task = step, bar.add_task(step[0], total=total, completed=done, count="", time="")
                 left_s, elapsed_s = bar.tasks[0].time_remaining, bar.tasks[0].elapsed or 0
                 clock = f"{_clock(left_s)} left" if left_s else _clock(elapsed_s)
-                bar.update(task, total=total, completed=done, count=_count(done, total, step[1]), time=clock, refresh=True)
+                bar.update(task, total=total, completed=done, count=_count(done, total, step[1]), time=clock)
+                note = Text(f"  {self._note}", "dim", no_wrap=True, overflow="ellipsis")
+                live.update(Group(bar, note) if self._note else bar, refresh=True)
                 self._over.wait(REDRAW_S)
 
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, NamedTuple, cast
 
 from simulator.moved import forward
-from simulator.terminal.process import INPUT_OPTIONS, command_line, flags
+from simulator.terminal.process import FIND_A_FIX, INPUT_OPTIONS, command_line, flags
 from simulator.terminal.progress import Progress
 from simulator.terminal.screen import Screen
 from simulator.terminal.simulation_text import Summary
@@ -65,7 +65,7 @@ def report_text(screen: Screen, options: Mapping[str, object], finished: Finishe
     from simulator.terminal.report_page import described, write_ending, write_report
 
     inputs, summary, page = finished.inputs, finished.summary, Page(screen)
-    commands = _next(options, inputs, bool(summary.get("breaches")))
+    commands = [*_next(options, inputs, bool(summary.get("breaches"))), *_suggest_fix(options, finished)]
     if inputs.programs:
         from simulator.programs.replay import Replayed
         from simulator.standalone.inputs.recorded_run import RecordedRun
@@ -102,3 +102,13 @@ def _next(options: Mapping[str, object], inputs: "Inputs", violated: bool) -> It
     elif inputs.document.compare or (inputs.overridden and facts.kernel == "traffic"):
         strategies = [] if inputs.document.compare else ["round_robin", "least_connections"]
         yield "Compare alternatives on the same traffic:", command_line(["compare", *scenario, *strategies, *same[1:]])
+
+
+def _suggest_fix(options: Mapping[str, object], finished: Finished) -> Iterator[tuple[str, str]]:
+    if not finished.report.severity.is_problem:
+        return
+    from simulator.standalone.fix.subjects import SUBJECTS
+
+    if finished.inputs.document.system in SUBJECTS:
+        scenario = [str(options["scenario"])] * bool(options["scenario"])
+        yield FIND_A_FIX, command_line(["fix", *scenario, *flags(options, *INPUT_OPTIONS, "systems")])

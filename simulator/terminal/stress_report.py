@@ -1,8 +1,10 @@
 """Writes a stress test on a terminal: the verdict, the table, and why the user's setup fails where it does."""
 
+from collections.abc import Mapping, Sequence
+
 from simulator.python_api.stress_results import format_name, format_value, list_own_failures
 from simulator.reports.model import Severity
-from simulator.reports.stress.model import Measure, StressCell, StressResult
+from simulator.reports.stress.model import Measure, StressCell, StressResult, StressRow, StressTest
 from simulator.scenarios.mistake import counted
 from simulator.terminal.page import Cell, Page, Styled, Tone
 from simulator.terminal.report_page import TONES
@@ -43,24 +45,35 @@ def write_outcome(page: Page, result: StressResult) -> None:
         page.verdict(Tone.BAD, f"Failed: your setup does not pass {', '.join(titles) or 'every test'}.")
 
 
-def _write_table(page: Page, result: StressResult, measure: Measure) -> None:
-    page.section(measure.heading)
-    rows = [
+def write_cells(page: Page, tests: Sequence[StressTest], rows: Sequence[StressRow], measure: Measure) -> None:
+    """A table with a column for each test."""
+    lines = [
         (
             Styled(format_name(row), "bold" if row.is_own or row.is_recommended else ""),
             row.passes,
             *(_format_cell(page, cell, measure) for cell in row.cells),
         )
-        for row in result.rows
+        for row in rows
     ]
-    page.table(("", "Passes", *(test.title for test in result.tests)), rows)
+    page.table(("", "Passes", *(test.title for test in tests)), lines)
     page.space()
-    legend = [f"{_choose_mark(page, STATES[state])} {text}" for state, text in result.legend.items() if state in STATES]
-    if any(cell.is_worse and cell.mark for row in result.rows for cell in row.cells):
-        legend.append(f"{_choose_worse_mark(page)} clearly worse than your setup")
+
+
+def format_legend(page: Page, legend: Mapping[str, str], rows: Sequence[StressRow]) -> str:
+    """The meaning of the marks in the cells of these rows."""
+    items = [f"{_choose_mark(page, STATES[state])} {text}" for state, text in legend.items() if state in STATES]
+    if any(cell.is_worse and cell.mark for row in rows for cell in row.cells):
+        items.append(f"{_choose_worse_mark(page)} clearly worse than your setup")
+    return "   ".join(items)
+
+
+def _write_table(page: Page, result: StressResult, measure: Measure) -> None:
+    page.section(measure.heading)
+    write_cells(page, result.tests, result.rows, measure)
+    legend = format_legend(page, result.legend, result.rows)
     tests = "; ".join(f"{test.key} ({test.detail})" if test.detail else test.key for test in result.tests)
     slo = f"{result.slo.text}." if result.slo else ""
-    for line in filter(None, ("   ".join(legend), *_list_marks(result), slo, f"Keys for --tests: {tests}.", result.basis)):
+    for line in filter(None, (legend, *_list_marks(result), slo, f"Keys for --tests: {tests}.", result.basis)):
         page.prose(Styled(line, "dim"))
 
 

@@ -14,6 +14,7 @@ SHARES_OPTIONS_WITH = {
     "hunt": ("simulate",),
     "experiment": ("simulate", "hunt"),
     "stress": ("simulate", "hunt"),
+    "fix": ("stress",),
     "maelstrom_hunt": ("maelstrom_test",),
     "maelstrom_again": ("maelstrom_test",),
 }

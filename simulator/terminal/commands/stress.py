@@ -1,11 +1,9 @@
 """Runs a suite of faults against a load balancer's strategies or a diagram's components, and exits with the verdict."""
 
 import json
-import re
 import sys
 from argparse import ArgumentParser
-from collections.abc import Iterator, Mapping
-from dataclasses import replace
+from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
@@ -17,27 +15,29 @@ from simulator.terminal.arguments import (
     add_systems,
     add_workers,
     output_path,
-    split_commas,
-    texts,
     use_systems,
-    value_of,
-    workers,
 )
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import CommandError, TerminalCommand
-from simulator.terminal.errors import reported_errors, with_flag
-from simulator.terminal.process import INPUT_OPTIONS, command_line
+from simulator.terminal.errors import reported_errors
+from simulator.terminal.process import FIND_A_FIX, command_line
+from simulator.terminal.suite_options import (
+    INVALID_INPUT,
+    NOT_PASSED,
+    add_suite,
+    fit_screen,
+    read_suite,
+    repeat_suite,
+    reworded_errors,
+    split_names,
+)
 
 if TYPE_CHECKING:
     from simulator.python_api.stress_results import Stress
 
 SUFFIXES = (".csv", ".json", ".html")
 MEASURES = ("failed_or_late", "p99", "recovery")
-NOT_PASSED, INVALID_INPUT = 1, 2
-PIPE_WIDTH = 120
-"""The usual reader of a pipe is the log of a CI job."""
-OWN_OPTIONS = ("tests", "param", "strategies", "proxy", "load", "fault_duration", "seeds", "first_seed", "measure")
-_FLAGS = {"tests": "--tests", "strategies": "--strategies", "proxy": "--proxy", "load": "--load", "fault_s": "--fault-duration"}
+OWN_OPTIONS = ("strategies", "proxy", "measure")
 
 
 class Command(TerminalCommand):
@@ -60,13 +60,8 @@ exit codes:
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
-        parser.add_argument(
-            "scenario",
-            nargs="?",
-            metavar="SCENARIO",
-            help="a scenario's or system's key, a file, or - for standard input; optional with --recording, --proxy-config or --preset",
-        )
-        _add_request(parser)
+        add_suite(parser)
+        _add_rows(parser)
         add_inputs(parser)
         add_systems(parser)
         add_workers(parser)
@@ -106,42 +101,26 @@ exit codes:
         return found
 
     def _run(self, name: str | None) -> "Stress":
-        from simulator.python_api.errors import DistvizError
         from simulator.python_api.stress_tests import stress
-        from simulator.scenarios.slo_text import parse_slo
         from simulator.terminal.inputs import read_scenario
 
-        options, (jobs, server, token) = self.options, workers(self.options)
-        tests, params = [*map(_read_test, _split(options, "tests"))], _read_params(options)
-        objective = None if options["objective"] is None else parse_slo(str(options["objective"]), "--objective")
+        options, arguments = self.options, read_suite(self.options)
         scenario, _plain = read_scenario(name, {**options, "objective": None})
-        try:
-            with self.forking():
-                return stress(
-                    scenario,
-                    tests or None,
-                    params=params or None,
-                    objective=objective,
-                    strategies=_split(options, "strategies"),
-                    all_strategies=bool(options["all_strategies"]),
-                    proxy=cast(str | None, options["proxy"]),
-                    load=1 if options["load"] is None else cast(float, options["load"]),
-                    fault_s=cast(float | None, options["fault_duration"]),
-                    seeds=cast(int | None, options["seeds"]),
-                    first_seed=1 if options["first_seed"] is None else cast(int, options["first_seed"]),
-                    jobs=jobs,
-                    server=server,
-                    token=token,
-                    progress=self.progress.step("Testing"),
-                )
-        except DistvizError as error:
-            raise CommandError(_reword(str(error))) from None
+        with reworded_errors(), self.forking():
+            return stress(
+                scenario,
+                **arguments,
+                strategies=split_names(options, "strategies"),
+                all_strategies=bool(options["all_strategies"]),
+                proxy=cast(str | None, options["proxy"]),
+                progress=self.progress.step("Testing"),
+            )
 
     def _format(self, found: "Stress") -> str:
         from simulator.terminal.page import Page
         from simulator.terminal.stress_report import write_outcome, write_stress
 
-        page, result = Page(self.screen if self.screen.is_terminal else replace(self.screen, width=PIPE_WIDTH)), found.result
+        page, result = Page(fit_screen(self.screen)), found.result
         measure = next((known for known in result.measures if known.key == self.options["measure"]), result.measures[0])
         write_stress(page, result, measure)
         page.section("Next")
@@ -152,10 +131,11 @@ exit codes:
 
     def _suggest(self, found: "Stress") -> Iterator[tuple[str, str]]:
         def repeat(*added: str, without: str = "") -> str:
-            kept = self.flags(*(name for name in (*OWN_OPTIONS, *INPUT_OPTIONS, "systems", "jobs", "server") if name != without))
-            scenario = [str(self.options["scenario"])] * bool(self.options["scenario"])
-            return command_line(["stress", *scenario, *kept, *["--all-strategies"] * bool(self.options["all_strategies"]), *added])
+            words = repeat_suite(self.options, *OWN_OPTIONS, without=without)
+            return command_line(["stress", *words, *["--all-strategies"] * bool(self.options["all_strategies"]), *added])
 
+        if found.passed is False:
+            yield FIND_A_FIX, command_line(["fix", *repeat_suite(self.options)])
         offer, more = found.result.offer, found.result.more
         if offer and set(offer.change) == {"load"}:
             yield f"{offer.label}:", repeat("--load", str(offer.change["load"]), without="load")
@@ -165,50 +145,7 @@ exit codes:
             yield "See each cell's cause and chart in the browser:", repeat("--open")
 
 
-def _add_request(parser: ArgumentParser) -> None:
-    parser.add_argument(
-        "--tests", action="append", metavar="A,B,C", help="the tests to run, e.g. none,crash,deploy (default: the whole suite)"
-    )
-    parser.add_argument("--param", action="append", metavar="TEST.NAME=N", help="change a parameter of a test, e.g. slow.factor=10")
+def _add_rows(parser: ArgumentParser) -> None:
     parser.add_argument("--strategies", action="append", metavar="A,B,C", help="strategies to test besides the usual ones")
     parser.add_argument("--all-strategies", action="store_true", help="also test near-duplicates and ideal baselines")
     parser.add_argument("--proxy", metavar="KEY", help="recommend only what this proxy offers, e.g. nginx (default: the scenario's)")
-    parser.add_argument("--load", type=float, metavar="FACTOR", help="multiply the scenario's load")
-    parser.add_argument(
-        "--fault-duration", type=float, metavar="SECONDS", help="how long a fault lasts (default: until timeouts and checks have acted)"
-    )
-    parser.add_argument("--seeds", type=int, metavar="N", help="seeds per cell (default: 10, or fewer for a large setup)")
-    parser.add_argument("--first-seed", type=int, metavar="N", help="first seed (default: 1)")
-
-
-def _split(options: Mapping[str, object], name: str) -> list[str]:
-    items = [item for text in texts(options, name) for item in split_commas(text)]
-    if not all(items):
-        raise CommandError(f"--{name} expects names that are separated by commas, and none may be empty.")
-    return items
-
-
-def _read_test(text: str) -> str | Mapping[str, object]:
-    """A key, or a custom test as JSON."""
-    if isinstance(test := value_of(text), dict):
-        return test
-    if not re.fullmatch(r"[a-z0-9_-]+", text.lower()):
-        raise CommandError(f"--tests expects keys (e.g. none,crash,deploy) or custom tests as JSON objects, not {text}.")
-    return text.lower()
-
-
-def _reword(message: str) -> str:
-    """A message of the Python API in the terms of the command line."""
-    message = re.sub(rf"^({'|'.join(_FLAGS)})(\.\d+(\.key)?)?(?= )", lambda field: _FLAGS[field[1]], with_flag(message))
-    message = re.sub(r"^(--.*) or null\.$", r"\1.", message)
-    return message.replace("load_scenario(scenario, log=read_log(path))", "--recording FILE")
-
-
-def _read_params(options: Mapping[str, object]) -> dict[str, float]:
-    params = {}
-    for pair in texts(options, "param"):
-        path, _equals, text = pair.partition("=")
-        if not isinstance(value := value_of(text), int | float):
-            raise CommandError(f"--param expects TEST.NAME=NUMBER (e.g. slow.factor=10), not {pair}.")
-        params[path] = value
-    return params

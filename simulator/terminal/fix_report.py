@@ -1,0 +1,87 @@
+"""Writes the search for a fix on a terminal: the verdict, the table, and for each fix what to change."""
+
+from collections.abc import Iterator
+from itertools import dropwhile
+
+from simulator.python_api.errors import DistvizError
+from simulator.python_api.fix_results import FixSearch, format_change
+from simulator.reports.fix.model import Fix, FixResult
+from simulator.standalone.fix.exports import format_line
+from simulator.terminal.page import Page, Styled, Tone
+from simulator.terminal.report_page import TONES
+from simulator.terminal.stress_report import format_legend, write_cells
+
+_STYLES = {"+": "green", "-": "red", "@": "dim", "#": "dim"}
+
+
+def write_search(page: Page, found: FixSearch) -> None:
+    """The result, also of a search that was stopped. A sentence that holds for both fixes appears with the first."""
+    result, report = found.result, found.report
+    page.verdict(TONES[report.severity] if report else Tone.WARNING, result.headline)
+    for line in filter(None, (result.caveat, report.conditions if report else "")):
+        page.prose(line, indent=2)
+    _write_table(page, result)
+    for index, fix in enumerate(result.fixes):
+        _write_fix(page, found, fix)
+        _write_assumptions(page, fix, result.fixes[:index])
+    page.section("Tried and rejected")
+    for rejected in result.rejected:
+        page.item(Tone.NOTE, rejected.text)
+    page.section("Warnings")
+    for warning in found.warnings:
+        page.item(Tone.WARNING, warning)
+
+
+def format_best(result: FixResult) -> str:
+    """One line on the best fix so far, or nothing before there is one."""
+    fix = next((fix for fix in result.fixes if fix.key == result.best), None)
+    return f"Best so far: {'; '.join(change.title for change in fix.changes)}" if fix else ""
+
+
+def _write_table(page: Page, result: FixResult) -> None:
+    if not (result.tests and result.rows):
+        return
+    page.section(result.measure.heading)
+    write_cells(page, result.tests, result.rows, result.measure)
+    slo = f"{result.slo.text}." if result.slo else ""
+    locks = f"Keys for --lock: {', '.join(lock.key for lock in result.locks)}." if result.locks and result.fixes else ""
+    for line in filter(None, (format_legend(page, result.legend, result.rows), slo, result.basis, locks)):
+        page.prose(Styled(line, "dim"))
+
+
+def _write_fix(page: Page, found: FixSearch, fix: Fix) -> None:
+    page.section(f"{fix.title}: what to change" if found.is_confirmed else f"{fix.title}: the best so far, not confirmed")
+    for change in fix.changes:
+        page.item(Tone.NOTE, format_change(change))
+    page.space()
+    for line in _list_diff(found, fix):
+        page.code(Styled(line.expandtabs(), _STYLES.get(line[:1], "")), indent=2)
+    page.space()
+    for warning in fix.warnings:
+        page.item(Tone.WARNING, warning)
+    if fix.remaining:
+        page.item(Tone.BAD, fix.remaining)
+    for cost in fix.costs:
+        page.item(Tone.NOTE, f"Cost: {cost}")
+
+
+def _write_assumptions(page: Page, fix: Fix, earlier: tuple[Fix, ...]) -> None:
+    known = [other for other in earlier if other.assumptions and set(other.assumptions) <= set(fix.assumptions)]
+    for other in known:
+        page.item(Tone.NOTE, f"Assumes the same as {other.title}.")
+    for assumption in fix.assumptions:
+        if not any(assumption in other.assumptions for other in known):
+            page.item(Tone.NOTE, f"Assumes: {assumption}")
+
+
+def _list_diff(found: FixSearch, fix: Fix) -> Iterator[str]:
+    """The patch for the proxy's file without its leading comments, which repeat the warnings. Otherwise the fix's own lines."""
+    if found.is_confirmed and found.scenario.inputs.setup:
+        try:
+            lines = found.patch(fix.key).decode(errors="replace").splitlines()
+        except DistvizError as error:
+            yield f"# There is no patch. {error}"
+        else:
+            yield from dropwhile(lambda line: not line.startswith("--- "), lines)
+            return
+    yield from map(format_line, fix.lines)
