@@ -12,7 +12,7 @@ import pytest
 import distviz
 from simulator.python_api import remote
 from tests.own_folder import opened
-from tests.python_api import stress_cases
+from tests.python_api import fix_cases, stress_cases
 from tests.python_api.experiment_cases import CASES, RING, STRATEGIES, arguments, queued_log
 from tests.stack import Stack, Visitor
 from tests.terminal.screens import as_json, piped
@@ -238,3 +238,14 @@ def test_a_stress_test_is_the_same_from_python_the_terminal_and_rest(subject, th
     assert owner.json(f"{path}results.json") == local.summary
     assert owner.get(f"{path}results.csv").decode() == local.csv()
     assert owner.get(f"{path}report.html").decode() == local.html()
+
+
+def test_a_search_for_a_fix_is_the_same_from_python_and_the_terminal_and_its_patch_is_made_locally(there, tmp_path):
+    config, file = fix_cases.write_proxy_files(tmp_path)
+    log = distviz.read_log(file, proxy_config=distviz.read_proxy_config(config), workers=1)
+    local = distviz.fix(log, ["errors"], objective=fix_cases.SLO, **stress_cases.SMALL, jobs=1)
+    served = distviz.fix(log, ["errors"], objective=fix_cases.SLO, **stress_cases.SMALL, **there)
+    assert (served.summary, served.html(), served.patch()) == (local.summary, local.html(), local.patch())
+    assert served.apply().to_dict() == local.apply().to_dict()
+    inputs = ("--proxy-config", config, "--recording", file, "--workers", "1", "--objective", fix_cases.SLO, "--tests", "errors")
+    assert as_json("fix", *inputs, *stress_cases.SMALL_FLAGS, "--server", there["server"], "--token", there["token"]) == local.summary

@@ -87,7 +87,7 @@ def test_a_duration_within_the_warm_up_names_the_warm_up_and_a_fix():
 
 def test_a_system_that_is_not_loaded_is_named_with_the_way_to_load_it(tmp_path):
     (path := tmp_path / "own.json").write_text(json.dumps({"format": "distviz-scenario/1", "system": "never_loaded"}))
-    for command in ("simulate", "hunt", "compare", "experiment", "stress"):
+    for command in ("simulate", "hunt", "compare", "experiment", "stress", "fix"):
         with pytest.raises(CommandError, match=r"The system never_loaded .* --systems DIR\.$"):
             piped(command, str(path))
     with pytest.raises(distviz.DistvizError, match=r"The system never_loaded .* load_systems") as raised:

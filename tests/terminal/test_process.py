@@ -84,6 +84,7 @@ def test_a_closed_pipe_gives_no_traceback():
         ("compare", "paxos-duel"),
         ("experiment", "mapreduce-word-count", "--vary", "network.loss=0,0.01", "--seeds", "2", "--jobs", "1"),
         ("stress", "calm", "--tests", "none", "--seeds", "2", "--fault-duration", "3", "--jobs", "1"),
+        ("fix", "calm", "--tests", "none", "--seeds", "2", "--fault-duration", "3", "--jobs", "1"),
     ],
     ids=lambda words: words[0],
 )
