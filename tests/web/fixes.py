@@ -8,6 +8,24 @@ from tests.web.stress import post, take_step
 
 FIXES = "/api/fixes/"
 SMALL = {"tests": ["none", "errors"], "seeds": 2, "fault_s": 4}
+NGINX = b"""# Caf\xc3\xa9
+upstream shop {
+    server 127.0.0.1:9001;  # the oldest
+    server 127.0.0.1:9002;
+    server 127.0.0.1:9003;
+}
+upstream other {
+    server 127.0.0.1:9004;
+}
+server {
+    location / {
+        proxy_pass http://shop;
+    }
+    location /other {
+        proxy_pass http://other;
+    }
+}
+"""
 
 
 def start(client: Client, body: Mapping[str, object]) -> dict:

@@ -17,30 +17,11 @@ from simulator.runs.scheduling import task_queue
 from simulator.standalone.stress.pool import describe_pool
 from tests.web import stress
 from tests.web.every_route import addresses, read
-from tests.web.fixes import FIXES, SMALL, compute, fetch, start
+from tests.web.fixes import FIXES, NGINX, SMALL, compute, fetch, start
 from tests.web.my_work import expanded, rows
 from tests.web.stress import POOL, STRESS_TESTS, post, take_step
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
-
-NGINX = b"""# Caf\xc3\xa9
-upstream shop {
-    server 127.0.0.1:9001;  # the oldest
-    server 127.0.0.1:9002;
-    server 127.0.0.1:9003;
-}
-upstream other {
-    server 127.0.0.1:9004;
-}
-server {
-    location / {
-        proxy_pass http://shop;
-    }
-    location /other {
-        proxy_pass http://other;
-    }
-}
-"""
 
 
 @pytest.fixture(autouse=True)
