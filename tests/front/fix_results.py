@@ -45,7 +45,7 @@ FINISHED = FixResult(
     slo=stress_results.FINISHED.slo,
     locks=(Choice("strategy", "Strategy", False), Choice("timeouts", "Timeouts", False), Choice("retries.budget", "retries.budget", True)),
     permissions=(Choice("unsafe_retries", "Retry unsafe requests", False),),
-    report=Report("experiment", Severity.OK, "One change passes 2 of 3 tests"),
+    report=Report("experiment", Severity.OK, "One change passes 2 of 3 tests", assumptions=("A default SLO",), warnings=("Few requests.",)),
     passed=False,
     is_solved=True,
     product="NGINX",

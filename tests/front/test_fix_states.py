@@ -24,7 +24,7 @@ def test_a_row_or_a_cell_selects_its_fix_and_the_address_restores_it(page: Page,
     heading = page.locator("#fix-changes")
     expect(heading).to_have_text("Fix A: what to change")
     expect(page.locator(".fix-diff > *")).to_have_text(["upstream <shop> {", "random;", "least_conn;", "…"])
-    expect(page.get_by_role("list", name="Warnings")).to_have_text("Errors gets worse.")
+    expect(page.locator(".fix-changes").get_by_role("list", name="Warnings")).to_have_text("Errors gets worse.")
     find_button(page, "B. With more servers").press("Enter")
     expect(heading).to_have_text("Fix B: what to change")
     page.reload()
@@ -82,7 +82,8 @@ def test_a_stopped_search_keeps_its_best_fix_but_has_no_patch(page: Page, site: 
 
 def test_without_a_fix_nothing_is_proposed(page: Page, site: Site) -> None:
     open_page(page, site, describe(replace(FINISHED, fixes=(), best="", rejected=(), rows=FINISHED.rows[:1], is_solved=False)))
-    expect(page.locator(".fix-changes, .fix-consequences")).to_have_count(0)
+    expect(page.locator(".fix-changes")).to_have_count(0)
+    expect(page.locator(".fix-consequences li")).to_have_text(["A default SLO.", "Few requests."])
     find_button(page, "Allow more changes…").click()
     expect(page.get_by_role("group", name="Permissions")).to_be_visible()
 

@@ -11,7 +11,7 @@ const LOCK = html`<rect x="4.5" y="9" width="11" height="8" rx="1.5" /><path d="
 const LINE_TAGS = { add: "ins", remove: "del" };
 
 export function ChangesCard({ search, fix, actions }) {
-  const { report, locks } = search.fix;
+  const { report, locks, product } = search.fix;
   const refusal = actions.refusalAt("changes");
   return html`<section class="stress-card fix-changes" aria-labelledby="fix-changes">
     <div class="row">
@@ -22,10 +22,15 @@ export function ChangesCard({ search, fix, actions }) {
       <${Change} key=${change.key} change=${change} lock=${locks.find(({ key }) => key === change.kind)} actions=${actions} />`)}</ul>
     ${fix.remaining && html`<p>${keepUnits(fix.remaining)}</p>`}
     ${fix.lines.length > 0 && html`<${Diff} lines=${fix.lines} />`}
+    ${product && html`<small>${t("Addresses and host names are placeholders here. The patch keeps those of your file.")}</small>`}
     ${fix.warnings.length > 0 && html`<${Warnings} texts=${fix.warnings} />`}
     ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
     ${!isRunning(search) && html`<${Buttons} ...${{ search, fix, actions }} />`}
   </section>`;
+}
+
+export function endSentence(text) {
+  return t("{sentence}.", { sentence: text });
 }
 
 export function Warnings({ texts }) {
@@ -36,7 +41,7 @@ export function Warnings({ texts }) {
 function Change({ change, lock, actions }) {
   const hint = lock && t("Lock “{setting}” and search again", { setting: lock.title });
   return html`<li><div>
-    <span><b>${keepUnits(t("{change}.", { change: change.title }))}</b> ${keepUnits(change.reason)}</span>
+    <span><b>${keepUnits(endSentence(change.title))}</b> ${keepUnits(change.reason)}</span>
     ${lock && actions.mayCreate && html`<button type="button" class="fix-lock" title=${hint} aria-label=${hint}
       aria-disabled=${actions.busy === "changes"} onClick=${() => actions.lock(lock.key)}>${icon("lock", LOCK)}${t("Lock")}</button>`}
   </div></li>`;

@@ -3,14 +3,17 @@
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { keepUnits } from "../stress/text.js";
+import { endSentence, Warnings } from "./changes.js";
 import { Cells } from "./table.js";
 
 /** fix: the one that is shown, if any. */
 export function ConsequencesCard({ result, fix, view, changeView, actions }) {
-  const { costs = [], assumptions = [] } = fix ?? {};
   const { rejected, report, checks, check_rows, measure } = result;
+  const costs = fix?.costs ?? [];
+  const assumptions = [...(fix?.assumptions ?? []), ...(report?.assumptions ?? []).map(endSentence)];
+  const warnings = report?.warnings ?? [];
   const hasChecks = Boolean(fix && report) && checks.length > 0;
-  if (!costs.length && !assumptions.length && !rejected.length && !hasChecks) return null;
+  if (!costs.length && !assumptions.length && !warnings.length && !rejected.length && !hasChecks) return null;
   const refusal = actions.refusalAt("rejected");
   return html`<section class="stress-card fix-consequences" aria-label=${t("Costs and assumptions")}>
     ${(costs.length > 0 || hasChecks) && html`<${List} title=${t("What it costs")} items=${costs.map(keepUnits)} />`}
@@ -18,7 +21,8 @@ export function ConsequencesCard({ result, fix, view, changeView, actions }) {
       <summary id="fix-checks">${t("Checks that the search did not optimise")}</summary>
       <${Cells} ...${{ measure, view, changeView, actions }} tests=${checks} rows=${check_rows} labelledBy="fix-checks" />
     </details>`}
-    ${assumptions.length > 0 && html`<${List} title=${t("What it assumes")} items=${assumptions.map(keepUnits)} />`}
+    ${(assumptions.length > 0 || warnings.length > 0) && html`<${List} title=${t("What it assumes")} items=${assumptions.map(keepUnits)} />`}
+    ${warnings.length > 0 && html`<${Warnings} texts=${warnings} />`}
     ${rejected.length > 0 && html`<${List} title=${t("Tried and rejected")} items=${rejected.map((one) => renderRejected(one, actions))} />`}
     ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
   </section>`;

@@ -8,7 +8,6 @@ import { Head } from "../stress/head.js";
 import { useFollowed, useRequests } from "../stress/page_state.js";
 import { ShareDialog } from "../stress/share_dialog.js";
 import { isRunning } from "../stress/transport.js";
-import { Notes } from "../stress/verdict.js";
 import { useView } from "../stress/view.js";
 import { ChangesCard } from "./changes.js";
 import { ConsequencesCard } from "./consequences.js";
@@ -50,7 +49,6 @@ function Page({ first, suite, mayCreate }) {
       ${result.tests.length > 0 && html`<${TableCard} ...${{ result, fix, view, changeView, actions }} isRunning=${isRunning(search)} />`}
       ${fix && html`<${ChangesCard} ...${{ search, fix, actions }} />`}
       <${ConsequencesCard} ...${{ result, fix, view, changeView, actions }} />
-      ${result.report && html`<${Notes} report=${result.report} />`}
     </div>
     ${dialog === "share" && html`<${ShareDialog} ...${{ show, close, requests }} test=${search} transport=${server}
       texts=${describeSharing()} formats=${["html", "json"]} />`}

@@ -33,9 +33,7 @@ export function Step({ actions, run, kind = "primary", children }) {
 /** children: the report's headline, as it is to be set. */
 export function Headline({ report, caveat, children }) {
   return html`<h2 class=${report.headline.length > LONG_HEADLINE ? "long" : ""}>${children}</h2>
-    ${caveat && html`<p>${keepUnits(caveat)}</p>`}
-    ${report.warnings.length > 0 && html`<button type="button" class="link-button stress-warnings" onClick=${openNotes}>
-      ${t("Warnings: {count}", { count: report.warnings.length })}</button>`}`;
+    ${caveat && html`<p>${keepUnits(caveat)}</p>`}`;
 }
 
 /** share: the attributes of a progress bar; without any it is indeterminate. */
@@ -47,6 +45,8 @@ function describeVerdict(stress, colourOf, actions) {
   const { report, caveat, names, offer, focus } = stress;
   const isFailing = stress.passed === false;
   const text = html`<${Headline} report=${report} caveat=${caveat}>${colourNames(report.headline, names, colourOf)}</${Headline}>
+    ${report.warnings.length > 0 && html`<button type="button" class="link-button stress-warnings" onClick=${openNotes}>
+      ${t("Warnings: {count}", { count: report.warnings.length })}</button>`}
     ${isFailing && actions.needsInstallation && html`<p>${t("To search for a fix, install distviz and run:")} <code>distviz fix SCENARIO</code></p>`}`;
   const fix = isFailing && actions.findFix && html`<${Step} actions=${actions} run=${actions.findFix}>${t("Find a fix")}</${Step}>`;
   const otherLoad = offer && html`<${Step} actions=${actions} kind=${fix ? "" : "primary"} run=${() => actions.accept(offer.change)}>${offer.label}</${Step}>`;
