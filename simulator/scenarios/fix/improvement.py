@@ -11,6 +11,7 @@ SCREENED_TESTS, SINGLES, MERGES = 6, 2, 3
 """In one round: the tests in which neighbours are screened, and the finalists that are neighbours or combine several."""
 NOTICEABLE = 2 * CHANGE_COST
 """A test with a smaller loss is not worth screening."""
+NOISE = CHANGE_COST / 3
 
 
 def improve(evidence: Evidence, menu: Menu, start: Candidate, rounds: int, finalists: list[Candidate]) -> Iterator[Candidate]:
@@ -39,8 +40,7 @@ def _screen(evidence: Evidence, menu: Menu, best: Candidate, tests: Sequence[int
     """The most promising neighbours that have not been tried, and combinations of them."""
     screened = evidence.require("screen", [ORIGINAL, best, *menu.list_neighbours(best)], tests)
     losses = {candidate: measure_loss(evidence, "screen", candidate, tests) for candidate in screened}
-    # Rounding lets the order of the menu decide between candidates that differ only by noise.
-    better = sorted((one for one in screened if one and losses[one] < losses[best]), key=lambda one: round(losses[one] / CHANGE_COST))
+    better = sorted((one for one in screened if one and losses[one] < losses[best]), key=lambda one: _blur(losses[one]))
     fresh = [candidate for candidate in better if candidate not in tried]
     merged = list(_merge(evidence, menu, best, fresh, tests)) if fresh else []
     return [candidate for candidate in (*fresh[:SINGLES], *merged) if candidate not in tried]
@@ -68,14 +68,19 @@ def _merge(evidence: Evidence, menu: Menu, best: Candidate, ranked: Sequence[Can
 def _choose_winner(evidence: Evidence, best: Candidate, contenders: Sequence[Candidate]) -> tuple[Candidate, list[Candidate]]:
     """The winner, and those that were measured in the checks. Checks only add to a loss, so most contenders need none."""
     checked: list[Candidate] = []
-    for contender in sorted(contenders, key=lambda one: measure_loss(evidence, "search", one, evidence.goals)):
-        least = measure_loss(evidence, "search", best, evidence.tests)
+    for contender in sorted(contenders, key=lambda one: _blur(measure_loss(evidence, "search", one, evidence.goals))):
+        least = measure_loss(evidence, "search", best, evidence.tests) - NOISE
         if measure_loss(evidence, "search", contender, evidence.goals) >= least:
-            break
+            continue
         checked += evidence.require("search", [contender], evidence.checks)
         if measure_loss(evidence, "search", contender, evidence.tests) < least:
             best = contender
     return best, checked
+
+
+def _blur(loss: float) -> int:
+    """A sort key that lets the order of the menu decide between candidates that differ only by noise."""
+    return round(loss / CHANGE_COST)
 
 
 def _list_harmed(evidence: Evidence, contenders: Sequence[Candidate], checked: Sequence[Candidate]) -> list[int]:

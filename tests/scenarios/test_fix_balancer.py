@@ -1,0 +1,210 @@
+"""The search for a fix in a load balancer, against stress tests of the fixed scenarios and setups whose traps are known."""
+
+import io
+import json
+from dataclasses import dataclass
+
+import numpy as np
+import pytest
+
+from simulator.engine.clock import MS
+from simulator.importers import proxies
+from simulator.importers.proxies.read_back import read_back
+from simulator.reports.fix.model import FixResult
+from simulator.scenarios.document import parse, with_config
+from simulator.scenarios.fix.balancer.runs import read_scale
+from simulator.scenarios.fix.tasks import SETUP
+from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.recordings.recording import Recording
+from simulator.standalone.fix import balancer, steps
+from simulator.systems.load_balancer.remedies import list_remedies
+from simulator.systems.load_balancer.remedies.base import Scale
+from simulator.systems.load_balancer.remedies.retries import repeats_more
+from simulator.systems.load_balancer.suspects import list_suspects
+from tests.scenarios.stress_tables import compute, pool
+
+pytestmark = pytest.mark.slow
+SERVERS = [f"192.0.2.{number}:80" for number in range(1, 7)]
+TEMPLATES = {
+    "nginx": ("upstream shop {\nSERVERS}\nserver {\n  location / {\n    proxy_pass http://shop;\n  }\n}\n", "  server {1};\n"),
+    "haproxy": ("defaults\n  mode http\n  timeout connect 5s\n  timeout server 10s\nbackend shop\nSERVERS", "  server s{0} {1} check\n"),
+    "caddy": (":80 {\n\treverse_proxySERVERS\n}\n", " {1}"),
+    "traefik": (
+        "http:\n  routers:\n    shop:\n      rule: Path(`/`)\n      service: shop\n"
+        "  services:\n    shop:\n      loadBalancer:\n        servers:\nSERVERS",
+        "          - url: http://{1}\n",
+    ),
+}
+FILES = {
+    product: text.replace("SERVERS", "".join(line.format(*server) for server in enumerate(SERVERS)))
+    for product, (text, line) in TEMPLATES.items()
+}
+
+
+@dataclass
+class Search:
+    document: object
+    plan: dict
+    results: dict
+    result: FixResult
+
+    def fixed(self, key="settings"):
+        return parse(steps.apply_fix(self.document, self.plan, self.results, key))
+
+    def shares(self, row):
+        return [cell.values["failed_or_late"].value for cell in next(one for one in self.result.rows if one.key == row).cells]
+
+
+def find(document, *tests, inputs=None, **request):
+    plan, results = steps.plan_fix(document, {"tests": list(tests) or None, "seeds": 3} | request, inputs or {}), {}
+    while tasks := steps.list_next_tasks(plan, results):
+        for task in tasks:
+            results[task] = json.loads(json.dumps(steps.perform_task(document, plan, task, results.get(SETUP), inputs or {}).result))
+        json.dumps(steps.describe_fix(document, plan, results).document())  # it can be stopped at any stage
+    return Search(document, plan, results, steps.describe_fix(document, plan, results))
+
+
+def set_up(document, inputs=None, **request):
+    plan = steps.plan_fix(document, request, inputs or {})
+    return plan, steps.perform_task(document, plan, SETUP, None, inputs or {}).result
+
+
+def list_single_configs(document, inputs=None, **request):
+    """The options that each remedy of the menu gives, with its companions."""
+    plan, setup = set_up(document, inputs, **request)
+    keys, candidates = [item["key"] for item in setup["menu"]], balancer._build_candidates(document, plan, setup)
+    wanted = [[key for key in keys if key in (item["key"], *more)] for item in setup["menu"] for more in ((), item["companions"])]
+    return {tuple(candidate): applied.config for candidate in wanted if (applied := candidates.apply(tuple(candidate)))}
+
+
+def imported(product, base=None):
+    return parse(proxies.apply(proxies.read(io.BytesIO(FILES[product].encode()), "file"), base and base.document()))
+
+
+@pytest.fixture(scope="module")
+def reference():
+    return find(pool(70, 5), "none", "hang", "errors", "spike", locks=["strategy.name"])
+
+
+def test_the_rows_are_the_stress_tests_of_the_scenario_and_of_the_fixed_ones(reference):
+    assert [row.key for row in reference.result.rows] == ["own", "settings", "servers"]
+    for row in reference.result.rows:
+        table = compute(reference.document if row.is_own else reference.fixed(row.key), "none", "hang", "errors", "spike", fault_s=30)
+        assert [table.share("own", test.key) for test in table.result.tests] == reference.shares(row.key)
+        assert table.row("own").passed == row.passed
+
+
+def test_the_search_has_seeds_of_its_own(reference):
+    seeds = reference.plan["seeds"]
+    assert seeds["confirm"] == [1, 2, 3] and min(seeds["screen"] + seeds["search"]) > 101
+
+
+def test_a_fix_without_one_of_its_changes_does_what_its_reason_says(reference):
+    fix, setup = reference.result.fixes[-1], reference.results[SETUP]
+    keys, passed = [change.key for change in fix.changes], reference.result.rows[-1].passed
+    for change in fix.changes:
+        applied = balancer._build_candidates(reference.document, reference.plan, setup).apply(
+            tuple(key for key in keys if key != change.key)
+        )
+        if applied is None:
+            assert "no effect" in change.reason
+            continue
+        document = parse(reference.document.document() | {"config": applied.config.model_dump(mode="json")})
+        assert compute(document, "none", "hang", "errors", "spike", fault_s=30).row("own").passed < passed, change.title
+
+
+def test_a_locked_option_stays(reference):
+    assert all(fix.config["strategy"] == {"name": "round_robin"} for fix in reference.result.fixes)
+    with pytest.raises(Mistake, match="no setting “timeout”"):
+        steps.plan_fix(pool(), {"locks": ["timeout"]}, {})
+
+
+def test_a_cell_opens_its_own_run_beside_the_setup(reference):
+    watched = steps.watch_cell(reference.document, reference.plan, reference.results, "settings", "hang")
+    before, after = (with_config(parse(watched.document), lane["config"]).options for lane in watched.lanes)
+    assert (before, after) == (reference.document.options, reference.fixed().options) and watched.document["seed"] in (1, 2, 3)
+    with pytest.raises(Mistake):
+        steps.watch_cell(reference.document, reference.plan, reference.results, "settings", "nothing")
+
+
+def test_a_setup_that_passes_gets_no_fix():
+    result = find(pool(40), "none", "spike").result
+    assert result.passed and not result.fixes and result.candidates == 0 and "nothing to fix" in result.headline
+
+
+def test_an_overload_is_named_and_needs_servers_beyond_its_load():
+    found = find(pool(96, 4), "none")
+    assert "of the capacity" in found.result.headline and found.result.best == "servers"
+    assert 96 / 20 < found.fixed("servers").options.servers[0].count <= 7
+    assert found.shares("settings")[0] < 0.3 < 0.8 < found.shares("own")[0]  # at best, 1 - 80 / 96 are turned away
+
+
+def test_timeouts_and_retries_that_make_a_spike_last_are_not_proposed_silently():
+    """With nothing else allowed, they are the only way to hide a hang."""
+    locks = ["strategy", "retry_budget", "hedging", "health_checks", "ejection", "limits", "shedding", "servers"]
+    result = find(pool(150), "hang", objective={"below_ms": 3000, "failure_share": 0.01}, locks=locks).result
+    assert result.fixes or result.rejected
+    for fix, row in zip(result.fixes, result.check_rows[1:], strict=True):
+        for check, own, cell in zip(result.checks, result.check_rows[0].cells, row.cells, strict=True):
+            is_worse = cell.values["failed_or_late"].value > 1.2 * own.values["failed_or_late"].value + 0.02
+            assert not is_worse or any(check.title in warning for warning in fix.warnings)
+
+
+@pytest.mark.parametrize("product", ["", *FILES])
+def test_no_remedy_repeats_unsafe_requests_unless_that_is_allowed(product):
+    document = pool(70, 6, non_idempotent_share=0.3)
+    document = imported(product, document) if product else document
+    configs = list_single_configs(document)
+    assert any(config.retries != document.options.retries for config in configs.values())
+    assert not [candidate for candidate, config in configs.items() if repeats_more(document.options, config)]
+
+
+def test_unsafe_retries_are_offered_once_they_are_allowed():
+    document = pool(non_idempotent_share=0.3, retries={"retries": 1, "idempotent_only": True})
+    assert ("retry_unsafe",) not in list_single_configs(document)
+    assert not list_single_configs(document, allow=["unsafe_retries"])["retry_unsafe",].retries.idempotent_only
+
+
+@pytest.mark.parametrize("name", ["ring_hash", "sticky_cookie"])
+def test_affinity_stays_unless_its_loss_is_allowed(name):
+    document = pool(strategy={"name": name}, sources={"population": 500})
+    assert {config.strategy.name for config in list_single_configs(document).values()} == {name}
+    assert ("least_connections",) in list_single_configs(document, allow=["no_affinity"])
+
+
+@pytest.mark.parametrize("product", FILES)
+def test_each_remedy_for_a_proxy_is_simulated_as_its_patched_file_reads(product):
+    document = imported(product)
+    configs = list_single_configs(document)
+    assert len(configs) > 8 and not {("shedding",), ("hedging",), ("peak_ewma",), ("queue_limit",)} & set(configs)
+    for candidate, config in configs.items():
+        assert read_back(document, config.model_dump(mode="json")) == config.model_dump(mode="json"), candidate
+
+
+def test_a_patch_from_example_traffic_says_so():
+    result = find(imported("nginx"), "hang").result
+    assert result.headline.startswith("With example traffic") and result.product == "NGINX"
+    assert result.fixes and all(any("example traffic" in warning for warning in fix.warnings) for fix in result.fixes)
+
+
+def test_no_timeout_cuts_off_a_rare_slow_endpoint():
+    count, noise = 20_000, np.random.default_rng(1)
+    endpoint = (np.arange(count) % 5000 == 7).astype(np.int32)
+    work_ns = np.where(endpoint, 8000 * MS, noise.exponential(50 * MS, count) + 1).astype(np.int64)
+    arrival_ns = np.arange(count, dtype=np.int64) * 20 * MS
+    log = Recording("log", arrival_ns, work_ns, duration_ns=work_ns, endpoint=endpoint, endpoints=("/", "/report"))
+    document = pool(arrivals={"law": "recorded", "recording": log.key}, service={"law": "recorded"})
+    timeouts = {config.retries.try_timeout_ms for config in list_single_configs(document, {log.key: log}).values()} - {None}
+    assert timeouts and min(timeouts) > 8000
+
+
+def test_the_slowest_request_is_that_of_the_distribution():
+    assert read_scale(set_up(pool())[1]).slowest_ms == pytest.approx(50 * np.log(1000), rel=0.1)
+
+
+def test_the_advice_on_a_run_proposes_the_same_changes():
+    config = pool(retries={"retries": 2, "connect_timeout_ms": 5000}, passive={"on": True}).options
+    changes = [remedy.config for remedy in list_remedies(config, Scale())]
+    advised = {suspect.key: suspect.config in changes for suspect in list_suspects(config)}
+    keys = ("no_retries", "strategy", "connect_timeout", "no_passive_checks", "health_checks", "ejection", "retry_statuses")
+    assert advised == dict.fromkeys(keys, True)

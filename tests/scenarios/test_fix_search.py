@@ -1,0 +1,187 @@
+"""The search alone, on made-up systems whose best fix is known. Each is a function from remedies to the failing share of each test."""
+
+import json
+import random
+
+import pytest
+
+from simulator.engine.round_numbers import round_count, round_up
+from simulator.scenarios.fix.locks import breaks_lock, check_locks
+from simulator.scenarios.fix.search import search
+from simulator.scenarios.fix.tasks import SETUP, read_task
+from simulator.scenarios.mistake import Mistake
+
+TESTS = {"none": "first", "crash": "goal", "hang": "goal", "spike": "goal", "storm": "check"}
+SEEDS = {"screen": 1, "search": 2, "confirm": 10}
+FINE, REQUESTS = 0.001, 100_000
+
+
+def item(key, *companions, setting=None, added=0):
+    return {"key": key, "setting": setting or key, "companions": list(companions), "added": added}
+
+
+def ladder(most):
+    return [item(f"+{count}", setting="servers", added=count) for count in range(1, most + 1)]
+
+
+def count_added(remedies):
+    return sum(int(key) for key in remedies if key.startswith("+"))
+
+
+def measure(system, task):
+    shares = system(set(task.candidate), task.phase)
+    if shares is None:
+        return None
+    measured = []
+    for test in task.tests:
+        share, noise = shares.get([*TESTS][test], FINE), random.Random(f"{task.phase}{test}")
+        harmed = [round(REQUESTS * share * noise.uniform(0.97, 1.03)) for _seed in range(SEEDS[task.phase])]
+        passes = sum(harmed) <= 0.01 * REQUESTS * len(harmed)
+        measured.append({"counted": [REQUESTS] * len(harmed), "harmed": harmed, "failed": 0, "passes": passes, "attempts": 1, "p99_ms": 1})
+    return measured
+
+
+def run(system, menu, load=0.7, outcomes=None):
+    tests = [{"key": key, "role": role} for key, role in TESTS.items()]
+    results = {SETUP: {"menu": menu, "tests": tests, "objective": {"below_ms": 100, "failure_share": 0.01}, "load": load, "details": {}}}
+    while (outcome := search(results)).tasks:
+        assert not results.keys() & outcome.tasks
+        results |= {read_task(json.loads(json.dumps(task))): measure(system, task) for task in outcome.tasks}
+        if outcomes is not None:
+            outcomes.append(outcome)
+    return outcome
+
+
+def two_faults(remedies, _phase):
+    return {"crash": FINE if "retry" in remedies else 0.05, "hang": FINE if "least" in remedies else 0.08}
+
+
+def test_nothing_is_tried_if_everything_passes():
+    outcome = run(lambda _remedies, _phase: {}, [item("retry"), *ladder(3)])
+    assert (outcome.settings, outcome.servers, outcome.evidence.count_candidates()) == (None, None, 0)
+
+
+def test_a_fix_has_only_the_changes_that_a_test_needs():
+    outcome = run(two_faults, [item("idle"), item("least"), item("useless"), item("retry"), *ladder(3)])
+    assert outcome.settings.candidate == ("least", "retry") and outcome.servers is None
+    assert outcome.settings.needs == {"least": ("fails", (2,)), "retry": ("fails", (1,))}
+
+
+def test_of_equal_remedies_the_first_on_the_menu_wins():
+    def system(remedies, _phase):
+        return {"hang": 0.0011 if "usual" in remedies else FINE if "rare" in remedies else 0.08}
+
+    assert run(system, [item("usual", setting="strategy"), item("rare", setting="strategy")]).settings.candidate == ("usual",)
+
+
+def test_remedies_that_work_only_together_are_found_through_their_companions():
+    def system(remedies, _phase):
+        return {"hang": FINE if {"timeout", "eject"} <= remedies else 0.08}
+
+    assert run(system, [item("timeout", "eject"), item("eject")]).settings.candidate == ("timeout", "eject")
+    assert run(system, [item("timeout"), item("eject")]).settings is None
+
+
+def test_a_remedy_that_causes_a_storm_is_rejected_for_a_harmless_one():
+    def system(remedies, _phase):
+        return {
+            "hang": FINE if "retry" in remedies else 0.005 if "least" in remedies else 0.08,
+            "storm": 0.75 if "retry" in remedies else 0.02,
+        }
+
+    outcome = run(system, [item("retry"), item("least")])
+    assert outcome.settings.candidate == ("least",) and outcome.rejected == [(("retry",), 4)]
+    assert run(system, [item("retry")]).settings is None
+
+
+def test_a_change_is_kept_if_it_prevents_the_harm_of_another():
+    def system(remedies, _phase):
+        is_storm = "retry" in remedies and "budget" not in remedies
+        return {"hang": FINE if "retry" in remedies else 0.08, "storm": 0.75 if is_storm else 0.02}
+
+    outcome = run(system, [item("retry", "budget"), item("budget")])
+    assert outcome.settings.needs == {"retry": ("fails", (2,)), "budget": ("harm", (4,))}
+
+
+def test_what_helps_only_on_the_seeds_of_the_search_is_dropped():
+    def system(remedies, phase):
+        return two_faults(remedies, phase) | {"spike": FINE if "lucky" in remedies and phase != "confirm" else 0.05}
+
+    assert run(system, [item("least"), item("lucky"), item("retry")]).settings.candidate == ("least", "retry")
+
+
+def test_harm_that_only_the_fresh_seeds_show_withdraws_the_fix():
+    def system(remedies, phase):
+        return {"hang": FINE if remedies else 0.08, "storm": 0.9 if remedies and phase == "confirm" else 0.02}
+
+    assert run(system, [item("retry")]).settings is None
+
+
+@pytest.mark.parametrize("needed", [1, 2, 7, 20])
+def test_the_second_fix_has_the_fewest_servers(needed):
+    def system(remedies, phase):
+        return two_faults(remedies, phase) | {"spike": FINE if count_added(remedies) >= needed else 0.2}
+
+    outcome = run(system, [item("least"), item("retry"), *ladder(20)])
+    assert (outcome.settings.candidate, outcome.servers.candidate) == (("least", "retry"), ("least", "retry", f"+{needed}"))
+
+
+@pytest.mark.parametrize("searched", [0, 3])
+def test_a_server_is_added_if_the_fresh_seeds_need_it(searched):
+    def system(remedies, phase):
+        return {"spike": FINE if count_added(remedies) >= searched + (phase == "confirm") else 0.2}
+
+    assert run(system, ladder(8)).servers.candidate == (f"+{searched + 1}",)
+
+
+def test_an_overload_gets_servers_first_and_the_setting_with_the_most_timely_responses():
+    def system(remedies, _phase):
+        share = FINE if count_added(remedies) >= 4 else 0.2 if "shed" in remedies else 0.85 if "shuffle" in remedies else 0.9
+        return dict.fromkeys(TESTS, share)
+
+    outcomes = []
+    outcome = run(system, [item("shuffle"), item("shed"), *ladder(10)], load=1.2, outcomes=outcomes)
+    assert outcome.servers.candidate == ("+4",) and outcome.settings.needs == {"shed": ("worse", (0, 1, 2, 3))}
+    assert next(step for step in outcomes if step.settings or step.servers).settings is None
+
+
+def test_remedies_that_do_not_go_together_are_skipped():
+    def system(remedies, phase):
+        return None if {"least", "retry"} <= remedies else two_faults(remedies, phase)
+
+    assert run(system, [item("least"), item("retry")]).settings.candidate == ("least",)
+
+
+@pytest.mark.parametrize("seed", range(40))
+def test_on_any_system_the_search_ends_and_its_fixes_are_confirmed(seed):
+    def system(remedies, phase):
+        noise = random.Random(f"{seed}{sorted(remedies)}")
+        if remedies and noise.random() < 0.1:
+            return None
+        return {
+            test: noise.choice([FINE, 0.009, 0.05, 0.5]) * random.Random(f"{noise.random()}{phase}").uniform(0.5, 1.5) for test in TESTS
+        }
+
+    outcomes = []
+    outcome = run(system, [*map(item, "abcdef"), *ladder(6)], load=[0.7, 1.2][seed % 2], outcomes=outcomes)
+    progress = [step.progress for step in (*outcomes, outcome)]
+    assert len(outcomes) < 150 and progress == sorted(progress) and progress[-1] == 1
+    for found in filter(None, (outcome.settings, outcome.servers)):
+        assert found.candidate and set(found.needs) == set(found.candidate)
+    assert outcome.settings is None or not count_added(outcome.settings.candidate)
+    assert outcome.servers is None or count_added(outcome.servers.candidate)
+
+
+def test_values_are_round():
+    assert [round_up(value) for value in (0.011, 1, 1.2, 290, 300, 301, 690, 5001)] == [0.015, 1, 1.5, 300, 300, 500, 1000, 10_000]
+    assert [round_count(value) for value in (0, 1.1, 4, 12)] == [1, 2, 5, 15]
+
+
+def test_a_lock_names_a_kind_or_an_option_of_any_item():
+    before = {"parts": [{"name": "shop", "threads": 4}, {"name": "db", "threads": 8}], "timeout_ms": 5}
+    after = before | {"parts": [{"name": "shop", "threads": 4}, {"name": "db", "threads": 9}]}
+    locks = ("parts", "parts.threads", "parts.db.threads", "parts.1", "parts.shop", "config.timeout_ms")
+    assert [breaks_lock([lock], before, after) for lock in locks] == [True, True, True, True, False, False]
+    check_locks([*locks, "retries"], ["retries"], before)
+    with pytest.raises(Mistake, match="no setting"):
+        check_locks(["parts.cache"], ["retries"], before)
