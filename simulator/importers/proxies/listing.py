@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator, Mapping
 from difflib import SequenceMatcher
+from itertools import groupby, pairwise
 from textwrap import dedent
 from typing import Literal, NamedTuple
 
@@ -16,6 +17,7 @@ from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.proxy_origin import ProductKey, ProxyOrigin
 
 _INDENT = "    "
+_ALIKE_LISTED = 2
 _VERSIONS: dict[ProductKey, dict[str, str]] = {
     "haproxy": {"2.0": r"retry-on|http-request disable-l7-retry"},
     "caddy": {"2.8": r"health_passes|health_fails", "2.6": r"lb_retries"},
@@ -44,7 +46,7 @@ def list_lines(document: ScenarioDocument, config: Mapping[str, object]) -> list
     for edit in edits:
         blocks.setdefault(_find_header(product, plan, edit), []).append(edit)
     lines = [line for header, own in blocks.items() for line in (Line("gap"), *_list_block(header, own))]
-    return lines[1:]
+    return [line for before, line in pairwise(lines) if not before.kind == line.kind == "gap"]
 
 
 def _find_header(product: ProductKey, plan: Plan, edit: Edit) -> str:
@@ -61,14 +63,27 @@ def _find_header(product: ProductKey, plan: Plan, edit: Edit) -> str:
 
 
 def _list_block(header: str, edits: list[Edit]) -> Iterator[Line]:
-    """Lines that an edit repeats, such as the keys around a nested field, are context."""
-    indent = _INDENT if header else ""
+    """Of many servers that change in the same way, the first stands for all."""
     yield from (Line("context", text) for text in header.splitlines())
-    for edit in edits:
-        old, new = ([indent + line for line in dedent(text.expandtabs(4)).splitlines()] for text in (edit.remove, edit.add))
-        for tag, old_start, old_end, new_start, new_end in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
-            yield from (Line("context" if tag == "equal" else "remove", text) for text in old[old_start:old_end])
-            yield from (Line("add", text) for text in new[new_start:new_end] if tag != "equal")
+    for _, run in groupby(edits, _find_difference):
+        alike = list(run)
+        is_long = len(alike) > _ALIKE_LISTED
+        for edit in alike[:1] if is_long else alike:
+            yield from _list_edit(edit, _INDENT if header else "")
+        yield from [Line("gap")] * is_long
+
+
+def _find_difference(edit: Edit) -> tuple[set[str], set[str]]:
+    old, new = (set(text.replace(";", "").split()) for text in (edit.remove, edit.add))
+    return old - new, new - old
+
+
+def _list_edit(edit: Edit, indent: str) -> Iterator[Line]:
+    """Lines that an edit repeats, such as the keys around a nested field, are context."""
+    old, new = ([indent + line for line in dedent(text.expandtabs(4)).splitlines()] for text in (edit.remove, edit.add))
+    for tag, old_start, old_end, new_start, new_end in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
+        yield from (Line("context" if tag == "equal" else "remove", text) for text in old[old_start:old_end])
+        yield from (Line("add", text) for text in new[new_start:new_end] if tag != "equal")
 
 
 def list_notes(document: ScenarioDocument, config: Mapping[str, object]) -> list[Phrase]:
@@ -103,14 +118,10 @@ def _note_version(origin: ProxyOrigin, plan: Plan) -> Iterator[Phrase]:
 
 
 def _note_reach(origin: ProxyOrigin, plan: Plan) -> Iterator[Phrase]:
-    """Where the patch changes fewer routes than the simulation assumes, or more."""
+    """The simulation sends all requests through one route."""
     changed = [step.directive for step in plan.steps if step.is_changed]
     is_per_route = origin.product == "caddy" or any(directive.scope in ("route", "inherited") for directive in changed)
     if changed and is_per_route and any(found.reason in ("same_route", "other_route") for found in origin.report):
         yield Phrase(
             N_("Other routes lead to the same servers and keep their settings. Copy the changes there if their requests are alike.")
         )
-    location = plan.header("route", "location", "server_block")
-    written = [step.directive for step in plan.steps if step.is_changed and not step.is_added and step.directive.scope == "route"]
-    if location and any(directive.file != location.directive.file for directive in written):
-        yield Phrase(N_("Some of these lines are in an included file, so they change every location that includes it."))

@@ -11,6 +11,9 @@ import pytest
 
 from simulator.importers import proxies
 from simulator.importers.proxies.listing import list_lines
+from simulator.scenarios.document import parse
+from simulator.scenarios.fix.tasks import SETUP
+from simulator.standalone.fix.steps import describe_fix, list_next_tasks, perform_task, plan_fix
 from tests.importers.proxies.local_proxies import Ports, check_syntax, point_at_loopback
 from tests.importers.proxies.patching import REMEDIES, fix_config, import_file, import_patched, patch_file
 from tests.importers.proxies.reading import read
@@ -59,3 +62,15 @@ def test_every_kind_of_change_is_patched(path, tmp_path, ports):
     changed = {names: config for names, config in configs.items() if list_lines(document, config)}
     assert len(changed) >= 6
     assert check_patches(document, setup, changed, tmp_path, ports) == {}
+
+
+@pytest.mark.parametrize("path", FILES)
+def test_the_fixes_that_the_search_finds_are_patched(path, tmp_path, ports):
+    content = point_at_loopback(path.read_bytes(), ports)
+    setup = read(content, find_largest_upstream(content))
+    document = parse(proxies.apply(setup, None))
+    plan, results = plan_fix(document, {"seeds": 3}, {}), {}
+    while tasks := list_next_tasks(plan, results):
+        results |= {task: perform_task(document, plan, task, results.get(SETUP), {}).result for task in tasks}
+    configs = {fix.key: fix.config for fix in describe_fix(document, plan, results).fixes if fix.lines}
+    assert check_patches(document, setup, configs, tmp_path, ports) == {}

@@ -98,7 +98,8 @@ def edits(plan: Plan) -> list[Edit]:
             continue
         new = "\n".join(" ".join(words) for words in step.result)
         found.append(Edit(step.original.file, step.directive.line, step.original.text, new, block=handler.original.words[0]))
-    if any(step.directive.scope == "inherited" and (step.is_changed or (step is handler and found)) for step in plan.steps):
+    is_shared = any(step.directive.scope == "inherited" and (step.is_changed or (step is handler and found)) for step in plan.steps)
+    if is_shared and not plan.is_patch:  # a patch copies the snippet if other upstreams use it
         plan.notes.append(Phrase(N_("These lines are in a snippet, so they change every site that imports it.")))
     return found
 

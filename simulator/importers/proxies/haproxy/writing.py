@@ -197,7 +197,7 @@ def _servers(plan: Plan, goal: Goal) -> None:
         position += size
     if plan.is_patch:
         shorten_servers(plan)
-    if goal.wanted.health.on and not goal.today.health.on:
+    if goal.wanted.health.on and (not goal.today.health.on or any(server.unchecked for server in goal.servers)):
         add_check_ports(plan)
     if goal.wanted.first_backup_only != goal.today.first_backup_only:
         plan.set("pool", *(["no"] if goal.wanted.first_backup_only else []), "option", "allbackups")
@@ -299,12 +299,14 @@ def _limits(plan: Plan, goal: Goal) -> None:
         wanted = wanted.model_copy(update={"timeout_ms": None})  # nothing is queued, or the default is right
     if wanted.timeout_ms and (wanted.timeout_ms != today.timeout_ms or changes_default):  # by default it follows `timeout connect`
         plan.set("pool", "timeout", "queue", time_text(wanted.timeout_ms))
-    if wanted.max_in_flight == today.max_in_flight:
+    routes = [step.directive.words[-1] for step in plan.find("use_backend", "default_backend")]
+    is_shared = wanted.max_in_flight is None or any(target != NAME for target in routes)  # the global limit, or that of other backends
+    if wanted.max_in_flight == today.max_in_flight or (plan.is_patch and is_shared):
         return
     if wanted.max_in_flight is None:
         plan.remove("maxconn")
         return
     plan.set("route", "maxconn", wanted.max_in_flight)
     limits = [step.directive.words[-1] for step in plan.find("maxconn") if step.directive.scope == "process"]
-    if limits and limits[-1].isdecimal() and int(limits[-1]) < wanted.max_in_flight:
+    if not plan.is_patch and limits and limits[-1].isdecimal() and int(limits[-1]) < wanted.max_in_flight:
         plan.set("process", "maxconn", wanted.max_in_flight)

@@ -13,6 +13,7 @@ from simulator.importers.proxies.source import syntax_error
 _SILENT = r"[ \t]*(?:#.*)?\n"
 """A line, or the rest of one, that has at most a comment."""
 _IS_SILENT = re.compile(_SILENT)
+_WORD = re.compile(r"((?:\s|#.*\n)*+)(\S+)")
 _INDENT = re.compile(r"[ \t]*")
 
 
@@ -37,18 +38,18 @@ YAML = Style("", "", is_indented=True)
 def find_splices(text: str, edits: Sequence[Edit], style: Style) -> list[Splice]:
     """The changes of `text`, whose lines all end with LF. Raises Mistake if an edit's line has something else."""
     page, taken = _Page(text, style), set[int]()
-    splices: list[Splice] = []
+    splices: list[tuple[bool, Splice]] = []
     for edit in edits:
         start = page.locate(edit, taken if edit.remove else set())
         if edit.remove:
             taken.add(start)
-        splices += page.change(edit, start)
-    return sorted(splices, key=_rank)
+        splices += [(bool(edit.before), splice) for splice in page.change(edit, start)]
+    return [splice for _, splice in sorted(splices, key=lambda each: _rank(*each))]
 
 
-def _rank(splice: Splice) -> tuple[bool, int]:
-    """Of the additions at one place, those to an inner block come first, and new TOML tables last."""
-    return splice.text.lstrip().startswith("["), -len(_find_indent(splice.text, 0))
+def _rank(is_before: bool, splice: Splice) -> tuple[bool, bool, int]:
+    """Of the additions at one place, those to an inner block come first, then new TOML tables, then those that lead the next line."""
+    return is_before, splice.text.lstrip().startswith("["), -len(_find_indent(splice.text, 0))
 
 
 def _find_indent(text: str, position: int) -> str:
@@ -58,10 +59,10 @@ def _find_indent(text: str, position: int) -> str:
 
 
 def _keep_spacing(old: str, new: str) -> str:
-    """`new` with the spaces of `old` between the words, so that columns stay aligned."""
-    if "\n" in old:
+    """`new` with what `old` has between its words, so that columns stay aligned and NGINX's directives keep their inner comments."""
+    if "\n" in old and not old.endswith(";"):
         return new
-    before, after = re.findall(r"(\s*)(\S+)", old), re.findall(r"(\s*)(\S+)", new)
+    before, after = (_WORD.findall(text) for text in (old, new))
     spaces = [space for space, _ in after]
     matcher = SequenceMatcher(None, [word for _, word in before], [word for _, word in after], autojunk=False)
     for _, old_start, old_end, new_start, new_end in matcher.get_opcodes():

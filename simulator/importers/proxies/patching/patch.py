@@ -4,6 +4,7 @@ import posixpath
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
+from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
 
@@ -11,31 +12,35 @@ from simulator.engine.words import N_
 from simulator.importers.diagram.common import shortened
 from simulator.importers.proxies.envoy.patching import change_data
 from simulator.importers.proxies.patching import lines
-from simulator.importers.proxies.patching.text import Source, make_relative, write_diff
+from simulator.importers.proxies.patching.text import Files, Source, make_relative, write_diff
 from simulator.importers.proxies.patching.tree import Tree
+from simulator.importers.proxies.patching.unsharing import list_copies
 from simulator.importers.proxies.plan import Plan
 from simulator.importers.proxies.products import PRODUCTS, Configuration
 from simulator.importers.proxies.read_back import import_again, origin_of, plan_patch
 from simulator.importers.proxies.scenario import config_of
+from simulator.importers.proxies.selection import Original
 from simulator.importers.proxies.setup import MAIN, ProxySetup, parse_files
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.systems.load_balancer.config import Config
-
-Files = dict[str, bytes]
 
 _OTHER_FILE = N_(
     "This is not the configuration that the scenario was imported from, or its settings have changed since. "
     "Use that file and the same upstream, or import this one and search again."
 )
 _UNVERIFIED = N_("distviz cannot patch this file so that it gives exactly the simulated setup. Make the listed changes by hand.")
+_SHARED = N_(
+    "A patch would also change {name}, which shares these settings and was not simulated. "
+    "Give the upstream its own copy of them, or make the listed changes by hand."
+)
 _STYLES = {"nginx": lines.NGINX, "haproxy": lines.HAPROXY, "caddy": lines.CADDY, "traefik": lines.YAML}
 _DUMP_HEADER = re.compile(rb"^# configuration file (.+):[ \t]*\r?\n", re.M)
-_OTHERS_COMPARED, _OTHERS_NAMED = 100, 5
+_OTHERS_COMPARED, _COPIES_TRIED = 50, 30
 
 
 class Patch(NamedTuple):
-    """encoding: that of the main file. notes: what only the file shows, such as other upstreams that change too."""
+    """encoding: that of the main file. notes: how to apply it."""
 
     diff: bytes
     encoding: str
@@ -45,21 +50,18 @@ class Patch(NamedTuple):
 def make_patch(document: ScenarioDocument, config: Mapping[str, object], setup: ProxySetup, name: str) -> Patch:
     """The patch towards `config`, a result of `read_back`. name: the main file's path in the diff. Raises Mistake."""
     _check_origin(document, setup)
-    wanted, encoding = config_of(config), Source(setup.files[MAIN]).encoding
-    plan, _goal = plan_patch(document, wanted, setup)
-    is_dump = any(original.file not in setup.files for original in setup.selection.originals)
-    before = _split_dump(setup.files[MAIN]) if is_dump else setup.files
-    after = before | dict(_edit(setup, plan, before))
-    notes = _verify(document, wanted, setup, {MAIN: _join_dump(after)} if is_dump else after)
+    encoding, patcher = Source(setup.files[MAIN]).encoding, _Patcher(document, config_of(config), setup)
+    before, after, notes = patcher.files, patcher.change_files(), []
     changed = [path for path in before if after[path] != before[path]]
     if not changed:
         raise Mistake("file", N_("This fix changes nothing in the proxy's configuration, so there is no patch."))
-    if is_dump:
+    if MAIN in before:
+        names = [_name_file(path, setup, make_relative(name)) for path in changed]
+    else:
         folder = posixpath.commonpath([posixpath.dirname(posixpath.join("/", path)) for path in (next(iter(before)), *changed)])
         names = [posixpath.relpath(posixpath.join("/", path), folder) for path in changed]
-        notes.append(Phrase(N_("This patch is for the files that nginx -T printed. Apply it in {folder}."), folder=folder))
-    else:
-        names = [_name_file(path, setup, make_relative(name)) for path in changed]
+        sentence = N_("Apply this patch in {folder}, to the files that nginx -T printed. If one is a link, enter its target's name below.")
+        notes.append(Phrase(sentence, folder=folder))
     return Patch(b"".join(write_diff(own, before[path], after[path]) for path, own in zip(changed, names, strict=True)), encoding, notes)
 
 
@@ -71,6 +73,77 @@ def _check_origin(document: ScenarioDocument, setup: ProxySetup) -> None:
         raise Mistake("file", _OTHER_FILE)
 
 
+def _name_file(path: str, setup: ProxySetup, main: str) -> str:
+    """An included file is named from the main file's folder. `patch` does not follow links, such as those in sites-enabled."""
+    if path == MAIN or setup.include_root is None:
+        return main
+    root, target = setup.include_root.resolve(), Path(path).resolve()
+    relative = target.relative_to(root) if target.is_relative_to(root) else Path(path).relative_to(posixpath.abspath(setup.include_root))
+    return posixpath.join(posixpath.dirname(main), relative.as_posix())
+
+
+class _Patcher:
+    """`files` are the user's. For the output of `nginx -T`, they are those that it printed."""
+
+    def __init__(self, document: ScenarioDocument, wanted: Config, setup: ProxySetup) -> None:
+        self._document, self._wanted, self._setup = document, wanted, setup
+        is_dump = any(original.file not in setup.files for original in setup.selection.originals)
+        self.files = _split_dump(setup.files[MAIN]) if is_dump else setup.files
+        self._old = self._parse(self.files)
+
+    def change_files(self) -> Files:
+        """The files with the wanted options for this upstream, and the old ones for all others. Raises Mistake."""
+        plan, _goal = plan_patch(self._document, self._wanted, self._setup)
+        after = self.files | dict(_edit(self._setup, plan, self.files))
+        other = self._find_changed_other(self._verify(after))
+        if other is None:
+            return after
+        for files in islice(list_copies(self._setup.product, plan, self.files), _COPIES_TRIED):
+            with suppress(Mistake):
+                setup = ProxySetup(self._setup.product, self._parse(files).select(self._setup.upstream), files)
+                after = files | dict(_edit(setup, plan_patch(self._document, self._wanted, setup)[0], files))
+                if self._find_changed_other(self._verify(after)) is None:
+                    return after
+        raise Mistake("file", Phrase(_SHARED, name=shortened(other)))
+
+    def _parse(self, files: Files) -> Configuration:
+        return parse_files(dict(files) if MAIN in files else {MAIN: _join_dump(files)}, self._setup.include_root)[1]
+
+    def _verify(self, files: Files) -> Configuration:
+        """The patched configuration. Raises Mistake unless it gives the wanted options."""
+        with suppress(Mistake):
+            new, known = self._parse(files), self._old.names()
+            renamed = [name for name in new.names() if name not in known]  # some upstreams are named after their addresses
+            for name in (*renamed, self._setup.upstream):
+                with suppress(Mistake):
+                    derived = ProxySetup(self._setup.product, new.select(name)).derive(self._wanted.sources.population)
+                    if import_again(self._document, self._wanted, derived) == self._wanted:
+                        return new
+        raise Mistake("file", _UNVERIFIED)
+
+    def _find_changed_other(self, new: Configuration) -> str | None:
+        own = _list_common(self._setup)
+        for name in [name for name in self._old.names() if name != self._setup.upstream][:_OTHERS_COMPARED]:
+            with suppress(Mistake):  # it cannot be read, or has another name now
+                before, after = (ProxySetup(self._setup.product, each.select(name)) for each in (self._old, new))
+                is_other = before.selection.addresses == after.selection.addresses and not any(each in own for each in _list_common(before))
+                if is_other and _derive_settings(before) != _derive_settings(after):
+                    return name
+        return None
+
+
+def _derive_settings(setup: ProxySetup) -> object:
+    derived = setup.derive()
+    return derived.options, derived.servers
+
+
+def _list_common(setup: ProxySetup) -> list[tuple[int, Original]]:
+    """Upstreams that have one of these in common serve the same requests: a composed service and its parts, or weighted clusters."""
+    keys = {"traefik": ("server", "router"), "envoy": ("route", "tcp_proxy")}.get(setup.product, ())
+    pairs = zip(setup.selection.directives, setup.selection.originals, strict=True)
+    return [(directive.line, original) for directive, original in pairs if directive.words[0] in keys]
+
+
 def _edit(setup: ProxySetup, plan: Plan, files: Files) -> Iterator[tuple[str, bytes]]:
     if setup.product == "envoy":
         source = Source(files[MAIN])
@@ -79,7 +152,7 @@ def _edit(setup: ProxySetup, plan: Plan, files: Files) -> Iterator[tuple[str, by
         change_data(documents, plan)
         yield MAIN, source.apply(tree.rewrite(documents))
         return
-    edits = list(dict.fromkeys(PRODUCTS[setup.product].edits(plan)))
+    edits = PRODUCTS[setup.product].edits(plan)
     is_toml = any(step.directive.words[-1] == "toml" for step in plan.find("http", "tcp"))
     for path in dict.fromkeys(edit.file for edit in edits):
         source, own = Source(files[path]), [edit for edit in edits if edit.file == path]
@@ -94,37 +167,3 @@ def _split_dump(content: bytes) -> Files:
 
 def _join_dump(files: Files) -> bytes:
     return b"".join(b"# configuration file %s:\n%s\n" % (path.encode(), content) for path, content in files.items())
-
-
-def _name_file(path: str, setup: ProxySetup, main: str) -> str:
-    """An included file is named from the main file's folder. `patch` does not follow links, such as those in sites-enabled."""
-    if path == MAIN or setup.include_root is None:
-        return main
-    root, target = setup.include_root.resolve(), Path(path).resolve()
-    relative = target.relative_to(root) if target.is_relative_to(root) else Path(path).relative_to(posixpath.abspath(setup.include_root))
-    return posixpath.join(posixpath.dirname(main), relative.as_posix())
-
-
-def _verify(document: ScenarioDocument, wanted: Config, setup: ProxySetup, files: Files) -> list[Phrase]:
-    """Raises Mistake unless the files give `wanted`. The result names the other upstreams that change too."""
-    _, old = parse_files(dict(setup.files), setup.include_root)
-    with suppress(Mistake):
-        _, new = parse_files(dict(files), setup.include_root)
-        renamed = [name for name in new.names() if name not in old.names()]  # some upstreams are named after their addresses
-        for name in (name for name in (*renamed, setup.upstream) if name in new.names()):
-            with suppress(Mistake):
-                derived = ProxySetup(setup.product, new.select(name)).derive(wanted.sources.population)
-                if import_again(document, wanted, derived) == wanted:
-                    return _compare_others(setup, old, new)
-    raise Mistake("file", _UNVERIFIED)
-
-
-def _compare_others(setup: ProxySetup, old: Configuration, new: Configuration) -> list[Phrase]:
-    changed = []
-    for name in [name for name in old.names() if name != setup.upstream and name in new.names()][:_OTHERS_COMPARED]:
-        with suppress(Mistake):  # it cannot be read, with or without the patch
-            before, after = (ProxySetup(setup.product, each.select(name)).derive() for each in (old, new))
-            changed += [shortened(name)] * ((before.options, before.servers) != (after.options, after.servers))
-    names = ", ".join(changed[:_OTHERS_NAMED]) + (", …" if changed[_OTHERS_NAMED:] else "")
-    sentence = N_("Other upstreams share the changed lines and change too, which was not simulated: {names}.")
-    return [Phrase(sentence, names=names)] if changed else []

@@ -1,6 +1,6 @@
 """The patch that gives a scenario's JSON file other options."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 
 import yaml
@@ -9,7 +9,8 @@ from pydantic import JsonValue
 from simulator.engine.words import N_
 from simulator.importers.proxies.patching.text import Source, make_relative, write_diff
 from simulator.importers.proxies.patching.tree import Tree
-from simulator.scenarios.document import configured, parse
+from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.fix.fixed import with_options
 from simulator.scenarios.mistake import Mistake
 
 _KINDS = ("name", "law", "kind")
@@ -20,18 +21,31 @@ def patch_scenario(content: bytes, config: Mapping[str, JsonValue], name: str) -
     """The diff towards `config`, a whole config. Options that the file leaves at their defaults stay out of it. Raises Mistake."""
     source = Source(content)
     document = parse(source.text)
-    wanted = configured(document, dict(config)).config
+    fixed = with_options(document, config)
     with suppress(yaml.YAMLError):
         tree = Tree(source.text)
-        (data,) = tree.load()
-        assert isinstance(data, dict), "it was parsed as a scenario"
-        brief = _change(data.get("config", {}), document.config, wanted)
-        for options in (brief, _change(brief, _complete(data, brief), wanted), wanted):  # a default may depend on a changed option
-            patched = source.apply(tree.rewrite([data | {"config": options}]))
+        for data in _list_versions(tree.load()[0], document, fixed):
+            patched = source.apply(tree.rewrite([data]))
             with suppress(Mistake):
-                if parse(Source(patched).text).config == wanted:
+                result = parse(Source(patched).text)
+                if (result.config, result.actions) == (fixed.config, fixed.actions):
                     return write_diff(make_relative(name), content, patched)
     raise Mistake("file", N_("distviz cannot patch this scenario's file. Save the fixed scenario as a new file instead."))
+
+
+def _list_versions(data: JsonValue, document: ScenarioDocument, fixed: ScenarioDocument) -> Iterator[dict[str, JsonValue]]:
+    """The file's data with the fix, the smallest change first. A default may depend on a changed option, and a lane conflict with it."""
+    assert isinstance(data, dict), "it was parsed as a scenario"
+    targets = {old.target: new.target for old, new in zip(document.actions, fixed.actions, strict=True)}
+    for action in actions if isinstance(actions := data.get("actions"), list) else ():
+        if isinstance(action, dict) and (target := targets.get(str(action.get("target")))):
+            action["target"] = target
+    brief = _change(data.get("config", {}), document.config, fixed.config)
+    alone = {key: value for key, value in data.items() if key not in ("compare", "beats")}
+    for rest in (data, alone):
+        yield rest | {"config": brief}
+        yield rest | {"config": _change(brief, _complete(alone, brief), fixed.config)}
+    yield alone | {"config": _simplify(fixed.config)}
 
 
 def _complete(data: dict[str, JsonValue], options: JsonValue) -> JsonValue:

@@ -12,6 +12,9 @@ from simulator.engine.words import N_
 from simulator.importers.encoding import stream_encoding
 from simulator.scenarios.mistake import Mistake
 
+Files = dict[str, bytes]
+"""The content of each file, by its path."""
+
 _NOT_PLAIN = N_("A patch needs a plain text file with LF or CRLF line ends. Save the file uncompressed, as UTF-8, and try again.")
 
 

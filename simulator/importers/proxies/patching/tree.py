@@ -14,6 +14,7 @@ _MERGE = "tag:yaml.org,2002:merge"
 _PLAIN = re.compile(
     r"(?!(?:true|false|null|yes|no|on|off|y|n)\Z)(?:[a-z_/][\w./,-]*|[0-9][0-9.]*[a-z][a-z,-]+|[0-9.]+s|[0-9]+(?:\.[0-9]+){3})", re.I
 )
+_ANCHOR = re.compile(r"&\S+\s+")
 _NUMBER = re.compile(r"-?(?:0|[1-9][0-9]{0,30})(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?")
 
 
@@ -87,7 +88,12 @@ class Tree:
         if not entry.is_alias and type(old) is type(new) and _index(old).keys() & _index(new).keys():
             yield from self._update(node, new)
         elif not entry.is_alias and isinstance(node, yaml.ScalarNode) and node.value and not isinstance(new, dict | list):
-            yield Splice(node.start_mark.index, entry.end, json.dumps(new) if node.style else self._write_scalar(new, is_flow))
+            anchor = _ANCHOR.match(self._text, node.start_mark.index)
+            yield Splice(
+                anchor.end() if anchor else node.start_mark.index,
+                entry.end,
+                json.dumps(new) if node.style else self._write_scalar(new, is_flow),
+            )
         else:
             yield Splice(entry.start, entry.end, self._write(entry, entry.key, new, is_flow))
 

@@ -44,8 +44,10 @@ def edits(plan: Plan) -> list[Edit]:
     for path, keys in _additions(plan, existing).items():
         found.append(syntax.added(existing[path], keys))
     found += _references(plan, existing, syntax)
-    if any(step.is_changed and step.directive.scope == "inherited" and _owner(step) in existing for step in steps):
-        plan.notes.append(Phrase(N_("A changed middleware or serversTransport also applies to everything else that uses it.")))
+    if any(step.is_changed and step.directive.scope == "inherited" and owner_of(step) in existing for step in steps):
+        everywhere = N_("A changed middleware or serversTransport also applies to everything else that uses it.")
+        elsewhere = N_("A changed middleware or serversTransport also applies to its users outside this file, such as Docker labels.")
+        plan.notes.append(Phrase(elsewhere if plan.is_patch else everywhere))  # a patch copies it if the file has other users
     return _joined(found)
 
 
@@ -53,7 +55,8 @@ def _is_removed(step: Step | None) -> bool:
     return step is not None and not step.result
 
 
-def _owner(step: Step) -> str:
+def owner_of(step: Step) -> str:
+    """The first part of a key's path, or "transport" for the keys of a serversTransport."""
     first = step.directive.words[0].partition(".")[0]
     return "transport" if first in ("forwardingTimeouts", "maxIdleConnsPerHost") else first
 
@@ -81,7 +84,7 @@ def _additions(plan: Plan, existing: dict[str, Step]) -> dict[str, Keys]:
         put(*((section, path) if section in existing else ("http", [section, *path])), value)
 
     for step in (step for step in plan.steps if step.is_added and step.directive.words[1:]):
-        parts, value, owner = step.directive.words[0].split("."), _value(step.directive.words), _owner(step)
+        parts, value, owner = step.directive.words[0].split("."), _value(step.directive.words), owner_of(step)
         length = next((length for length in range(len(parts) - 1, 0, -1) if ".".join(parts[:length]) in existing), 0)
         if length:
             put(".".join(parts[:length]), parts[length:], value)
@@ -98,7 +101,7 @@ def _additions(plan: Plan, existing: dict[str, Step]) -> dict[str, Keys]:
 
 def _references(plan: Plan, existing: dict[str, Step], syntax: "_Syntax") -> Iterator[Edit]:
     """The edits that make the router and the service use what was added."""
-    owners = dict.fromkeys(_owner(step) for step in plan.steps if step.is_added and _owner(step) not in existing)
+    owners = dict.fromkeys(owner_of(step) for step in plan.steps if step.is_added and owner_of(step) not in existing)
     if "transport" in owners and (reference := existing.get("serversTransport")):
         yield Edit("", reference.directive.line, reference.original.text, reference.original.layout.opening + json.dumps(NEW_TRANSPORT))
         plan.notes.append(Phrase(N_("The new serversTransport replaces one that is not in this file. Copy its settings.")))
