@@ -13,6 +13,7 @@ from simulator.scenarios.fix.tasks import Plan, Setup, Task
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.stress.tasks import Limits
 from simulator.standalone.fix import diagram
+from tests.bench.fix_diagrams import search_fix
 from tests.quick import outcome
 from tests.scenarios.stressed_diagrams import stress
 from tests.systems.architecture.diagrams import at_rate, clients, constant, link, service
@@ -156,3 +157,18 @@ def test_the_load_is_measured_beyond_the_capacity():
 def test_a_diagram_that_would_take_hours_is_refused():
     with pytest.raises(Mistake, match="too large"):
         prepare(scenario(clients(500_000), service("shop", constant(0.1), cores=100)), seeds=None)
+
+
+def test_the_search_finds_the_pre_stop_sleep_and_it_holds_on_another_seed():
+    document = parse(builtin("rolling-deploy"))
+    result = search_fix(document, {"tests": ["own"], "seeds": 2, "fault_s": 4, "locks": ["retries"]})
+    [fix] = result.fixes
+    assert [change.key for change in fix.changes] == ["pre_stop"] and result.is_solved and not result.passed
+    fixed = parse(builtin("rolling-deploy") | {"config": fix.config})
+    assert outcome(document, 777)["operations"]["fail"] > outcome(fixed, 777)["operations"]["fail"] == 0
+
+
+def test_the_users_of_a_closed_loop_get_no_spike():
+    users = {"kind": "clients", "arrivals": {"law": "closed", "clients": 5, "think_ms": 100}}
+    prepared = prepare(scenario(users, service("shop", at_rate(100))), tests=["none"])
+    assert "check:spike" not in prepared.roles and prepared.measure(tests=("none", "check:slow"))[0]["passes"]

@@ -94,7 +94,7 @@ def describe_candidate(document: ScenarioDocument, plan: Plan, setup: Setup, can
         config=after.model_dump(mode="json"),
         changes=tuple(Change(remedy.key, remedy.kind, Phrase(remedy.title, **remedy.values)) for remedy in changed.remedies),
         lines=tuple(changes.list_lines(_list_places(before), _list_places(after))),
-        size=_name_counts(_count_capacity(after), INSTANCES, ENVIRONMENTS),
+        size=_name_counts(_count_capacity(after), INSTANCES, ENVIRONMENTS) or Phrase(N_("on demand")),
         added=_name_counts(added, MORE_INSTANCES, MORE_ENVIRONMENTS),
         warnings=changes.list_warnings(changed.remedies),
         costs=tuple(_list_costs(before, after)),
@@ -121,7 +121,8 @@ def _apply(document: ScenarioDocument, plan: Plan, setup: Setup, candidate: Cand
 def _list_places(config: Config) -> dict[str, BaseModel]:
     """By the name that the lines of a fix give them."""
     parts: dict[str, BaseModel] = {f"component {part.name}": part for part in config.parts}
-    return {"": config, **parts, **{f"link {name_link(link)}": link for link in with_all_links(config).links}}
+    links = {f"link {name_link(link)}": link for link in with_all_links(config).links}
+    return {"": config.model_copy(update={"parts": [], "links": []}), **parts, **links}
 
 
 def _count_capacity(config: Config) -> list[int]:

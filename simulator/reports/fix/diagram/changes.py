@@ -1,6 +1,5 @@
 """The lines of a diagram's fix, and what its changes assume or risk beyond what the model shows."""
 
-import json
 from collections.abc import Iterable, Iterator, Mapping
 
 from pydantic import BaseModel
@@ -8,6 +7,7 @@ from pydantic import BaseModel
 from simulator.engine.remedy import Remedy
 from simulator.engine.words import N_
 from simulator.reports.fix.model import DiffLine
+from simulator.reports.fix.option_lines import list_option_lines
 from simulator.scenarios.mistake import Phrase
 
 FALSE_ALARMS = N_("The model has no false alarms. In a real network, faster detection and failover also react to brief delays.")
@@ -30,9 +30,8 @@ REPEATABLE = N_("A call is taken to be safe to repeat unless it writes, publishe
 def list_lines(before: Mapping[str, BaseModel], after: Mapping[str, BaseModel]) -> Iterator[DiffLine]:
     """The options that differ. Both map a place, such as "link a → b", to its options; those of the whole diagram have the place ""."""
     for place, options in before.items():
-        for path, old, new in _compare(options, after[place], f"{place}: " if place else ""):
-            yield DiffLine("remove", f"{path}: {_format(old)}")
-            yield DiffLine("add", f"{path}: {_format(new)}")
+        for line in list_option_lines(options, after[place]):
+            yield DiffLine(line.kind, f"{place}: {line.text}") if place else line
 
 
 def list_warnings(remedies: Iterable[Remedy]) -> tuple[str, ...]:
@@ -46,19 +45,3 @@ def list_assumptions(remedies: Iterable[Remedy]) -> tuple[str, ...]:
     """Sentences."""
     retries_more = any(remedy.setting == "more_retries" and not remedy.needs for remedy in remedies)
     return (Phrase(REPEATABLE),) if retries_more else ()
-
-
-def _compare(before: BaseModel, after: BaseModel, prefix: str) -> Iterator[tuple[str, object, object]]:
-    """Lists are left out: those that change are places of their own."""
-    for name in type(before).model_fields:
-        old, new = getattr(before, name), getattr(after, name)
-        if isinstance(old, BaseModel) and type(old) is type(new):
-            yield from _compare(old, new, f"{prefix}{name}.")
-        elif old != new and not isinstance(old, list):
-            yield prefix + name, old, new
-
-
-def _format(value: object) -> str:
-    if isinstance(value, BaseModel):
-        return "{" + ", ".join(f"{name}: {_format(inner)}" for name, inner in value) + "}"
-    return json.dumps(int(value) if isinstance(value, float) and value.is_integer() else value, ensure_ascii=False, default=_format)

@@ -10,7 +10,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.diagram.candidates import check_diagram_locks
 from simulator.scenarios.fix.diagram.checks import CHECKS, list_checks
 from simulator.scenarios.fix.diagram.records import Layout
-from simulator.scenarios.fix.request import FixRequest
+from simulator.scenarios.fix.request import FixRequest, list_seeds
 from simulator.scenarios.fix.tasks import Plan
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.questions.guesses import AS_DRAWN
@@ -20,7 +20,7 @@ from simulator.scenarios.stress.components import suite
 from simulator.scenarios.stress.components.planning import SHORT_HORIZON_UNITS, estimate_rate, list_available, plan_components
 from simulator.scenarios.stress.components.records import Details, TimedTest, Timing, read_details
 from simulator.scenarios.stress.components.trials import build_drawn
-from simulator.scenarios.stress.request import MAX_SEEDS, ChosenTest
+from simulator.scenarios.stress.request import ChosenTest
 from simulator.scenarios.stress.suite import NO_FAULT, OWN
 from simulator.scenarios.stress.tasks import Limits
 from simulator.systems.architecture.config import Config
@@ -52,7 +52,7 @@ def plan_diagram(document: ScenarioDocument, request: FixRequest, inputs: Mappin
     check_diagram_locks(request.locks, cast(Config, document.options))
     config = build_drawn(document, request.as_stress()).config
     events_per_s = Lab(document, inputs).events_per_s(config)
-    rate, first = estimate_rate(config, events_per_s), request.first_seed + MAX_SEEDS
+    rate = estimate_rate(config, events_per_s)
     tables = {is_short: _lay_out(document, request, inputs, limits, is_short) for is_short in (False, True)}
     for size in SIZES:
         details, seeds = tables[size.is_short], request.seeds or min(size.seeds, limits.seeds)
@@ -65,8 +65,9 @@ def plan_diagram(document: ScenarioDocument, request: FixRequest, inputs: Mappin
             "document", N_("This scenario is too large to search for a fix. Shorten it, or scale down its load and its instances.")
         )
     scouted = int(SCOUTING_SHARE * MAX_EVENTS / (RUN_EVENTS + details["timing"]["end_s"] * events_per_s))
+    phase_seeds = list_seeds(request, seeds)
     layout = Layout(
-        stress=details | {"seeds": [first, first + 1], "is_reduced": size.is_short},
+        stress=details | {"seeds": phase_seeds["search"], "is_reduced": size.is_short},
         selected=[test.key for test in request.tests] if request.tests else [test["key"] for test in details["tests"]],
         goals=size.goals,
         spare_checks=size.spare_checks,
@@ -77,7 +78,7 @@ def plan_diagram(document: ScenarioDocument, request: FixRequest, inputs: Mappin
         request=request.model_dump(mode="json", exclude_unset=True),
         runs=runs,
         requests=span_s * rate,
-        seeds={"screen": [first], "search": [first, first + 1], "confirm": [*range(request.first_seed, request.first_seed + seeds)]},
+        seeds=phase_seeds,
         details=cast(dict[str, JsonValue], layout),
     )
 
@@ -109,12 +110,8 @@ def _time_whole_run(document: ScenarioDocument) -> TimedTest:
 def _count_runs(details: Details, size: Size, seeds: int) -> tuple[int, float]:
     """(the runs to expect, their simulated seconds). Most tests fail at first, and the screen runs those."""
     keys = [test["key"] for test in details["tests"]]
-    cells = sum(
-        suite.applies(test, row, row["instances"], keys)
-        for row in details["rows"][1:]
-        for test in details["tests"]
-        if test["key"] not in (*CHECKS, OWN)
-    )
+    faults = [test for test in details["tests"] if test["key"] not in (*CHECKS, OWN)]
+    cells = sum(suite.applies(test, row, row["instances"], keys) for row in details["rows"][1:] for test in faults)
     usual_s, own_s = details["timing"]["end_s"], [test["timing"]["end_s"] for test in details["tests"] if test["key"] == OWN]
     screened_s = [*own_s, *[usual_s] * min(cells, size.goals)]
     others = sum(key in (*CHECKS, NO_FAULT) for key in keys) + size.spare_checks
