@@ -14,6 +14,7 @@ from simulator.systems.architecture.remedies.menu import KINDS, list_remedies
 from simulator.systems.architecture.remedies.observed import ComponentLoad, Observed
 from simulator.systems.architecture.suspects import list_suspects
 from tests.systems.architecture.diagrams import clients, constant, link, service
+from tests.systems.architecture.random_diagrams import diagram_with_limits
 
 DIAGRAMS = {key: document.options for key, document in library.builtin().items() if document.system == "architecture"}
 
@@ -109,3 +110,9 @@ def test_smaller_pools_fit_all_instances_that_an_autoscaler_may_start():
 def test_slow_start_lasts_as_long_as_the_warm_up():
     config = build(clients(10), service("shop", constant(1), instances=2, warm_up={"time_s": 18}))
     assert [one.slow_start_s for one in apply_remedy(config, find(config)["slow_start"]).links] == [20]
+
+
+@pytest.mark.parametrize("seed", range(8))
+def test_every_remedy_of_a_random_diagram_is_valid(seed):
+    config = Config.model_validate_json(json.dumps(diagram_with_limits(seed)))
+    assert all(apply_remedy(config, remedy) != config for remedy in find(config).values())
