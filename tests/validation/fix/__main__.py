@@ -2,6 +2,7 @@
 
 import argparse
 import os
+import signal
 
 from tests.validation.fix.cases import SETUPS
 from tests.validation.fix.logs import record_logs
@@ -24,6 +25,7 @@ def main() -> None:
         help="runs at the same time (default: %(default)s)",
     )
     arguments = parser.parse_args()
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that the workers are told to stop their proxies
     names = selected(SETUPS, arguments.cases)
     from tests.validation.fix import steps  # it loads the simulator, which the measuring processes do not need
 

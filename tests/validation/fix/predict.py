@@ -37,7 +37,9 @@ class Search(NamedTuple):
     result: FixResult
 
     def watch(self, row: str, test: str) -> dict[str, JsonValue]:
-        return steps.watch_cell(self.document, self.plan, self.results, row, test).document
+        """The scenario of a cell. If it is shown beside the user's setup, its own lane is the last."""
+        scenario, lanes, _at_ns = steps.watch_cell(self.document, self.plan, self.results, row, test)
+        return scenario | {"config": scenario["config"] | lanes[-1]["config"]} if lanes else scenario
 
 
 def predict_setups(setups: Sequence[Setup], series: Series) -> None:
