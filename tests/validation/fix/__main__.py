@@ -9,7 +9,9 @@ from tests.validation.fix.logs import record_logs
 from tests.validation.rig.programs import RigError
 from tests.validation.selection import selected
 
-RUNS_PER_CORE, MAX_PARALLEL = 20, 100
+RUNS_PER_CORE = 24
+"""A run mostly waits: it needs about 2.5 % of a core and 80 MB."""
+MAX_PARALLEL = 100
 
 
 def main() -> None:
