@@ -5,7 +5,8 @@ parses the file, selects and redacts the directives of one upstream (selection.p
 (derivation.py). scenario.py applies the options to a scenario, and report.py lists each directive as used, approximated or ignored.
 
 In the other direction, changes.py turns different options into edits of the user's file (plan.py). It reads the result back and reports
-any remaining difference (comparison.py).
+any remaining difference (comparison.py). For the search for a fix, read_back.py gives the options that such edits would result in,
+listing.py shows them, and patching/ writes them as a diff.
 
 A ProxySetup holds the user's own lines and addresses, so only its redacted `origin` may be stored.
 """

@@ -70,6 +70,12 @@ def ejection_ms(config: Config) -> float:
     return min(config.outliers.base_ejection_ms, config.outliers.max_ejection_ms)
 
 
+def find_scheme(address: str) -> str:
+    """Such as `https://`, also within quotes or a variable's default; empty if there is none."""
+    found = re.search(r"\b(?:https?|h2c)://", address)
+    return found[0] if found else ""
+
+
 def add_address(selection: Selection, address: str, keyword: str, place: tuple[str, int]) -> None:
     """Count a server, and report an address that may stand for several."""
     scheme, _, authority = address.rpartition("://")

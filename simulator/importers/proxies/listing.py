@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Mapping
 from difflib import SequenceMatcher
 from itertools import groupby, pairwise
+from math import inf
 from textwrap import dedent
 from typing import Literal, NamedTuple
 
@@ -90,15 +91,20 @@ def list_notes(document: ScenarioDocument, config: Mapping[str, object]) -> list
     """What the user must know or edit before applying a patch towards `config`."""
     origin = origin_of(document)
     plan, goal = plan_patch(document, config_of(config))
-    return list(dict.fromkeys([*_note_servers(origin, plan, goal), *plan.notes, *_note_version(origin, plan), *_note_reach(origin, plan)]))
+    notes = [*_note_servers(plan, goal), *plan.notes, *_note_version(origin, plan), *_note_reach(origin, plan)]
+    before, after = (config.retries.try_timeout_ms or inf for config in (goal.today, goal.wanted))
+    if after < before and origin.product in ("nginx", "haproxy") and not plan.find("timeout tunnel"):
+        notes.append(Phrase(N_("The shorter timeout also closes WebSockets and other connections that stay idle for that long.")))
+    return list(dict.fromkeys(notes))
 
 
-def _note_servers(origin: ProxyOrigin, plan: Plan, goal: Goal) -> Iterator[Phrase]:
+def _note_servers(plan: Plan, goal: Goal) -> Iterator[Phrase]:
     if not any(fate[1:] for fate in goal.fates):
         return
-    if not origin.servers:
+    servers = plan.find("server", "endpoint")
+    if not servers:
         yield Phrase(N_("The configuration does not list its servers, so the patch adds none. Register the new ones yourself."))
-    elif plan.find("server", "endpoint")[-1].directive.words[0] == "server-template":
+    elif servers[-1].directive.words[0] == "server-template":
         yield Phrase(N_("A server template gets only as many servers as DNS returns."))
     else:
         yield Phrase(N_("Replace 192.0.2.x with the addresses of the new servers."))

@@ -120,6 +120,34 @@ LAYOUTS = {
          }
         """,
     ),
+    "caddy, h2c": (
+        ("more servers",),
+        """
+        -reverse_proxy unix+h2c//run/shop.sock
+        +reverse_proxy unix+h2c//run/shop.sock h2c://192.0.2.2:8080 h2c://192.0.2.3:8080
+        """,
+    ),
+    "traefik, YAML": (
+        ("health checks", "retries"),
+        """
+         http:
+             routers:
+        -        shop: {service: shop}
+        +        shop: {middlewares: ["pool-retry"], service: shop}
+             services:
+                 shop:
+                     loadBalancer:
+        -                healthCheck: {path: /up}
+        +                healthCheck: {interval: "1s", timeout: "1s", path: /up}
+                         servers:
+                             - url: http://a:80
+        +    middlewares:
+        +        pool-retry:
+        +            retry:
+        +                attempts: 3
+        +                status: ["502", "504"]
+        """,
+    ),
     "traefik, TOML": (
         ("retries", "two choices", "more servers"),
         """
@@ -346,7 +374,7 @@ def test_lines_and_notes_for_display():
         ("context", "location / {"),
         ("add", "    proxy_read_timeout 1500ms;"),
     ]
-    assert [note.split()[:2] for note in list_notes(document, config)] == [["Other", "routes"]]
+    assert [note.split()[:2] for note in list_notes(document, config)] == [["Other", "routes"], ["The", "shorter"]]
     document, _setup = import_file("reverse_proxy a:80 b:80")
     path, version = list_notes(document, fix_config(document, "health checks"))
     assert ("every server" in path, version) == (True, "These lines need Caddy 2.8 or later.")

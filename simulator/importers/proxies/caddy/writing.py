@@ -9,7 +9,7 @@ from simulator.engine.words import N_
 from simulator.importers.proxies.caddy import retry_match, vocabulary
 from simulator.importers.proxies.caddy.vocabulary import OPEN
 from simulator.importers.proxies.derivation import DAY_MS, MAX_RETRIES, Json, Server, retried
-from simulator.importers.proxies.go_proxies import ejection_ms
+from simulator.importers.proxies.go_proxies import ejection_ms, find_scheme
 from simulator.importers.proxies.methods import METHODS
 from simulator.importers.proxies.plan import CHECK_PATH, Edit, Goal, Plan, Step, time_text
 from simulator.importers.proxies.redaction import OMITTED, UNREADABLE, example_address
@@ -184,7 +184,7 @@ def _servers(plan: Plan, goal: Goal, keeps_disabled: bool) -> None:
     numbers = count(len(goal.servers))
     for step, fate in zip(plan.find("server"), goal.fates, strict=False):
         stays = bool(fate) and (keeps_disabled or not fate[0].disabled)
-        scheme = "".join(step.original.words[1].rpartition("://")[:2])
+        scheme = "h2c://" if step.original.words[1].startswith("unix+h2c/") else find_scheme(step.original.words[1])
         added: list[Words] = [["to", scheme + example_address(next(numbers))] for new in fate[1:] if keeps_disabled or not new.disabled]
         step.change = partial(_replaced, stays, added)
 

@@ -72,7 +72,9 @@ def edits(plan: Plan) -> list[Edit]:
     lines = [f"    {_text(words)}" for step in sorted(pool, key=lambda step: not step.is_added) for words in step.result]
     name, scheme = plan.choose_name(NEW_UPSTREAM), "".join(passes[0].directive.words[-1].rpartition("://")[:2])
     target = re.sub(r"^(?:\$?\w+://)?(?:unix:[^:]*:?|[^/]*)", scheme + name, passes[0].original.words[-1].strip("\"'"), count=1)
-    plan.is_incomplete |= any("$" in step.original.words[1] for step in plan.find("server"))  # the address is known only at run time
+    plan.is_incomplete |= any(
+        "$" in "".join(step.original.words[1:2]) for step in plan.find("server")
+    )  # the address is known only at run time
     replaced = Step(passes[0].directive, passes[0].original, lambda words: [[words[0], target]])
     others = [replaced if step is passes[0] else step for step in plan.steps if step.directive.scope != "pool"]
     plan.notes.append(

@@ -29,7 +29,10 @@ class Style(NamedTuple):
 
 
 NGINX = Style(r"(?s).*\{", r"""(?!server\s|keepalive\s|least_conn|ip_hash|hash\s|random|zone\s)\w(?:[^{};#"'\n]|"[^"\n]*"|'[^'\n]*')*;""")
-HAPROXY = Style(r"(?:frontend|backend|listen)\s.*", r"(?:bind|mode|balance|hash-type|cookie|option|http-check|timeout|retr\S+|log)\s.*")
+HAPROXY = Style(
+    r"(?:frontend|backend|listen)\s.*",
+    r"(?:bind|description|mode|log|maxconn|balance|hash-\S+|cookie|stick\S*|(?:no )?option|http-check|tcp-\S+|acl|timeout|retr\S+)\s.*",
+)
 CADDY = Style(r"(?s).*\{", r"""(?:to|lb_\w+|health_\w+|\w+_timeout)[ \t][^{}\\"`<\n]*""")
 TOML = Style(r"\[[^\n]*\]", r"""[\w.-]+[ \t]*=[ \t]*(?:"[^"\n]*"|\w+|\[[^][#\n]*\])""")
 YAML = Style("", "", is_indented=True)
@@ -68,7 +71,7 @@ def _keep_spacing(old: str, new: str) -> str:
     for _, old_start, old_end, new_start, new_end in matcher.get_opcodes():
         for old_index, new_index in zip(range(old_start, old_end), range(new_start, new_end), strict=False):
             spaces[new_index] = before[old_index][0] if old_index and new_index else spaces[new_index]
-    return "".join(space + word for space, (_, word) in zip(spaces, after, strict=True))
+    return "".join(space + word for space, (_, word) in zip(spaces, after, strict=True)) + new.removeprefix(new.rstrip())
 
 
 class _Page:

@@ -32,7 +32,7 @@ def edits(plan: Plan) -> list[Edit]:
     sections = plan.find("http", "tcp")
     if not sections:
         return []
-    syntax = _Syntax(sections[0].directive.words[-1] == "toml", "address" if plan.find("tcp") else "url", bool(plan.file_text))
+    syntax = _Syntax(sections[0].directive.words[-1] == "toml", "address" if plan.find("tcp") else "url", plan.file_text)
     steps = [step if step.is_added or step.original.text else syntax.described(step) for step in plan.steps]
     existing = {step.directive.words[0]: step for step in steps if not step.is_added}
     found = [
@@ -152,11 +152,12 @@ def _value(words: Words) -> str:
 class _Syntax:
     """Writes YAML or TOML. Lines after an edit's first have the indentation that they need in the file.
 
-    appends: keys go to the end of their block. Its whole text is then the edit's place, which is too long to show.
+    With `file_text`, keys go to the end of their block. Its whole text is then the edit's place, which is too long to show.
     """
 
-    def __init__(self, is_toml: bool, address_key: str, appends: bool) -> None:
-        self._appends = appends
+    def __init__(self, is_toml: bool, address_key: str, file_text: str) -> None:
+        indented = re.search(r"^ +(?=[^\s#])", file_text, re.M)
+        self._appends, self._unit = bool(file_text), len(indented[0]) if indented else 2
         self._is_toml, self._address_key, self._sign = is_toml, address_key, " = " if is_toml else ": "
 
     def described(self, step: Step) -> Step:
@@ -228,4 +229,4 @@ class _Syntax:
     def _block(self, keys: Keys, indent: int) -> Iterator[str]:
         for name, value in keys.items():
             yield f"{' ' * indent}{name}:" + (f" {value}" if isinstance(value, str) else "")
-            yield from () if isinstance(value, str) else self._block(value, indent + 2)
+            yield from () if isinstance(value, str) else self._block(value, indent + self._unit)

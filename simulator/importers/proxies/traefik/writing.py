@@ -7,7 +7,7 @@ from math import ceil
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Json, Server, retried
-from simulator.importers.proxies.go_proxies import ejection_ms
+from simulator.importers.proxies.go_proxies import ejection_ms, find_scheme
 from simulator.importers.proxies.plan import CHECK_PATH, Goal, Plan, time_text, with_assignments
 from simulator.importers.proxies.redaction import example_address
 from simulator.importers.proxies.selection import Words
@@ -97,7 +97,7 @@ def _servers(plan: Plan, goal: Goal, has_weights: bool) -> None:
     numbers = count(len(goal.servers))
     has_weights &= not any(directive.words == ["strategy", "p2c"] for directive in plan.directives())
     for step, today, fate in zip(plan.find("server"), goal.servers, goal.fates, strict=False):
-        scheme = "" if plan.find("tcp") else "".join(step.original.words[1].strip("\"'").rpartition("://")[:2]) or "http://"
+        scheme = "" if plan.find("tcp") else find_scheme(step.original.words[1]) or "http://"
         addresses = [f'"{scheme}{example_address(next(numbers))}"' for _ in fate[1:]]
         step.change = partial(_server_entries, today, fate, addresses, has_weights)
 
