@@ -18,8 +18,6 @@ from tests.importers.proxies.local_proxies import Ports, check_syntax, point_at_
 from tests.importers.proxies.patching import REMEDIES, fix_config, import_file, import_patched, patch_file
 from tests.importers.proxies.reading import read
 
-pytestmark = pytest.mark.proof
-
 FOLDER = Path(__file__).resolve().parents[4] / "shared" / "samples" / "fix-configs"
 ABSENT = pytest.param(None, marks=pytest.mark.skip(reason="shared/samples/fix-configs is not here"))
 FILES = [pytest.param(path, id=path.name) for path in sorted(FOLDER.glob("*__*"))] or [ABSENT]
@@ -54,6 +52,22 @@ def check_patches(document, setup, configs, folder, ports):
     return faults
 
 
+@pytest.mark.proof
+@pytest.mark.parametrize(
+    ("product", "text"),
+    [
+        ("nginx", "fastcgi_next_upstream http_502;"),
+        ("haproxy", "backend a\n  retry-on 599"),
+        ("caddy", "http://127.0.0.1:1\nreverse_proxy {\nlb_retries many\n}"),
+        ("traefik", "http: {middlewares: {a: {retry: {atempts: 2}}}}"),
+        ("traefik", 'http: {routers: {a: {rule: "Path(`/`)", service: missing}}}'),
+    ],
+)
+def test_the_check_notices_an_invalid_file(product, text, tmp_path, ports):
+    assert check_syntax(product, text.encode(), tmp_path, ports) not in ("", "The file was not loaded.")
+
+
+@pytest.mark.proof
 @pytest.mark.parametrize("path", FILES)
 def test_every_kind_of_change_is_patched(path, tmp_path, ports):
     content = point_at_loopback(path.read_bytes(), ports)
@@ -64,6 +78,7 @@ def test_every_kind_of_change_is_patched(path, tmp_path, ports):
     assert check_patches(document, setup, changed, tmp_path, ports) == {}
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("path", FILES)
 def test_the_fixes_that_the_search_finds_are_patched(path, tmp_path, ports):
     content = point_at_loopback(path.read_bytes(), ports)
