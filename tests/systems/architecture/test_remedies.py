@@ -35,6 +35,7 @@ def observe(config: Config) -> Observed:
         components={name: ComponentLoad(calls_per_s=50, busy_cores=0.5, present=2, surge=5) for name in names},
         troubled=names,
         spare_instances=900,
+        detection_ms=config.detection_ms,
     )
 
 
@@ -116,3 +117,9 @@ def test_slow_start_lasts_as_long_as_the_warm_up():
 def test_every_remedy_of_a_random_diagram_is_valid(seed):
     config = Config.model_validate_json(json.dumps(diagram_with_limits(seed)))
     assert all(apply_remedy(config, remedy) != config for remedy in find(config).values())
+
+
+def test_new_retries_are_in_one_layer():
+    config = build(clients(10), service("web", constant(1), "shop"), service("shop", constant(1), "stock"), service("stock", constant(1)))
+    retried = {key: [one.source for one in apply_remedy(config, find(config)[key]).links] for key in ("retries", "client_retries")}
+    assert retried == {"retries": ["shop"], "client_retries": ["clients"]}

@@ -18,7 +18,7 @@ from simulator.systems.architecture.remedies.menu import KINDS, list_remedies
 from simulator.systems.architecture.remedies.observed import Observed
 
 IMPLIED_LOCKS = {
-    "timeouts": ("parts.patience_ms", "links.pool_timeout_ms"),
+    "timeouts": ("parts.patience_ms", "parts.header_s", "links.pool_timeout_ms"),
     "limits": ("parts.threads", "parts.backlog", "parts.connections"),
 }
 """The options of a kind that remedies of another kind change too."""

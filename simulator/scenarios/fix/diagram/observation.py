@@ -60,6 +60,7 @@ class Observation:
             components=components,
             troubled=troubled,
             spare_instances=count_spare_instances(config.parts),
+            detection_ms=config.detection_ms,
         )
 
 

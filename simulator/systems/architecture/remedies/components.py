@@ -61,7 +61,7 @@ def list_health_checks(draft: Draft, observed: Observed) -> Iterator[Remedy]:
     faster = {WHOLE: {"detection_ms": DETECTION_MS}} if config.detection_ms > DETECTION_MS else {}
     title = N_("Health checks that detect a crash of any instance within {time}")
     yield from draft.offer("detection", "health_checks", title, faster, values=name_time(DETECTION_MS))
-    failover_s = round_up(max(config.detection_ms, DETECTION_MS) / 1000)
+    failover_s = round_up(max(observed["detection_ms"], DETECTION_MS) / 1000)
     stores = [part for part in config.parts if part.kind == "store" and part.name in troubled and part.instances > 1]
     edits = {part.name: {"failover_s": failover_s} for part in stores if part.failover_s > failover_s}
     yield from draft.offer("failover", "health_checks", N_("Failover of {where} within {time}"), edits, values=name_time(1000 * failover_s))
@@ -90,12 +90,14 @@ def list_gateway_limits(draft: Draft, observed: Observed) -> Iterator[Remedy]:
     """Each is listed only if the diagram has clients on which it acts."""
     gateways, clients = [part for part in draft.config.parts if part.kind == "gateway"], draft.config.clients
     if any(part.stalls for part in clients):
-        header_s = round_up(max(2, 5 * observed["late_ms"] / 1000))
+        header_s = round_up(max(2, 2 * observed["late_ms"] / 1000))
         slow = {part.name: {"header_s": header_s} for part in gateways if part.header_s > header_s}
         title = N_("Header timeout of {time} at {where}")
-        yield from draft.offer("header_timeout", "timeouts", title, slow, values=name_time(1000 * header_s))
-        cookies = {part.name: {"cookies": True} for part in gateways if not part.cookies}
-        yield from draft.offer("syn_cookies", "limits", N_("SYN cookies at {where}"), cookies)
+        yield from draft.offer("header_timeout", "timeouts", title, slow, setting="stalls", values=name_time(1000 * header_s))
+        # A diagram does not say whether its attack is a SYN flood or Slowloris, against which SYN cookies alone do nothing.
+        cookies = {part.name: {"cookies": True, **slow.get(part.name, {})} for part in gateways if not part.cookies}
+        title = N_("SYN cookies, and a header timeout of at most {time}, at {where}")
+        yield from draft.offer("syn_cookies", "limits", title, cookies, setting="stalls", values=name_time(1000 * header_s))
     if any(part.resets for part in clients):
         streams = {part.name: {"streams": part.streams or 100, "counts_cancelled": True} for part in gateways if not part.counts_cancelled}
         yield from draft.offer("stream_limit", "limits", N_("Stream limit that counts cancelled streams at {where}"), streams)

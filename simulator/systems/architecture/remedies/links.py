@@ -82,9 +82,10 @@ def list_deadlines(draft: Draft, observed: Observed) -> Iterator[Remedy]:
 
 
 def list_more_retries(draft: Draft, observed: Observed) -> Iterator[Remedy]:
-    """Next to the troubled components, or else only in the clients, where retries cannot multiply."""
+    """In the lowest layer that calls a troubled component, or else in the clients. New retries in several layers would multiply."""
     single = [link for link in _list_own(draft) if link.tries == 1 and link.source not in _list_queues(draft)]
     near = [link for link in single if link.target in observed["troubled"]]
+    near = [link for link in near if not _is_retried_below(draft, link, near)]
     outer = [link for link in single if draft.parts[link.source].kind == "clients"]
     backoff_ms = _choose_backoff_ms(observed)
     for place, links in (("", near), ("client_", [] if outer == near else outer)):

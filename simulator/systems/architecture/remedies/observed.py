@@ -20,7 +20,7 @@ class Observed(TypedDict):
 
     held_s: by pooled link, the mean time for which a call holds a connection. user_rate_per_s: of a user of the most active clients.
     troubled: the components that a failed test hits or saturates, the most important first.
-    spare_instances: how many more the diagram may have.
+    spare_instances: how many more the diagram may have. detection_ms: its option, before any remedy changes it.
     """
 
     late_ms: float
@@ -30,3 +30,4 @@ class Observed(TypedDict):
     components: dict[str, ComponentLoad]
     troubled: list[str]
     spare_instances: int
+    detection_ms: float
