@@ -43,7 +43,7 @@ def test_a_failing_stress_test_leads_to_a_patch_and_its_tab_finds_the_search_aga
     page.wait_for_url(f"**{test['url']}")
     assert open_search(page.get_by_role("link", name="Fixes")) == key
 
-    added = page.locator(".fix-diff ins").first.inner_text().strip()
+    added = page.locator(".fix-diff ins", has_text="proxy_next_upstream").first.inner_text().strip()
     find_button(page, "Download patch").click()
     page.get_by_label("Your NGINX configuration").set_input_files(FILE)
     with page.expect_download() as download:
@@ -60,18 +60,18 @@ def test_a_failing_stress_test_leads_to_a_patch_and_its_tab_finds_the_search_aga
     page.wait_for_url(re.compile("/compare/"))
 
 
-@pytest.mark.parametrize(("rate_per_s", "is_offered"), [(70, True), (10, False)])
-def test_only_a_failing_run_offers_the_search(page: Page, rate_per_s: int, is_offered: bool) -> None:
+@pytest.mark.parametrize(("rate_per_s", "offers"), [(70, 1), (10, 0)])
+def test_only_a_failing_run_offers_the_search(page: Page, rate_per_s: int, offers: int) -> None:
     page.goto("/runs/")
     run = post(page, "/api/runs/", document=describe_pool({"servers": 3, "rate_per_s": rate_per_s, "service_ms": 50}) | {"duration_s": 30})
     wait_until_done(page, f"/api/runs/{run['id']}/")
     page.goto(f"{run['url']}?t=30")
     expect(page.locator(".verdict-strip")).to_contain_text(page.request.get(f"/api/runs/{run['id']}/report/").json()["headline"])
-    expect(find_button(page, "Find a fix")).to_have_count(is_offered)
+    expect(find_button(page, "Find a fix")).to_have_count(offers)
     page.get_by_role("tab", name="Results").click()
     expect(find_button(page, "Run the stress test")).to_be_visible()
-    expect(find_button(page, "Find a fix")).to_have_count(is_offered)
-    if is_offered:
+    expect(find_button(page, "Find a fix")).to_have_count(offers)
+    if offers:
         key = open_search(find_button(page, "Find a fix"))
         post(page, f"/api/experiments/{key}/cancel/")
         assert page.request.get(f"{FIXES}{key}/").json()["document"]["config"]["arrivals"]["rate_per_s"] == rate_per_s

@@ -2,7 +2,7 @@
 
 import { Guard } from "../controls/error_boundary.js";
 import { LazyModule } from "../controls/lazy.js";
-import { html, render, useState } from "../lib/html.js";
+import { html, render, useRef, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { Head } from "../stress/head.js";
 import { useFollowed, useRequests } from "../stress/page_state.js";
@@ -26,7 +26,7 @@ function Page({ first, suite, mayCreate }) {
   const [dialog, setDialog] = useState("");
   const requests = useRequests();
   const result = search.fix;
-  const fix = result.fixes.find(({ key }) => key === view.row) ?? result.fixes.find(({ key }) => key === result.best);
+  const fix = useChosenFix(result, view.row);
   const startAgain = (change, options) => server.startAgain(search, { ...result.request, ...change }, options);
   const actions = {
     ...requests,
@@ -55,6 +55,14 @@ function Page({ first, suite, mayCreate }) {
     ${dialog === "patch" && html`<${PatchDialog} ...${{ search, fix, close }} />`}
     ${!["", "share", "patch"].includes(dialog) && html`<${Guard} key=${dialog} View=${Editor} title=${t("Configure")}
       given=${{ name: dialog, test: search, result: withSuite, transport: server, startAgain, close, open: setDialog }} />`}`;
+}
+
+/** The fix of the selected row. Selecting a cell of the user's setup does not change it. */
+function useChosenFix({ fixes, best }, row) {
+  const chosen = useRef("");
+  const find = (wanted) => fixes.find(({ key }) => key === wanted);
+  if (find(row)) chosen.current = row;
+  return find(chosen.current) ?? find(best) ?? fixes[0];
 }
 
 /** The fields of a request that a stress test has too. */
