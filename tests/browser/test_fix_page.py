@@ -49,7 +49,7 @@ def test_a_failing_stress_test_leads_to_a_patch_and_its_tab_finds_the_search_aga
     with page.expect_download() as download:
         find_button(page, "Download").click()
     assert re.search(rf"^\+\s*{re.escape(added)}", Path(download.value.path()).read_text(encoding="utf-8"), re.MULTILINE)
-    assert barriers(page, {"include": [["dialog[open]"]]}) == []
+    assert list(barriers(page, {"include": [["dialog[open]"]]})) == []
     page.keyboard.press("Escape")
 
     page.locator("#fix-checks").click()

@@ -1,11 +1,8 @@
 """The requests and responses of /api/fixes/."""
 
-from typing import get_args
-
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
-from simulator.engine.remedy import Permission
 from simulator.reports.fix.model import FixResult
 from simulator.web.api import shapes
 from simulator.web.api.schema import REPORT
@@ -21,7 +18,7 @@ class NewSearch(SharedChoices):
         child=s.CharField(), required=False, help_text=N_("What must not change: kinds of change such as timeouts, or paths of options.")
     )
     allow = s.ListField(
-        child=s.ChoiceField(choices=get_args(Permission)), required=False, help_text=N_("Changes that can break an application.")
+        child=s.CharField(), required=False, help_text=N_("Changes that can break an application: unsafe_retries, no_affinity.")
     )
 
 
