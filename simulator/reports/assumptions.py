@@ -197,7 +197,7 @@ def conditions(result: Result) -> list[str]:
         found.append(N_("a planted bug"))  # unnamed, because a challenge may ask for it
     if _has_nemesis(result):
         found.append(N_("random faults"))
-    if result.document.proxy and any(finding.reason == "example_traffic" for finding in result.document.proxy.report):
+    if result.document.proxy and result.document.proxy.reports("example_traffic"):
         found.append(EXAMPLE_TRAFFIC)
     if result.raw.get("guess_note"):
         named = cast(Container[str], result.raw.get("guess_note_values", ("guesses",)))

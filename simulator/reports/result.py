@@ -159,7 +159,7 @@ class Result:
     def origin(self) -> Origin:
         """Where the scenario came from."""
         proxy, calibration = self.document.proxy, self.document.calibration
-        is_example = bool(proxy and any(entry.reason == "example_traffic" for entry in proxy.report))
+        is_example = bool(proxy and proxy.reports("example_traffic"))
         return Origin(is_example, bool(calibration), bool(calibration and calibration.limits_examined))
 
     @cached_property

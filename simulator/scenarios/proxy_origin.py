@@ -50,3 +50,7 @@ class ProxyOrigin(Part):
     directives: list[Directive] = Field(max_length=MAX_DIRECTIVES)
     report: list[Finding] = Field(max_length=MAX_FINDINGS)
     options: dict[str, JsonValue]
+
+    def reports(self, reason: str) -> bool:
+        """Whether a finding has this reason, such as "example_traffic"."""
+        return any(finding.reason == reason for finding in self.report)

@@ -174,7 +174,7 @@ def test_affinity_stays_unless_its_loss_is_allowed(name):
 
 @pytest.mark.parametrize("product", FILES)
 def test_each_remedy_for_a_proxy_is_simulated_as_its_patched_file_reads(product):
-    document = imported(product)
+    document = imported(product, pool(70, 6))
     configs = list_single_configs(document)
     assert len(configs) > 8 and not {("shedding",), ("hedging",), ("peak_ewma",), ("queue_limit",)} & set(configs)
     for candidate, config in configs.items():
@@ -185,6 +185,12 @@ def test_a_patch_from_example_traffic_says_so():
     result = find(imported("nginx"), "hang").result
     assert result.headline.startswith("With example traffic") and result.product == "NGINX"
     assert result.fixes and all(any("example traffic" in warning for warning in fix.warnings) for fix in result.fixes)
+
+
+def test_example_traffic_gives_no_limit_and_no_shorter_response_timeout():
+    document = imported("haproxy")
+    for config in list_single_configs(document).values():
+        assert config.retries.try_timeout_ms >= 10_000 and not any(group.max_connections for group in config.servers)
 
 
 def test_no_timeout_cuts_off_a_rare_slow_endpoint():

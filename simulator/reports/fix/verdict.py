@@ -26,9 +26,13 @@ BOTH = N_("{first}; {second}")
 
 
 def choose_best(sheet: Sheet, fixes: Sequence[Entry]) -> Entry | None:
-    """Settings are free, so more servers come first only if the usual load or the user's own faults need them."""
-    firsts = [test for test in sheet.evidence.goals if sheet.evidence.is_first(test)]
-    return max(fixes, key=lambda entry: sum(test in firsts for test in sheet.list_passed(entry)), default=None)
+    """Settings are free. More servers come first only if the usual load or the user's own faults need them, or the settings do harm."""
+
+    def rank(entry: Entry) -> tuple[int, bool]:
+        is_harmless = not any(sheet.is_worse(entry, test) for test in sheet.evidence.goals)
+        return sum(map(sheet.evidence.is_first, sheet.list_passed(entry))), is_harmless
+
+    return max(fixes, key=rank, default=None)
 
 
 def list_claims(sheet: Sheet, own: Entry, fixes: Sequence[Entry]) -> list[str]:

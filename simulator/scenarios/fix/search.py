@@ -77,7 +77,7 @@ class _Search:
             unpruned = self._find_settings(ROUNDS)
             if not (outcome.settings and self._passes_all(outcome.settings.candidate)):
                 self._find_servers(unpruned, FEW_ROUNDS)
-        if outcome.servers and outcome.settings and not self._is_better(outcome.servers.candidate, outcome.settings.candidate):
+        if outcome.servers and not self._is_worth_servers(outcome.servers.candidate):
             outcome.servers = None
         self._list_rejected()
 
@@ -107,16 +107,15 @@ class _Search:
         outcome.servers = Found(smallest) if menu.count_added(smallest) else None
         candidate, needs = confirm(evidence, capacity.top_up(evidence, menu, smallest, ample))
         has_servers = bool(menu.count_added(candidate))
-        outcome.servers = Found(candidate, needs) if has_servers and self._is_better(candidate, ORIGINAL) else None
+        outcome.servers = Found(candidate, needs) if has_servers else None
         # Ample servers can lead to settings that do without them.
-        if not has_servers and self._is_better(candidate, outcome.settings.candidate if outcome.settings else ORIGINAL):
+        if not has_servers and self._is_better(candidate, self._cheapest):
             outcome.settings = Found(candidate, needs)
         self._advance(2)
 
     def _list_rejected(self) -> None:
         """Those with settings only that pass as many tests as the fix, but do harm where it does not."""
-        evidence, found = self._evidence, self._outcome.settings
-        fix = found.candidate if found else ORIGINAL
+        evidence, fix = self._evidence, self._cheapest
         least = max(len(evidence.list_passed("search", fix)), len(evidence.list_passed("search", ORIGINAL)) + 1)
         rivals = [one for one in self._finalists if not self._menu.count_added(one) and len(evidence.list_passed("search", one)) >= least]
         rivals = sorted(rivals, key=lambda one: (-len(evidence.list_passed("search", one)), len(one)))[: 2 * REJECTED]
@@ -133,6 +132,17 @@ class _Search:
         for test, rival in by_test.items():
             if evidence.get("confirm", rival, test).is_worse_than(evidence.get("confirm", ORIGINAL, test)):
                 self._outcome.rejected.append((rival, test))
+
+    @property
+    def _cheapest(self) -> Candidate:
+        """The best candidate without more servers."""
+        return self._outcome.settings.candidate if self._outcome.settings else ORIGINAL
+
+    def _is_worth_servers(self, candidate: Candidate) -> bool:
+        """Servers cost money, so they have to pass more tests, or one that is certain to happen."""
+        with_them, without = (self._evidence.list_passed("confirm", one) for one in (candidate, self._cheapest))
+        has_gain = len(with_them) > len(without) or any(self._evidence.is_first(test) for test in with_them if test not in without)
+        return has_gain and self._is_better(candidate, self._cheapest)
 
     def _passes_all(self, candidate: Candidate) -> bool:
         return self._evidence.list_passed("confirm", candidate) == self._evidence.goals

@@ -31,7 +31,7 @@ from simulator.scenarios.stress.suite import PlannedTest
 from simulator.scenarios.stress.tasks import SETUP
 from simulator.standalone.stress.strategies import list_input_warnings
 from simulator.systems.load_balancer.config import Config
-from simulator.systems.load_balancer.remedies.base import KINDS
+from simulator.systems.load_balancer.remedies.base import KINDS, Scale
 from simulator.systems.load_balancer.remedies.retries import repeats_more
 
 PERMISSIONS = {"unsafe_retries": N_("Retry requests that are not idempotent"), "no_affinity": N_("Drop client affinity")}
@@ -54,7 +54,7 @@ def describe_setup(document: ScenarioDocument, plan: Plan, setup: Setup) -> Setu
         tuple(Choice(key, Phrase(title), key in allowed) for key, title in PERMISSIONS.items() if key in (*own["permissions"], *allowed)),
         tuple(conditions.list_general(grid)),
         tuple(conditions.list_setup_assumptions(grid)),
-        (*_list_warnings(grid), *list_input_warnings(document, own["pilot"])),
+        (*_list_warnings(grid, read_scale(setup)), *list_input_warnings(document, own["pilot"])),
         joined(*reasons),
         grid.product_name,
     )
@@ -68,6 +68,7 @@ def describe_candidate(document: ScenarioDocument, setup: Setup, applied: Applie
         return CandidateTexts(config, (), (), size)
     changes = tuple(Change(one.key, one.kind, Phrase(one.title or one.phrase, **one.values)) for one in applied.remedies)
     lines, warnings = _describe_patch(document, applied) if document.proxy else (list_option_lines(document.options, applied.config), ())
+    warnings = (*warnings, *_warn_of_workers(applied))
     costs = tuple(_list_costs(cast(Config, document.options), applied))
     assumptions = tuple(_list_assumptions(document, setup, applied))
     return CandidateTexts(config, changes, lines, size, counted(added, MORE_SERVERS) if added else "", warnings, costs, assumptions)
@@ -83,7 +84,11 @@ def _describe_check(test: PlannedTest) -> StressTest:
     return describe_test(CHECKS[test["key"]], {}, detail)
 
 
-def _list_warnings(grid: Grid) -> Iterator[str]:
+def _list_warnings(grid: Grid, scale: Scale) -> Iterator[str]:
+    if not scale.knows_times:
+        yield Phrase(N_("No limits or shorter response timeouts were tried, because their values have to come from your access log."))
+    elif not scale.knows_workers:
+        yield Phrase(N_("No limits were tried, because the log does not show how many workers a server has. Enter that number."))
     yield from conditions.list_setup_warnings(grid)
     yield from conditions.warn_of_short_log(grid, 2 * grid.details["fault_s"] * grid.setup["rate_per_s"])
     if (log := grid.setup["log"]) and log["failed"]:
@@ -99,15 +104,24 @@ def _describe_patch(document: ScenarioDocument, applied: Applied) -> tuple[tuple
 
     assert document.proxy is not None
     config = applied.config.model_dump(mode="json")
-    is_example = any(finding.reason == "example_traffic" for finding in document.proxy.report)
     doubts = {
         N_("Not validated: distviz has not been compared with a real Envoy."): document.proxy.product == "envoy",
-        N_("This patch rests on example traffic. Add your access log before you apply it."): is_example,
+        N_("This patch rests on example traffic. Add your access log before you apply it."): document.proxy.reports("example_traffic"),
         IGNORED_COOKIE: misses_cookie(document),
         IGNORED_WEIGHTS: misses_weights(document),
     }
     warnings = (*(Phrase(text) for text, holds in doubts.items() if holds), *list_notes(document, config))
     return tuple(DiffLine(line.kind, line.text) for line in list_lines(document, config)), warnings
+
+
+def _warn_of_workers(applied: Applied) -> Iterator[str]:
+    if any(remedy.key in ("slot_connections", "double_connections", "queue_connections", "breaker") for remedy in applied.remedies):
+        template = N_("The limit assumes this number of workers per server: {count}. If yours have more, it lowers their capacity.")
+        yield Phrase(template, count=_list_workers(applied.config))
+
+
+def _list_workers(config: Config) -> str:
+    return " / ".join(str(slots) for slots in sorted({group.slots for group in config.servers}))
 
 
 def _list_costs(original: Config, applied: Applied) -> Iterator[str]:
@@ -130,9 +144,8 @@ def _list_assumptions(document: ScenarioDocument, setup: Setup, applied: Applied
         yield Phrase(logged if document.recordings() else modelled, **values)
     if "health_checks" in kinds and not config.health.queued:
         yield Phrase(N_("An overloaded server still answers its health check in time."))
-    if kinds & {"limits", "shedding"} or document.recordings():
-        template = N_("Workers per server: {count}, fitted to the log.") if document.recordings() else N_("Workers per server: {count}.")
-        yield Phrase(template, count=" / ".join(str(slots) for slots in sorted({group.slots for group in config.servers})))
+    if document.recordings():
+        yield Phrase(N_("Concurrent requests that a server can process: {count}."), count=_list_workers(config))
     if any(remedy.added for remedy in applied.remedies):
         yield Phrase(N_("New servers are like your usual ones, and what they depend on can take the load."))
 

@@ -59,6 +59,7 @@ def build_setup(document: ScenarioDocument, details: Details, pilot: pilots.Setu
     spike = next((test["params"]["factor"] for test in (*goals, *others) if test["key"] == SPIKE), 1)
     checks = [check for check in plan_checks(config, pilot["load"], spike) if all(check["key"] != goal["key"] for goal in goals)]
     peak = max(_find_peak(document, test) for test in goals)
+    is_example = bool(document.proxy and document.proxy.reports("example_traffic"))
     scale = Scale(
         late_ms=details["stress"]["late_ms"],
         service_ms=max(service_time_ms(config, inputs), 0.001),
@@ -68,6 +69,8 @@ def build_setup(document: ScenarioDocument, details: Details, pilot: pilots.Setu
         rate_per_s=peak * pilot["rate_per_s"],
         load=peak * pilot["load"],
         product=details["stress"]["product"],
+        knows_times=not is_example,
+        knows_workers=not is_example and all(_shows_workers(inputs[key]) for key in document.recordings()),
     )
     roles = [*map(_choose_role, goals), *["check"] * (len(others) + len(checks))]
     own = SetupDetails(pilot=pilot, tests=[*goals, *others, *checks], scale=asdict(scale), permissions=[])
@@ -105,6 +108,14 @@ def _find_peak(document: ScenarioDocument, test: PlannedTest) -> float:
     actions = [action.model_dump() for action in document.actions] if test["key"] == OWN else test["actions"]
     factors = [cast(dict[str, float], action["params"]).get("factor", 2) for action in actions if action["kind"] == "rate"]
     return max([1.0, *factors, *([test["params"]["factor"]] if test["key"] == SPIKE else [])])
+
+
+def _shows_workers(log: Recording) -> bool:
+    """Without a fit, the workers are those of the user's scenario."""
+    fitted = log.fitted
+    if fitted is None or fitted.workers_from == "given":
+        return True
+    return fitted.workers_from == "log" and all(other.differs == "strategy" for other in fitted.explanations)
 
 
 def _find_slowest_logged_ms(log: Recording) -> float:

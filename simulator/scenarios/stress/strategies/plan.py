@@ -144,7 +144,7 @@ def _choose_slo(document: ScenarioDocument, request: StressRequest, inputs: Mapp
 
 def _scale_example(document: ScenarioDocument) -> float:
     """A small pool cannot lose a server at the load that an import makes up. That would fail it whatever its configuration."""
-    if not (document.proxy and any(finding.reason == "example_traffic" for finding in document.proxy.report)):
+    if not (document.proxy and document.proxy.reports("example_traffic")):
         return 1.0
     config = cast(Config, document.options)
     remaining = measure_remaining(config, [find_largest_server(config)])

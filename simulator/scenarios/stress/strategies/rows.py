@@ -133,7 +133,7 @@ def misses_weights(document: ScenarioDocument) -> bool:
 
 def misses_cookie(document: ScenarioDocument) -> bool:
     """Whether the imported file has sticky sessions that the scenario lacks, because no client returned when it was read."""
-    return document.proxy is not None and any(finding.reason == "not_sticky" for finding in document.proxy.report)
+    return document.proxy is not None and document.proxy.reports("not_sticky")
 
 
 def _find_family(row: PlannedRow) -> str:

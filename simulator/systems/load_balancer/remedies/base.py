@@ -30,6 +30,7 @@ class Scale:
 
     late_ms: when a request is late. service_ms: the mean. slowest_ms: the longest that a request takes without a fault.
     rate_per_s, load: at the highest peak of any test; the load as a share of the capacity. product: the key of the user's proxy, or "".
+    knows_times, knows_workers: whether those are facts. A timeout or a limit from a made-up value could cripple a real service.
     """
 
     late_ms: float = 1000
@@ -38,6 +39,8 @@ class Scale:
     rate_per_s: float = 1
     load: float = 0
     product: str = ""
+    knows_times: bool = True
+    knows_workers: bool = True
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,6 +11,8 @@ from simulator.systems.load_balancer.remedies.retries import STATUSES
 MORE_OFTEN, MIN_INTERVAL_MS, MAX_INTERVAL_MS = 4, 500, 2000
 FALL, ERRORS, MAX_FAILS, FAIL_TIMEOUT_MS = 2, 3, 5, 30_000
 PANIC_SHARE = 0.5
+BRIEF_LIMITS = 3
+"""A brief ejection lasts this many late limits, so that a rolling deploy does not eject every server."""
 EJECTION_SHARE = 0.5
 """The default of 10 % lets a small cluster eject nothing."""
 
@@ -21,7 +23,7 @@ def list_remedies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     if config.health.on:
         yield from _list_check_details(config, scale)
     yield from _list_passive_checks(config) if config.passive.on else ()
-    yield from _list_ejection(config)
+    yield from _list_ejection(config, scale)
     warm_up_s = max((group.warm_up.time_s for group in config.servers if group.warm_up.factor > 1), default=0)
     if warm_up_s and config.slow_start.window_ms is None:
         window_ms, title = round_up(1000 * warm_up_s), N_("Slow start over {time}")
@@ -90,7 +92,7 @@ def _list_passive_checks(config: Config) -> Iterator[BalancerRemedy]:
     yield passive("fail_timeout", N_("Skip a failed server for {time}"), "fail_timeout_ms", FAIL_TIMEOUT_MS, name_time(FAIL_TIMEOUT_MS))
 
 
-def _list_ejection(config: Config) -> Iterator[BalancerRemedy]:
+def _list_ejection(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     outliers = config.outliers
     if outliers.on:
         change, title = {"outliers": {"on": False}}, N_("Turn outlier ejection off")
@@ -115,3 +117,13 @@ def _list_ejection(config: Config) -> Iterator[BalancerRemedy]:
         companions=("health_checks",),
         option="outliers.on",
     )
+    if (brief_ms := round_up(BRIEF_LIMITS * scale.late_ms)) < outliers.base_ejection_ms:
+        yield BalancerRemedy(
+            "brief_ejection",
+            N_("Eject a server for {time} after {count} errors"),
+            {"outliers": options | {"base_ejection_ms": brief_ms}},
+            {"count": str(errors), **name_time(brief_ms)},
+            kind="ejection",
+            setting="ejection",
+            option="outliers.base_ejection_ms",
+        )

@@ -12,14 +12,17 @@ from simulator.systems.load_balancer.remedies.routing import find_permission
 WAIT_SHARE = 0.4
 """A request may be queued for this share of the time after which it is late or given up."""
 HEADROOM = 1.2
+WITHOUT_QUEUE = ("nginx", "caddy")
+"""Caddy can wait for a connection, but only to the server that it has already chosen."""
 
 
 def list_remedies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     """See the package."""
     wait_ms = WAIT_SHARE * min(scale.late_ms, config.timeout_ms or inf, config.retries.try_timeout_ms or inf)
     queued = wait_ms / scale.service_ms  # for each slot
-    yield from _list_connection_limits(config, scale, queued) if sees_requests(config) else ()
-    yield from _list_other_limits(config, scale, queued)
+    if scale.knows_workers:
+        yield from _list_connection_limits(config, scale, queued) if sees_requests(config) else ()
+        yield from _list_other_limits(config, scale, queued)
     after_ms = round_up(wait_ms)
     if config.queue.on and (config.queue.timeout_ms or inf) > after_ms:
         yield BalancerRemedy(
@@ -45,7 +48,7 @@ def _list_connection_limits(config: Config, scale: Scale, queued: float) -> Iter
         "queue_connections": round_count(slots * (1 + queued)),
     }
     for count, key in {count: key for key, count in reversed(counts.items())}.items():
-        is_queued = key != "queue_connections" and scale.product != "nginx"
+        is_queued = key != "queue_connections" and scale.product not in WITHOUT_QUEUE
         yield BalancerRemedy(
             key,
             N_("Connection limit of {count} for each server"),

@@ -12,6 +12,8 @@ STATUSES = [500, 502, 503, 504]
 """Those that every proxy can retry. A 501 would fail on any server."""
 UNSENT = {"refused", "no_server", "overflow", "limited"}
 """The failures after which no server has the request."""
+MAX_RETRIES = 3
+"""With more, a request that fails everywhere would visit much of the pool once error responses are retried."""
 TOKENS, TOKENS_AT_MOST, BUDGET = 0.1, 20, 0.2
 MIN_CONNECT_MS, MAX_CONNECT_MS = 100, 1000
 SLOWER = 1.2
@@ -71,9 +73,11 @@ def _list_conditions(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
         yield condition("retry_elsewhere", N_("Send a retry to another server"), "target", target="redispatch", redispatch_every=1)
     # Most releases of Caddy accept the directive, but ignore it.
     if not set(STATUSES) <= set(retries.statuses) and scale.product != "caddy" and sees_requests(config):
-        statuses, failures = sorted({*retries.statuses, *STATUSES}), _add(retries.retry_on, "rejected")
-        title = N_("Retry 5xx responses")
-        yield condition("retry_statuses", title, "statuses", "fewer_retries", "no_passive_checks", statuses=statuses, retry_on=failures)
+        options: dict[str, object] = {"statuses": sorted({*retries.statuses, *STATUSES}), "retry_on": _add(retries.retry_on, "rejected")}
+        is_capped = retries.retries > MAX_RETRIES
+        title = N_("Retry 5xx responses, and no request more than twice") if is_capped else N_("Retry 5xx responses")
+        options |= {"retries": 2} if is_capped else {}
+        yield condition("retry_statuses", title, "statuses", "no_passive_checks", **options)
     if "crashed" not in retries.retry_on:
         yield condition("retry_resets", N_("Retry when a connection breaks"), "retry_on", retry_on=_add(retries.retry_on, "crashed"))
     if "timeout" not in retries.retry_on:
@@ -113,7 +117,8 @@ def _list_timeouts(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
             option="retries.connect_timeout_ms",
         )
     for key, factor in (("attempt_timeout", SLOWER), ("generous_timeout", GENEROUS * SLOWER)):
-        if (timeout_ms := round_up(factor * scale.slowest_ms)) != retries.try_timeout_ms:
+        timeout_ms = round_up(factor * scale.slowest_ms)
+        if timeout_ms > (retries.try_timeout_ms or inf) or (scale.knows_times and timeout_ms != retries.try_timeout_ms):
             yield BalancerRemedy(
                 key,
                 N_("Per-attempt timeout of {time}"),
