@@ -134,6 +134,15 @@ def test_a_server_is_added_if_the_fresh_seeds_need_it(searched):
     assert run(system, ladder(8)).servers.candidate == (f"+{searched + 1}",)
 
 
+@pytest.mark.parametrize(("menu", "fix"), [([], ("+5",)), ([item("retry")], ("retry", "+2"))])
+def test_a_test_that_fails_only_in_between_needs_a_setting_or_more_servers(menu, fix):
+    def system(remedies, _phase):
+        is_awkward = 0 < count_added(remedies) < 5 and "retry" not in remedies
+        return {"spike": FINE if count_added(remedies) >= 2 else 0.2, "crash": 0.03 if is_awkward else FINE}
+
+    assert run(system, [*menu, *ladder(8)]).servers.candidate == fix
+
+
 def test_an_overload_gets_servers_first_and_the_setting_with_the_most_timely_responses():
     def system(remedies, _phase):
         share = FINE if count_added(remedies) >= 4 else 0.2 if "shed" in remedies else 0.85 if "shuffle" in remedies else 0.9

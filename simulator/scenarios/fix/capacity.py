@@ -19,14 +19,14 @@ def add_ample(menu: Menu, candidate: Candidate) -> Candidate:
     return menu.combine(candidate, [ladder[-1] for ladder in menu.list_ladders()])
 
 
-def shrink(evidence: Evidence, menu: Menu, ample: Candidate) -> Candidate:
-    """Bisects one ladder after the other. ample: measured in all goals."""
+def shrink(evidence: Evidence, menu: Menu, ample: Candidate, watched: Sequence[int] = ()) -> Candidate:
+    """Bisects one ladder after the other, in `watched` and the tests that fail without it. ample: measured in all goals."""
     passed, candidate = evidence.list_passed("search", ample), ample
     for ladder in menu.list_ladders():
         rungs = [remove(candidate, *ladder), *(menu.combine(candidate, [key]) for key in ladder)]
         if not evidence.require("search", rungs[:1], passed):
             continue
-        tests = [test for test in passed if not _holds(evidence, rungs[0], ample, [test])]
+        tests = [test for test in passed if test in watched or not _holds(evidence, rungs[0], ample, [test])]
         low, high = 0, len(rungs) - 1 if tests else 0
         while high - low > 1:
             middle = (low + high) // 2
@@ -34,6 +34,12 @@ def shrink(evidence: Evidence, menu: Menu, ample: Candidate) -> Candidate:
             low, high = (low, middle) if is_enough else (middle, high)
         candidate = rungs[high]
     return candidate
+
+
+def list_lost(evidence: Evidence, candidate: Candidate, ample: Candidate) -> list[int]:
+    """The tests that only `ample` passes. Some can fail between two pools that pass, as when a deploy takes larger batches."""
+    evidence.require("search", [candidate], evidence.tests)
+    return [test for test in evidence.list_passed("search", ample) if not _holds(evidence, candidate, ample, [test])]
 
 
 def top_up(evidence: Evidence, menu: Menu, candidate: Candidate, ample: Candidate) -> Candidate:

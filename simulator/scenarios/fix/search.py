@@ -102,7 +102,7 @@ class _Search:
         for improved in improve(evidence, menu, ample, rounds, self._finalists):
             ample = improved
             self._advance()
-        smallest = prune(evidence, capacity.shrink(evidence, menu, ample))
+        smallest = prune(evidence, self._shrink(ample))
         self._advance()
         outcome.servers = Found(smallest) if menu.count_added(smallest) else None
         candidate, needs = confirm(evidence, capacity.top_up(evidence, menu, smallest, ample))
@@ -112,6 +112,16 @@ class _Search:
         if not has_servers and self._is_better(candidate, self._cheapest):
             outcome.settings = Found(candidate, needs)
         self._advance(2)
+
+    def _shrink(self, ample: Candidate) -> Candidate:
+        """If the smaller pool loses a test, another setting is tried before more servers."""
+        evidence, menu = self._evidence, self._menu
+        smallest = capacity.shrink(evidence, menu, ample)
+        lost = capacity.list_lost(evidence, smallest, ample)
+        if not lost:
+            return smallest
+        improved = next(improve(evidence, menu, smallest, 1, self._finalists), smallest)
+        return capacity.shrink(evidence, menu, ample, lost) if capacity.list_lost(evidence, improved, ample) else improved
 
     def _list_rejected(self) -> None:
         """Those with settings only that pass as many tests as the fix, but do harm where it does not."""
