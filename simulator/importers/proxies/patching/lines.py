@@ -13,7 +13,7 @@ from simulator.importers.proxies.source import syntax_error
 _SILENT = r"[ \t]*(?:#.*)?\n"
 """A line, or the rest of one, that has at most a comment."""
 _IS_SILENT = re.compile(_SILENT)
-_WORD = re.compile(r"((?:\s|#.*\n)*+)(\S+)")
+_WORD = re.compile(r"((?>\s|#.*\n)*+)(\S+)")
 _INDENT = re.compile(r"[ \t]*")
 
 
@@ -78,7 +78,7 @@ class _Page:
     def __init__(self, text: str, style: Style) -> None:
         self._text, self._style = text, style
         self._starts = [0, *(found.end() for found in re.finditer("\n", text))]
-        self._first = re.compile(rf"(?:(?:{_SILENT})*+[ \t]*(?:{style.first}){_SILENT})*+")
+        self._first = re.compile(rf"(?>(?>{_SILENT})*+[ \t]*(?:{style.first}){_SILENT})*+")
         indented = re.search(r"^[ \t]+(?=[^\s#])", text, re.M)
         self._unit = indented[0] if indented else "\t" if style is CADDY else "    "
 
@@ -159,5 +159,5 @@ class _Page:
 
     def _find_inner_indent(self, start: int, end: int) -> str:
         """The indentation of the first line in the block that the text from `start` to `end` opens."""
-        inner = re.compile(rf"(?:{_SILENT})*+([ \t]*)(.?)").match(self._text, self._next_line(end))
+        inner = re.compile(rf"(?>{_SILENT})*+([ \t]*)(.?)").match(self._text, self._next_line(end))
         return inner[1] if inner and inner[2] not in ("", "}") else _find_indent(self._text, start) + self._unit

@@ -15,6 +15,8 @@ _PLAIN = re.compile(
     r"(?!(?:true|false|null|yes|no|on|off|y|n)\Z)(?:[a-z_/][\w./,-]*|[0-9][0-9.]*[a-z][a-z,-]+|[0-9.]+s|[0-9]+(?:\.[0-9]+){3})", re.I
 )
 _ANCHOR = re.compile(r"&\S+\s+")
+_LEAD = re.compile(r"(?>[\s:,\[]|#.*|&\S+(?=\s+[-\[]))*+(-(?=\s))?(?>\s|#.*)*+(\*[^\s,\]}]+)?")
+"""What comes before a value, with its dash and its alias as groups."""
 _NUMBER = re.compile(r"-?(?:0|[1-9][0-9]{0,30})(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?")
 
 
@@ -68,7 +70,7 @@ class Tree:
         for index, item in enumerate(node.value):
             key, inner = item if isinstance(node, yaml.MappingNode) else (None, item)
             position = key.end_mark.index if key else position
-            lead = re.compile(r"(?:[\s:,\[]|#.*|&\S+(?=\s+[-\[]))*+(-(?=\s))?(?:\s|#.*)*+(\*[^\s,\]}]+)?").match(self._text, position)
+            lead = _LEAD.match(self._text, position)
             assert lead, "every part is optional"
             is_alias = inner.start_mark.index < position
             start = key.start_mark.index if key else lead.start(1) if lead[1] else lead.start(2) if is_alias else inner.start_mark.index
