@@ -10,7 +10,7 @@ import { statusAt } from "./status_line.js";
 import { fixCommand, isFailing } from "./stress_command.js";
 import { alternatives, compareWith } from "./alternatives.js";
 
-/** `first`: {title, run}, a more specific step that a system offers before the usual one, unless the run has ended in a failure. */
+/** `first`: {title, run}, a more specific step that a system offers before the usual one. */
 export function VerdictStrip({ desk, acting, first = null }) {
   const now_ns = desk.readout;
   const current = useMemo(() => computed(() => {
@@ -21,7 +21,7 @@ export function VerdictStrip({ desk, acting, first = null }) {
   const faults = desk.inspecting.value ? [] : faultCommands(desk, acting); // an open inspector has them
   const next = current && !current.loading && !faults.length && nextStep(desk, acting, current);
   const fix = desk.lanes.value.length === 1 && isFailing(current?.report) && fixCommand(desk);
-  const primary = fix || first;
+  const [primary, secondary] = first ? [first, fix || next] : [fix, next];
   const warnings = new Set(desk.lanes.value.flatMap(({ run }) => run.summary?.warnings ?? [])).size;
   return html`<div class=${`verdict-strip ${current?.tone ?? ""}`} role="group" aria-label=${t("Current status")}>
     <p title=${current && sentences(current.words, current.more)}>${emphasised(current)}${current?.more && html` <span>${current.more}</span>`}</p>
@@ -29,7 +29,7 @@ export function VerdictStrip({ desk, acting, first = null }) {
       onClick=${() => (desk.tab.value = "results")}>${tn("{count} warning", "{count} warnings", warnings, { count: warnings })}</button>`}
     <${FaultButtons} commands=${faults} />
     ${primary && html`<button type="button" class="button small primary" onClick=${primary.run}>${primary.title}</button>`}
-    ${next && html`<button type="button" class="button small" onClick=${() => next.run(desk)}>${next.title}</button>`}
+    ${secondary && html`<button type="button" class="button small" onClick=${() => secondary.run(desk)}>${secondary.title}</button>`}
   </div>`;
 }
 
