@@ -35,7 +35,7 @@ def test_a_long_title_stays_on_one_line_beside_labelled_buttons(page, site):
     assert page.locator(".branch-chip .link-button").evaluate("(action) => action.scrollWidth <= action.clientWidth")
     more = page.get_by_role("button", name="More", exact=True)
     more.click()
-    expect(page.get_by_role("menuitem", name="Experiment")).to_be_focused()
+    expect(page.get_by_role("menuitem", name="Find a fix")).to_be_focused()
     more.click()
     expect(page.get_by_role("menu")).to_have_count(0)
 
