@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import replace
 from typing import cast
 from urllib.parse import urlencode
 
@@ -11,7 +12,7 @@ from simulator.python_api.errors import DistvizError
 from simulator.python_api.fix_runner import PROGRESS_STEPS, Searched, Watchers
 from simulator.python_api.remote import Job, JobKind, run_job
 from simulator.python_api.remote_client import Client, ServerError
-from simulator.python_api.remote_recordings import upload_recordings
+from simulator.python_api.remote_recordings import add_log_warnings, upload_recordings
 from simulator.reports.fix.model import FORMAT, FixResult
 from simulator.scenarios.document import ScenarioDocument
 from simulator.standalone.fix.subjects import Inputs
@@ -46,6 +47,8 @@ def search_remotely(
             if latest is None:
                 raise
         result = _read_result(client, latest)
+        if result.report:
+            result = replace(result, report=add_log_warnings(result.report, inputs))
         documents = {fix.key: _fetch_scenario(client, latest, fix.key) for fix in result.fixes}
         return Searched(result, {key: found for key, found in documents.items() if found}, SEARCH.locate_page(client, latest))
 

@@ -1,6 +1,7 @@
 """Gives a server the recordings that a scenario replays. They stay private to the token's owner."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import cast
 
 import numpy as np
@@ -9,6 +10,7 @@ import orjson
 from simulator.engine import ENGINE_VERSION
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.remote_client import Client
+from simulator.reports.model import Report
 from simulator.scenarios.document import ScenarioDocument, bare
 from simulator.scenarios.recordings.recording import REPLAYED, Recording
 from simulator.standalone.inputs.documents import FORMAT
@@ -39,6 +41,15 @@ def upload_recordings(client: Client, document: ScenarioDocument, recordings: Ma
     for key, recording in missing.items():
         if not _is_there(client, key, recording):
             raise DistvizError(f"The server {client.url} did not store the recording {key}.", "server")
+
+
+def add_log_warnings(report: Report, recordings: Mapping[str, Recording]) -> Report:
+    """A server's report with the warnings from reading the logs, which an upload does not carry."""
+    from simulator.standalone.advice.simulation_advice import log_warnings
+
+    unquoted = (replace(recording, refused=()) for recording in recordings.values())  # as in a local report
+    read = (str(warning) for recording in unquoted for warning in log_warnings(recording))
+    return replace(report, warnings=tuple(dict.fromkeys([*report.warnings, *read])))
 
 
 def _is_there(client: Client, key: str, recording: Recording) -> bool:

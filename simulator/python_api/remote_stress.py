@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import replace
 
 from pydantic import TypeAdapter
 
@@ -9,7 +10,7 @@ from simulator.python_api.errors import DistvizError
 from simulator.python_api.pool import Progress
 from simulator.python_api.remote import JobKind, run_job
 from simulator.python_api.remote_client import Client, ServerError
-from simulator.python_api.remote_recordings import upload_recordings
+from simulator.python_api.remote_recordings import add_log_warnings, upload_recordings
 from simulator.reports.stress.model import FORMAT, StressResult
 from simulator.scenarios.document import ScenarioDocument
 from simulator.standalone.stress.subjects import Inputs
@@ -32,7 +33,7 @@ def run_remotely(
         with suppress(ValueError):
             result = TypeAdapter(StressResult).validate_python(job["stress"])
             if result.report is not None and job["stress"].get("format") == FORMAT:
-                return result, STRESS_TEST.locate_page(client, job)
+                return replace(result, report=add_log_warnings(result.report, inputs)), STRESS_TEST.locate_page(client, job)
         raise _describe_mismatch(client)
 
 

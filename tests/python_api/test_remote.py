@@ -245,7 +245,15 @@ def test_a_search_for_a_fix_is_the_same_from_python_and_the_terminal_and_its_pat
     log = distviz.read_log(file, proxy_config=distviz.read_proxy_config(config), workers=1)
     local = distviz.fix(log, ["errors"], objective=fix_cases.SLO, **stress_cases.SMALL, jobs=1)
     served = distviz.fix(log, ["errors"], objective=fix_cases.SLO, **stress_cases.SMALL, **there)
-    assert (served.summary, served.html(), served.patch()) == (local.summary, local.html(), local.patch())
+    assert served.summary == local.summary
+    assert (served.html(), served.patch()) == (local.html(), local.patch())
     assert served.apply().to_dict() == local.apply().to_dict()
     inputs = ("--proxy-config", config, "--recording", file, "--workers", "1", "--objective", fix_cases.SLO, "--tests", "errors")
     assert as_json("fix", *inputs, *stress_cases.SMALL_FLAGS, "--server", there["server"], "--token", there["token"]) == local.summary
+
+
+def test_a_stress_test_on_a_server_keeps_the_warnings_about_its_log(there, tmp_path):
+    config, file = fix_cases.write_proxy_files(tmp_path)
+    log = distviz.read_log(file, proxy_config=distviz.read_proxy_config(config), workers=1)
+    served = distviz.stress(log, ["none"], **stress_cases.SMALL, **there)
+    assert log.warnings and set(log.warnings) <= set(served.warnings)
