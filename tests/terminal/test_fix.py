@@ -67,6 +67,15 @@ def test_a_dash_prints_only_the_patch_with_the_files_own_bytes(proxy, tmp_path):
     assert b"http_500" in config.read_bytes() and b"caf\xe9\r\n" in config.read_bytes()
 
 
+def test_the_patch_of_a_diagram_is_for_its_scenario_file(tmp_path):
+    distviz.load_scenario("architecture-rolling-deploy").save(file := tmp_path / "shop.json")
+    before = distviz.load_scenario(file).options
+    files = ("--patch", tmp_path / "fix.patch", "--save-scenario", tmp_path / "fixed.json")
+    piped("fix", file, "--tests", "own", "--lock", "retries", *QUICK, *files)
+    apply_patch((tmp_path / "fix.patch").read_bytes(), tmp_path)
+    assert distviz.load_scenario(file).options == distviz.load_scenario(tmp_path / "fixed.json").options != before
+
+
 def test_no_patch_is_written_for_a_setup_that_passes(pool, tmp_path):
     result = run("fix", pool, "--tests", "none", *QUICK, "--patch", tmp_path / "fix.patch")
     assert result.code == 0 and "nothing to change, so no patch was written" in result.err
