@@ -47,7 +47,7 @@ def add_log_warnings(report: Report, recordings: Mapping[str, Recording]) -> Rep
     """A server's report with the warnings from reading the logs, which an upload does not carry."""
     from simulator.standalone.advice.simulation_advice import log_warnings
 
-    unquoted = (replace(recording, refused=()) for recording in recordings.values())  # as in a local report
+    unquoted = (replace(recording, refused=[]) for recording in recordings.values())  # as in a local report
     read = (str(warning) for recording in unquoted for warning in log_warnings(recording))
     return replace(report, warnings=tuple(dict.fromkeys([*report.warnings, *read])))
 
