@@ -163,6 +163,11 @@ REASONS = {
     "overridden": Reason("ignored", N_("Overridden by the directive in line {line}.")),
     "no_effect": Reason("ignored", N_("Has no effect with the other settings in this file.")),
     "not_modelled": Reason("ignored", N_("Not simulated, although it can affect where requests go or whether they succeed."), True),
+    "still_chosen": Reason(
+        "ignored",
+        N_("Not simulated. Caddy still chooses a server at this limit and queues the request; a limit below its workers lowers capacity."),
+        True,
+    ),
     "minor": Reason("ignored", N_("Not simulated; it rarely affects balancing.")),
     "reuse": Reason("ignored", N_("Connection setup takes no time in the simulation, and this setting for reuse is not simulated.")),
     "closes_connections": Reason(

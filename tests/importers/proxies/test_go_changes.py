@@ -45,7 +45,7 @@ WISHES = {
         {"strategy": {"name": "caddy_weighted_round_robin"}, "servers": WEIGHTED},
         {"strategy": {"name": "caddy_random_choose", "choices": 3}},
         {"strategy": {"name": "first", "maxconn": 1_000_000}},
-        {"servers": [{"count": 3, "max_connections": 7}], "queue": {"on": True}},
+        {"servers": [{"count": 3, "max_connections": 7}]},
         {"retries": RETRIES | {"retry_on": ["timeout", "crashed", "refused", "no_server", "overflow"]}},
         {"retries": {"retries": 0}},
         {"outliers": {"on": False}},

@@ -140,6 +140,14 @@ def test_warnings(text, reason):
     assert reason in reasons(text) and REASONS[reason].warns
 
 
+def test_caddy_skips_a_full_server_only_at_its_request_count():
+    """At max_conns_per_host, a hung server keeps getting its share of the requests."""
+    queued = site("transport http {", "max_conns_per_host 2", "}")
+    assert applied(queued).options == applied(site()).options
+    assert "still_chosen" in reasons(queued) and REASONS["still_chosen"].warns
+    assert servers(applied(site("unhealthy_request_count 2")), "max_connections") == [2, 2]
+
+
 def test_upstreams_are_chosen_by_name():
     assert read(CADDY, "198.51.100.9:9000").derive().options["strategy"] == {"name": "random"}
     assert len(read(TRAEFIK_COMPOSED, "stable").derive().servers) == 2

@@ -124,13 +124,11 @@ def _servers(reader: Reader, policy: Directive | None) -> None:
 
 
 def _connection_limit(reader: Reader) -> int | None:
-    """A server at unhealthy_request_count is skipped. At max_conns_per_host it is still chosen, and the request waits."""
-    if limit := reader.setting("unhealthy_request_count", counts(), "servers.max_connections"):
-        return int(limit)
-    if limit := reader.setting("max_conns_per_host", counts(), "servers.max_connections", "own_queue"):
-        reader.set({"queue.on": True})
-        return int(limit)
-    return None
+    """A server at unhealthy_request_count is skipped. At max_conns_per_host it is still chosen, which is closer to having no limit."""
+    for directive in reader.all("max_conns_per_host"):
+        reader.note(directive, "still_chosen")
+    limit = reader.setting("unhealthy_request_count", counts(), "servers.max_connections")
+    return int(limit) if limit else None
 
 
 def _retries(reader: Reader) -> None:

@@ -24,7 +24,6 @@ _IN_TRANSPORT = (
     "dial_timeout",
     "response_header_timeout",
     "read_timeout",
-    "max_conns_per_host",
     "keepalive",
     "keepalive_idle_conns_per_host",
 )
@@ -195,11 +194,11 @@ def _replaced(stays: bool, added: list[Words], words: Words) -> list[Words]:
 
 def _connection_limit(plan: Plan, goal: Goal, servers: list[Server]) -> None:
     limits = {server.max_connections for server in servers}
-    if len(limits) != 1 or (limits == {server.max_connections for server in goal.servers} and goal.wanted.queue == goal.today.queue):
+    if len(limits) != 1 or limits == {server.max_connections for server in goal.servers}:
         return
-    plan.remove("unhealthy_request_count", "max_conns_per_host")
+    plan.remove("unhealthy_request_count")
     if limit := limits.pop():
-        _set(plan, "max_conns_per_host" if goal.wanted.queue.on and not _is_fastcgi(plan) else "unhealthy_request_count", limit)
+        _set(plan, "unhealthy_request_count", limit)
 
 
 def _is_fastcgi(plan: Plan) -> bool:
