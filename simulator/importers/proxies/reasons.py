@@ -52,6 +52,11 @@ REASONS = {
         N_("Simulated as outlier ejection after {count} consecutive errors. In HAProxy, a check that passes in between can prevent it."),
         True,
     ),
+    "observed_retries": Reason(
+        "approximated",
+        N_("Errors that are retried count towards ejection, as in HAProxy 3.1 and its backports. Older releases eject later or never."),
+        True,
+    ),
     "health_endpoint": Reason(
         "approximated",
         N_("Checks are assumed to bypass the server's queue and not to see its errors, unless health.queued or health.sees_errors is set."),

@@ -114,6 +114,15 @@ def test_rules_that_are_not_simulated_warn_and_are_not_stored(text):
     assert "hunter2" not in str(applied(text).document())
 
 
+@pytest.mark.parametrize(
+    ("mode", "retried", "warns"),
+    [("layer7", "500", True), ("layer7", "response-timeout", True), ("layer7", "conn-failure", False), ("layer4", "500", False)],
+)
+def test_older_haproxy_does_not_observe_the_responses_that_it_retries(mode, retried, warns):
+    text = haproxy(f"default-server check observe {mode} on-error mark-down\n  retry-on {retried}")
+    assert ("observed_retries" in reasons(text)) == warns
+
+
 def test_the_assumptions_about_health_checks_are_reported_where_a_server_must_respond():
     assert "health_endpoint" not in reasons(haproxy("default-server check")) | reasons(caddy())
     rows = read(haproxy("option httpchk\n  default-server check")).report(str)["directives"]

@@ -10,7 +10,7 @@ _STATUSES = {"layer4": (), "layer7": (500, 502, 503, 504)}
 
 
 def derive_observation(reader: Reader, members: list[Member]) -> None:
-    """Call it once the health checks are set: observation needs them, and only they return a server to rotation."""
+    """Call it once the retries and health checks are set: observation needs the checks, and only they return a server to rotation."""
     observed = [member for member in members if member.is_checked and member.parameters.get("observe") in _STATUSES]
     for member in members:
         if not member.is_checked or member.parameters.get("observe") not in _STATUSES:
@@ -31,6 +31,13 @@ def derive_observation(reader: Reader, members: list[Member]) -> None:
     errors = min(rounds * int(shared(reader, observed, "error-limit", counts(1)) or 1), MAX_COUNT)
     reader.note(directive, "observed" if rounds == 1 else "observed_checks", f"server … observe {mode} on-error {action}", count=errors)
     reader.set(ejection(health) | {"outliers.consecutive": errors, "outliers.statuses": [*_STATUSES[mode]]})
+    if mode == "layer7" and _retries_responses(options):
+        reader.note(reader.all("retry-on")[-1], "observed_retries")
+
+
+def _retries_responses(options: Json) -> bool:
+    """Before the fix of HAProxy's issue 2679, only a request's last attempt was observed at layer 7."""
+    return bool(options["retries.retries"] and (options["retries.statuses"] or "timeout" in options["retries.retry_on"]))
 
 
 def ejection(health: HealthChecks) -> Json:

@@ -55,6 +55,14 @@ def sees_requests(config: Config) -> bool:
     return config.balancers.kind.name not in ("layer_4", "hardware")
 
 
+def hides_retried_errors(scale: Scale) -> bool:
+    """Whether ejection misses a 5xx response or a timeout that is retried, although the simulation counts it.
+
+    HAProxy counts these only since 3.1 and its backports (issue 2679), so no remedy may combine the two.
+    """
+    return scale.product == "haproxy"
+
+
 def name_time(ms: float) -> dict[str, str]:
     """The values of a phrase with the placeholder {time}."""
     return {"time": text_s(round(ms * MS))}

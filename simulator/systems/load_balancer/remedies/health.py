@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from simulator.engine.round_numbers import round_up
 from simulator.engine.words import N_
 from simulator.systems.load_balancer.config import Config
-from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, edit_groups, name_time
+from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, edit_groups, hides_retried_errors, name_time
 from simulator.systems.load_balancer.remedies.retries import STATUSES
 
 MORE_OFTEN, MIN_INTERVAL_MS, MAX_INTERVAL_MS = 4, 500, 2000
@@ -98,6 +98,9 @@ def _list_ejection(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
         change, title = {"outliers": {"on": False}}, N_("Turn outlier ejection off")
         phrase = N_("Without outlier ejection")
         yield BalancerRemedy("no_ejection", phrase, change, kind="ejection", setting="ejection", title=title, option="outliers.on")
+    retries = config.retries
+    if hides_retried_errors(scale) and retries.retries and (retries.statuses or "timeout" in retries.retry_on):
+        return
     errors = min(ERRORS, outliers.consecutive)
     options = {
         "on": True,

@@ -6,7 +6,7 @@ from math import inf
 from simulator.engine.round_numbers import round_up
 from simulator.engine.words import N_
 from simulator.systems.load_balancer.config import Config
-from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, name_time, sees_requests
+from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, hides_retried_errors, name_time, sees_requests
 
 STATUSES = [500, 502, 503, 504]
 """Those that every proxy can retry. A 501 would fail on any server."""
@@ -71,8 +71,9 @@ def _list_conditions(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     retries = config.retries
     if retries.target == "same":
         yield condition("retry_elsewhere", N_("Send a retry to another server"), "target", target="redispatch", redispatch_every=1)
+    stops_ejection = hides_retried_errors(scale) and config.outliers.on and bool(config.outliers.statuses)
     # Most releases of Caddy accept the directive, but ignore it.
-    if not set(STATUSES) <= set(retries.statuses) and scale.product != "caddy" and sees_requests(config):
+    if not set(STATUSES) <= set(retries.statuses) and scale.product != "caddy" and sees_requests(config) and not stops_ejection:
         options: dict[str, object] = {"statuses": sorted({*retries.statuses, *STATUSES}), "retry_on": _add(retries.retry_on, "rejected")}
         is_capped = retries.retries > MAX_RETRIES
         title = N_("Retry 5xx responses, and no request more than twice") if is_capped else N_("Retry 5xx responses")
@@ -80,7 +81,7 @@ def _list_conditions(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
         yield condition("retry_statuses", title, "statuses", "no_passive_checks", **options)
     if "crashed" not in retries.retry_on:
         yield condition("retry_resets", N_("Retry when a connection breaks"), "retry_on", retry_on=_add(retries.retry_on, "crashed"))
-    if "timeout" not in retries.retry_on:
+    if "timeout" not in retries.retry_on and not stops_ejection:
         failures = _add(retries.retry_on, "timeout")
         yield condition("retry_timeouts", N_("Retry after a timeout"), "retry_on", "attempt_timeout", "fewer_retries", retry_on=failures)
     if retries.idempotent_only and config.non_idempotent_share:
