@@ -6,6 +6,8 @@ import { keepUnits } from "../stress/text.js";
 import { endSentence, Warnings } from "./changes.js";
 import { Cells } from "./table.js";
 
+const MAX_COLUMNS = 4;
+
 /** fix: the one that is shown, if any. */
 export function ConsequencesCard({ result, fix, view, changeView, actions }) {
   const { rejected, report, checks, check_rows, measure } = result;
@@ -19,13 +21,23 @@ export function ConsequencesCard({ result, fix, view, changeView, actions }) {
     ${(costs.length > 0 || hasChecks) && html`<${List} title=${t("What it costs")} items=${costs.map(keepUnits)} />`}
     ${hasChecks && html`<details class="stress-results fix-checks">
       <summary id="fix-checks">${t("Checks that the search did not optimise")}</summary>
-      <${Cells} ...${{ measure, view, changeView, actions }} tests=${checks} rows=${check_rows} labelledBy="fix-checks" />
+      ${splitColumns(checks, check_rows).map((part) => html`<${Cells} ...${part} ...${{ measure, view, changeView, actions }} labelledBy="fix-checks" />`)}
     </details>`}
     ${(assumptions.length > 0 || warnings.length > 0) && html`<${List} title=${t("What it assumes")} items=${assumptions.map(keepUnits)} />`}
     ${warnings.length > 0 && html`<${Warnings} texts=${warnings} />`}
     ${rejected.length > 0 && html`<${List} title=${t("Tried and rejected")} items=${rejected.map((one) => renderRejected(one, actions))} />`}
     ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
   </section>`;
+}
+
+/** [{tests, rows}]: tables that fit the card. The checks include every test of the suite that is not selected. */
+function splitColumns(tests, rows) {
+  const width = Math.ceil(tests.length / Math.ceil(tests.length / MAX_COLUMNS));
+  const starts = [...tests.keys()].filter((index) => index % width === 0);
+  return starts.map((start) => ({
+    tests: tests.slice(start, start + width),
+    rows: rows.map((row) => ({ ...row, cells: row.cells.slice(start, start + width) })),
+  }));
 }
 
 function List({ title, items }) {

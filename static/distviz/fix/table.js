@@ -26,7 +26,7 @@ function renderName({ title, note }) {
   return html`<span>${title}</span> <small>${note}</small>`;
 }
 
-/** A table, and its selected cell. Both tables of the page share one selection. */
+/** A table, and its selected cell. All tables of the page share one selection. */
 export function Cells({ view, changeView, actions, renderTitle = renderName, ...table }) {
   const selected = findCell(table, view.row, view.test);
   const select = (row, column) => changeView({ row: row.key, test: column.key });
