@@ -75,7 +75,8 @@ def _search(key: str) -> dict:
 def _compare(document: ScenarioDocument, result: Mapping) -> Compared:
     """A lane with settings only is compared with the fix that has no more servers either."""
     own = _run(document)
-    lanes = {str(lane.title["en"]): with_config(document, lane.config) for lane in document.compare or () if _is_remedy(lane.config)}
+    lanes = {lane.title.en: with_config(document, lane.config) for lane in document.compare or () if _is_remedy(lane.config)}
+    lanes = {title: lane for title, lane in lanes.items() if _list_machines(lane) == _list_machines(document)}
     runs = {title: _run(lane, document) for title, lane in lanes.items()}
     better = {title: run for title, run in runs.items() if relate_shares(run.shares, own.shares) is Verdict.BETTER}
     title = min(better, key=lambda title: better[title].share, default="")
@@ -87,6 +88,10 @@ def _compare(document: ScenarioDocument, result: Mapping) -> Compared:
 def _is_remedy(change: Mapping) -> bool:
     paths = {*change, *(f"{name}.{inner}" for name, value in change.items() if isinstance(value, dict) for inner in value)}
     return not paths & set(NOT_SETTINGS)
+
+
+def _list_machines(document: ScenarioDocument) -> set[tuple[float, int, float | None]]:
+    return {(group.speed, group.slots, group.stops.every_s) for group in document.options.servers}
 
 
 def _count_slots(document: ScenarioDocument) -> float:
