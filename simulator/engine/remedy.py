@@ -8,6 +8,8 @@ from simulator.engine.suspect import Suspect
 Permission = Literal["unsafe_retries", "no_affinity"]
 """What a fix may do only if the user allows it: repeat requests that are not idempotent, or drop client affinity."""
 
+AFFINITY_FAMILY = "Client affinity"
+"""That of the strategies which only "no_affinity" may replace."""
 SERVERS = "servers"
 """The kind of the remedies that add capacity."""
 

@@ -191,6 +191,8 @@ def test_a_lock_names_a_kind_or_an_option_of_any_item():
     after = before | {"parts": [{"name": "shop", "threads": 4}, {"name": "db", "threads": 9}]}
     locks = ("parts", "parts.threads", "parts.db.threads", "parts.1", "parts.shop", "config.timeout_ms")
     assert [breaks_lock([lock], before, after) for lock in locks] == [True, True, True, True, False, False]
+    assert breaks_lock(["limit"], [{"limit": 1}, {"limit": 2}, {"limit": 1}], [{"limit": 1}, {"limit": 2}, {"limit": 2}])
+    assert not breaks_lock(["limit"], [{"limit": 1}], [{"limit": 1}, {"limit": 1}])
     check_locks([*locks, "retries"], ["retries"], before)
     with pytest.raises(Mistake, match="no setting"):
         check_locks(["parts.cache"], ["retries"], before)

@@ -17,8 +17,8 @@ from simulator.scenarios.fix.necessity import Need
 from simulator.scenarios.fix.tasks import Candidate
 from simulator.scenarios.mistake import Phrase
 
-NOTICEABLE = 0.002
-"""Less extra load or fewer extra errors are not mentioned."""
+NOTICEABLE, MORE_ERRORS = 0.002, 1.1
+"""Less extra load or fewer extra errors than this share of the requests are not mentioned, nor errors that grow by a smaller factor."""
 UNCONFIRMED = N_("This fix is not confirmed: it has had only the search's own runs, and may have needless or harmful changes.")
 REMAINING = (N_("It still fails {tests}."), N_("It still fails {count} tests: {tests}."))
 
@@ -29,7 +29,7 @@ def describe_fix(sheet: Sheet, entry: Entry) -> Fix:
     fix = Fix(entry.key, title, texts.changes, texts.config, texts.lines, texts.warnings, texts.costs, texts.assumptions)
     if entry.needs is None:
         return replace(fix, warnings=(Phrase(UNCONFIRMED), *fix.warnings), focus=sheet.texts.tests[0].key)
-    evidence, harm = sheet.evidence, list(_list_harm(sheet, entry))
+    evidence = sheet.evidence
     failed = [test for test in evidence.goals if test not in sheet.list_passed(entry)]
     gains = {
         test: measure_test(evidence, "confirm", ORIGINAL, test) - measure_test(evidence, "confirm", entry.candidate, test)
@@ -38,7 +38,7 @@ def describe_fix(sheet: Sheet, entry: Entry) -> Fix:
     return replace(
         fix,
         changes=tuple(_explain(sheet, entry, change, entry.needs[change.key]) for change in texts.changes),
-        warnings=(*harm, *fix.warnings),
+        warnings=(*_list_harm(sheet, entry), *_warn_of_errors(sheet, entry), *fix.warnings),
         costs=(_summarise_harm(sheet, entry), *_list_costs(sheet, entry), *fix.costs),
         remaining=counted(len(failed), REMAINING, tests=_list_shares(sheet, entry.candidate, failed)) if failed else "",
         focus=sheet.texts.tests[max(gains, key=gains.__getitem__)].key,
@@ -47,7 +47,7 @@ def describe_fix(sheet: Sheet, entry: Entry) -> Fix:
 
 def describe_rejected(sheet: Sheet, key: str, candidate: Candidate, texts: CandidateTexts, test: int) -> Rejected:
     """test: the one in which it does harm."""
-    after, before = (sheet.evidence.get("confirm", one, test) for one in (candidate, ORIGINAL))
+    after, before = (sheet.evidence.get("confirm", row, test) for row in (candidate, ORIGINAL))
     text = Phrase(
         N_("{changes}. This passed {count} of {all} tests in the search, but raises “{test}” from {before} to {after}."),
         changes=enumerated([change.title for change in texts.changes]),
@@ -73,7 +73,7 @@ def _explain(sheet: Sheet, entry: Entry, change: Change, need: Need) -> Change:
         forms = (N_("Without it, {tests} fails."), N_("Without it, {tests} fail."))
         return replace(change, reason=counted(len(need.tests), forms, tests=_list_shares(sheet, other, need.tests)))
     test, is_eased = need.tests[0], need.kind == "worse"
-    without, rival = (sheet.format(sheet.evidence.get("confirm", one, test)) for one in (other, entry.candidate if is_eased else ORIGINAL))
+    without, rival = (sheet.format(sheet.evidence.get("confirm", row, test)) for row in (other, entry.candidate if is_eased else ORIGINAL))
     eased = N_("Without it, {without} fail or are late in “{test}” instead of {rival}.")
     harmed = N_("Without it, the other changes raise “{test}” from {rival} to {without}.")
     return replace(change, reason=Phrase(eased if is_eased else harmed, test=sheet.name(test), without=without, rival=rival))
@@ -94,7 +94,7 @@ def _list_shares(sheet: Sheet, candidate: Candidate, tests: Sequence[int]) -> st
 
 def _list_harm(sheet: Sheet, entry: Entry) -> Iterator[str]:
     for test in list_worse(sheet, entry):
-        after, before = (sheet.evidence.get("confirm", one, test) for one in (entry.candidate, ORIGINAL))
+        after, before = (sheet.evidence.get("confirm", row, test) for row in (entry.candidate, ORIGINAL))
         worse = N_("Worse than your setup in “{test}”: {after} fail or are late instead of {before}.")
         missed = N_("It misses the SLO in “{test}” ({after}), which your setup meets ({before}).")
         template = worse if after.is_worse_than(before) else missed
@@ -104,23 +104,31 @@ def _list_harm(sheet: Sheet, entry: Entry) -> Iterator[str]:
 def _summarise_harm(sheet: Sheet, entry: Entry) -> Phrase:
     if worse := list_worse(sheet, entry):
         return Phrase(N_("It is worse than your setup in {tests}."), tests=listed(map(sheet.name, worse)))
-    template = N_("No test gets clearly worse, nor any of the {count} further checks.")
+    template = N_("No test has clearly more failed or late requests, nor has any of {count} further checks.")
     return Phrase(template, count=number(len(sheet.evidence.checks)))
 
 
 def _list_costs(sheet: Sheet, entry: Entry) -> Iterator[str]:
-    """What the table does not show: more calls to the servers, and errors in place of late responses."""
+    """What the table does not show: more calls to the servers."""
     evidence = sheet.evidence
-    pairs = {test: [evidence.get("confirm", one, test) for one in (ORIGINAL, entry.candidate)] for test in evidence.tests}
+    pairs = {test: [evidence.get("confirm", row, test) for row in (ORIGINAL, entry.candidate)] for test in evidence.tests}
     extra, test = max((after.measured["attempts"] - before.measured["attempts"], test) for test, (before, after) in pairs.items())
     if extra > NOTICEABLE:
         template = N_("Repeated requests add up to {share} to the calls to the servers, in “{test}”.")
         yield Phrase(template, share=format_share(extra), test=sheet.name(test))
-    more, test = max((_share_failed(after) - _share_failed(before), test) for test, (before, after) in pairs.items())
-    if more > NOTICEABLE:
-        before, after = (format_share(_share_failed(score)) for score in pairs[test])
-        template = N_("More requests fail outright: {after} instead of {before} in “{test}”.")
-        yield Phrase(template, test=sheet.name(test), before=before, after=after)
+
+
+def _warn_of_errors(sheet: Sheet, entry: Entry) -> Iterator[str]:
+    """A limit or a timeout turns late responses into errors, which the table does not tell apart."""
+    evidence = sheet.evidence
+    shares = {test: [_share_failed(evidence.get("confirm", row, test)) for row in (ORIGINAL, entry.candidate)] for test in evidence.tests}
+    items = [
+        Phrase(N_("{after} instead of {before} in “{test}”"), test=sheet.name(test), before=format_share(before), after=format_share(after))
+        for test, (before, after) in shares.items()
+        if after > MORE_ERRORS * before + NOTICEABLE and not sheet.is_worse(entry, test)
+    ]
+    if items:
+        yield Phrase(N_("More requests get an error instead of a late response: {items}."), items=listed(items))
 
 
 def _share_failed(score: Score) -> float:

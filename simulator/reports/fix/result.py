@@ -26,6 +26,8 @@ from simulator.scenarios.mistake import Phrase
 
 Describe = Callable[[Candidate], CandidateTexts]
 CHANGES = (N_("{count} change"), N_("{count} changes"))
+BASIS = N_("Each cell pools {count} runs; all rows get the same requests.")
+FEW_RUNS = N_("Your setup has {count} runs in each cell. A fix has fewer, and other requests, until it is confirmed.")
 TITLES = {SETTINGS: N_("{letter}. Settings only"), SERVERS: N_("{letter}. With more servers")}
 
 
@@ -63,7 +65,7 @@ def describe_search(start: FixResult, outcome: Outcome, texts: SetupTexts, descr
         best=best.key if best else "",
         slo=texts.slo,
         legend=LEGEND,
-        basis=Phrase(N_("Each cell pools {count} runs; all rows get the same requests."), count=number(start.seeds)),
+        basis=Phrase(FEW_RUNS if any(entry.needs is None for entry in fixes) else BASIS, count=number(start.seeds)),
         locks=(
             *(Choice(kind, title, kind in locks) for kind, title in texts.kinds.items()),
             *(Choice(lock, lock, True) for lock in dict.fromkeys(locks) if lock not in texts.kinds),

@@ -89,8 +89,8 @@ def _describe_cell(sheet: Sheet, entry: Entry, test: int) -> StressCell:
 
 
 def _compare(sheet: Sheet, entry: Entry, test: int, score: Score) -> Phrase:
-    def estimate(one: Score) -> str:
-        return format_estimate(one.share, _find_half(one), sheet.evidence.allowance)
+    def estimate(shown: Score) -> str:
+        return format_estimate(shown.share, _find_half(shown), sheet.evidence.allowance)
 
     before = sheet.evidence.find(entry.phase, ORIGINAL, test)
     if not entry.candidate or before is None:

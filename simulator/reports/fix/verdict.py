@@ -92,7 +92,7 @@ def _claim_settings(sheet: Sheet, own: Entry, entry: Entry) -> Phrase:
         return measure_test(evidence, "confirm", ORIGINAL, test) - measure_test(evidence, "confirm", entry.candidate, test)
 
     test = max(evidence.goals, key=measure_gain)
-    before, after = (sheet.format(evidence.get("confirm", one, test)) for one in (ORIGINAL, entry.candidate))
+    before, after = (sheet.format(evidence.get("confirm", row, test)) for row in (ORIGINAL, entry.candidate))
     return counted(count, EASES, test=sheet.name(test), before=before, after=after)
 
 

@@ -62,7 +62,7 @@ def _list_next_rungs(menu: Menu, candidate: Candidate) -> list[str]:
 
 
 def _holds(evidence: Evidence, candidate: Candidate, ample: Candidate, tests: Sequence[int]) -> bool:
-    def measure(one: Candidate, test: int) -> float:
-        return measure_risk(evidence, evidence.get("search", one, test))
+    def measure(which: Candidate, test: int) -> float:
+        return measure_risk(evidence, evidence.get("search", which, test))
 
     return all(measure(candidate, test) <= max(LIKELY, measure(ample, test)) for test in tests)

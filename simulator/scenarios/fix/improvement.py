@@ -7,7 +7,7 @@ from simulator.scenarios.fix.loss import CHANGE_COST, measure_harm, measure_loss
 from simulator.scenarios.fix.menu import Menu, remove
 from simulator.scenarios.fix.tasks import Candidate
 
-SCREENED_TESTS, SINGLES, MERGES = 6, 2, 3
+SCREENED_TESTS, SINGLES, MERGES = 5, 2, 3
 """In one round: the tests in which neighbours are screened, and the finalists that are neighbours or combine several."""
 NOTICEABLE = 2 * CHANGE_COST
 """A test with a smaller loss is not worth screening."""
@@ -40,7 +40,7 @@ def _screen(evidence: Evidence, menu: Menu, best: Candidate, tests: Sequence[int
     """The most promising neighbours that have not been tried, and combinations of them."""
     screened = evidence.require("screen", [ORIGINAL, best, *menu.list_neighbours(best)], tests)
     losses = {candidate: measure_loss(evidence, "screen", candidate, tests) for candidate in screened}
-    better = sorted((one for one in screened if one and losses[one] < losses[best]), key=lambda one: _blur(losses[one]))
+    better = sorted((other for other in screened if other and losses[other] < losses[best]), key=lambda other: _blur(losses[other]))
     fresh = [candidate for candidate in better if candidate not in tried]
     merged = list(_merge(evidence, menu, best, fresh, tests)) if fresh else []
     return [candidate for candidate in (*fresh[:SINGLES], *merged) if candidate not in tried]
@@ -48,7 +48,7 @@ def _screen(evidence: Evidence, menu: Menu, best: Candidate, tests: Sequence[int
 
 def _merge(evidence: Evidence, menu: Menu, best: Candidate, ranked: Sequence[Candidate], tests: Sequence[int]) -> Iterator[Candidate]:
     """Adds to the first of `ranked` whichever helps most where the others do not, assuming that their benefits add up."""
-    losses = {one: [measure_test(evidence, "screen", one, test) for test in tests] for one in ranked}
+    losses = {other: [measure_test(evidence, "screen", other, test) for test in tests] for other in ranked}
     merged, hoped = ranked[0], losses[ranked[0]]
 
     def estimate_gain(other: Candidate) -> float:
@@ -68,7 +68,7 @@ def _merge(evidence: Evidence, menu: Menu, best: Candidate, ranked: Sequence[Can
 def _choose_winner(evidence: Evidence, best: Candidate, contenders: Sequence[Candidate]) -> tuple[Candidate, list[Candidate]]:
     """The winner, and those that were measured in the checks. Checks only add to a loss, so most contenders need none."""
     checked: list[Candidate] = []
-    for contender in sorted(contenders, key=lambda one: _blur(measure_loss(evidence, "search", one, evidence.goals))):
+    for contender in sorted(contenders, key=lambda other: _blur(measure_loss(evidence, "search", other, evidence.goals))):
         least = measure_loss(evidence, "search", best, evidence.tests) - NOISE
         if measure_loss(evidence, "search", contender, evidence.goals) >= least:
             continue

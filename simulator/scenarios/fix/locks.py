@@ -18,16 +18,21 @@ def check_locks(locks: Sequence[str], kinds: Collection[str], config: object) ->
 
 
 def breaks_lock(locks: Iterable[str], before: object, after: object) -> bool:
-    """Whether a locked option differs. A kind is checked too if an option has its name."""
-    return any(find_values(before, lock) != find_values(after, lock) for lock in locks)
+    """Whether a locked option differs. Items that are added to a list may have any value that an earlier one had."""
+    for lock in locks:
+        old, new = find_values(before, lock), find_values(after, lock)
+        is_kept = old == new if len(old) == len(new) else all(value in old for value in new) and all(value in new for value in old)
+        if not is_kept:
+            return True
+    return False
 
 
 def find_values(config: object, path: str) -> list[object]:
-    """The different values at `path`. Without an index, it leads into all items of a list, so that new ones may copy the others."""
+    """The values at `path`. Without an index, it leads into all items of a list."""
     values = [config]
     for name in path.removeprefix("config.").split("."):
         values = [inner for value in values for inner in _descend(value, name)]
-    return [value for index, value in enumerate(values) if value not in values[:index]]
+    return values
 
 
 def _descend(value: object, name: str) -> Iterator[object]:

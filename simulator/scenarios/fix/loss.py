@@ -34,7 +34,7 @@ def measure_size(evidence: Evidence, score: Score) -> float:
 
 def measure_harm(evidence: Evidence, phase: Phase, candidate: Candidate, test: int) -> float:
     """By how much it is worse than the user's setup."""
-    after, before = (measure_size(evidence, evidence.get(phase, one, test)) for one in (candidate, ORIGINAL))
+    after, before = (measure_size(evidence, evidence.get(phase, row, test)) for row in (candidate, ORIGINAL))
     return HARM_WEIGHT * max(0.0, after - before)
 
 

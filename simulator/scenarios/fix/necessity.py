@@ -10,6 +10,8 @@ from simulator.scenarios.fix.tasks import Candidate, Phase
 
 MORE_RISK = 0.25
 """A smaller difference in the risk of failing is taken for noise."""
+CONFIRMED_TESTS = 3
+"""That many tests are reason enough for a change."""
 
 
 class Need(NamedTuple):
@@ -54,14 +56,15 @@ def confirm(evidence: Evidence, candidate: Candidate) -> tuple[Candidate, dict[s
 
 
 def _list_suspected(evidence: Evidence, candidate: Candidate) -> dict[Candidate, list[int]]:
-    """For the candidate without each of its changes, the goals that get worse on the search's seeds."""
+    """For the candidate without each of its changes, the goals that get worst on the search's seeds."""
     others = evidence.require("search", [candidate, *(remove(candidate, key) for key in candidate)], evidence.goals)[1:]
     suspected = {}
     for other in others:
         risks = {test: _measure_rise(evidence, "search", candidate, other, test) for test in evidence.goals}
         losses = {test: measure_test(evidence, "search", other, test) - measure_test(evidence, "search", candidate, test) for test in risks}
         at_risk = [test for test in risks if risks[test] > MORE_RISK]
-        suspected[other] = at_risk or [test for test in losses if losses[test] > CHANGE_COST]
+        worse = at_risk or [test for test in losses if losses[test] > CHANGE_COST]
+        suspected[other] = sorted(sorted(worse, key=losses.__getitem__, reverse=True)[:CONFIRMED_TESTS])
     return suspected
 
 

@@ -127,8 +127,10 @@ class _Search:
         """Those with settings only that pass as many tests as the fix, but do harm where it does not."""
         evidence, fix = self._evidence, self._cheapest
         least = max(len(evidence.list_passed("search", fix)), len(evidence.list_passed("search", ORIGINAL)) + 1)
-        rivals = [one for one in self._finalists if not self._menu.count_added(one) and len(evidence.list_passed("search", one)) >= least]
-        rivals = sorted(rivals, key=lambda one: (-len(evidence.list_passed("search", one)), len(one)))[: 2 * REJECTED]
+        rivals = [
+            rival for rival in self._finalists if not self._menu.count_added(rival) and len(evidence.list_passed("search", rival)) >= least
+        ]
+        rivals = sorted(rivals, key=lambda rival: (-len(evidence.list_passed("search", rival)), len(rival)))[: 2 * REJECTED]
         evidence.require("search", [fix, *rivals], evidence.tests)
         by_test: dict[int, Candidate] = {}
         for rival in rivals:
@@ -138,7 +140,7 @@ class _Search:
             )
             if harm > MUCH_HARM and len(by_test) < REJECTED:
                 by_test.setdefault(test, rival)
-        evidence.require_each("confirm", [(one, [test]) for test, rival in by_test.items() for one in (rival, ORIGINAL)])
+        evidence.require_each("confirm", [(row, [test]) for test, rival in by_test.items() for row in (rival, ORIGINAL)])
         for test, rival in by_test.items():
             if evidence.get("confirm", rival, test).is_worse_than(evidence.get("confirm", ORIGINAL, test)):
                 self._outcome.rejected.append((rival, test))
@@ -150,7 +152,7 @@ class _Search:
 
     def _is_worth_servers(self, candidate: Candidate) -> bool:
         """Servers cost money, so they have to pass more tests, or one that is certain to happen."""
-        with_them, without = (self._evidence.list_passed("confirm", one) for one in (candidate, self._cheapest))
+        with_them, without = (self._evidence.list_passed("confirm", row) for row in (candidate, self._cheapest))
         has_gain = len(with_them) > len(without) or any(self._evidence.is_first(test) for test in with_them if test not in without)
         return has_gain and self._is_better(candidate, self._cheapest)
 

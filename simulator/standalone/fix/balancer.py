@@ -16,10 +16,14 @@ from simulator.scenarios.fix.request import FixRequest, read_request
 from simulator.scenarios.fix.tasks import Candidate, Plan, Setup, Task
 from simulator.scenarios.stress.strategies.cells import Runner
 from simulator.scenarios.stress.strategies.pilots import run_setup
+from simulator.scenarios.stress.strategies.timing import STEPS
 from simulator.scenarios.stress.tasks import Beat, Limits, Performed, Watched
 from simulator.standalone.fix import balancer_texts
 from simulator.standalone.fix.subjects import Inputs
 from simulator.standalone.stress import strategies
+
+FEW_STEPS = 12
+"""Samples cost a quarter of a small run. The search needs them only to see that a queue keeps growing."""
 
 
 def plan(document: ScenarioDocument, request: FixRequest, inputs: Inputs, limits: Limits) -> Plan:
@@ -47,7 +51,8 @@ def measure(document: ScenarioDocument, plan: Plan, setup: Setup, task: Task, in
         return Performed(None, 0, 0)
     # The record of the file is large, and does not affect a run.
     changed = with_options(document.model_copy(update={"proxy": None}), applied.config.model_dump(mode="json"))
-    runner, seeds = Runner(details["stress"]["late_ms"], inputs, beat), plan["seeds"][task.phase]
+    runner = Runner(details["stress"]["late_ms"], inputs, beat, STEPS if task.phase == "confirm" else FEW_STEPS)
+    seeds = plan["seeds"][task.phase]
     measured = [measure_test(changed, details, setup, task.phase, test, seeds, runner) for test in task.tests]
     return Performed(cast(JsonValue, measured), runner.events, runner.requests)
 

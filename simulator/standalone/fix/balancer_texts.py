@@ -66,7 +66,7 @@ def describe_candidate(document: ScenarioDocument, setup: Setup, applied: Applie
     size = counted(sum(applied.config.active_counts().values()), SERVERS)
     if not applied.remedies:
         return CandidateTexts(config, (), (), size)
-    changes = tuple(Change(one.key, one.kind, Phrase(one.title or one.phrase, **one.values)) for one in applied.remedies)
+    changes = tuple(Change(item.key, item.kind, Phrase(item.title or item.phrase, **item.values)) for item in applied.remedies)
     lines, warnings = _describe_patch(document, applied) if document.proxy else (list_option_lines(document.options, applied.config), ())
     warnings = (*warnings, *_warn_of_workers(applied))
     costs = tuple(_list_costs(cast(Config, document.options), applied))

@@ -70,7 +70,7 @@ def describe_fix(document: ScenarioDocument, plan: Plan, results: Results) -> Fi
 def watch_cell(document: ScenarioDocument, plan: Plan, results: Results, row: str, test: str) -> Watched:
     """A run of a row, or of a rejected candidate, beside the user's setup. Raises Mistake if there is none, or none yet."""
     outcome = search(results) if SETUP in results else None
-    rows, keys = (list_rows(outcome), [one["key"] for one in outcome.evidence.setup["tests"]]) if outcome else ({}, [])
+    rows, keys = (list_rows(outcome), [column["key"] for column in outcome.evidence.setup["tests"]]) if outcome else ({}, [])
     if outcome is None or row not in rows or test not in keys:
         raise Mistake("row", Phrase(N_("The search has no result for {row} in {test}."), row=row[:100], test=test[:100]), status=404)
     evidence, column = outcome.evidence, keys.index(test)

@@ -48,7 +48,7 @@ class Candidates:
         known = {remedy.key: remedy for _before, remedy in self._explore()}
         usable = {remedy.key for before, remedy in self._explore() if self._is_useful(before, remedy)}
         remedies = sorted((known[key] for key in known if key in usable), key=lambda remedy: [*KINDS].index(remedy.kind))
-        return [Item(key=one.key, setting=one.setting or one.key, companions=[*one.companions], added=one.added) for one in remedies]
+        return [Item(key=item.key, setting=item.setting or item.key, companions=[*item.companions], added=item.added) for item in remedies]
 
     def list_permissions(self) -> set[Permission]:
         """Those that some remedy needs."""
@@ -123,4 +123,4 @@ def _is_realised(remedy: BalancerRemedy, wanted: Config, actual: Config) -> bool
         return True
     if isinstance(asked[0], list):
         return set(asked[0]) <= set(cast(list[object], given[0]))
-    return asked == given
+    return set(asked) == set(given)  # it may have merged equal groups of servers

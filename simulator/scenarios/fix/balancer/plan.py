@@ -1,7 +1,7 @@
 """The plan of the search in a load balancer, and the scenario of a candidate in a test."""
 
 from collections.abc import Sequence
-from math import floor
+from math import ceil, floor
 from typing import TypedDict, cast
 
 from pydantic import JsonValue
@@ -15,19 +15,18 @@ from simulator.scenarios.stress import tasks as stress
 from simulator.scenarios.stress.strategies import plan as stress_plan
 from simulator.scenarios.stress.strategies.plan import CALM, Json
 from simulator.scenarios.stress.strategies.rows import Strategy
-from simulator.scenarios.stress.strategies.timing import MIN_SEEDS, shorten
+from simulator.scenarios.stress.strategies.timing import MIN_SEEDS, follows_schedule, shorten
 from simulator.scenarios.stress.suite import PlannedTest
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.remedies.base import KINDS
 
-RUNS = {"screen": 450, "search": 500}
-CONFIRMED_CELLS = 55
+RUNS, CONFIRMED_CELLS = {"screen": 300, "search": 400}, 45
 """What a search usually takes: the runs of the first two phases, and the cells of the last."""
-RUN_SHARES = {"screen": 1 / 150, "search": 1 / 60}
-MAX_SEARCH_SEEDS = 4
-"""Small runs are noisy and cheap, so they get more seeds."""
-CELL_SHARE = 1 / 8
-"""RUN_SHARES limit a run, and this a confirmed cell. Both are shares of the requests in a cell of a stress test, which has far fewer."""
+SHARES = {"screen": 1 / 200, "search": 1 / 75, "confirm": 1 / 10}
+"""The requests of a candidate in one test, as a share of those in a cell of a stress test, which has far fewer cells."""
+LATE_LIMITS = {"screen": 9, "search": 15}
+"""A shortened fault still lasts this many late limits, and seconds. Otherwise no check or timeout would have the time to act."""
+MAX_SEARCH_SEEDS, MIN_CONFIRM_SEEDS = 3, 3
 
 
 class Details(TypedDict):
@@ -41,10 +40,12 @@ def plan_search(document: ScenarioDocument, request: FixRequest, tested: stress.
     """tested: the plan of the stress test for the same request. Raises Mistake."""
     check_locks(request.locks, KINDS, document.options)
     details, run_requests = stress_plan.read_details(tested), max(1.0, tested["requests"] / tested["runs"])
-    affordable = max(MIN_SEEDS + 1, floor(CELL_SHARE * limits.cell_requests / run_requests))
-    seeds, fault_s = request.seeds or min(details["seeds"], affordable), details["fault_s"]
-    faults_s = {phase: min(fault_s, shorten(fault_s, share * limits.cell_requests / run_requests)) for phase, share in RUN_SHARES.items()}
-    searching = min(MAX_SEARCH_SEEDS, max(MIN_SEEDS, floor(RUN_SHARES["search"] * limits.cell_requests / run_requests)))
+    fault_s, affordable = details["fault_s"], {phase: share * limits.cell_requests / run_requests for phase, share in SHARES.items()}
+    seeds = request.seeds or min(details["seeds"], max(MIN_CONFIRM_SEEDS, floor(affordable["confirm"])))
+    faults_s = {phase: _shorten(document, details, affordable[phase], least) for phase, least in LATE_LIMITS.items()}
+    # Small runs are noisy and cheap, so they get more seeds. One that could not be shortened enough has little noise.
+    is_large = affordable["search"] < faults_s["search"] / fault_s / 2
+    searching = 1 if is_large else min(MAX_SEARCH_SEEDS, max(MIN_SEEDS, floor(affordable["search"])))
     full_runs = CONFIRMED_CELLS * seeds + sum(runs * faults_s[phase] / fault_s for phase, runs in RUNS.items())
     planned = Details(stress=details | {"seeds": seeds}, fault_s={**faults_s, "confirm": fault_s})
     return Plan(
@@ -72,3 +73,11 @@ def build_scenario(document: ScenarioDocument, details: Details, phase: Phase, t
     window = stress_plan.find_window(document, timed["fault_s"])
     actions = list_check_actions(test["key"], test["params"], cast(Config, document.options), window)
     return scenario | {"actions": cast(JsonValue, [action.document() for action in actions])}
+
+
+def _shorten(document: ScenarioDocument, details: stress_plan.Details, factor: float, late_limits: int) -> float:
+    """A shorter run would leave out a part of the load that the scenario schedules."""
+    if follows_schedule(cast(Config, document.options)):
+        return details["fault_s"]
+    least_s = late_limits * ceil(details["late_ms"] / 1000)
+    return min(details["fault_s"], max(least_s, shorten(details["fault_s"], factor)))

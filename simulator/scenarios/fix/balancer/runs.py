@@ -86,9 +86,11 @@ def build_setup(document: ScenarioDocument, details: Details, pilot: pilots.Setu
 def measure_test(
     document: ScenarioDocument, details: Details, setup: Setup, phase: Phase, test: int, seeds: list[int], runner: Runner
 ) -> Measured:
-    """document: with the candidate's options."""
-    own = read_setup(setup)
-    cell = runner.measure(build_scenario(document, details, phase, own["tests"][test], own["pilot"]["victims"]), seeds)
+    """document: with the candidate's options. Until a fix is confirmed, a check is only to reveal large harm, which one seed does."""
+    own, is_rough = read_setup(setup), phase != "confirm" and setup["tests"][test]["role"] == "check"
+    cell = runner.measure(
+        build_scenario(document, details, phase, own["tests"][test], own["pilot"]["victims"]), seeds[:1] if is_rough else seeds
+    )
     return Measured(
         counted=cell["counted"],
         harmed=cell["harmed"],

@@ -93,17 +93,11 @@ def _accept(document: ScenarioDocument, request: FixRequest, config: Config | No
 
 
 def _is_locked(locks: Sequence[str], before: Config, after: Config) -> bool:
-    """Components and links are compared one by one: a path through all of them would miss a change to a value that another has."""
+    """A remedy may spell out a link that was implicit, which changes their order."""
     paths = [path for lock in locks for path in (IMPLIED_LOCKS.get(lock, ()) if lock in KINDS else (lock,))]
     if not paths:
         return False
     before, after = with_all_links(before), with_all_links(after)
     links = {(link.source, link.target): link for link in after.links}
     aligned = [links[link.source, link.target] for link in before.links]
-    pairs = [({"parts": [old]}, {"parts": [new]}) for old, new in zip(before.parts, after.parts, strict=True)]
-    unindexed = [path for path in paths if not any(name.isdigit() for name in path.removeprefix("config.").split(".")[:2])]
-    return (
-        breaks_lock(paths, before, after.model_copy(update={"links": aligned}))
-        or any(breaks_lock(unindexed, old, new) for old, new in pairs)
-        or any(breaks_lock(unindexed, {"links": [old]}, {"links": [new]}) for old, new in zip(before.links, aligned, strict=True))
-    )
+    return breaks_lock(paths, before, after.model_copy(update={"links": aligned}))

@@ -58,10 +58,10 @@ class CellResult(TypedDict):
 
 
 class Runner:
-    """Runs the scenarios of one task, and counts what they cost."""
+    """Runs the scenarios of one task, and counts what they cost. steps: the samples of a run after its warm-up."""
 
-    def __init__(self, late_ms: float, inputs: Mapping[str, Recording], beat: Beat) -> None:
-        self._late_ns, self._inputs, self._beat = round(late_ms * MS), inputs, beat
+    def __init__(self, late_ms: float, inputs: Mapping[str, Recording], beat: Beat, steps: int = STEPS) -> None:
+        self._late_ns, self._inputs, self._beat, self._steps = round(late_ms * MS), inputs, beat, steps
         self.events = self.requests = 0
 
     def observe(self, scenario: Json, seeds: Sequence[int], watched: Sequence[int] = ()) -> list[Observation]:
@@ -72,7 +72,13 @@ class Runner:
         for seed in seeds:
             inputs = replayed(document, self._inputs, seed, actions)
             order = Order(
-                document.duration_ns, document.warm_up_ns, _count_steps(scenario), actions, inputs, self._beat, late_ns=self._late_ns
+                document.duration_ns,
+                document.warm_up_ns,
+                _count_steps(scenario, self._steps),
+                actions,
+                inputs,
+                self._beat,
+                late_ns=self._late_ns,
             )
             observations.append(observe(cast(Config, document.options), seed, order, watched))
             self.events, self.requests = self.events + observations[-1].events, self.requests + observations[-1].sent
@@ -82,7 +88,7 @@ class Runner:
         """The result of a cell. watched: the servers that its fault hits."""
         runs = self.observe(scenario, seeds, watched)
         times_s = [cast(int, action["at_ns"]) / S for action in cast(list[Json], scenario["actions"])] or [0.0]
-        step_s, from_s, until_s = cast(float, scenario["duration_s"]) / _count_steps(scenario), min(times_s), max(times_s)
+        step_s, from_s, until_s = cast(float, scenario["duration_s"]) / _count_steps(scenario, self._steps), min(times_s), max(times_s)
         counted = [run.latencies.count + run.failed + run.overdue for run in runs]
         p99_ns = together(run.latencies for run in runs if run.is_stable).quantile(0.99)
         means = np.mean([run.samples for run in runs], axis=0).round(2)
@@ -112,10 +118,10 @@ def judge_cell(result: CellResult, objective: Objective) -> SloResult:
     return judge(objective, is_stable(result["unstable"], len(result["counted"])), counts)
 
 
-def _count_steps(scenario: Json) -> int:
-    """STEPS after the warm-up, so that a standard fault begins and ends with a step."""
+def _count_steps(scenario: Json, steps: int) -> int:
+    """`steps` after the warm-up, so that a standard fault begins and ends with a step."""
     duration_s, warm_up_s = cast(float, scenario["duration_s"]), cast(float, scenario["warm_up_s"])
-    return min(2 * STEPS, round(STEPS * duration_s / (duration_s - warm_up_s)))
+    return min(2 * steps, round(steps * duration_s / (duration_s - warm_up_s)))
 
 
 def _find_recovery_s(samples: NDArray[np.int64], step_s: float, from_s: float, until_s: float) -> float | None:

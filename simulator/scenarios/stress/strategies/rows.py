@@ -5,6 +5,7 @@ from typing import Literal, TypedDict, cast
 
 from pydantic import JsonValue
 
+from simulator.engine.remedy import AFFINITY_FAMILY
 from simulator.engine.words import N_
 from simulator.parts.balancing import strategies as registry
 from simulator.scenarios.document import ScenarioDocument, configured
@@ -15,7 +16,6 @@ from simulator.systems.load_balancer.comparison import BASELINE_FAMILY
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.ignored import ignores_weights
 from simulator.systems.load_balancer.config.weights import set_weight
-from simulator.systems.load_balancer.remedies.routing import AFFINITY_FAMILY
 
 Strategy = dict[str, JsonValue]
 Offers = Mapping[str, tuple[str, Strategy]]

@@ -39,13 +39,18 @@ def find_reaction_s(config: Config) -> float:
     return float(max(times_ms)) / 1000
 
 
+def follows_schedule(config: Config) -> bool:
+    """Whether the load changes at given times, which a run has to cover."""
+    return config.arrivals.law == "curve" or bool(config.attacks)
+
+
 def choose_timing(
     config: Config, duration_s: float, late_ms: float, request: StressRequest, limits: Limits, count_requests: Callable[[float], float]
 ) -> Timing:
     """duration_s: the scenario's. count_requests(fault_s): those in the largest run."""
     per_fault_s = count_requests(MIN_FAULT_S) / MIN_FAULT_S
     needs_s = [MIN_FAULT_S, REACTION_MARGIN * find_reaction_s(config), LATE_LIMITS * late_ms / 1000, MIN_REQUESTS / max(per_fault_s, 1e-9)]
-    if config.arrivals.law == "curve" or config.attacks:  # the runs have to cover what the scenario schedules
+    if follows_schedule(config):
         needs_s.append(duration_s * STEPS_DURING / STEPS)
     wanted_s = min(MAX_FAULT_S, ROUND_S * ceil(max(needs_s) / ROUND_S))
     fault_s = request.fault_s or shorten(wanted_s, limits.cell_requests / MIN_SEEDS / max(count_requests(wanted_s), 1))

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from simulator.engine.remedy import Remedy
+from simulator.engine.remedy import AFFINITY_FAMILY, Remedy
 from simulator.engine.round_numbers import round_count, round_up
 from simulator.engine.words import N_
 from simulator.parts.balancing.strategies import named
@@ -11,7 +11,6 @@ from simulator.systems.architecture.remedies.links import name_time
 from simulator.systems.architecture.remedies.observed import Observed
 from simulator.systems.architecture.remedies.shedding import MAX_LIMIT
 
-AFFINITY_FAMILY = "Client affinity"
 STRATEGIES = {"least_connections": N_("Least connections at {where}"), "peak_ewma": N_("Peak EWMA at {where}")}
 PROBES = {
     "liveness_probe": (N_("No liveness probe for {where}"), N_("Without liveness probes")),

@@ -35,7 +35,7 @@ def _list_checks(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     health = config.health
     interval_ms = min(max(round_up(scale.late_ms), MIN_INTERVAL_MS), MAX_INTERVAL_MS)
     if not health.on or health.connect_only or any(group.unchecked for group in config.servers):
-        interval_ms = min(interval_ms, health.interval_ms)
+        interval_ms, is_upgrade = min(interval_ms, health.interval_ms), health.on and health.connect_only
         options = {"on": True, "connect_only": False, "interval_ms": interval_ms, "timeout_ms": interval_ms, "fall": min(FALL, health.fall)}
         yield BalancerRemedy(
             "health_checks",
@@ -44,8 +44,8 @@ def _list_checks(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
             name_time(interval_ms),
             kind="health_checks",
             setting="health_checks",
-            title=N_("HTTP health checks every {time}"),
-            option="health.on",
+            title=N_("HTTP instead of TCP health checks, every {time}") if is_upgrade else N_("Health checks every {time}"),
+            option="health.connect_only" if is_upgrade else "health.on",
         )
     if health.on:
         interval_ms = round_up(max(health.interval_ms / MORE_OFTEN, 1))

@@ -44,7 +44,7 @@ def _list_repeated(config: Config) -> set[object]:
     retries = config.retries
     if retries.idempotent_only:
         return set()
-    failures = {*retries.retry_on, *retries.statuses} - UNSENT if retries.retries else set()
+    failures = [failure for failure in (*retries.retry_on, *retries.statuses) if retries.retries and failure not in UNSENT]
     return {*failures, *(["hedge"] if config.hedging.after_ms is not None else [])}
 
 

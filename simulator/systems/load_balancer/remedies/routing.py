@@ -3,14 +3,13 @@
 from collections.abc import Iterator
 from math import inf
 
-from simulator.engine.remedy import Permission
+from simulator.engine.remedy import AFFINITY_FAMILY, Permission
 from simulator.engine.round_numbers import round_up
 from simulator.engine.words import N_
 from simulator.parts.balancing.strategies import named
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, name_time
 
-AFFINITY_FAMILY = "Client affinity"
 MAX_AGE_S, PENALTY_LIMITS = 10, 5
 STRATEGIES = {
     "least_connections": N_("Least connections"),
