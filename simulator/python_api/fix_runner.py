@@ -55,8 +55,8 @@ def search_locally(document: ScenarioDocument, plan: Plan, inputs: Inputs, jobs:
             arguments = [(path, task, results.get(SETUP), plan["runs"] / pool.jobs) for task in tasks]
             for task, outcome in zip(tasks, pool.map(_perform, arguments), strict=True):
                 results[task] = outcome
-                if watchers.progress:
-                    watchers.progress(int(PROGRESS_STEPS * steps.measure_progress(plan, results)), PROGRESS_STEPS)
+            if watchers.progress:
+                watchers.progress(int(PROGRESS_STEPS * steps.measure_progress(plan, results)), PROGRESS_STEPS)
             if watchers.interim:
                 watchers.interim(steps.describe_fix(document, plan, results))
     result = steps.describe_fix(document, plan, results)

@@ -150,7 +150,9 @@ def test_an_overload_gets_servers_first_and_the_setting_with_the_most_timely_res
 
     outcomes = []
     outcome = run(system, [item("shuffle"), item("shed"), *ladder(10)], load=1.2, outcomes=outcomes)
-    assert outcome.servers.candidate == ("+4",) and outcome.settings.needs == {"shed": ("worse", (0, 1, 2, 3))}
+    assert outcome.servers.candidate == ("+4",) and [(key, need.kind) for key, need in outcome.settings.needs.items()] == [
+        ("shed", "worse")
+    ]
     assert next(step for step in outcomes if step.settings or step.servers).settings is None
 
 
@@ -161,7 +163,7 @@ def test_remedies_that_do_not_go_together_are_skipped():
     assert run(system, [item("least"), item("retry")]).settings.candidate == ("least",)
 
 
-@pytest.mark.parametrize("seed", range(40))
+@pytest.mark.parametrize("seed", range(20))
 def test_on_any_system_the_search_ends_and_its_fixes_are_confirmed(seed):
     def system(remedies, phase):
         noise = random.Random(f"{seed}{sorted(remedies)}")

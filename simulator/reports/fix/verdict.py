@@ -42,7 +42,7 @@ def list_claims(sheet: Sheet, own: Entry, fixes: Sequence[Entry]) -> list[str]:
     if len(sheet.list_passed(own)) == total:
         return [Phrase(N_("your setup passes every test, so there is nothing to fix"))]
     load = sheet.evidence.setup["load"]
-    overload = Phrase(N_("the load is {load} of the capacity"), load=percent(load, 0)) if load >= 1 else None
+    overload = Phrase(N_("the load reaches {load} of the capacity"), load=percent(load, 0)) if load >= 1 else None
     if not fixes:
         return [Phrase(BOTH, first=Phrase(N_("no fix was found")), second=overload or now)]
     settings = _claim_settings(sheet, own, by_key[SETTINGS]) if SETTINGS in by_key else None

@@ -9,25 +9,33 @@ from simulator.scenarios.fix.tasks import Candidate
 
 SCREENED_TESTS, SINGLES, MERGES = 5, 2, 3
 """In one round: the tests in which neighbours are screened, and the finalists that are neighbours or combine several."""
+RESCREENED = 10
 NOTICEABLE = 2 * CHANGE_COST
-"""A test with a smaller loss is not worth screening."""
+"""A test with a smaller loss is not worth screening, and a round with a smaller gain is the last."""
 NOISE = CHANGE_COST / 3
+
+Gains = dict[str, float]
+"""For each remedy, by how much it lowered the loss of some test when it was last screened."""
 
 
 def improve(evidence: Evidence, menu: Menu, start: Candidate, rounds: int, finalists: list[Candidate]) -> Iterator[Candidate]:
     """The best candidate after each round. start: measured in all tests. finalists: gets all that have been measured in the goals."""
-    best, harmed = start, list[int]()
+    best, harmed, gains = start, list[int](), Gains()
     for _round in range(rounds):
         tests = _choose_tests(evidence, best, harmed)
-        contenders = evidence.require("search", _screen(evidence, menu, best, tests, finalists), evidence.goals) if tests else []
+        screened = _screen(evidence, menu, best, tests, gains) if tests else []
+        contenders = evidence.require("search", _choose_contenders(evidence, menu, best, tests, screened, finalists), evidence.goals)
         if not contenders:
             return
         finalists += contenders
         winner, checked = _choose_winner(evidence, best, contenders)
+        gain = measure_loss(evidence, "search", best, evidence.tests) - measure_loss(evidence, "search", winner, evidence.tests)
         # If the best screened candidates failed elsewhere, the next round looks there too.
         harmed = _list_harmed(evidence, contenders, checked) if winner == best else []
         best = winner
         yield best
+        if gain < NOTICEABLE and not harmed:
+            return
 
 
 def _choose_tests(evidence: Evidence, best: Candidate, harmed: Sequence[int]) -> list[int]:
@@ -36,14 +44,35 @@ def _choose_tests(evidence: Evidence, best: Candidate, harmed: Sequence[int]) ->
     return sorted({*bad[:SCREENED_TESTS], *harmed}) if bad else []
 
 
-def _screen(evidence: Evidence, menu: Menu, best: Candidate, tests: Sequence[int], tried: Sequence[Candidate]) -> list[Candidate]:
+def _screen(evidence: Evidence, menu: Menu, best: Candidate, tests: Sequence[int], gains: Gains) -> list[Candidate]:
+    """The neighbours that are better than `best` in these tests, the best first. It updates `gains`."""
+    neighbours = _list_hopeful(menu, best, gains, has_checks=any(test in evidence.checks for test in tests))
+    valid = evidence.require("screen", [ORIGINAL, best, *(neighbour for _key, neighbour in neighbours)], tests)
+    latest = Gains()
+    for key, neighbour in neighbours:
+        if neighbour in valid:
+            drops = [measure_test(evidence, "screen", best, test) - measure_test(evidence, "screen", neighbour, test) for test in tests]
+            latest[key] = max(latest.get(key, 0.0), *drops)
+    gains |= latest
+    losses = {candidate: measure_loss(evidence, "screen", candidate, tests) for candidate in valid}
+    return sorted((other for other in valid if other and losses[other] < losses[best]), key=lambda other: _blur(losses[other]))
+
+
+def _choose_contenders(
+    evidence: Evidence, menu: Menu, best: Candidate, tests: Sequence[int], screened: Sequence[Candidate], tried: Sequence[Candidate]
+) -> list[Candidate]:
     """The most promising neighbours that have not been tried, and combinations of them."""
-    screened = evidence.require("screen", [ORIGINAL, best, *menu.list_neighbours(best)], tests)
-    losses = {candidate: measure_loss(evidence, "screen", candidate, tests) for candidate in screened}
-    better = sorted((other for other in screened if other and losses[other] < losses[best]), key=lambda other: _blur(losses[other]))
-    fresh = [candidate for candidate in better if candidate not in tried]
+    fresh = [candidate for candidate in screened if candidate not in tried]
     merged = list(_merge(evidence, menu, best, fresh, tests)) if fresh else []
     return [candidate for candidate in (*fresh[:SINGLES], *merged) if candidate not in tried]
+
+
+def _list_hopeful(menu: Menu, best: Candidate, gains: Gains, has_checks: bool) -> list[tuple[str, Candidate]]:
+    """The neighbours of the remedies that are new or did best last time. Against harm in a check, any remedy may be of use."""
+    neighbours = list(menu.list_neighbours(best))
+    known = sorted(dict.fromkeys(key for key, _neighbour in neighbours if key in gains), key=lambda key: -gains[key])
+    hopeless = [] if has_checks else known[RESCREENED:]
+    return [(key, neighbour) for key, neighbour in neighbours if key not in hopeless]
 
 
 def _merge(evidence: Evidence, menu: Menu, best: Candidate, ranked: Sequence[Candidate], tests: Sequence[int]) -> Iterator[Candidate]:
@@ -57,10 +86,13 @@ def _merge(evidence: Evidence, menu: Menu, best: Candidate, ranked: Sequence[Can
             return 0.0
         return sum(max(0.0, now - then) for now, then in zip(hoped, losses[other], strict=True)) - CHANGE_COST * len(added)
 
-    for _merge_number in range(MERGES):
-        other = max(ranked, key=estimate_gain)
+    for step in range(MERGES):
+        other, *rest = sorted(ranked, key=estimate_gain, reverse=True)
         if estimate_gain(other) <= CHANGE_COST:
             return
+        # The first addition may rule out a better one later, so it gets a rival that shares no remedy with it.
+        rivals = [rival for rival in rest if set(rival) & set(other) <= set(merged) and estimate_gain(rival) > CHANGE_COST]
+        yield from (menu.combine(merged, remove(rival, *best)) for rival in rivals[: step == 0])
         merged, hoped = menu.combine(merged, remove(other, *best)), list(map(min, hoped, losses[other]))
         yield merged
 

@@ -16,15 +16,15 @@ class Menu:
         by_setting = {self._items[key]["setting"]: key for key in (*candidate, *keys)}
         return tuple(key for key in self._items if key in by_setting.values())
 
-    def list_neighbours(self, candidate: Candidate) -> Iterator[Candidate]:
-        """With one other setting, alone or with its companions. The number of servers stays."""
+    def list_neighbours(self, candidate: Candidate) -> Iterator[tuple[str, Candidate]]:
+        """Each remedy's key, and `candidate` with that remedy: alone, and with its companions. The number of servers stays."""
         taken = {self._items[key]["setting"] for key in candidate}
         for key, item in self._items.items():
             if item["added"] or key in candidate:
                 continue
             companions = [other for other in item["companions"] if other in self._items and self._items[other]["setting"] not in taken]
-            yield self.combine(candidate, [key])
-            yield self.combine(candidate, [*companions, key])
+            yield key, self.combine(candidate, [key])
+            yield key, self.combine(candidate, [*companions, key])
 
     def list_ladders(self) -> list[list[str]]:
         """The keys that add servers, for each setting from the fewest."""

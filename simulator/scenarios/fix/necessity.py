@@ -10,7 +10,7 @@ from simulator.scenarios.fix.tasks import Candidate, Phase
 
 MORE_RISK = 0.25
 """A smaller difference in the risk of failing is taken for noise."""
-CONFIRMED_TESTS = 3
+CONFIRMED_TESTS = 2
 """That many tests are reason enough for a change."""
 
 
@@ -28,9 +28,11 @@ def prune(evidence: Evidence, candidate: Candidate) -> Candidate:
     """`candidate` without what the search's seeds do not need. Of several such changes, the least useful goes first."""
     while True:
         evidence.require("search", [candidate], evidence.tests)
-        others = {key: remove(candidate, key) for key in candidate}
-        valid = evidence.require("search", others.values(), evidence.goals)
-        doubtful = [other for other in valid if not _find_need(evidence, "search", candidate, other, evidence.goals)]
+        suspected = _list_suspected(evidence, candidate)
+        evidence.require_each("search", suspected.items())
+        unclear = [other for other, tests in suspected.items() if not _find_need(evidence, "search", candidate, other, tests)]
+        evidence.require("search", unclear, evidence.goals)
+        doubtful = [other for other in unclear if not _find_need(evidence, "search", candidate, other, evidence.goals)]
         evidence.require("search", doubtful, evidence.checks)
         spare = [other for other in doubtful if not _find_need(evidence, "search", candidate, other, evidence.checks)]
         if not spare:
@@ -46,7 +48,7 @@ def confirm(evidence: Evidence, candidate: Candidate) -> tuple[Candidate, dict[s
     for key in candidate:
         other = remove(candidate, key)
         need = _find_need(evidence, "confirm", candidate, other, suspected[other]) if other in suspected else Need("invalid")
-        if need is None:  # the search's seeds may have pointed at the wrong tests
+        if need is None:  # the screening may have pointed at the wrong tests
             evidence.require("confirm", [other], evidence.tests)
             need = _find_need(evidence, "confirm", candidate, other, evidence.tests)
         if need is None:
@@ -56,12 +58,13 @@ def confirm(evidence: Evidence, candidate: Candidate) -> tuple[Candidate, dict[s
 
 
 def _list_suspected(evidence: Evidence, candidate: Candidate) -> dict[Candidate, list[int]]:
-    """For the candidate without each of its changes, the goals that get worst on the search's seeds."""
-    others = evidence.require("search", [candidate, *(remove(candidate, key) for key in candidate)], evidence.goals)[1:]
+    """For the candidate without each of its changes, the goals that get worst in the screening."""
+    lesser = [remove(candidate, key) for key in candidate]
+    valid = evidence.require("screen", [ORIGINAL, candidate, *lesser], evidence.goals) if lesser else []
     suspected = {}
-    for other in others:
-        risks = {test: _measure_rise(evidence, "search", candidate, other, test) for test in evidence.goals}
-        losses = {test: measure_test(evidence, "search", other, test) - measure_test(evidence, "search", candidate, test) for test in risks}
+    for other in (other for other in lesser if other in valid):
+        risks = {test: _measure_rise(evidence, "screen", candidate, other, test) for test in evidence.goals}
+        losses = {test: measure_test(evidence, "screen", other, test) - measure_test(evidence, "screen", candidate, test) for test in risks}
         at_risk = [test for test in risks if risks[test] > MORE_RISK]
         worse = at_risk or [test for test in losses if losses[test] > CHANGE_COST]
         suspected[other] = sorted(sorted(worse, key=losses.__getitem__, reverse=True)[:CONFIRMED_TESTS])

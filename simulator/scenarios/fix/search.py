@@ -94,11 +94,9 @@ class _Search:
 
     def _find_servers(self, settings: Candidate, rounds: int) -> None:
         evidence, outcome, menu = self._evidence, self._outcome, self._menu
-        starts = [capacity.add_ample(menu, candidate) for candidate in (settings, ORIGINAL)] if menu.list_ladders() else []
-        valid = evidence.require("search", starts, evidence.tests)
-        if not valid:
+        ample = capacity.add_ample(menu, settings)
+        if ample == settings or not evidence.require("search", [ample], evidence.tests):
             return
-        ample = min(valid, key=lambda start: measure_loss(evidence, "search", start, evidence.tests))
         for improved in improve(evidence, menu, ample, rounds, self._finalists):
             ample = improved
             self._advance()
@@ -126,12 +124,13 @@ class _Search:
     def _list_rejected(self) -> None:
         """Those with settings only that pass as many tests as the fix, but do harm where it does not."""
         evidence, fix = self._evidence, self._cheapest
+        evidence.require("search", [fix], evidence.tests)
         least = max(len(evidence.list_passed("search", fix)), len(evidence.list_passed("search", ORIGINAL)) + 1)
         rivals = [
             rival for rival in self._finalists if not self._menu.count_added(rival) and len(evidence.list_passed("search", rival)) >= least
         ]
         rivals = sorted(rivals, key=lambda rival: (-len(evidence.list_passed("search", rival)), len(rival)))[: 2 * REJECTED]
-        evidence.require("search", [fix, *rivals], evidence.tests)
+        evidence.require("search", rivals, evidence.tests)
         by_test: dict[int, Candidate] = {}
         for rival in rivals:
             harm, test = max(

@@ -36,6 +36,10 @@ from simulator.systems.load_balancer.remedies.retries import repeats_more
 
 PERMISSIONS = {"unsafe_retries": N_("Retry requests that are not idempotent"), "no_affinity": N_("Drop client affinity")}
 MORE_SERVERS = (N_("{count} more server"), N_("{count} more servers"))
+UNKNOWN_WORKERS = N_(
+    "No limits were tried, because the log does not show how many requests a server processes at once. "
+    "State that with --workers, or when you import the log."
+)
 IGNORED_COOKIE = N_("Your sticky sessions stay in the file, but were not simulated, so the numbers may be too good.")
 
 
@@ -88,7 +92,7 @@ def _list_warnings(grid: Grid, scale: Scale) -> Iterator[str]:
     if not scale.knows_times:
         yield Phrase(N_("No limits or shorter response timeouts were tried, because their values have to come from your access log."))
     elif not scale.knows_workers:
-        yield Phrase(N_("No limits were tried, because the log does not show how many workers a server has. Enter that number."))
+        yield Phrase(UNKNOWN_WORKERS)
     yield from conditions.list_setup_warnings(grid)
     yield from conditions.warn_of_short_log(grid, 2 * grid.details["fault_s"] * grid.setup["rate_per_s"])
     if (log := grid.setup["log"]) and log["failed"]:
@@ -116,7 +120,9 @@ def _describe_patch(document: ScenarioDocument, applied: Applied) -> tuple[tuple
 
 def _warn_of_workers(applied: Applied) -> Iterator[str]:
     if any(remedy.key in ("slot_connections", "double_connections", "queue_connections", "breaker") for remedy in applied.remedies):
-        template = N_("The limit assumes this number of workers per server: {count}. If yours have more, it lowers their capacity.")
+        template = N_(
+            "The limit assumes that a server processes {count} at a time. If yours can process more requests, it lowers their capacity."
+        )
         yield Phrase(template, count=_list_workers(applied.config))
 
 

@@ -47,11 +47,17 @@ def _list_connection_limits(config: Config, scale: Scale, queued: float) -> Iter
         "double_connections": ceil(2 * slots),
         "queue_connections": round_count(slots * (1 + queued)),
     }
+    is_shared = config.balancers.count == 1
+    title = (
+        N_("Connection limit of {count} for each server")
+        if is_shared
+        else N_("Connection limit of {count} for each server, per proxy worker")
+    )
     for count, key in {count: key for key, count in reversed(counts.items())}.items():
         is_queued = key != "queue_connections" and scale.product not in WITHOUT_QUEUE
         yield BalancerRemedy(
             key,
-            N_("Connection limit of {count} for each server"),
+            title,
             edit_groups(config, max_connections=count) | {"queue": {"on": is_queued}},
             {"count": str(count)},
             kind="limits",

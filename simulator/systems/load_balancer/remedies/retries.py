@@ -76,7 +76,7 @@ def _list_conditions(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     if not set(STATUSES) <= set(retries.statuses) and scale.product != "caddy" and sees_requests(config) and not stops_ejection:
         options: dict[str, object] = {"statuses": sorted({*retries.statuses, *STATUSES}), "retry_on": _add(retries.retry_on, "rejected")}
         is_capped = retries.retries > MAX_RETRIES
-        title = N_("Retry 5xx responses, and no request more than twice") if is_capped else N_("Retry 5xx responses")
+        title = N_("Retry 5xx responses, with at most 2 retries") if is_capped else N_("Retry 5xx responses")
         options |= {"retries": 2} if is_capped else {}
         yield condition("retry_statuses", title, "statuses", "no_passive_checks", **options)
     if "crashed" not in retries.retry_on:
