@@ -14,7 +14,7 @@ from simulator.scenarios.document import configured, parse
 from simulator.scenarios.stress.tasks import SETUP, Task
 from simulator.standalone.stress import subjects
 from tests.importers.proxies import failure_samples
-from tests.importers.proxies.reading import applied, read
+from tests.importers.proxies.reading import applied, import_without_cookie, read
 from tests.scenarios.stress_tables import compute, pool
 
 pytestmark = pytest.mark.slow
@@ -165,10 +165,18 @@ def test_a_cookie_with_weights_comes_with_a_doubt():
     assert compute(document, "none", seeds=2).result.caveat.startswith("The model of a cookie ignores your server weights")
 
 
+def test_assumed_clients_are_named_until_the_population_is_set():
+    text = "backend app\n mode http\n cookie S insert\n server a a:80 cookie a\n server b b:80 cookie b\n"
+    imported = applied(text, pool(10, 2).document())
+    assert "100 returning clients" in compute(imported, "none", seeds=2).result.report.conditions
+    changed = configured(imported, imported.config | {"sources": {"population": 30}})
+    assert "returning clients" not in compute(changed, "none", seeds=2).result.report.conditions
+
+
 @pytest.mark.parametrize("later_clients", [0, 100])
 def test_a_cookie_that_was_not_simulated_is_named_and_rules_out_no_strategy(later_clients):
     text = "backend app\n mode http\n cookie S insert\n server a a:80 cookie a\n server b b:80 cookie b\n"
-    imported = applied(text, pool(10, 2).document())
+    imported = import_without_cookie(text, pool(10, 2).document())
     table = compute(configured(imported, imported.config | {"sources": {"population": later_clients}}), "none", seeds=2)
     assert table.result.caveat.startswith("Your sticky sessions were not simulated")
     assert table.row("least_connections").note == "balance leastconn"

@@ -12,6 +12,7 @@ from simulator.importers.proxies.plan import Edit, Goal, Plan
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.report import Text
 from simulator.importers.proxies.responsibility import changed_facts, without_directive
+from simulator.importers.proxies.returning_clients import count_clients
 from simulator.importers.proxies.scenario import config_of
 from simulator.importers.proxies.selection import Original
 from simulator.importers.proxies.setup import ProxySetup
@@ -125,7 +126,7 @@ def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], se
 def make_goal(origin: ProxyOrigin, wanted: Config, match: Matcher = fates) -> tuple[Goal, Config]:
     """What a writer is to achieve, and the options that the directives give today. `match` pairs today's servers with the wanted ones."""
     product, today = PRODUCTS[origin.product], config_of(origin.options)
-    in_file = _config(product.derive(origin.directives, wanted.sources.population), today)
+    in_file = _config(product.derive(origin.directives, count_clients(origin, wanted)), today)
     today, wanted = _completed(today, wanted, in_file)
     servers = flat(servers_of(today, product.max_weight))
     return Goal(today, wanted, servers, match(today, wanted, product.max_weight, origin.product == "haproxy")), in_file
@@ -177,9 +178,8 @@ def _with(config: Config, group: str, name: str, value: object) -> Config:
 
 def _differences(origin: ProxyOrigin, plan: Plan, goal: Goal, in_file: Config, has_strategy: bool) -> list[Phrase]:
     """Where the edited directives do not give the wanted options. Only what the user or the edits changed is compared."""
-    product, clients = PRODUCTS[origin.product], goal.wanted.sources.population
-    sticks = goal.wanted.strategy.name == "sticky_cookie"
-    result = product.derive(plan.directives(), clients or sticks)
+    product = PRODUCTS[origin.product]
+    result = product.derive(plan.directives(), count_clients(origin, goal.wanted))
     before, after = behaviour(in_file), behaviour(_config(result, goal.today))
     today, wanted = behaviour(goal.today), behaviour(goal.wanted)
     paths = [

@@ -6,7 +6,6 @@ from simulator.importers.proxies import PRODUCTS
 from simulator.importers.proxies.changes import lines_to_change
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake
-from simulator.scenarios.stress.strategies.rows import misses_cookie
 
 
 def adapt_strategy(document: ScenarioDocument, strategy: dict[str, JsonValue]) -> dict[str, JsonValue] | None:
@@ -16,14 +15,7 @@ def adapt_strategy(document: ScenarioDocument, strategy: dict[str, JsonValue]) -
     try:
         variants = PRODUCTS[origin.product].derive(origin.directives, 0).variants
         adapted = strategy | variants.get(str(strategy["name"]), {})
-        changes = lines_to_change(document, _restore_import(document) | {"strategy": adapted})
+        changes = lines_to_change(document, {**document.config, **origin.options, "strategy": adapted})
     except Mistake:  # the strategy conflicts with another option, or the record of the file was edited by hand
         return None
     return adapted if changes and changes.exact else None
-
-
-def _restore_import(document: ScenarioDocument) -> dict[str, JsonValue]:
-    """The options as they were when the file was read. Clients that were added since would turn its sticky sessions on."""
-    assert document.proxy is not None
-    sources: dict[str, JsonValue] = {"sources": {}} if misses_cookie(document) else {}
-    return {**document.config, **document.proxy.options, **sources}

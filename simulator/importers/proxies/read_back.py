@@ -13,6 +13,7 @@ from simulator.importers.proxies.plan import Goal, Plan
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.redaction import example_address
 from simulator.importers.proxies.responsibility import without_directive
+from simulator.importers.proxies.returning_clients import count_clients
 from simulator.importers.proxies.scenario import Clients, combine, config_of
 from simulator.importers.proxies.setup import ProxySetup
 from simulator.scenarios.document import ScenarioDocument
@@ -29,10 +30,11 @@ def read_back(document: ScenarioDocument, wanted: Mapping[str, object]) -> dict[
     What the proxy cannot do is missing from the result. A patch towards the result gives the result again.
     """
     config = _drop_unwritable(document, config_of(wanted))
-    product = PRODUCTS[origin_of(document).product]
+    origin = origin_of(document)
+    product = PRODUCTS[origin.product]
     for _ in range(_ROUNDS):
         plan, _goal = plan_patch(document, config)
-        result = import_again(document, config, product.derive(plan.directives(), config.sources.population))
+        result = import_again(document, config, product.derive(plan.directives(), count_clients(origin, config)))
         if result == config:
             return result.model_dump(mode="json")
         config = result

@@ -160,6 +160,11 @@ REASONS = {
         N_("No scenario or log was given, so traffic and server capacities are examples: 100 ms per request at 70 % load."),
         True,
     ),
+    "assumed_clients": Reason(
+        "approximated",
+        N_("Sticky sessions need clients that return, so {count} equally active ones were assumed. Set sources.population to change that."),
+        True,
+    ),
     "no_clients": Reason(
         "approximated",
         N_("In this scenario each request comes from a new client, so hashing picks servers at random. Set sources.population."),

@@ -14,12 +14,14 @@ from simulator.importers.proxies.derivation import Derived, Json, Server, first_
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.responsibility import APPLICATION, BALANCER_SIDE, TRAFFIC
+from simulator.importers.proxies.returning_clients import assume_clients
 from simulator.importers.proxies.setup import EXAMPLE_CLIENTS, ProxySetup
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, parse
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import Finding
 from simulator.scenarios.recordings.recording import Recording
+from simulator.scenarios.stress.strategies.rows import assumes_clients
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.presets import PRESETS
 from simulator.systems.load_balancer.strategies import strategies
@@ -49,8 +51,12 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
             "scenario",
             Phrase(N_("A proxy configuration applies only to load balancer scenarios, not to {system}."), system=document.system),
         )
-    derived = setup.derive(old.sources.population)
     findings = [finding("traffic", "example_traffic")] if scenario is None else []
+    if assumes_clients(document) or not old.sources.population:
+        count = assume_clients(setup, old, recording)
+        old = old.model_copy(update={"sources": old.sources.model_copy(update={"population": count})})
+        findings += [finding("sources.population", "assumed_clients", count=count)] if count else []
+    derived = setup.derive(old.sources.population)
     has_keys = recording is not None and recording.hashed is not None
     new = combine(old, derived, Clients(_client_timeout(document, old), has_keys), bool(document.actions), findings)
     actions = _actions(document, new, findings)

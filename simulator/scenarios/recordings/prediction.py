@@ -314,7 +314,8 @@ def _doubts_about_scenario(document: ScenarioDocument, fitted: Fitted, recording
         yield Phrase(_FAULTS)
     if fitted.servers and max(group["slots"] for group in config["servers"]) > max(group.workers for group in fitted.groups):
         yield Phrase(_MORE_WORKERS)
-    if is_hashing(config["strategy"]["name"]) and not (config.get("recorded_sources") and recording.hashed is not None):
+    strategy = config["strategy"]["name"]
+    if is_hashing(strategy) and strategy != "sticky_cookie" and not (config.get("recorded_sources") and recording.hashed is not None):
         yield Phrase(_DRAWN_KEYS)
 
 

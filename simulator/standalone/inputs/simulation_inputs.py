@@ -100,6 +100,8 @@ def combined(options: Options, base: Inputs | None, log: logs.Recording | None, 
     if setup:
         from simulator.importers.proxies import apply
 
+        if document and document.system == LOAD_BALANCER:  # how the file is read depends on the number of clients
+            document = overridden(document, [pair for pair in options.pairs if re.match(r"(?:config\.)?sources[.=]", pair)])
         replayed = [recordings[key] for key in document.recordings() if key in recordings] if document else []
         document = parse(dict(apply(setup, document.document() if document else None, next(iter(replayed), None))))
     if document is None:

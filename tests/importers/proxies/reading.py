@@ -3,6 +3,7 @@
 import io
 from functools import reduce
 from pathlib import Path
+from unittest.mock import patch
 
 import yaml
 
@@ -25,6 +26,12 @@ def scenario(actions=(), **config):
 
 def applied(text, base=None, upstream=None):
     return parse(proxies.apply(read(text, upstream), base or scenario()))
+
+
+def import_without_cookie(text, base=None):
+    """A scenario as releases stored it that assumed no clients for sticky sessions."""
+    with patch("simulator.importers.proxies.scenario.assume_clients", return_value=0):
+        return applied(text, base)
 
 
 def option(document, path):

@@ -79,7 +79,7 @@ TRAEFIK_OPTIONS = {
         (site("health_port 81"), {"health.on": True, "health.interval_ms": 30_000, "health.timeout_ms": 5000}),
         (site("health_interval 1s", "max_fails 2"), {"health.on": False, "outliers.on": False}),
         (site("dynamic a web 80", "health_uri /", to=""), {"health.on": False}),
-        (site("lb_policy cookie {", "fallback least_conn", "}"), {"strategy.name": "least_connections"}),
+        (site("lb_policy cookie {", "fallback least_conn", "}"), {"strategy.first": "least_connections"}),
         ("localhost\nphp_fastcgi unix//run/php.sock {\nread_timeout 1.5s\n}", {"retries.try_timeout_ms": 1500}),
         ("(p) {\nreverse_proxy {args[:]} {\n{block}\n}\n}\na {\nimport p x y {\nlb_retries 3\n}\n}", {"retries.retries": 3}),
         ("&(p) {\nreverse_proxy x {\nlb_retries 3\n}\n}\na, \nb {\nrespond /x <<E\n}\nE 200\ninvoke p\n}", {"retries.retries": 3}),
@@ -114,7 +114,7 @@ def test_servers():
 def test_a_cookie_needs_returning_clients():
     for text in (site("lb_policy cookie"), service("sticky: {cookie: {}}")):
         assert applied(text, scenario(sources={"population": 9})).options.strategy.name == "sticky_cookie"
-        assert "not_sticky" in reasons(text)
+        assert "not_sticky" in reasons(text) and applied(text).proxy.reports("assumed_clients")
 
 
 @pytest.mark.parametrize(

@@ -277,9 +277,9 @@ def test_scenario_keeps_its_traffic_and_loses_its_balancer():
     assert "2 servers and the scenario 3" in " ".join(proxies.warnings_of(document))
 
 
-def test_cookies_matter_only_if_clients_return():
+def test_a_cookie_is_simulated_with_or_without_a_population():
     text = "backend pool\nmode http\nbalance leastconn\ncookie hunter2 insert\nserver a 192.0.2.1:80 cookie a\n"
-    assert option(applied(text), "strategy.name") == "haproxy_leastconn"
+    assert option(applied(text), "strategy.name") == "sticky_cookie"
     assert option(applied(text, scenario(sources={"population": 50})), "strategy.first") == "least_connections"
 
 

@@ -58,7 +58,7 @@ def write(plan: Plan, goal: Goal) -> bool:
     policy = policy_of(strategy, [0 if server.disabled else round(server.weight) for server in servers])
     is_weighted = policy is not None and policy[0] == "weighted_round_robin"
     if policy and (goal.wanted.strategy != goal.today.strategy or (servers != goal.servers and "round_robin" in policy[0])):
-        _policy(plan, policy, _FIRST_CHOICES.get(strategy.get("first", "")))
+        _policy(plan, goal, policy, _FIRST_CHOICES.get(strategy.get("first", "")))
     if goal.changes_cookie_age:
         _cookie_age(plan, goal.wanted.sessions.max_age_s)
     _servers(plan, goal, keeps_disabled=is_weighted or policy is None)
@@ -160,8 +160,11 @@ def _set(plan: Plan, name: str, *arguments: object) -> None:
         plan.steps.append(Step(Directive(scope="pool", words=[name]), Original([name], ""), lambda _: [new], is_added=True))
 
 
-def _policy(plan: Plan, policy: Words, fallback: str | None) -> None:
+def _policy(plan: Plan, goal: Goal, policy: Words, fallback: str | None) -> None:
     today = next((step.directive.words[1:2] for step in plan.find("lb_policy")), [])
+    if today == ["cookie"] and "sticky_cookie" not in (goal.today.strategy.name, goal.wanted.strategy.name):
+        _set(plan, "fallback", *policy)  # only the fallback was simulated
+        return
     is_kept = today == list(policy) or (policy == ["client_ip_hash"] and set(today) & vocabulary.HASHES.keys())
     if not is_kept:
         _set(plan, "lb_policy", *policy)

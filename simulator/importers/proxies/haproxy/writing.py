@@ -74,7 +74,7 @@ def _is_http(plan: Plan) -> bool:
 
 
 def _needs_cookies(plan: Plan, goal: Goal) -> bool:
-    return goal.wanted.strategy.name == "sticky_cookie" != goal.today.strategy.name and _is_http(plan)
+    return goal.wanted.strategy.name == "sticky_cookie" != goal.today.strategy.name and _is_http(plan) and not plan.find("stick")
 
 
 def _strategy(plan: Plan, goal: Goal) -> bool:
@@ -107,10 +107,10 @@ def _strategy(plan: Plan, goal: Goal) -> bool:
 
 
 def _cookie(plan: Plan, goal: Goal) -> None:
-    """Only a cookie that HAProxy inserts can have a maximum age."""
+    """Only a cookie that HAProxy inserts can have a maximum age. Another name would unpin every session, so an existing one stays."""
     age_s = goal.wanted.sessions.max_age_s
     maxlife = ["maxlife", f"{max(round(age_s), 1)}s"] if age_s else []
-    if _needs_cookies(plan, goal):
+    if _needs_cookies(plan, goal) and not plan.find("cookie"):
         plan.set("pool", "cookie", "SERVERID", "insert", "indirect", "nocache", *maxlife)
     elif goal.changes_cookie_age:
         for step in plan.find("cookie")[-1:]:

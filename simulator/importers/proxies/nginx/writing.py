@@ -104,7 +104,8 @@ def _strategy(plan: Plan, goal: Goal) -> bool:
     if method[:1] not in ([], ["least_conn"]) and any(server.backup for fate in goal.fates for server in fate):
         plan.notes.append(Phrase(N_("NGINX does not allow backup servers with hash, ip_hash or random.")))
         return True
-    plan.remove("sticky")
+    if goal.today.strategy.name == "sticky_cookie":
+        plan.remove("sticky")
     hashes = [step for step in plan.find("method") if step.directive.words[0] == "hash"]
     if method[:1] == ["hash"] and hashes:
         hashes[-1].change = lambda words: [[*words[:2], *method[2:]]]  # the user's key stays

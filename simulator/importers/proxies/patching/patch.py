@@ -18,6 +18,7 @@ from simulator.importers.proxies.patching.unsharing import list_copies
 from simulator.importers.proxies.plan import Plan
 from simulator.importers.proxies.products import PRODUCTS, Configuration
 from simulator.importers.proxies.read_back import import_again, origin_of, plan_patch
+from simulator.importers.proxies.returning_clients import count_clients
 from simulator.importers.proxies.scenario import config_of
 from simulator.importers.proxies.selection import Original
 from simulator.importers.proxies.setup import MAIN, ProxySetup, parse_files
@@ -111,12 +112,13 @@ class _Patcher:
 
     def _verify(self, files: Files) -> Configuration:
         """The patched configuration. Raises Mistake unless it gives the wanted options."""
+        clients = count_clients(origin_of(self._document), self._wanted)
         with suppress(Mistake):
             new, known = self._parse(files), self._old.names()
             renamed = [name for name in new.names() if name not in known]  # some upstreams are named after their addresses
             for name in (*renamed, self._setup.upstream):
                 with suppress(Mistake):
-                    derived = ProxySetup(self._setup.product, new.select(name)).derive(self._wanted.sources.population)
+                    derived = ProxySetup(self._setup.product, new.select(name)).derive(clients)
                     if import_again(self._document, self._wanted, derived) == self._wanted:
                         return new
         raise Mistake("file", _UNVERIFIED)

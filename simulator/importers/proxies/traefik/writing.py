@@ -86,9 +86,9 @@ def _strategy(plan: Plan, goal: Goal) -> bool:
         return False
     if name != "wrr" or plan.find("strategy"):
         _set(plan, "strategy", name)
-    if goal.wanted.strategy.name != "sticky_cookie":
+    if goal.today.strategy.name == "sticky_cookie" != goal.wanted.strategy.name:
         _remove(plan, "sticky")
-    elif not plan.find("sticky.cookie"):
+    elif goal.wanted.strategy.name == "sticky_cookie" and not plan.find("sticky.cookie"):
         _set(plan, "sticky.cookie.httpOnly", "true")
     return True
 

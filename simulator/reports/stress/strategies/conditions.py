@@ -14,7 +14,7 @@ from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.questions.wording import significant
 from simulator.scenarios.stress.strategies.faults import DEPLOY, SERVER_FAULTS, SPIKE, list_deployed
 from simulator.scenarios.stress.strategies.pilots import has_peaks
-from simulator.scenarios.stress.strategies.rows import OFFERS, has_capacity_weights
+from simulator.scenarios.stress.strategies.rows import OFFERS, assumes_clients, has_capacity_weights
 from simulator.scenarios.stress.strategies.timing import NEVER_MS, STEPS, STEPS_DURING, find_reaction_s
 from simulator.scenarios.stress.suite import OWN
 from simulator.scenarios.stress.tasks import SETUP
@@ -64,6 +64,9 @@ def list_setup_assumptions(grid: Grid) -> Iterator[str]:
         yield Phrase(N_("faults on {victims}, whose loss hurts your setup most"), victims=victims)
     if grid.setup["log"]:
         yield Phrase(N_("traffic resampled from the log, or its busiest hour"))
+    if assumes_clients(grid.document):
+        template = N_("{count} returning clients for the sticky sessions (sources.population)")
+        yield Phrase(template, count=number(config.sources.population))
     has_clients = config.sources.population or config.recorded_sources
     if not (has_clients or config.server_cache.on) and grid.keeps_affinity(OWN_ROW):
         yield Phrase(N_("a new client for each request, so affinity has no benefit"))

@@ -132,8 +132,15 @@ def misses_weights(document: ScenarioDocument) -> bool:
 
 
 def misses_cookie(document: ScenarioDocument) -> bool:
-    """Whether the imported file has sticky sessions that the scenario lacks, because no client returned when it was read."""
+    """Whether the imported file has sticky sessions that the scenario lacks, because an earlier release read it without clients."""
     return document.proxy is not None and document.proxy.reports("not_sticky")
+
+
+def assumes_clients(document: ScenarioDocument) -> bool:
+    """Whether the population is still the one that the import assumed for the file's sticky sessions."""
+    findings = document.proxy.report if document.proxy else []
+    counts = [finding.values.get("count") for finding in findings if finding.reason == "assumed_clients"]
+    return cast(Config, document.options).sources.population in counts
 
 
 def _find_family(row: PlannedRow) -> str:
