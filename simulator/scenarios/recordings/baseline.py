@@ -61,7 +61,7 @@ def baseline_of(document: ScenarioDocument, recording: Recording) -> ScenarioDoc
     """
     if document.proxy:
         with suppress(Mistake):  # its options may depend on others that only `document` has
-            configured = _scenario(recording, document.proxy.options)
+            configured = _scenario(recording, _drop_cookie(document.proxy.options))
             if _is_fitted_to(configured, recording.fitted or Fitted()):
                 return configured
     return _scenario(recording, {})
@@ -90,6 +90,14 @@ def remedies(recording: Recording) -> Iterator[Phrase]:
 def _scenario(recording: Recording, options: Mapping[str, JsonValue]) -> ScenarioDocument:
     config = replay_options(recording, groups_of(recording)) | dict(options)
     return parse({"format": FORMAT, "system": "load_balancer", "duration_s": replay_duration_s(recording), "config": config})
+
+
+def _drop_cookie(options: Mapping[str, JsonValue]) -> Mapping[str, JsonValue]:
+    """A log shows no sessions, so it was fitted to the strategy that places new clients."""
+    strategy = options.get("strategy")
+    if not isinstance(strategy, dict) or strategy.get("name") != "sticky_cookie":
+        return options
+    return {name: value for name, value in options.items() if name not in ("strategy", "recorded_sources")}
 
 
 def _is_fitted_to(document: ScenarioDocument, fitted: Fitted) -> bool:

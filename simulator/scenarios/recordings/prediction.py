@@ -21,7 +21,7 @@ from simulator.scenarios.recordings import fit_notes
 from simulator.scenarios.recordings.baseline import COMPARED, LATENCIES, baseline_of, logged_latencies, misses, remedies
 from simulator.scenarios.recordings.by_server import MAX_DISTURBED
 from simulator.scenarios.recordings.fitted import Explanation, Fitted
-from simulator.scenarios.recordings.pool import is_hashing
+from simulator.scenarios.recordings.pool import family, is_hashing
 from simulator.scenarios.recordings.recording import REPLAYED, Recording
 from simulator.scenarios.recordings.resampling import expected_requests
 from simulator.scenarios.recordings.transfer import with_transfer
@@ -82,6 +82,10 @@ _DISTURBED = N_(
 )
 _FAULTS = N_("The scenario has actions. The log says nothing about how the real servers would respond to them.")
 _MORE_WORKERS = N_("The scenario has more workers per server than today. They are assumed not to slow each other down.")
+_UNFITTED_COOKIE = N_(
+    "Sticky sessions queue like random selection, but the log was fitted to another strategy. "
+    "If your clients return their cookie, enter random as the strategy."
+)
 _DRAWN_KEYS = N_("With this strategy, latency depends on which keys share a server. Use the proxy's own hash and the logged keys.")
 _SHORT = N_("The log has fewer than {least:,} requests.")
 _RIVALS = N_("The log has several explanations, and they lead to different results: p99 is between {low} and {high} ms. {remedy}")
@@ -315,7 +319,10 @@ def _doubts_about_scenario(document: ScenarioDocument, fitted: Fitted, recording
     if fitted.servers and max(group["slots"] for group in config["servers"]) > max(group.workers for group in fitted.groups):
         yield Phrase(_MORE_WORKERS)
     strategy = config["strategy"]["name"]
-    if is_hashing(strategy) and strategy != "sticky_cookie" and not (config.get("recorded_sources") and recording.hashed is not None):
+    if strategy == "sticky_cookie" and document.proxy:
+        if family(fitted.strategy or "") != "random":
+            yield Phrase(_UNFITTED_COOKIE)
+    elif is_hashing(strategy) and not (config.get("recorded_sources") and recording.hashed is not None):
         yield Phrase(_DRAWN_KEYS)
 
 

@@ -4,7 +4,9 @@ import pytest
 
 from simulator.importers import proxies
 from simulator.scenarios.document import configured, parse
+from simulator.scenarios.recordings.prediction import predict
 from simulator.standalone.inputs.simulation_inputs import Options, read_inputs
+from tests.importers.logs import proxy_logs
 from tests.importers.proxies.failure_samples import SESSION, caddy, envoy, traefik
 from tests.importers.proxies.patching import fix_config, patch_file
 from tests.importers.proxies.reading import applied, import_without_cookie, read, scenario
@@ -80,3 +82,15 @@ def test_a_log_gets_returning_clients_unless_their_number_is_set(tmp_path):
     assert list_assumed(inputs.document) == [pytest.approx(10 * inputs.log.rows / (inputs.log.span_ns / 1e9), abs=1)]
     chosen = read_inputs(Options(**files, pairs=["sources.population=77"])).document
     assert (chosen.options.strategy.name, chosen.options.sources.population, list_assumed(chosen)) == ("sticky_cookie", 77, [])
+
+
+@pytest.mark.parametrize(("logged", "is_doubted"), [("random", False), ("round_robin", True)])
+def test_a_log_that_queues_like_sticky_sessions_gets_its_prediction(logged, is_doubted, tmp_path):
+    config, log = write_proxy_files(tmp_path)
+    (tmp_path / "pool.conf").write_text((tmp_path / "pool.conf").read_text().replace("{", "{ sticky cookie SRV;"))
+    log.write_bytes(proxy_logs.nginx_log(proxy_logs.serve(proxy_logs.traffic(6000, 10, seed=1), proxy_logs.Setup(4, strategy=logged))))
+    inputs = read_inputs(Options(proxy_config=str(config), recording=str(log), workers=1))
+    prediction = predict(inputs.document, inputs.recordings)
+    notes = " ".join(prediction.notes)
+    assert prediction.figures and "keys" not in notes and ("Sticky sessions" in notes) == is_doubted
+    assert is_doubted or prediction.figures["mean_ms"].value == pytest.approx(prediction.logged["mean_ms"], rel=0.1)
