@@ -125,9 +125,15 @@ def _note_version(origin: ProxyOrigin, plan: Plan) -> Iterator[Phrase]:
 
 def _note_reach(origin: ProxyOrigin, plan: Plan) -> Iterator[Phrase]:
     """The simulation sends all requests through one route."""
-    changed = [step.directive for step in plan.steps if step.is_changed]
-    is_per_route = origin.product == "caddy" or any(directive.scope in ("route", "inherited") for directive in changed)
-    if changed and is_per_route and any(found.reason in ("same_route", "other_route") for found in origin.report):
+    if not (origin.reports("same_route") or origin.reports("other_route")):
+        return
+    scopes = {"route" if origin.product == "caddy" else step.directive.scope for step in plan.steps if step.is_changed}
+    if "pool" in scopes:
+        yield Phrase(N_("Other routes use the same upstream, so changes to it, such as its strategy or limits, also apply to them."))
+    if scopes & {"route", "inherited"}:
         yield Phrase(
-            N_("Other routes lead to the same servers and keep their settings. Copy the changes there if their requests are alike.")
+            N_(
+                "Lines in one route, such as retries and timeouts, do not reach the other routes to these servers, although the "
+                "simulation applied them to all requests. Copy them there if those requests are alike."
+            )
         )

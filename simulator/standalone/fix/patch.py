@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
+from simulator.engine.words import N_
 from simulator.reports.fix.model import Fix
 from simulator.reports.language import gettext
 from simulator.scenarios.document import ScenarioDocument
@@ -15,20 +16,26 @@ if TYPE_CHECKING:
 
 
 def write_patch(document: ScenarioDocument, fix: Fix, setup: ProxySetup, name: str) -> bytes:
-    """The diff, in the file's own encoding, below the fix's warnings as comments. name: the file's. Raises Mistake for another file."""
+    """The diff, in the file's own encoding, below comments on the fix. name: the file's. Raises Mistake for another file."""
     from simulator.importers.proxies.patching.patch import make_patch
     from simulator.importers.proxies.patching.text import write_comments
 
     patch = make_patch(document, fix.config, setup, name)
-    return write_comments(_translate([*fix.warnings, *patch.notes]), patch.encoding) + patch.diff
+    return write_comments(_translate([*_list_header(fix), *patch.notes]), patch.encoding) + patch.diff
 
 
 def write_scenario_patch(text: bytes, fix: Fix, name: str) -> bytes:
-    """The diff that gives a scenario's JSON file the options of the fix, below its warnings as comments. Raises Mistake."""
+    """The diff that gives a scenario's JSON file the options of the fix, below comments on it. Raises Mistake."""
     from simulator.importers.proxies.patching.scenario_file import patch_scenario
     from simulator.importers.proxies.patching.text import write_comments
 
-    return write_comments(_translate(fix.warnings)) + patch_scenario(text, fix.config, name)
+    return write_comments(_translate(_list_header(fix))) + patch_scenario(text, fix.config, name)
+
+
+def _list_header(fix: Fix) -> list[str]:
+    """A patch is reviewed without the report, so it says what it changes and what it does not fix."""
+    changes = [Phrase(N_("Change: {title}"), title=change.title) for change in fix.changes]
+    return [*changes, *filter(None, [fix.remaining]), *fix.warnings]
 
 
 def _translate(sentences: Iterable[str]) -> list[str]:

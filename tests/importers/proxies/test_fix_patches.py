@@ -1,12 +1,14 @@
 """The patches of a fix as its interfaces hand them out: for a proxy's file, and for a scenario's."""
 
 import json
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 import simulator.scenarios
-from simulator.reports.fix.model import Fix
+from simulator.importers.proxies.listing import list_notes
+from simulator.reports.fix.model import Change, Fix
 from simulator.scenarios.document import merged, parse
 from simulator.scenarios.mistake import Phrase
 from simulator.standalone.fix.patch import write_patch, write_scenario_patch
@@ -43,6 +45,23 @@ def test_warnings_are_comments_above_the_diff(command, tmp_path):
     (tmp_path / "shop.conf").write_bytes(content)
     run_patch(patch, tmp_path, command)
     assert (tmp_path / "shop.conf").read_bytes() == content.replace(b"{\n", b"{\n  least_conn;\n")
+
+
+def test_the_header_has_the_changes_and_the_tests_that_still_fail():
+    document, setup = import_file(b"upstream shop {\n  server a:80;\n}\n")
+    change = Change("least", "strategy", Phrase("Use {name}", name="least_conn"))
+    fix = replace(make_fix(fix_config(document, "least connections"), "Mind."), changes=(change,), remaining="Hang still fails.")
+    header = b"# Change: Use least_conn\n# Hang still fails.\n# Mind.\n--- "
+    assert write_patch(document, fix, setup, "shop.conf").startswith(header)
+    assert write_scenario_patch(SCENARIO.encode(), fix, "shop.json").startswith(header)
+
+
+@pytest.mark.parametrize(("remedy", "is_shared"), [("least connections", True), ("max_fails", True), ("attempt timeout", False)])
+def test_the_notes_say_which_changes_reach_other_routes(remedy, is_shared):
+    routes = "location / { proxy_pass http://shop; }\nlocation /b { proxy_pass http://shop; }"
+    document, _setup = import_file(f"upstream shop {{\nserver a:80;\nserver b:80;\n}}\nserver {{\n{routes}\n}}\n")
+    notes = " ".join(list_notes(document, fix_config(document, remedy)))
+    assert ("also apply to them" in notes, "do not reach the other routes" in notes) == (is_shared, not is_shared)
 
 
 def test_a_scenario_gets_only_the_changed_options(tmp_path):

@@ -374,7 +374,7 @@ def test_lines_and_notes_for_display():
         ("context", "location / {"),
         ("add", "    proxy_read_timeout 1500ms;"),
     ]
-    assert [note.split()[:2] for note in list_notes(document, config)] == [["Other", "routes"], ["The", "shorter"]]
+    assert [note.split()[:2] for note in list_notes(document, config)] == [["Other", "routes"], ["Lines", "in"], ["The", "shorter"]]
     document, _setup = import_file("reverse_proxy a:80 b:80")
     path, version = list_notes(document, fix_config(document, "health checks"))
     assert ("every server" in path, version) == (True, "These lines need Caddy 2.8 or later.")
