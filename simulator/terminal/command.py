@@ -95,7 +95,7 @@ class TerminalCommand:
             with self._watching():
                 self.handle(*args, **self.options)
         except InputError as error:
-            message, screen = _with_fix(str(error)), Screen.of(errors)
+            message, screen = self._name_command(_with_fix(str(error))), Screen.of(errors)
             if screen.is_terminal:
                 message = "\n".join(map(screen.safe, self._shortened(message).split("\n")))
             returncode = error.returncode if isinstance(error, CommandError) else 1
@@ -130,6 +130,12 @@ class TerminalCommand:
         from simulator.standalone.custom_systems.stalls import watching
 
         return watching()
+
+    def _name_command(self, message: str) -> str:
+        """The hint for a file in the wrong place names `simulate`. Other commands that take the same inputs put in their own name."""
+        if not {"proxy_config", "recording"} <= self.options.keys():
+            return message
+        return re.sub(r"(?<=: distviz )simulate(?= )", type(self).__module__.rpartition(".")[2], message)
 
     def _shortened(self, message: str) -> str:
         found = _ALL_KEYS.match(message)

@@ -9,7 +9,7 @@ from simulator.reports.fix.model import Fix, FixResult
 from simulator.standalone.fix.exports import format_line
 from simulator.terminal.page import Page, Styled, Tone
 from simulator.terminal.report_page import TONES
-from simulator.terminal.stress_report import format_legend, write_cells
+from simulator.terminal.stress_report import format_legend, write_cells, write_turned_cells
 
 _STYLES = {"+": "green", "-": "red", "@": "dim", "#": "dim"}
 
@@ -21,6 +21,9 @@ def write_search(page: Page, found: FixSearch) -> None:
     for line in filter(None, (result.caveat, report.conditions if report else "")):
         page.prose(line, indent=2)
     _write_table(page, result)
+    if result.fixes and result.check_rows:
+        page.section("Further checks, which the search did not optimise")
+        write_turned_cells(page, result.checks, result.check_rows, result.measure)
     for index, fix in enumerate(result.fixes):
         _write_fix(page, found, fix)
         _write_assumptions(page, fix, result.fixes[:index])
@@ -38,6 +41,20 @@ def format_best(result: FixResult) -> str:
     return f"Best so far: {'; '.join(change.title for change in fix.changes)}" if fix else ""
 
 
+def name_fix(found: FixSearch, fix: Fix) -> str:
+    """Its title, which says whether it is the recommended one if there is a choice."""
+    return f"{fix.title} (recommended)" if len(found.fixes) > 1 and fix.key == found.result.best else fix.title
+
+
+def has_patch(found: FixSearch, fix: Fix) -> bool:
+    """Whether the user's file can be patched with this fix."""
+    try:
+        found.patch(fix.key)
+    except DistvizError:
+        return False
+    return True
+
+
 def _write_table(page: Page, result: FixResult) -> None:
     if not (result.tests and result.rows):
         return
@@ -45,12 +62,12 @@ def _write_table(page: Page, result: FixResult) -> None:
     write_cells(page, result.tests, result.rows, result.measure)
     slo = f"{result.slo.text}." if result.slo else ""
     locks = f"Keys for --lock: {', '.join(lock.key for lock in result.locks)}." if result.locks and result.fixes else ""
-    for line in filter(None, (format_legend(page, result.legend, result.rows), slo, result.basis, locks)):
+    for line in filter(None, (format_legend(page, result.legend, (*result.rows, *result.check_rows)), slo, result.basis, locks)):
         page.prose(Styled(line, "dim"))
 
 
 def _write_fix(page: Page, found: FixSearch, fix: Fix) -> None:
-    page.section(f"{fix.title}: what to change" if found.is_confirmed else f"{fix.title}: the best so far, not confirmed")
+    page.section(f"{name_fix(found, fix)}: what to change" if found.is_confirmed else f"{fix.title}: the best so far, not confirmed")
     for change in fix.changes:
         page.item(Tone.NOTE, format_change(change))
     page.space()

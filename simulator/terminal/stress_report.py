@@ -59,6 +59,15 @@ def write_cells(page: Page, tests: Sequence[StressTest], rows: Sequence[StressRo
     page.space()
 
 
+def write_turned_cells(page: Page, tests: Sequence[StressTest], rows: Sequence[StressRow], measure: Measure) -> None:
+    """A table with a line for each test, for many tests and few rows."""
+    lines = [
+        (f"{test.title} ({test.detail})" if test.detail else test.title, *(_format_cell(page, row.cells[index], measure) for row in rows))
+        for index, test in enumerate(tests)
+    ]
+    page.table(("", *(row.title for row in rows)), lines)
+
+
 def format_legend(page: Page, legend: Mapping[str, str], rows: Sequence[StressRow]) -> str:
     """The meaning of the marks in the cells of these rows."""
     items = [f"{_choose_mark(page, STATES[state])} {text}" for state, text in legend.items() if state in STATES]

@@ -167,6 +167,26 @@ def test_invalid_input_is_refused_before_the_search_with_exit_code_2(words, mess
     assert raised.value.returncode == 2 and read_folder(tmp_path) == {}
 
 
+@pytest.mark.parametrize("command", ["fix", "stress", "simulate"])
+def test_the_hint_for_a_misplaced_file_names_the_command_that_was_run(command, tmp_path):
+    config, log = write_proxy_files(tmp_path)
+    with pytest.raises(CommandError, match=f"distviz {command} --proxy-config .*nginx.conf"):
+        piped(command, config)
+    with pytest.raises(CommandError, match=f"distviz {command} --recording .*access.log"):
+        piped(command, "--proxy-config", log, "--recording", config)
+
+
+def test_the_report_has_the_checks_and_says_which_fix_is_recommended_and_which_is_saved(pool, tmp_path):
+    words = ("fix", pool, "--tests", "errors,spike", "--load", "3", *QUICK)
+    result = as_json(*words)
+    best, other = sorted(result["fixes"], key=lambda fix: fix["key"] != result["best"])
+    text = flat(piped(*words, "--fix", other["key"], "--patch", tmp_path / "fix.patch"))
+    assert f"{best['title']} (recommended): what to change" in text and f"{other['title']}: what to change" in text
+    assert text.index(f"Apply {other['title']}, which is saved as") < text.index(f"Or save {best['title']} (recommended) as a patch")
+    table = text.partition("Further checks")[2].partition("what to change")[0]
+    assert result["checks"] and all(check["title"] in table for check in result["checks"])
+
+
 def test_the_example_is_copied_and_its_log_is_reproduced(tmp_path):
     text = flat(piped("fix", "--example", tmp_path / "shop", *ERRORS))
     assert read_folder(tmp_path / "shop") == read_example() and "--- a/nginx.conf" in text

@@ -135,6 +135,8 @@ exit codes:
         return 0 if found.ok else NOT_PASSED
 
     def _save_fix(self, found: "FixSearch", targets: Targets) -> None:
+        from simulator.terminal.fix_report import name_fix
+
         if not (targets.patch or targets.prints_patch or targets.scenario):
             return
         if (fix := self._choose_fix(found)) is None:
@@ -142,13 +144,13 @@ exit codes:
             return
         if targets.scenario:
             found.apply(fix.key).save(targets.scenario)
-            self.say(f"Saved the scenario with {fix.title} as {targets.scenario}.")
+            self.say(f"Saved the scenario with {name_fix(found, fix)} as {targets.scenario}.")
         if targets.prints_patch:
             self._print_patch(found.patch(fix.key))
         elif targets.patch:
             targets.patch.write_bytes(found.patch(fix.key))
             command = format_apply_command(found.scenario.inputs, targets.patch)
-            self.say(f"Saved {fix.title} as {targets.patch}." + (f" Apply it with: {command}" if command else ""))
+            self.say(f"Saved {name_fix(found, fix)} as {targets.patch}." + (f" Apply it with: {command}" if command else ""))
         if fix.remaining:
             self.say(fix.remaining)
 
@@ -186,15 +188,20 @@ exit codes:
         return page.render()
 
     def _suggest(self, found: "FixSearch", targets: Targets) -> Iterator[tuple[str, str]]:
+        from simulator.terminal.fix_report import has_patch, name_fix
+
         same = ["fix", *repeat_suite(self.options, "lock", "allow")]
         chosen = self._choose_fix(found) if targets.patch or targets.scenario else None
-        for fix in (fix for fix in found.fixes if fix is not chosen):
-            patch = Path(f"fix-{fix.key}.patch")
+        if chosen and targets.patch and has_patch(found, chosen) and (apply := format_apply_command(found.scenario.inputs, targets.patch)):
+            yield f"Apply {name_fix(found, chosen)}, which is saved as {targets.patch}:", apply
+        others = sorted((fix for fix in found.fixes if fix is not chosen), key=lambda fix: fix.key != found.result.best)
+        for fix in others:
+            patch, verb = Path(f"fix-{fix.key}.patch"), "Or save" if chosen or fix is not others[0] else "Save"
             if apply := format_apply_command(found.scenario.inputs, patch):
-                yield f"Save {fix.title} as a patch:", command_line([*same, "--fix", fix.key, "--patch", str(patch)])
+                yield f"{verb} {name_fix(found, fix)} as a patch:", command_line([*same, "--fix", fix.key, "--patch", str(patch)])
                 yield "Then apply it:", apply
             else:
                 saving = ["--fix", fix.key, "--save-scenario", f"fix-{fix.key}.json"]
-                yield f"Save the scenario with {fix.title}:", command_line([*same, *saving])
+                yield f"{verb} the scenario with {name_fix(found, fix)}:", command_line([*same, *saving])
         if self.screen.is_terminal and not self.options["open"]:
             yield "See this report with all checks in the browser:", command_line([*same, "--open"])
