@@ -116,14 +116,14 @@ def _list_ejection(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
         {"count": str(errors)},
         kind="ejection",
         setting="ejection",
-        title=N_("Eject a server after {count} errors"),
+        title=N_("Eject a server after {count} errors") if errors > 1 else N_("Eject a server after its first error"),
         companions=("health_checks",),
         option="outliers.on",
     )
     if (brief_ms := round_up(BRIEF_LIMITS * scale.late_ms)) < outliers.base_ejection_ms:
         yield BalancerRemedy(
             "brief_ejection",
-            N_("Eject a server for {time} after {count} errors"),
+            N_("Eject a server for {time} after {count} errors") if errors > 1 else N_("Eject a server for {time} after its first error"),
             {"outliers": options | {"base_ejection_ms": brief_ms}},
             {"count": str(errors), **name_time(brief_ms)},
             kind="ejection",
