@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 
-from simulator.engine.round_numbers import round_up
+from simulator.engine.round_numbers import round_count, round_up
 from simulator.engine.words import N_
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, edit_groups, hides_retried_errors, name_time
@@ -22,7 +22,7 @@ def list_remedies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     yield from _list_checks(config, scale)
     if config.health.on:
         yield from _list_check_details(config, scale)
-    yield from _list_passive_checks(config) if config.passive.on else ()
+    yield from _list_passive_checks(config, scale) if config.passive.on else ()
     yield from _list_ejection(config, scale)
     warm_up_s = max((group.warm_up.time_s for group in config.servers if group.warm_up.factor > 1), default=0)
     if warm_up_s and config.slow_start.window_ms is None:
@@ -79,7 +79,7 @@ def _list_check_details(config: Config, scale: Scale) -> Iterator[BalancerRemedy
         yield check("deep_checks", title, title, "health.answer_ms", change)
 
 
-def _list_passive_checks(config: Config) -> Iterator[BalancerRemedy]:
+def _list_passive_checks(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     """A server's own values would override those of all servers."""
 
     def passive(key: str, title: str, option: str, value: float, values: dict[str, str]) -> BalancerRemedy:
@@ -89,7 +89,9 @@ def _list_passive_checks(config: Config) -> Iterator[BalancerRemedy]:
     yield passive("max_fails", N_("Skip a server only after {count} failures"), "max_fails", MAX_FAILS, {"count": str(MAX_FAILS)})
     yield passive("no_passive_checks", N_("Never skip a server because requests failed"), "max_fails", 0, {})
     yield passive("first_failure", N_("Skip a server after its first failure"), "max_fails", 1, {})
-    yield passive("fail_timeout", N_("Skip a failed server for {time}"), "fail_timeout_ms", FAIL_TIMEOUT_MS, name_time(FAIL_TIMEOUT_MS))
+    brief_ms = 1000 * round_count(scale.late_ms / 1000)  # NGINX counts whole seconds
+    for key, time_ms in (("fail_timeout", FAIL_TIMEOUT_MS), ("brief_fail_timeout", brief_ms)):
+        yield passive(key, N_("Skip a failed server for {time}"), "fail_timeout_ms", time_ms, name_time(time_ms))
 
 
 def _list_ejection(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
