@@ -23,6 +23,7 @@ from simulator.scenarios.document import ScenarioDocument, bare, parse, with_con
 from simulator.scenarios.fix.tasks import SETUP
 from simulator.standalone.fix.steps import describe_fix, list_next_tasks, perform_task, plan_fix
 from simulator.systems.architecture.replicate import replicate
+from tests.bench._meter import Yardstick
 
 FOLDER = Path(simulator.scenarios.__file__).with_name("builtin") / "architecture"
 FRESH_SEEDS = range(5001, 5011)
@@ -105,16 +106,17 @@ def search_fix(document: ScenarioDocument, request: Mapping[str, object]) -> Fix
     return describe_fix(document, plan, results)
 
 
-def main() -> None:
+def main(names: Sequence[str] = ()) -> None:
     """Print a line for each case, and the two shares that have targets."""
-    outcomes = []
-    for outcome in measure_diagrams(sys.argv[1:]):
+    outcomes, yardstick = [], Yardstick()
+    for unscaled in measure_diagrams(names):
+        outcome = unscaled._replace(cpu_s=unscaled.cpu_s * yardstick.speed())
         outcomes.append(outcome)
         taught = "" if outcome.taught is None else f", taught {outcome.taught:.2%}{'' if outcome.is_as_good else ' (better)'}"
         shares = f"{outcome.before:.2%} before, {outcome.fixed:.2%} fixed{taught}"
         print(f"{outcome.name:<22}{outcome.cpu_s:6.1f} CPU-s  {shares}: {'; '.join(outcome.changes) or 'no fix'}", flush=True)
     compared = [outcome.is_as_good for outcome in outcomes if outcome.taught is not None]
-    print(f"Within {TARGET_CPU_S} CPU-s: {sum(outcome.cpu_s <= TARGET_CPU_S for outcome in outcomes)} of {len(outcomes)} (target: 80 %)")
+    print(f"Within {TARGET_CPU_S} CPU-s, scaled: {sum(outcome.cpu_s <= TARGET_CPU_S for outcome in outcomes)} of {len(outcomes)} (target: 80 %)")
     print(f"At least as good as the taught remedy: {sum(compared)} of {len(compared)} (target: 90 %)")
 
 
@@ -136,4 +138,4 @@ def _measure_harm(document: ScenarioDocument, slo: Objective) -> list[float]:
 
 
 if __name__ == "__main__":
-    main()
+    main(sys.argv[1:])
