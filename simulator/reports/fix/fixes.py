@@ -123,12 +123,12 @@ def _warn_of_errors(sheet: Sheet, entry: Entry) -> Iterator[str]:
     evidence = sheet.evidence
     shares = {test: [_share_failed(evidence.get("confirm", row, test)) for row in (ORIGINAL, entry.candidate)] for test in evidence.tests}
     items = [
-        Phrase(N_("{after} instead of {before} in “{test}”"), test=sheet.name(test), before=format_share(before), after=format_share(after))
+        Phrase(N_("from {before} to {after} in “{test}”"), test=sheet.name(test), before=format_share(before), after=format_share(after))
         for test, (before, after) in shares.items()
         if after > MORE_ERRORS * before + NOTICEABLE and not sheet.is_worse(entry, test)
     ]
     if items:
-        yield Phrase(N_("More requests get an error instead of a late response: {items}."), items=listed(items))
+        yield Phrase(N_("Errors take the place of late responses. They rise {items}."), items=listed(items))
 
 
 def _share_failed(score: Score) -> float:
