@@ -51,12 +51,14 @@ def search_locally(document: ScenarioDocument, plan: Plan, inputs: Inputs, jobs:
     """Run all stages in one pool. Ctrl-C ends the search with the tasks that are done."""
     results: dict[Task, JsonValue] = {}
     with suppress(KeyboardInterrupt), Pool(jobs) as pool, _works.share(document, plan, inputs, pool.jobs) as path, compile_on_demand():
-        while tasks := steps.list_next_tasks(plan, results):
+        stage = steps.find_next_stage(results)
+        while tasks := stage.tasks:
             arguments = [(path, task, results.get(SETUP), plan["runs"] / pool.jobs) for task in tasks]
             for task, outcome in zip(tasks, pool.map(_perform, arguments), strict=True):
                 results[task] = outcome
+            stage = steps.find_next_stage(results)
             if watchers.progress:
-                watchers.progress(int(PROGRESS_STEPS * steps.measure_progress(plan, results)), PROGRESS_STEPS)
+                watchers.progress(int(PROGRESS_STEPS * stage.progress), PROGRESS_STEPS)
             if watchers.interim:
                 watchers.interim(steps.describe_fix(document, plan, results))
     result = steps.describe_fix(document, plan, results)

@@ -50,4 +50,4 @@ def read_results(row: Experiment) -> dict[Task, JsonValue]:
 
 def measure_progress(row: Experiment) -> float:
     """From 0 to 1. The row's `total` counts only the stages so far."""
-    return steps.measure_progress(get_plan(row), read_results(row))
+    return steps.find_next_stage(read_results(row)).progress

@@ -11,7 +11,7 @@ from simulator.judges.shares import relate_shares
 from simulator.scenarios.fix.tasks import SETUP, Candidate, Measured, Phase, Results, Setup, Task
 
 ORIGINAL: Candidate = ()
-TESTS_PER_TASK: dict[Phase, int] = {"screen": 20, "search": 5, "confirm": 2}
+TESTS_PER_TASK: dict[Phase, int] = {"screen": 5, "search": 3, "confirm": 1}
 """Later phases have few candidates, whose tests must be spread over the cores."""
 
 
@@ -55,7 +55,10 @@ class Score:
 
 
 class Evidence:
-    """The results by phase, candidate and test. The search is deterministic, so it asks for the same ones each time."""
+    """The results by phase, candidate and test. The search is deterministic, so it asks for the same ones each time.
+
+    losses: a cache for loss.py.
+    """
 
     def __init__(self, results: Results) -> None:
         self.setup = cast(Setup, results[SETUP])
@@ -63,6 +66,7 @@ class Evidence:
         self.tests = range(len(self.setup["tests"]))
         self.goals = [test for test in self.tests if self.setup["tests"][test]["role"] != "check"]
         self.checks = [test for test in self.tests if test not in self.goals]
+        self.losses: dict[tuple[Phase, Candidate, int], float] = {}
         self._invalid = {task.candidate for task, result in results.items() if result is None}
         self._scores = {
             (task.phase, task.candidate, test): Score(measured)
@@ -106,7 +110,7 @@ class Evidence:
         """Those that have been simulated, without the user's setup."""
         return len({candidate for _phase, candidate, _test in self._scores} - {ORIGINAL})
 
-    @property
+    @cached_property
     def allowance(self) -> float:
         """The share that the SLO allows to fail or be late."""
         return round(1 - self.objective.percentile, 12) if self.objective.below_ms else self.objective.failure_share

@@ -40,6 +40,12 @@ def measure_harm(evidence: Evidence, phase: Phase, candidate: Candidate, test: i
 
 def measure_test(evidence: Evidence, phase: Phase, candidate: Candidate, test: int) -> float:
     """The loss in one test. A check counts only by its harm."""
+    if (phase, candidate, test) not in evidence.losses:
+        evidence.losses[phase, candidate, test] = _compute_loss(evidence, phase, candidate, test)
+    return evidence.losses[phase, candidate, test]
+
+
+def _compute_loss(evidence: Evidence, phase: Phase, candidate: Candidate, test: int) -> float:
     harm = measure_harm(evidence, phase, candidate, test)
     if test in evidence.checks:
         return harm

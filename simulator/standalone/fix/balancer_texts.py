@@ -120,9 +120,7 @@ def _describe_patch(document: ScenarioDocument, applied: Applied) -> tuple[tuple
 
 def _warn_of_workers(applied: Applied) -> Iterator[str]:
     if any(remedy.key in ("slot_connections", "double_connections", "queue_connections", "breaker") for remedy in applied.remedies):
-        template = N_(
-            "The limit assumes a concurrency of {count} per server. If yours can process more at once, it lowers their capacity."
-        )
+        template = N_("The limit assumes a concurrency of {count} per server. If yours can process more at once, it lowers their capacity.")
         yield Phrase(template, count=_list_workers(applied.config))
 
 

@@ -8,7 +8,7 @@ result = describe_fix(document, plan, results)
 
 from collections.abc import Mapping
 from functools import partial
-from typing import cast
+from typing import NamedTuple, cast
 
 from pydantic import JsonValue
 
@@ -29,6 +29,13 @@ from simulator.standalone.fix.subjects import SUBJECTS, Inputs, load_subject
 DEFAULT_LIMITS = Limits()
 
 
+class Stage(NamedTuple):
+    """tasks: none at the end. progress: so far, from 0 to 1; the number of tasks is not known in advance."""
+
+    tasks: list[Task]
+    progress: float
+
+
 def plan_fix(document: ScenarioDocument, request: Mapping[str, object], inputs: Inputs, limits: Limits = DEFAULT_LIMITS) -> Plan:
     """Check a FixRequest and decide what to run. inputs: the scenario's recordings by key. Raises Mistake."""
     if document.system not in SUBJECTS:
@@ -37,9 +44,17 @@ def plan_fix(document: ScenarioDocument, request: Mapping[str, object], inputs: 
     return load_subject(SUBJECTS[document.system]).plan(document, read_request(request), inputs, limits)
 
 
+def find_next_stage(results: Results) -> Stage:
+    """It needs the results of all tasks of the earlier stages."""
+    if SETUP not in results:
+        return Stage([SETUP], 0.0)
+    outcome = search(results)
+    return Stage(outcome.tasks, outcome.progress)
+
+
 def list_next_tasks(plan: Plan, results: Results) -> list[Task]:
-    """The next stage, once all tasks of the earlier ones have their results. It is empty at the end."""
-    return search(results).tasks if SETUP in results else [SETUP]
+    """Those of the next stage, as a stress test has them."""
+    return find_next_stage(results).tasks
 
 
 def perform_task(
@@ -50,11 +65,6 @@ def perform_task(
     if task == SETUP:
         return subject.set_up(document, plan, inputs, beat)
     return subject.measure(document, plan, cast(Setup, setup), task, inputs, beat)
-
-
-def measure_progress(plan: Plan, results: Results) -> float:
-    """From 0 to 1. The number of tasks is not known in advance."""
-    return search(results).progress if SETUP in results else 0.0
 
 
 def describe_fix(document: ScenarioDocument, plan: Plan, results: Results) -> FixResult:

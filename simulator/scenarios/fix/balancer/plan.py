@@ -22,7 +22,7 @@ from simulator.systems.load_balancer.remedies.base import KINDS
 
 RUNS, CONFIRMED_CELLS = {"screen": 300, "search": 400}, 45
 """What a search usually takes: the runs of the first two phases, and the cells of the last."""
-SHARES = {"screen": 1 / 200, "search": 1 / 75, "confirm": 1 / 13}
+SHARES = {"screen": 1 / 200, "search": 1 / 75, "confirm": 1 / 16}
 """The requests of a candidate in one test, as a share of those in a cell of a stress test, which has far fewer cells."""
 LATE_LIMITS = {"screen": 9, "search": 15}
 """A shortened fault still lasts this many late limits, and seconds. Otherwise no check or timeout would have the time to act."""
