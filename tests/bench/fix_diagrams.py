@@ -21,7 +21,7 @@ from simulator.judges.shares import relate_shares
 from simulator.reports.fix.model import FixResult
 from simulator.scenarios.document import ScenarioDocument, bare, parse, with_config
 from simulator.scenarios.fix.tasks import SETUP
-from simulator.standalone.fix.steps import describe_fix, list_next_tasks, perform_task, plan_fix
+from simulator.standalone.fix.steps import describe_fix, find_next_stage, perform_task, plan_fix
 from simulator.systems.architecture.replicate import replicate
 from tests.bench._meter import Yardstick
 
@@ -101,7 +101,7 @@ def measure_diagrams(names: Sequence[str] = ()) -> Iterator[Outcome]:
 def search_fix(document: ScenarioDocument, request: Mapping[str, object]) -> FixResult:
     """The whole search, in this process."""
     plan, results = plan_fix(document, request, {}), {}
-    while tasks := list_next_tasks(plan, results):
+    while tasks := find_next_stage(results).tasks:
         results |= {task: perform_task(document, plan, task, results.get(SETUP), {}).result for task in tasks}
     return describe_fix(document, plan, results)
 
@@ -116,7 +116,8 @@ def main(names: Sequence[str] = ()) -> None:
         shares = f"{outcome.before:.2%} before, {outcome.fixed:.2%} fixed{taught}"
         print(f"{outcome.name:<22}{outcome.cpu_s:6.1f} CPU-s  {shares}: {'; '.join(outcome.changes) or 'no fix'}", flush=True)
     compared = [outcome.is_as_good for outcome in outcomes if outcome.taught is not None]
-    print(f"Within {TARGET_CPU_S} CPU-s, scaled: {sum(outcome.cpu_s <= TARGET_CPU_S for outcome in outcomes)} of {len(outcomes)} (target: 80 %)")
+    quick = sum(outcome.cpu_s <= TARGET_CPU_S for outcome in outcomes)
+    print(f"Within {TARGET_CPU_S} CPU-s, scaled: {quick} of {len(outcomes)} (target: 80 %)")
     print(f"At least as good as the taught remedy: {sum(compared)} of {len(compared)} (target: 90 %)")
 
 

@@ -57,7 +57,7 @@ class Search:
 
 def find(document, *tests, inputs=None, **request):
     plan, results = steps.plan_fix(document, {"tests": list(tests) or None, "seeds": 3} | request, inputs or {}), {}
-    while tasks := steps.list_next_tasks(plan, results):
+    while tasks := steps.find_next_stage(results).tasks:
         for task in tasks:
             results[task] = json.loads(json.dumps(steps.perform_task(document, plan, task, results.get(SETUP), inputs or {}).result))
         json.dumps(steps.describe_fix(document, plan, results).document())  # it can be stopped at any stage

@@ -31,7 +31,7 @@ def heading(row: Experiment) -> Phrase:
 
 def next_tasks(row: Experiment, count: int) -> list[Task]:
     """The tasks that follow the first `count`, all of which are done."""
-    return steps.list_next_tasks(get_plan(row), read_results(row)) if count else [SETUP]
+    return steps.find_next_stage(read_results(row)).tasks if count else [SETUP]
 
 
 def perform(row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> dict[str, object]:

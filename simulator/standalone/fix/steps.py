@@ -1,7 +1,7 @@
 """The steps of the search for a fix. A server and a local pool differ only in how they schedule the tasks.
 
 plan = plan_fix(document, request, inputs)
-while tasks := list_next_tasks(plan, results):
+while tasks := find_next_stage(results).tasks:
     results |= {task: perform_task(document, plan, task, results.get(SETUP), inputs).result for task in tasks}
 result = describe_fix(document, plan, results)
 """
@@ -50,11 +50,6 @@ def find_next_stage(results: Results) -> Stage:
         return Stage([SETUP], 0.0)
     outcome = search(results)
     return Stage(outcome.tasks, outcome.progress)
-
-
-def list_next_tasks(plan: Plan, results: Results) -> list[Task]:
-    """Those of the next stage, as a stress test has them."""
-    return find_next_stage(results).tasks
 
 
 def perform_task(

@@ -13,7 +13,7 @@ from simulator.importers import proxies
 from simulator.importers.proxies.listing import list_lines
 from simulator.scenarios.document import parse
 from simulator.scenarios.fix.tasks import SETUP
-from simulator.standalone.fix.steps import describe_fix, list_next_tasks, perform_task, plan_fix
+from simulator.standalone.fix.steps import describe_fix, find_next_stage, perform_task, plan_fix
 from tests.importers.proxies.local_proxies import Ports, check_syntax, point_at_loopback
 from tests.importers.proxies.patching import REMEDIES, fix_config, import_file, import_patched, patch_file
 from tests.importers.proxies.reading import read
@@ -85,7 +85,7 @@ def test_the_fixes_that_the_search_finds_are_patched(path, tmp_path, ports):
     setup = read(content, find_largest_upstream(content))
     document = parse(proxies.apply(setup, None))
     plan, results = plan_fix(document, {"seeds": 3}, {}), {}
-    while tasks := list_next_tasks(plan, results):
+    while tasks := find_next_stage(results).tasks:
         results |= {task: perform_task(document, plan, task, results.get(SETUP), {}).result for task in tasks}
     configs = {fix.key: fix.config for fix in describe_fix(document, plan, results).fixes if fix.lines}
     assert check_patches(document, setup, configs, tmp_path, ports) == {}

@@ -80,7 +80,7 @@ def _search(inputs: Inputs) -> Search:
     with compile_on_demand():
         plan = steps.plan_fix(document, {"fault_s": FAULT_S}, recordings)
         with compiled.expect_runs(plan["runs"]):
-            while tasks := steps.list_next_tasks(plan, results):
+            while tasks := steps.find_next_stage(results).tasks:
                 for task in tasks:
                     performed = steps.perform_task(document, plan, task, results.get(SETUP), recordings)
                     results[task] = json.loads(json.dumps(performed.result))
