@@ -37,7 +37,9 @@ def derive_observation(reader: Reader, members: list[Member]) -> None:
 
 def _retries_responses(options: Json) -> bool:
     """Before the fix of HAProxy's issue 2679, only a request's last attempt was observed at layer 7."""
-    return bool(options["retries.retries"] and (options["retries.statuses"] or "timeout" in options["retries.retry_on"]))
+    failures = options["retries.retry_on"]
+    retries_timeouts = isinstance(failures, list) and "timeout" in failures
+    return bool(options["retries.retries"] and (options["retries.statuses"] or retries_timeouts))
 
 
 def ejection(health: HealthChecks) -> Json:
