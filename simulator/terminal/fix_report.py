@@ -62,7 +62,10 @@ def _write_table(page: Page, result: FixResult) -> None:
     write_cells(page, result.tests, result.rows, result.measure)
     slo = f"{result.slo.text}." if result.slo else ""
     locks = f"Keys for --lock: {', '.join(lock.key for lock in result.locks)}." if result.locks and result.fixes else ""
-    for line in filter(None, (format_legend(page, result.legend, (*result.rows, *result.check_rows)), slo, result.basis, locks)):
+    withheld = [permission.key.replace("_", "-") for permission in result.permissions if not permission.is_chosen]
+    permissions = f"Keys for --allow: {', '.join(withheld)}." if withheld and not result.passed else ""
+    legend = format_legend(page, result.legend, (*result.rows, *result.check_rows))
+    for line in filter(None, (legend, slo, result.basis, locks, permissions)):
         page.prose(Styled(line, "dim"))
 
 

@@ -1,16 +1,10 @@
 """The search for a fix in a load balancer, against stress tests of the fixed scenarios and setups whose traps are known."""
 
-import io
-import json
-from dataclasses import dataclass
-
 import numpy as np
 import pytest
 
 from simulator.engine.clock import MS
-from simulator.importers import proxies
 from simulator.importers.proxies.read_back import read_back
-from simulator.reports.fix.model import FixResult
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.fix.balancer.runs import read_scale
 from simulator.scenarios.fix.tasks import SETUP
@@ -21,52 +15,10 @@ from simulator.systems.load_balancer.remedies import list_remedies
 from simulator.systems.load_balancer.remedies.base import Scale
 from simulator.systems.load_balancer.remedies.retries import repeats_more
 from simulator.systems.load_balancer.suspects import list_suspects
+from tests.scenarios.fix_searches import FILES, find, imported, set_up
 from tests.scenarios.stress_tables import compute, pool
 
 pytestmark = pytest.mark.slow
-SERVERS = [f"192.0.2.{number}:80" for number in range(1, 7)]
-TEMPLATES = {
-    "nginx": ("upstream shop {\nSERVERS}\nserver {\n  location / {\n    proxy_pass http://shop;\n  }\n}\n", "  server {1};\n"),
-    "haproxy": ("defaults\n  mode http\n  timeout connect 5s\n  timeout server 10s\nbackend shop\nSERVERS", "  server s{0} {1} check\n"),
-    "caddy": (":80 {\n\treverse_proxySERVERS\n}\n", " {1}"),
-    "traefik": (
-        "http:\n  routers:\n    shop:\n      rule: Path(`/`)\n      service: shop\n"
-        "  services:\n    shop:\n      loadBalancer:\n        servers:\nSERVERS",
-        "          - url: http://{1}\n",
-    ),
-}
-FILES = {
-    product: text.replace("SERVERS", "".join(line.format(*server) for server in enumerate(SERVERS)))
-    for product, (text, line) in TEMPLATES.items()
-}
-
-
-@dataclass
-class Search:
-    document: object
-    plan: dict
-    results: dict
-    result: FixResult
-
-    def fixed(self, key="settings"):
-        return parse(steps.apply_fix(self.document, self.plan, self.results, key))
-
-    def shares(self, row):
-        return [cell.values["failed_or_late"].value for cell in next(one for one in self.result.rows if one.key == row).cells]
-
-
-def find(document, *tests, inputs=None, **request):
-    plan, results = steps.plan_fix(document, {"tests": list(tests) or None, "seeds": 3} | request, inputs or {}), {}
-    while tasks := steps.find_next_stage(results).tasks:
-        for task in tasks:
-            results[task] = json.loads(json.dumps(steps.perform_task(document, plan, task, results.get(SETUP), inputs or {}).result))
-        json.dumps(steps.describe_fix(document, plan, results).document())  # it can be stopped at any stage
-    return Search(document, plan, results, steps.describe_fix(document, plan, results))
-
-
-def set_up(document, inputs=None, **request):
-    plan = steps.plan_fix(document, request, inputs or {})
-    return plan, steps.perform_task(document, plan, SETUP, None, inputs or {}).result
 
 
 def list_single_configs(document, inputs=None, **request):
@@ -75,10 +27,6 @@ def list_single_configs(document, inputs=None, **request):
     keys, candidates = [item["key"] for item in setup["menu"]], balancer._build_candidates(document, plan, setup)
     wanted = [[key for key in keys if key in (item["key"], *more)] for item in setup["menu"] for more in ((), item["companions"])]
     return {tuple(candidate): applied.config for candidate in wanted if (applied := candidates.apply(tuple(candidate)))}
-
-
-def imported(product, base=None):
-    return parse(proxies.apply(proxies.read(io.BytesIO(FILES[product].encode()), "file"), base and base.document()))
 
 
 @pytest.fixture(scope="module")
@@ -115,6 +63,7 @@ def test_a_fix_without_one_of_its_changes_does_what_its_reason_says(reference):
 
 def test_a_locked_option_stays(reference):
     assert all(fix.config["strategy"] == {"name": "round_robin"} for fix in reference.result.fixes)
+    assert "Locked: strategy.name." in reference.result.caveat
     with pytest.raises(Mistake, match="no setting “timeout”"):
         steps.plan_fix(pool(), {"locks": ["timeout"]}, {})
 
@@ -185,6 +134,20 @@ def test_a_patch_from_example_traffic_says_so():
     result = find(imported("nginx"), "hang").result
     assert result.headline.startswith("With example traffic") and result.product == "NGINX"
     assert result.fixes and all(any("example traffic" in warning for warning in fix.warnings) for fix in result.fixes)
+
+
+@pytest.mark.parametrize(
+    ("candidate", "options", "warning"),
+    [
+        (("retry_statuses",), {"passive": {"on": True}}, "one broken URL"),
+        (("retry_statuses", "no_passive_checks"), {"passive": {"on": True}}, None),
+        (("retry_statuses",), {"strategy": {"name": "sticky_cookie"}, "sources": {"population": 100}}, "another server"),
+    ],
+)
+def test_what_no_test_shows_is_named_beside_the_change(candidate, options, warning):
+    document = pool(retries={"retries": 1}, **options)
+    warnings = balancer.describe_candidate(document, *set_up(document), candidate).warnings
+    assert [warning in text for text in warnings] == ([True] if warning else [])
 
 
 def test_example_traffic_gives_no_limit_and_no_shorter_response_timeout():

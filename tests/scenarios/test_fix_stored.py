@@ -12,8 +12,8 @@ import distviz
 from simulator.scenarios.document import bare, parse
 from simulator.scenarios.fix.tasks import read_task
 from simulator.standalone.fix import steps
+from tests.scenarios.fix_searches import find, imported
 from tests.scenarios.stress_tables import pool
-from tests.scenarios.test_fix_balancer import find, imported
 
 SAMPLES = Path(__file__).with_name("stored_fixes.json")
 

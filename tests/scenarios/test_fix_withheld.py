@@ -4,7 +4,7 @@ import pytest
 
 from simulator.scenarios.document import with_config
 from simulator.standalone.fix import balancer
-from tests.scenarios.test_fix_balancer import imported, set_up
+from tests.scenarios.fix_searches import imported, set_up
 
 pytestmark = pytest.mark.slow
 

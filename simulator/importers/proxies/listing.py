@@ -32,9 +32,9 @@ _VERSIONS: dict[ProductKey, dict[str, str]] = {
 
 
 class Line(NamedTuple):
-    """A line of a change as it is shown. A gap stands for lines that are left out."""
+    """A line of a change as it is shown. A gap stands for lines that are left out, and a place is a remark."""
 
-    kind: Literal["context", "add", "remove", "gap"]
+    kind: Literal["context", "add", "remove", "place", "gap"]
     text: str = ""
 
 
@@ -71,7 +71,8 @@ def _list_block(header: str, edits: list[Edit]) -> Iterator[Line]:
         is_long = len(alike) > _ALIKE_LISTED
         for edit in alike[:1] if is_long else alike:
             yield from _list_edit(edit, _INDENT if header else "")
-        yield from [Line("gap")] * is_long
+        if is_long:
+            yield Line("place", Phrase(N_("… and {count} more lines like this"), count=len(alike) - 1))
 
 
 def _find_difference(edit: Edit) -> tuple[set[str], set[str]]:

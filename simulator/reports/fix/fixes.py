@@ -109,7 +109,11 @@ def _summarise_harm(sheet: Sheet, entry: Entry) -> Phrase:
 
 
 def _list_costs(sheet: Sheet, entry: Entry) -> Iterator[str]:
-    """What the table does not show: more calls to the servers."""
+    """What the table does not show: more servers, errors in place of late responses, and more calls to the servers."""
+    if entry.texts.added:
+        yield Phrase(N_("It needs {added}."), added=entry.texts.added)
+    if rises := _find_error_rises(sheet, entry):
+        yield Phrase(N_("It turns late responses into errors in {tests}."), tests=listed(map(sheet.name, rises)))
     evidence = sheet.evidence
     pairs = {test: [evidence.get("confirm", row, test) for row in (ORIGINAL, entry.candidate)] for test in evidence.tests}
     extra, test = max((after.measured["attempts"] - before.measured["attempts"], test) for test, (before, after) in pairs.items())
@@ -119,16 +123,22 @@ def _list_costs(sheet: Sheet, entry: Entry) -> Iterator[str]:
 
 
 def _warn_of_errors(sheet: Sheet, entry: Entry) -> Iterator[str]:
-    """A limit or a timeout turns late responses into errors, which the table does not tell apart."""
-    evidence = sheet.evidence
-    shares = {test: [_share_failed(evidence.get("confirm", row, test)) for row in (ORIGINAL, entry.candidate)] for test in evidence.tests}
     items = [
         Phrase(N_("from {before} to {after} in “{test}”"), test=sheet.name(test), before=format_share(before), after=format_share(after))
-        for test, (before, after) in shares.items()
-        if after > MORE_ERRORS * before + NOTICEABLE and not sheet.is_worse(entry, test)
+        for test, (before, after) in _find_error_rises(sheet, entry).items()
     ]
     if items:
         yield Phrase(N_("Errors take the place of late responses. They rise {items}."), items=listed(items))
+
+
+def _find_error_rises(sheet: Sheet, entry: Entry) -> dict[int, tuple[float, float]]:
+    """By test, the error rates before and after. A cell does not show that a limit or a timeout turns late responses into errors."""
+    rises = {}
+    for test in sheet.evidence.tests:
+        before, after = (_share_failed(sheet.evidence.get("confirm", row, test)) for row in (ORIGINAL, entry.candidate))
+        if after > MORE_ERRORS * before + NOTICEABLE and not sheet.is_worse(entry, test):
+            rises[test] = before, after
+    return rises
 
 
 def _share_failed(score: Score) -> float:

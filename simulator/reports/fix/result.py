@@ -12,7 +12,7 @@ from simulator.reports.fix.table import Entry, Sheet, build_row
 from simulator.reports.headline import headline
 from simulator.reports.language import get_language
 from simulator.reports.model import Report, ReportFinding, Severity
-from simulator.reports.sentences import capitalised, counted, enumerated
+from simulator.reports.sentences import capitalised, counted, enumerated, joined
 from simulator.reports.stress.measures import LEGEND, MEASURES
 from simulator.reports.stress.model import StressRow
 from simulator.reports.stress.tables import build_tables
@@ -122,5 +122,5 @@ def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[En
         " ".join([*(entry.key for entry in fixes), *map(str, counts)]),
         late_ms=sheet.evidence.objective.below_ms,
     )
-    caveat = verdict.write_caveat(sheet, own, fixes, result.seeds)
+    caveat = joined(verdict.write_caveat(sheet, own, fixes, result.seeds), verdict.name_restrictions(result))
     return replace(result, headline=report.headline, caveat=caveat, report=report, passed=passed, is_solved=is_solved)

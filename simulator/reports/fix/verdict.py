@@ -4,9 +4,9 @@ from collections.abc import Sequence
 
 from simulator.engine.words import N_
 from simulator.reports.fix.fixes import list_worse
-from simulator.reports.fix.model import SERVERS, SETTINGS
+from simulator.reports.fix.model import SERVERS, SETTINGS, FixResult
 from simulator.reports.fix.table import Entry, Sheet
-from simulator.reports.sentences import counted, joined, listed
+from simulator.reports.sentences import counted, enumerated, joined, listed
 from simulator.reports.units import number, percent
 from simulator.scenarios.fix.evidence import ORIGINAL
 from simulator.scenarios.fix.loss import measure_test
@@ -69,6 +69,17 @@ def write_caveat(sheet: Sheet, own: Entry, fixes: Sequence[Entry], seeds: int) -
         if (worse := list_worse(sheet, entry))
     ]
     return joined(counted(len(fixes), SMALLEST, **values), *harm)
+
+
+def name_restrictions(result: FixResult) -> str:
+    """What the search was not allowed to change. A permission is mentioned only while the settings leave a test failing."""
+    locks = [lock.title for lock in result.locks if lock.is_chosen]
+    is_open = all(row.passed < len(result.tests) for row in result.rows if row.key != SERVERS)
+    withheld = [permission.title for permission in result.permissions if is_open and not permission.is_chosen]
+    return joined(
+        Phrase(N_("Locked: {items}."), items=enumerated(locks)) if locks else "",
+        Phrase(N_("Not tried, because you have not allowed it: {items}."), items=enumerated(withheld)) if withheld else "",
+    )
 
 
 def describe_progress(sheet: Sheet, fixes: Sequence[Entry]) -> tuple[Phrase, Phrase]:

@@ -8,7 +8,7 @@ from simulator.scenarios.fix.tasks import Candidate, Phase
 
 FIRST_WEIGHT = 3
 """The usual load and the scenario's own faults are certain to happen."""
-HARM_WEIGHT = 2
+HARM_WEIGHT = 3
 """Making a test worse counts more than making one better by as much."""
 CHANGE_COST = 0.15
 """About what it is worth to halve the failed or late requests of a test."""

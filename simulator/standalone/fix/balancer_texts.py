@@ -33,6 +33,7 @@ from simulator.standalone.stress.strategies import list_input_warnings
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.remedies.base import KINDS, Scale
 from simulator.systems.load_balancer.remedies.retries import repeats_more
+from simulator.systems.load_balancer.remedies.routing import has_affinity
 
 PERMISSIONS = {"unsafe_retries": N_("Retry requests that are not idempotent"), "no_affinity": N_("Drop client affinity")}
 MORE_SERVERS = (N_("{count} more server"), N_("{count} more servers"))
@@ -72,7 +73,7 @@ def describe_candidate(document: ScenarioDocument, setup: Setup, applied: Applie
         return CandidateTexts(config, (), (), size)
     changes = tuple(Change(item.key, item.kind, Phrase(item.title or item.phrase, **item.values)) for item in applied.remedies)
     lines, warnings = _describe_patch(document, applied) if document.proxy else (list_option_lines(document.options, applied.config), ())
-    warnings = (*warnings, *_warn_of_workers(applied))
+    warnings = (*warnings, *_warn_of_side_effects(applied))
     costs = tuple(_list_costs(cast(Config, document.options), applied))
     assumptions = tuple(_list_assumptions(document, setup, applied))
     return CandidateTexts(config, changes, lines, size, counted(added, MORE_SERVERS) if added else "", warnings, costs, assumptions)
@@ -118,8 +119,20 @@ def _describe_patch(document: ScenarioDocument, applied: Applied) -> tuple[tuple
     return tuple(DiffLine(line.kind, line.text) for line in list_lines(document, config)), warnings
 
 
-def _warn_of_workers(applied: Applied) -> Iterator[str]:
-    if any(remedy.key in ("slot_connections", "double_connections", "queue_connections", "breaker") for remedy in applied.remedies):
+def _warn_of_side_effects(applied: Applied) -> Iterator[str]:
+    """What no test shows."""
+    config, keys = applied.config, {remedy.key for remedy in applied.remedies}
+    counts_failures = config.passive.on and any(
+        config.passive.max_fails if group.max_fails is None else group.max_fails for group in config.servers
+    )
+    can_eject_all = config.outliers.on and config.outliers.statuses and config.outliers.max_ejection_share >= 1
+    if (counts_failures and "retry_statuses" in keys) or (can_eject_all and keys & {"ejection", "brief_ejection"}):
+        yield Phrase(
+            N_("A 5xx response now counts against its server, so requests to one broken URL can take every server out of rotation.")
+        )
+    if has_affinity(config) and config.retries.target != "same" and keys & {"retry_statuses", "retry_timeouts", "retry_elsewhere"}:
+        yield Phrase(N_("A retry can move a client to another server although its own is up. Its session may be missing there."))
+    if keys & {"slot_connections", "double_connections", "queue_connections", "breaker"}:
         template = N_("The limit assumes a concurrency of {count} per server. If yours can process more at once, it lowers their capacity.")
         yield Phrase(template, count=_list_workers(applied.config))
 

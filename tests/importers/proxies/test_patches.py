@@ -361,7 +361,7 @@ def test_envoy_in_json_stays_json_with_its_indentation(tmp_path):
 def test_one_server_stands_for_many_that_change_alike():
     document, _setup = import_file(NGINX.replace(b"server b:80;", b"server b:80; server c:80;"))
     lines = list_lines(document, fix_config(document, "no max_fails", "attempt timeout"))
-    assert [line.kind for line in lines] == ["context", "remove", "add", "gap", "context", "add"]
+    assert [line.kind for line in lines] == ["context", "remove", "add", "place", "gap", "context", "add"]
 
 
 def test_lines_and_notes_for_display():
