@@ -53,7 +53,7 @@ def search_locally(document: ScenarioDocument, plan: Plan, inputs: Inputs, jobs:
     with suppress(KeyboardInterrupt), Pool(jobs) as pool, _works.share(document, plan, inputs, pool.jobs) as path, compile_on_demand():
         stage = steps.find_next_stage(results)
         while tasks := stage.tasks:
-            arguments = [(path, task, results.get(SETUP), plan["runs"] / pool.jobs) for task in tasks]
+            arguments = [(path, task, results.get(SETUP), steps.estimate_kernel_runs(plan) / pool.jobs) for task in tasks]
             for task, outcome in zip(tasks, pool.map(_perform, arguments), strict=True):
                 results[task] = outcome
             stage = steps.find_next_stage(results)
@@ -66,7 +66,7 @@ def search_locally(document: ScenarioDocument, plan: Plan, inputs: Inputs, jobs:
 
 
 def _perform(path: Path, task: Task, setup: JsonValue, runs: float) -> JsonValue:
-    """The result of a task, as a database would return it. runs: this process's share of all."""
+    """The result of a task, as a database would return it. runs: those that this process can expect for one kernel."""
     work = _works.read(path)
     with compiled.allow_compiling(lambda: None), compiled.expect_runs(runs):  # a fresh worker process inherits no permission
         performed = steps.perform_task(work.document, work.plan, task, setup, work.inputs)

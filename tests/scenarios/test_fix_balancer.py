@@ -76,6 +76,12 @@ def test_a_cell_opens_its_own_run_beside_the_setup(reference):
         steps.watch_cell(reference.document, reference.plan, reference.results, "settings", "nothing")
 
 
+def test_a_custom_test_can_be_fixed():
+    custom = {"key": "mine", "actions": [{"at_ns": 5 * 10**9, "kind": "slow", "target": "server-1"}]}
+    result = find(pool(), custom, locks=["servers"]).result
+    assert result.is_solved and not result.passed and "hang" in [check.key for check in result.checks]
+
+
 def test_a_setup_that_passes_gets_no_fix():
     result = find(pool(40), "none", "spike").result
     assert result.passed and not result.fixes and result.candidates == 0 and "nothing to fix" in result.headline

@@ -38,7 +38,7 @@ def perform(row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> 
     """Compute a cell and return its record."""
     document, plan, task = staged.load_document(row), get_plan(row), read_task(cell.at)
     setup = None if task == SETUP else staged.load_setup(row)
-    with expect_runs(plan["runs"] / CHAINS):
+    with expect_runs(steps.estimate_kernel_runs(plan) / CHAINS):
         performed = steps.perform_task(document, plan, task, setup, inputs_of(document, row), beat)
     return staged.build_record(document, performed)
 

@@ -27,6 +27,7 @@ from simulator.standalone.fix.lanes import compare_runs
 from simulator.standalone.fix.subjects import SUBJECTS, Inputs, load_subject
 
 DEFAULT_LIMITS = Limits()
+KERNELS = 6
 
 
 class Stage(NamedTuple):
@@ -50,6 +51,11 @@ def find_next_stage(results: Results) -> Stage:
         return Stage([SETUP], 0.0)
     outcome = search(results)
     return Stage(outcome.tasks, outcome.progress)
+
+
+def estimate_kernel_runs(plan: Plan) -> float:
+    """The runs that one compiled kernel can expect. Candidates differ in their strategies and rules, so no kernel gets all."""
+    return plan["runs"] / KERNELS
 
 
 def perform_task(

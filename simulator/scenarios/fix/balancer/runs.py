@@ -10,7 +10,8 @@ from pydantic import JsonValue
 from simulator.engine.clock import MS
 from simulator.engine.remedy import Permission
 from simulator.judges.objective import Objective
-from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.content import ScheduledAction
+from simulator.scenarios.document import ScenarioDocument, configured
 from simulator.scenarios.fix.balancer.checks import plan_checks
 from simulator.scenarios.fix.balancer.plan import Details, build_scenario
 from simulator.scenarios.fix.tasks import Measured, Phase, Role, Setup, SetupTest
@@ -19,6 +20,7 @@ from simulator.scenarios.stress.request import read_request
 from simulator.scenarios.stress.strategies import pilots
 from simulator.scenarios.stress.strategies.cells import Runner, judge_cell
 from simulator.scenarios.stress.strategies.faults import SPIKE, list_suite
+from simulator.scenarios.stress.strategies.plan import Json
 from simulator.scenarios.stress.suite import NO_FAULT, OWN, PlannedTest, select_tests
 from simulator.systems.load_balancer.comparison import service_time_ms
 from simulator.systems.load_balancer.config import Config
@@ -88,9 +90,9 @@ def measure_test(
 ) -> Measured:
     """document: with the candidate's options. Until a fix is confirmed, a check is only to reveal large harm, which one seed does."""
     own, is_rough = read_setup(setup), phase != "confirm" and setup["tests"][test]["role"] == "check"
-    cell = runner.measure(
-        build_scenario(document, details, phase, own["tests"][test], own["pilot"]["victims"]), seeds[:1] if is_rough else seeds
-    )
+    scenario = build_scenario(document, details, phase, own["tests"][test], own["pilot"]["victims"])
+    is_custom = bool(own["tests"][test]["actions"])  # the user's actions may lack their defaults
+    cell = runner.measure(scenario if is_custom else _adopt(document, scenario), seeds[:1] if is_rough else seeds)
     return Measured(
         counted=cell["counted"],
         harmed=cell["harmed"],
@@ -99,6 +101,13 @@ def measure_test(
         attempts=cell["attempts_per_request"],
         p99_ms=cell["p99_ms"],
     )
+
+
+def _adopt(document: ScenarioDocument, scenario: Json) -> ScenarioDocument:
+    """`scenario`, which was built from `document`. Validating all of it again would cost a quarter of a small run."""
+    actions = [ScheduledAction.model_validate(action) for action in cast(list[Json], scenario["actions"])]
+    timed = document.model_copy(update={"duration_s": scenario["duration_s"], "warm_up_s": scenario["warm_up_s"], "actions": actions})
+    return timed if scenario["config"] == document.config else configured(timed, cast(Json, scenario["config"]))
 
 
 def _choose_role(test: PlannedTest) -> Role:

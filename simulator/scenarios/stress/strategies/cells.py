@@ -12,7 +12,7 @@ from simulator.engine.clock import MS, S
 from simulator.engine.replication import Order
 from simulator.judges.objective import Objective, RequestCounts, SloResult, judge
 from simulator.judges.tail import together
-from simulator.scenarios.document import parse
+from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments.cell import is_stable
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.replayed import replayed
@@ -64,9 +64,9 @@ class Runner:
         self._late_ns, self._inputs, self._beat, self._steps = round(late_ms * MS), inputs, beat, steps
         self.events = self.requests = 0
 
-    def observe(self, scenario: Json, seeds: Sequence[int], watched: Sequence[int] = ()) -> list[Observation]:
+    def observe(self, scenario: Json | ScenarioDocument, seeds: Sequence[int], watched: Sequence[int] = ()) -> list[Observation]:
         """One run for each seed."""
-        document = parse(scenario)
+        document = _read(scenario)
         actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
         observations = []
         for seed in seeds:
@@ -74,7 +74,7 @@ class Runner:
             order = Order(
                 document.duration_ns,
                 document.warm_up_ns,
-                _count_steps(scenario, self._steps),
+                _count_steps(document, self._steps),
                 actions,
                 inputs,
                 self._beat,
@@ -84,11 +84,12 @@ class Runner:
             self.events, self.requests = self.events + observations[-1].events, self.requests + observations[-1].sent
         return observations
 
-    def measure(self, scenario: Json, seeds: Sequence[int], watched: Sequence[int] = ()) -> CellResult:
+    def measure(self, scenario: Json | ScenarioDocument, seeds: Sequence[int], watched: Sequence[int] = ()) -> CellResult:
         """The result of a cell. watched: the servers that its fault hits."""
-        runs = self.observe(scenario, seeds, watched)
-        times_s = [cast(int, action["at_ns"]) / S for action in cast(list[Json], scenario["actions"])] or [0.0]
-        step_s, from_s, until_s = cast(float, scenario["duration_s"]) / _count_steps(scenario, self._steps), min(times_s), max(times_s)
+        document = _read(scenario)
+        runs = self.observe(document, seeds, watched)
+        times_s = [action.at_ns / S for action in document.actions] or [0.0]
+        step_s, from_s, until_s = document.duration_s / _count_steps(document, self._steps), min(times_s), max(times_s)
         counted = [run.latencies.count + run.failed + run.overdue for run in runs]
         p99_ns = together(run.latencies for run in runs if run.is_stable).quantile(0.99)
         means = np.mean([run.samples for run in runs], axis=0).round(2)
@@ -118,10 +119,13 @@ def judge_cell(result: CellResult, objective: Objective) -> SloResult:
     return judge(objective, is_stable(result["unstable"], len(result["counted"])), counts)
 
 
-def _count_steps(scenario: Json, steps: int) -> int:
+def _read(scenario: Json | ScenarioDocument) -> ScenarioDocument:
+    return scenario if isinstance(scenario, ScenarioDocument) else parse(scenario)
+
+
+def _count_steps(document: ScenarioDocument, steps: int) -> int:
     """`steps` after the warm-up, so that a standard fault begins and ends with a step."""
-    duration_s, warm_up_s = cast(float, scenario["duration_s"]), cast(float, scenario["warm_up_s"])
-    return min(2 * steps, round(steps * duration_s / (duration_s - warm_up_s)))
+    return min(2 * steps, round(steps * document.duration_s / (document.duration_s - document.warm_up_s)))
 
 
 def _find_recovery_s(samples: NDArray[np.int64], step_s: float, from_s: float, until_s: float) -> float | None:
