@@ -114,6 +114,12 @@ def test_no_remedy_repeats_unsafe_requests_unless_that_is_allowed(product):
     assert not [candidate for candidate, config in configs.items() if repeats_more(document.options, config)]
 
 
+def test_locked_retries_are_not_restricted_to_make_a_timeout_safe():
+    document = pool(retries={"retries": 2})
+    assert list_single_configs(document)["attempt_timeout",].retries.idempotent_only
+    assert not any(config.retries.idempotent_only for config in list_single_configs(document, locks=["retries"]).values())
+
+
 def test_unsafe_retries_are_offered_once_they_are_allowed():
     document = pool(non_idempotent_share=0.3, retries={"retries": 1, "idempotent_only": True})
     assert ("retry_unsafe",) not in list_single_configs(document)
@@ -125,6 +131,7 @@ def test_affinity_stays_unless_its_loss_is_allowed(name):
     document = pool(strategy={"name": name}, sources={"population": 500})
     assert {config.strategy.name for config in list_single_configs(document).values()} == {name}
     assert ("least_connections",) in list_single_configs(document, allow=["no_affinity"])
+    assert ("least_connections",) not in list_single_configs(document, allow=["no_affinity"], locks=["affinity"])
 
 
 @pytest.mark.parametrize("product", FILES)

@@ -100,7 +100,6 @@ def _measure_rise(evidence: Evidence, phase: Phase, candidate: Candidate, other:
 def _is_much_worse(evidence: Evidence, phase: Phase, first: Candidate, second: Candidate, test: int) -> bool:
     """Whether `first` misses the SLO, and `second` is better by more than a change costs."""
     worse, better = evidence.get(phase, first, test), evidence.get(phase, second, test)
-    is_much = measure_size(evidence, worse) - measure_size(evidence, better) > CHANGE_COST / (
-        FIRST_WEIGHT if evidence.is_first(test) else 1
-    )
+    weight = FIRST_WEIGHT if evidence.is_first(test) else 1
+    is_much = weight * (measure_size(evidence, worse) - measure_size(evidence, better)) > CHANGE_COST
     return not worse.passes and is_much and (phase != "confirm" or worse.is_worse_than(better))

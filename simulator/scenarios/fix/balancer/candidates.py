@@ -17,6 +17,9 @@ from simulator.systems.load_balancer.remedies import list_remedies
 from simulator.systems.load_balancer.remedies.base import KINDS, BalancerRemedy, Scale
 from simulator.systems.load_balancer.remedies.retries import repeats_more
 
+GUARDED = {"retries": ("retries.retries", "retries.idempotent_only")}
+"""By kind, the options that a remedy of another kind can change as a side effect."""
+
 ReadBack = Callable[[Mapping[str, object]], Mapping[str, object]]
 """From the wanted options to those that the user's file gives once it is patched. It may raise Mistake."""
 
@@ -55,7 +58,7 @@ class Candidates:
         return {remedy.needs for _before, remedy in self._explore() if remedy.needs}
 
     def apply(self, candidate: Candidate) -> Applied | None:
-        """None if its remedies do not go together or are not allowed, or if the proxy cannot do what one of them promises."""
+        """None if its remedies do not go together or are not allowed, or if the proxy cannot do what one of them says."""
         wanted, remedies = self.original, []
         try:
             for key in candidate:
@@ -71,7 +74,7 @@ class Candidates:
             return None
         is_kept = all(_is_realised(remedy, wanted, config) for remedy in remedies)
         is_safe = "unsafe_retries" in self.request.allow or not repeats_more(self.original, config)
-        options = [lock for lock in self.request.locks if lock not in KINDS]
+        options = [path for lock in self.request.locks for path in (GUARDED.get(lock, ()) if lock in KINDS else (lock,))]
         return Applied(config, remedies) if is_kept and is_safe and not breaks_lock(options, self.original, config) else None
 
     def _explore(self) -> Iterator[tuple[Candidate, BalancerRemedy]]:
@@ -105,7 +108,8 @@ class Candidates:
                 yield replace(remedy, config={"strategy": row["strategy"]}, needs="no_affinity" if is_affinity_lost else remedy.needs)
 
     def _is_allowed(self, remedy: BalancerRemedy) -> bool:
-        return remedy.kind not in self.request.locks and remedy.needs in (None, *self.request.allow)
+        is_locked = remedy.kind in self.request.locks or (remedy.needs == "no_affinity" and "affinity" in self.request.locks)
+        return not is_locked and remedy.needs in (None, *self.request.allow)
 
 
 def _change(config: Config, change: Mapping[str, object]) -> Config:

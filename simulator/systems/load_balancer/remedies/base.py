@@ -45,7 +45,7 @@ class Scale:
 
 @dataclass(frozen=True, slots=True)
 class BalancerRemedy(Remedy):
-    """option: the dotted path of what its title promises. A proxy that cannot set this option lacks the remedy."""
+    """option: the dotted path of what its title names. A proxy that cannot set this option lacks the remedy."""
 
     option: str = ""
 
