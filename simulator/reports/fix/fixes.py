@@ -31,17 +31,13 @@ def describe_fix(sheet: Sheet, entry: Entry) -> Fix:
         return replace(fix, warnings=(Phrase(UNCONFIRMED), *fix.warnings), focus=sheet.texts.tests[0].key)
     evidence = sheet.evidence
     failed = [test for test in evidence.goals if test not in sheet.list_passed(entry)]
-    gains = {
-        test: measure_test(evidence, "confirm", ORIGINAL, test) - measure_test(evidence, "confirm", entry.candidate, test)
-        for test in evidence.goals
-    }
     return replace(
         fix,
         changes=tuple(_explain(sheet, entry, change, entry.needs[change.key]) for change in texts.changes),
         warnings=(*_list_harm(sheet, entry), *_warn_of_errors(sheet, entry), *fix.warnings),
         costs=(_summarise_harm(sheet, entry), *_list_costs(sheet, entry), *fix.costs),
         remaining=counted(len(failed), REMAINING, tests=_list_shares(sheet, entry.candidate, failed)) if failed else "",
-        focus=sheet.texts.tests[max(gains, key=gains.__getitem__)].key,
+        focus=sheet.texts.tests[find_most_improved(sheet, entry)].key,
     )
 
 
@@ -58,6 +54,16 @@ def describe_rejected(sheet: Sheet, key: str, candidate: Candidate, texts: Candi
         after=sheet.format(after),
     )
     return Rejected(key, sheet.texts.tests[test].key, text)
+
+
+def find_most_improved(sheet: Sheet, entry: Entry) -> int:
+    """The goal in which a confirmed fix helps most."""
+    evidence = sheet.evidence
+
+    def measure_gain(test: int) -> float:
+        return measure_test(evidence, "confirm", ORIGINAL, test) - measure_test(evidence, "confirm", entry.candidate, test)
+
+    return max(evidence.goals, key=measure_gain)
 
 
 def list_worse(sheet: Sheet, entry: Entry) -> list[int]:

@@ -3,13 +3,12 @@
 from collections.abc import Sequence
 
 from simulator.engine.words import N_
-from simulator.reports.fix.fixes import list_worse
+from simulator.reports.fix.fixes import find_most_improved, list_worse
 from simulator.reports.fix.model import SERVERS, SETTINGS, FixResult
 from simulator.reports.fix.table import Entry, Sheet
 from simulator.reports.sentences import counted, enumerated, joined, listed
 from simulator.reports.units import number, percent
 from simulator.scenarios.fix.evidence import ORIGINAL
-from simulator.scenarios.fix.loss import measure_test
 from simulator.scenarios.mistake import Phrase
 
 PASSES_ALL = (N_("one change passes every test"), N_("{count} changes pass every test"))
@@ -98,11 +97,7 @@ def _claim_settings(sheet: Sheet, own: Entry, entry: Entry) -> Phrase:
         return counted(count, PASSES_ALL)
     if passed > len(sheet.list_passed(own)):
         return counted(count, PASSES_SOME, passed=number(passed), all=number(len(evidence.goals)))
-
-    def measure_gain(test: int) -> float:
-        return measure_test(evidence, "confirm", ORIGINAL, test) - measure_test(evidence, "confirm", entry.candidate, test)
-
-    test = max(evidence.goals, key=measure_gain)
+    test = find_most_improved(sheet, entry)
     before, after = (sheet.format(evidence.get("confirm", row, test)) for row in (ORIGINAL, entry.candidate))
     return counted(count, EASES, test=sheet.name(test), before=before, after=after)
 
