@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import Literal
 
+from simulator.engine.clock import MS, text_s
 from simulator.engine.suspect import Suspect
 
 Permission = Literal["unsafe_retries", "no_affinity"]
@@ -30,3 +31,8 @@ class Remedy(Suspect):
     companions: tuple[str, ...] = ()
     needs: Permission | None = None
     added: int = 0
+
+
+def name_time(ms: float) -> dict[str, str]:
+    """The values of a phrase with the placeholder {time}."""
+    return {"time": text_s(round(ms * MS))}

@@ -1,8 +1,8 @@
 """Numbers as the stored answers to questions have them."""
 
 from collections.abc import Sequence
-from math import floor, log10
 
+from simulator.engine import round_numbers
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
 from simulator.moved import forward
@@ -20,8 +20,7 @@ def significant(value: float, digits: int = 3) -> float:
 
 def round_up(value: float, steps: Sequence[float] = ROUND_STEPS) -> float:
     """The smallest of `steps` times a power of ten that is at least `value`, which must be positive."""
-    power = 10.0 ** floor(log10(value))
-    return significant(next(step for step in steps if step * power >= value * (1 - 1e-9)) * power)
+    return float(round_numbers.round_up(value, steps))
 
 
 def number(value: float, digits: int = 3) -> str:

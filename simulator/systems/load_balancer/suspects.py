@@ -6,12 +6,13 @@ from dataclasses import replace
 import numpy as np
 
 from simulator.engine.clock import S
+from simulator.engine.remedy import name_time
 from simulator.engine.suspect import Suspect
 from simulator.engine.words import N_
 from simulator.parts.load.laws import mean_demand_ns
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.remedies import list_remedies
-from simulator.systems.load_balancer.remedies.base import Scale, edit_groups, name_time
+from simulator.systems.load_balancer.remedies.base import Scale, edit_groups
 from simulator.systems.load_balancer.remedies.capacity import add_servers
 from simulator.systems.load_balancer.remedies.health import EJECTION_SHARE
 from simulator.systems.load_balancer.remedies.retries import STATUSES

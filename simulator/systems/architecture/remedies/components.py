@@ -2,12 +2,11 @@
 
 from collections.abc import Iterator
 
-from simulator.engine.remedy import AFFINITY_FAMILY, Remedy
+from simulator.engine.remedy import AFFINITY_FAMILY, Remedy, name_time
 from simulator.engine.round_numbers import round_count, round_up
 from simulator.engine.words import N_
 from simulator.parts.balancing.strategies import named
 from simulator.systems.architecture.remedies.draft import WHOLE, Draft
-from simulator.systems.architecture.remedies.links import name_time
 from simulator.systems.architecture.remedies.observed import Observed
 from simulator.systems.architecture.remedies.shedding import MAX_LIMIT
 

@@ -3,8 +3,7 @@
 from collections.abc import Iterator
 from math import inf
 
-from simulator.engine.clock import MS, text_s
-from simulator.engine.remedy import Permission, Remedy
+from simulator.engine.remedy import Permission, Remedy, name_time
 from simulator.engine.round_numbers import round_count, round_up
 from simulator.engine.words import N_
 from simulator.systems.architecture.config import Config
@@ -143,11 +142,6 @@ def list_slow_start(draft: Draft, observed: Observed) -> Iterator[Remedy]:
         name_link(link): {"slow_start_s": cold_s[link.target]} for link in draft.links if link.target in cold_s and not link.slow_start_s
     }
     yield from draft.offer("slow_start", "slow_start", N_("Slow start on {where}"), edits)
-
-
-def name_time(time_ms: float) -> dict[str, str]:
-    """The value of a title's {time}."""
-    return {"time": text_s(round(time_ms * MS))}
 
 
 def _offer_retries(draft: Draft, prefix: str, links: list[Link], backoff_ms: float, needs: Permission | None) -> Iterator[Remedy]:

@@ -2,7 +2,6 @@
 
 from dataclasses import dataclass
 
-from simulator.engine.clock import MS, text_s
 from simulator.engine.remedy import SERVERS, Remedy
 from simulator.engine.words import N_
 from simulator.systems.load_balancer.config import Config
@@ -61,11 +60,6 @@ def hides_retried_errors(scale: Scale) -> bool:
     HAProxy counts these only since 3.1 and its backports (issue 2679), so no remedy may combine the two.
     """
     return scale.product == "haproxy"
-
-
-def name_time(ms: float) -> dict[str, str]:
-    """The values of a phrase with the placeholder {time}."""
-    return {"time": text_s(round(ms * MS))}
 
 
 def edit_groups(config: Config, **options: object) -> dict[str, object]:

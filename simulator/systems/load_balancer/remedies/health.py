@@ -2,10 +2,11 @@
 
 from collections.abc import Iterator, Mapping
 
+from simulator.engine.remedy import name_time
 from simulator.engine.round_numbers import round_count, round_up
 from simulator.engine.words import N_
 from simulator.systems.load_balancer.config import Config
-from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, edit_groups, hides_retried_errors, name_time
+from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, edit_groups, hides_retried_errors
 from simulator.systems.load_balancer.remedies.retries import STATUSES
 
 MORE_OFTEN, MIN_INTERVAL_MS, MAX_INTERVAL_MS = 4, 500, 2000

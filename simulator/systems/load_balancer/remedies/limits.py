@@ -3,10 +3,11 @@
 from collections.abc import Iterator
 from math import ceil, inf
 
+from simulator.engine.remedy import name_time
 from simulator.engine.round_numbers import round_count, round_up
 from simulator.engine.words import N_
 from simulator.systems.load_balancer.config import Config
-from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, edit_groups, name_time, sees_requests
+from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, edit_groups, sees_requests
 from simulator.systems.load_balancer.remedies.routing import find_permission
 
 WAIT_SHARE = 0.4

@@ -3,10 +3,11 @@
 from collections.abc import Iterator, Sequence
 from math import inf
 
+from simulator.engine.remedy import name_time
 from simulator.engine.round_numbers import round_up
 from simulator.engine.words import N_
 from simulator.systems.load_balancer.config import Config
-from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, hides_retried_errors, name_time, sees_requests
+from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, hides_retried_errors, sees_requests
 
 STATUSES = [500, 502, 503, 504]
 """Those that every proxy can retry. A 501 would fail on any server."""

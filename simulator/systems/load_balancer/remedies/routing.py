@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 from math import inf
 
-from simulator.engine.remedy import AFFINITY_FAMILY, Permission
+from simulator.engine.remedy import AFFINITY_FAMILY, Permission, name_time
 from simulator.engine.round_numbers import round_up
 from simulator.engine.words import N_
 from simulator.parts.balancing.strategies import named
 from simulator.systems.load_balancer.config import Config
-from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, name_time
+from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale
 
 MAX_AGE_S, PENALTY_LIMITS = 10, 5
 STRATEGIES = {
