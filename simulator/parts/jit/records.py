@@ -33,11 +33,16 @@ def empty_tree(slots: int) -> NDArray[np.void]:
     return tree
 
 
-def rebuild(tree: NDArray[np.void]) -> None:
-    """Recompute the inner nodes of a tournament tree after its leaves have changed."""
-    first = len(tree) // 2
+def rebuild(tree: NDArray[np.void], slots: range | None = None) -> None:
+    """Recompute the inner nodes of a tournament tree after the leaves of these slots, or of any, have changed."""
+    leaves, nodes = len(tree) // 2, tree.view(np.int64).reshape(len(tree), -1)
+    first, end = (leaves, len(tree)) if slots is None else (leaves + slots.start, leaves + slots.stop)
     while first > 1:
-        left, right = tree[first : 2 * first : 2], tree[first + 1 : 2 * first : 2]
-        tie = (right["time"] == left["time"]) & (right["sequence"] < left["sequence"])
-        tree[first // 2 : first] = np.where((right["time"] < left["time"]) | tie, right, left)
-        first //= 2
+        first, end = first // 2, (end + 1) // 2
+        children = nodes[2 * first : 2 * end].tolist()  # a server has few slots, for which lists are much faster than NumPy
+        nodes[first:end] = list(map(min, children[::2], children[1::2]))
+
+
+def concatenate(first: NDArray[np.void], second: NDArray[np.void]) -> NDArray[np.void]:
+    """np.concatenate for vectors of the same records. NumPy itself would compare and copy them field by field."""
+    return np.concatenate([first.view(np.uint8), second.view(np.uint8)]).view(first.dtype)

@@ -37,7 +37,7 @@ def perform(run, action: Action) -> None:
 
     Events that it makes due at this very instant run before the next Action.
     """
-    states_now = [[STATES[state] for state in array["state"]] for array in (run.state.nodes, run.state.fronts)]
+    states_now = [[STATES[state] for state in array["state"].tolist()] for array in (run.state.nodes, run.state.fronts)]
     spec, server, params = check(action, *states_now)
     run.acted = True
     values = {"target": action.target} | params | (_effects[action.kind](run, server, params) or {})
@@ -370,7 +370,8 @@ def _depart(run, slots: np.ndarray, times: np.ndarray) -> None:
     tree = run.state.tree
     run.state.pool["depart"][run.state.slots["request"][slots]] = times
     tree["time"][slots + len(tree) // 2] = times
-    rebuild(tree)
+    if len(slots):
+        rebuild(tree, range(slots.min(), slots.max() + 1))
 
 
 def _fail_all(run, server: int) -> int:
@@ -383,7 +384,7 @@ def _fail_all(run, server: int) -> int:
     run.recorder.touch(state, run.now_ns)
     every = np.arange(node["first"], node["first"] + node["slots"])
     state.tree["time"][every + leaves] = state.tree["sequence"][every + leaves] = NEVER
-    rebuild(state.tree)
+    rebuild(state.tree, range(every[0], every[-1] + 1))
     state.slots["request"][every], state.slots["free"][every] = -1, every[::-1]
     node["free"], node["queued"] = node["slots"], 0
     node["busy_area"] = node["queue_area"] = 0

@@ -11,7 +11,7 @@ from simulator.parts.load import laws
 from simulator.parts.load.histogram import BUCKETS
 from simulator.parts.load.rate_curve import cumulated
 from simulator.parts.load.workload import THINKING
-from simulator.parts.jit.records import MESSAGE, empty_tree, rebuild
+from simulator.parts.jit.records import MESSAGE, concatenate, empty_tree, rebuild
 from simulator.systems.load_balancer.actions import UP
 from simulator.systems.load_balancer.config.weights import set_weight, strategy_params
 from simulator.systems.load_balancer.config.workload import by_zone, drawn, names, own_groups, routes
@@ -167,7 +167,7 @@ def new_upstream(state: State, count: int) -> np.ndarray:
 def with_larger_pool(state: State) -> State:
     """`state` with room for twice as many requests in the system."""
     size = len(state.pool)
-    pool = np.concatenate([state.pool, empty_pool(size, size)])
+    pool = concatenate(state.pool, empty_pool(size, size))
     pool["next"][-1] = state.cells["free_request"][0]
     state.cells["free_request"] = size
     state.cells["free_rows"] += size
@@ -176,7 +176,7 @@ def with_larger_pool(state: State) -> State:
 
 def with_larger_heap(state: State) -> State:
     """`state` with room for twice as many events to come."""
-    return state._replace(heap=np.concatenate([state.heap, np.zeros(len(state.heap), MESSAGE)]))
+    return state._replace(heap=concatenate(state.heap, np.zeros(len(state.heap), MESSAGE)))
 
 
 def with_more_rows(state: State, rows: int) -> State:

@@ -14,7 +14,8 @@ from simulator.parts.load import laws
 from simulator.systems.load_balancer.config import Config
 
 POLICY = record(
-    "queues queue_limit queue_timeout max_in_flight when_full first_backup passive failures target redispatch_every wait within wait_always"
+    "queues queue_limit queue_timeout max_in_flight when_full first_backup passive failures target redispatch_every wait within wait_always "
+    "limits_connections"
 )
 """Constants of a run; times in ns, -1 for no limit. failures: a bit for each outcome that counts towards max_fails."""
 
@@ -54,6 +55,7 @@ def new_policy(config: Config) -> NDArray[np.void]:
     policy["redispatch_every"] = retries.redispatch_every
     policy["wait"], policy["within"] = _ns(retries.wait_ms or 0.0), _ns(retries.within_ms)
     policy["wait_always"] = retries.wait_always
+    policy["limits_connections"] = any(group.max_connections for group in config.servers)
     return policy
 
 

@@ -100,12 +100,11 @@ def list_backups(s: Kernel, b: Row) -> int:
 @plain
 def keep_usable(s: Kernel, b: Row, whole: Attempt, count: int) -> int:
     """Remove tried and suspended servers from `pooled`, and full ones if there is no queue. Returns what list_candidates does."""
-    policy, kept = s.policy[0], 0
-    for i in range(count):
-        server = s.pooled[i]
-        if not is_suspended(s, b, server) and not (policy.target == UNTRIED and s.rules[0].several and was_tried(whole, server)):
-            s.pooled[kept] = server
-            kept += 1
+    policy, kept = s.policy[0], count
+    if policy.passive:
+        kept = keep_unsuspended(s, b, kept)
+    if policy.target == UNTRIED and whole.tried_low > 0:
+        kept = keep_untried(s, whole, kept)
     if policy.queues or kept == 0:
         return kept
     free = keep_free(s, b, kept)
@@ -113,8 +112,33 @@ def keep_usable(s: Kernel, b: Row, whole: Attempt, count: int) -> int:
 
 
 @plain
+def keep_unsuspended(s: Kernel, b: Row, count: int) -> int:
+    """Remove the servers that passive checks have suspended from `pooled`, and return the number left."""
+    kept = 0
+    for i in range(count):
+        server = s.pooled[np.uint64(i)]
+        if not is_suspended(s, b, np.uint64(server)):
+            s.pooled[np.uint64(kept)] = server
+            kept += 1
+    return kept
+
+
+@plain
+def keep_untried(s: Kernel, whole: Attempt, count: int) -> int:
+    """Remove the servers that a request has tried from `pooled`, and return the number left."""
+    kept = 0
+    for i in range(count):
+        if not was_tried(whole, s.pooled[i]):
+            s.pooled[kept] = s.pooled[i]
+            kept += 1
+    return kept
+
+
+@plain
 def keep_free(s: Kernel, b: Row, count: int) -> int:
     """Remove full servers from `pooled` and return the number left. If that is 0, `pooled` is unchanged."""
+    if not s.policy[0].limits_connections:
+        return count
     kept = 0
     for i in range(count):
         if not is_full(s, b, s.pooled[i]):
@@ -124,13 +148,21 @@ def keep_free(s: Kernel, b: Row, count: int) -> int:
 
 
 @plain
-def choose_candidate(s: Kernel, b: Row, request: Attempt, count: int, avoided: int) -> int:
-    """Ask the strategy, without the avoided server if there are others. A lookup table may still return that one, but no other outsider."""
-    rules, kept = s.rules[0], 0
+def keep_others(s: Kernel, count: int, avoided: int) -> int:
+    """Remove one server from `pooled`, if it is there, and return the number left."""
+    kept = 0
     for i in range(count):
-        if s.pooled[i] != avoided or count == 1:
+        if s.pooled[i] != avoided:
             s.pooled[kept] = s.pooled[i]
             kept += 1
+    return kept
+
+
+@plain
+def choose_candidate(s: Kernel, b: Row, request: Attempt, count: int, avoided: int) -> int:
+    """Ask the strategy, without the avoided server if there are others. A lookup table may still return that one, but no other outsider."""
+    rules = s.rules[0]
+    kept = keep_others(s, count, avoided) if avoided >= 0 and count > 1 else count
     server: int = pinned_server(s, b, request, kept) if rules.fronted else -1
     if server >= 0:
         return server

@@ -91,6 +91,7 @@ class Policy(Protocol):
     wait: int
     within: int
     wait_always: int
+    limits_connections: int
 
 
 class Attempt(Protocol):
