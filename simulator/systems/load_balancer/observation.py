@@ -1,26 +1,21 @@
 """A run for a stress test: its totals, and samples that show where requests went and where they were held up."""
 
-from collections import deque
 from collections.abc import Sequence
 from dataclasses import dataclass
 
 import numpy as np
 from numpy.typing import NDArray
 
-from simulator.engine.action import Action, ActionRefused
 from simulator.engine.replication import Order
-from simulator.engine.simulation import Plan
-from simulator.judges.tail import Tail
 from simulator.parts.balancing.outcomes import list_failures
-from simulator.systems.load_balancer import graceful_stop
 from simulator.systems.load_balancer.config import Config
-from simulator.systems.load_balancer.judgement import Requests, unanswered, verdict
 from simulator.systems.load_balancer.kernel.workspace import release
 from simulator.systems.load_balancer.layout import COUNTED, IN_SYSTEM, NOWHERE, OK
 from simulator.systems.load_balancer.offered import mean_work_ns
 from simulator.systems.load_balancer.recorder import sent
 from simulator.systems.load_balancer.simulation import LoadBalancer
 from simulator.systems.load_balancer.summary import present_ns, utilisation
+from simulator.systems.load_balancer.totals import ScriptedRun, Totals
 
 SERIES = ("attempts", "watched", "failed", "late", "queued")
 """The columns of the samples. Since the last one: attempts, those of them that went to the watched servers, failures, and requests that
@@ -29,25 +24,17 @@ have become late and are still open. Now: queued requests."""
 
 @dataclass(frozen=True, slots=True)
 class Observation:
-    """All counts are of the requests sent after the warm-up.
+    """load: the offered work as a share of the capacity. attempts: by server. has_skipped: an action was refused.
 
-    overdue: open at the end, and already late. unanswered: failed or hanging. load: the offered work as a share of the capacity.
-    attempts: by server. late_total: the late requests that the samples found; late_by_server: by the server of their first attempt;
-    late_in_service: those that had been in service for longer than the limit. has_skipped: an action was refused.
+    late_total: the late requests that the samples found; late_by_server: by the server of their first attempt; late_in_service: those
+    that had been in service for longer than the limit.
     """
 
-    sent: int
-    failed: int
-    overdue: int
-    unanswered: int
+    totals: Totals
     failures: dict[str, int]
-    latencies: Tail
-    is_stable: bool
     load: float
-    events: int
     samples: NDArray[np.int64]
     attempts: NDArray[np.int64]
-    attempts_per_request: float
     late_total: int
     late_by_server: NDArray[np.int64]
     late_in_service: int
@@ -91,57 +78,29 @@ class _Sampler:
 
 
 def observe(config: Config, seed: int, order: Order, watched: Sequence[int]) -> Observation:
-    """Run `order`, which needs `late_ns`. Its requests are exactly those of an ordinary run. watched: indices of servers."""
+    """Run `order`, which needs `late_ns`. watched: indices of servers."""
     assert order.late_ns is not None
-    sample_ns = -(-order.duration_ns // order.samples)
-    run = LoadBalancer(
-        config, seed, Plan(order.duration_ns, order.duration_ns, sample_ns), order.inputs, {"warm_up_ns": order.warm_ns}, False
-    )
-    grace_ns, run.grace_ns = run.grace_ns, 0  # the stability and the load are read before the graceful stop
-    sampler, waiting, has_skipped = _Sampler(run, watched, order.late_ns), deque(order.actions), False
+    script = ScriptedRun(config, seed, order)
+    run, sampler = script.run, _Sampler(script.run, watched, order.late_ns)
     for index in range(1, order.samples + 1):
-        until_ns = min(index * sample_ns, order.duration_ns)
-        while waiting and waiting[0].at_ns < until_ns:
-            has_skipped |= not _try_action(run, waiting.popleft())
-        run.advance(until_ns)
+        script.advance(min(index * script.sample_ns, order.duration_ns))
         sampler.take()
-        order.beat()
     run.recorder.touch(run.state, run.now_ns)
-    is_stable, load = verdict(run, 0).stable, _measure_load(run)
-    if grace_ns:
-        graceful_stop.finish_requests(run, grace_ns, order.beat)
-    requests, late = Requests(run), np.concatenate(sampler.late_servers)
-    count = sent(run.state) - run.recorder.sent_before
+    load = _measure_load(run)  # before the graceful stop
+    totals, late = script.finish(), np.concatenate(sampler.late_servers)
     observation = Observation(
-        sent=count,
-        failed=requests.failed,
-        overdue=requests.open_longer_than(order.late_ns),
-        unanswered=unanswered(run),
+        totals=totals,
         failures=list_failures(run.state.outcomes[COUNTED].tolist()),
-        latencies=requests.latencies(),
-        is_stable=is_stable,
         load=load,
-        events=run.events,
         samples=sampler.collect(),
         attempts=run.state.nodes["sent"].copy(),
-        attempts_per_request=int(run.state.nodes["sent"].sum()) / max(1, count),
         late_by_server=np.bincount(late[late >= 0], minlength=len(run.state.nodes)),
         late_in_service=sampler.late_in_service,
         late_total=len(late),
-        has_skipped=has_skipped,
+        has_skipped=script.has_skipped,
     )
     release(run.state)
     return observation
-
-
-def _try_action(run: LoadBalancer, action: Action) -> bool:
-    """An autoscaler may have removed its server."""
-    run.advance(action.at_ns)
-    try:
-        run.apply(action)
-    except ActionRefused:
-        return False
-    return True
 
 
 def _measure_load(run: LoadBalancer) -> float:

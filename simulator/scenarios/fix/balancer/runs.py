@@ -92,7 +92,7 @@ def measure_test(
     own, is_rough = read_setup(setup), phase != "confirm" and setup["tests"][test]["role"] == "check"
     scenario = build_scenario(document, details, phase, own["tests"][test], own["pilot"]["victims"])
     is_custom = bool(own["tests"][test]["actions"])  # the user's actions may lack their defaults
-    cell = runner.measure(scenario if is_custom else _adopt(document, scenario), seeds[:1] if is_rough else seeds)
+    cell = runner.total(scenario if is_custom else _adopt(document, scenario), seeds[:1] if is_rough else seeds)
     return Measured(
         counted=cell["counted"],
         harmed=cell["harmed"],

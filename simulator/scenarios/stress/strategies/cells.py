@@ -21,6 +21,7 @@ from simulator.scenarios.stress.strategies.timing import STEPS
 from simulator.scenarios.stress.tasks import Beat
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.observation import SERIES, Observation, observe
+from simulator.systems.load_balancer.totals import Totals, count_totals
 
 
 class LatePlaces(TypedDict):
@@ -33,22 +34,26 @@ class LatePlaces(TypedDict):
     in_service: int
 
 
-class CellResult(TypedDict):
-    """Lists with a value for each seed: counted (requests with a known outcome), harmed (failed or late), and recovery_s.
-
-    A recovery time is None if the run ended first. series: the means of observation.SERIES, one value every step_s.
-    from_s, until_s: the times of the first and the last action. All other counts are totals.
-    """
+class CellTotals(TypedDict):
+    """For each seed: counted (requests with a known outcome) and harmed (failed or late). All other counts are totals."""
 
     counted: list[int]
     harmed: list[int]
-    recovery_s: list[float | None]
     attempts_per_request: float
     failed: int
     unanswered: int
-    failures: dict[str, int]
     unstable: int
     p99_ms: float | None
+
+
+class CellResult(CellTotals):
+    """recovery_s: for each seed; None if the run ended first. series: the means of observation.SERIES, one value every step_s.
+
+    from_s, until_s: the times of the first and the last action.
+    """
+
+    recovery_s: list[float | None]
+    failures: dict[str, int]
     late: LatePlaces
     series: dict[str, list[float]]
     step_s: float
@@ -67,22 +72,16 @@ class Runner:
     def observe(self, scenario: Json | ScenarioDocument, seeds: Sequence[int], watched: Sequence[int] = ()) -> list[Observation]:
         """One run for each seed."""
         document = _read(scenario)
-        actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
-        observations = []
-        for seed in seeds:
-            inputs = replayed(document, self._inputs, seed, actions)
-            order = Order(
-                document.duration_ns,
-                document.warm_up_ns,
-                _count_steps(document, self._steps),
-                actions,
-                inputs,
-                self._beat,
-                late_ns=self._late_ns,
-            )
-            observations.append(observe(cast(Config, document.options), seed, order, watched))
-            self.events, self.requests = self.events + observations[-1].events, self.requests + observations[-1].sent
-        return observations
+        runs = [observe(cast(Config, document.options), seed, self._build_order(document, seed), watched) for seed in seeds]
+        self._count_cost([run.totals for run in runs])
+        return runs
+
+    def total(self, scenario: Json | ScenarioDocument, seeds: Sequence[int]) -> CellTotals:
+        """The part of `measure` that decides whether a cell passes. It is faster, because it does not locate the late requests."""
+        document = _read(scenario)
+        runs = [count_totals(cast(Config, document.options), seed, self._build_order(document, seed)) for seed in seeds]
+        self._count_cost(runs)
+        return self._add_up(runs)
 
     def measure(self, scenario: Json | ScenarioDocument, seeds: Sequence[int], watched: Sequence[int] = ()) -> CellResult:
         """The result of a cell. watched: the servers that its fault hits."""
@@ -90,19 +89,11 @@ class Runner:
         runs = self.observe(document, seeds, watched)
         times_s = [action.at_ns / S for action in document.actions] or [0.0]
         step_s, from_s, until_s = document.duration_s / _count_steps(document, self._steps), min(times_s), max(times_s)
-        counted = [run.latencies.count + run.failed + run.overdue for run in runs]
-        p99_ns = together(run.latencies for run in runs if run.is_stable).quantile(0.99)
         means = np.mean([run.samples for run in runs], axis=0).round(2)
         return CellResult(
-            counted=counted,
-            harmed=[count - run.latencies.within(self._late_ns) for count, run in zip(counted, runs, strict=True)],
+            **self._add_up([run.totals for run in runs]),
             recovery_s=[_find_recovery_s(run.samples, step_s, from_s, until_s) for run in runs],
-            attempts_per_request=fmean(run.attempts_per_request for run in runs),
-            failed=sum(run.failed for run in runs),
-            unanswered=sum(run.unanswered for run in runs),
             failures=dict(sum((Counter(run.failures) for run in runs), Counter[str]())),
-            unstable=sum(not run.is_stable for run in runs),
-            p99_ms=None if p99_ns is None else p99_ns / MS,
             late=_locate_late(runs, watched),
             series=dict(zip(SERIES, means.T.tolist(), strict=True)),
             step_s=step_s,
@@ -111,8 +102,30 @@ class Runner:
             has_skipped=any(run.has_skipped for run in runs),
         )
 
+    def _build_order(self, document: ScenarioDocument, seed: int) -> Order:
+        actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
+        inputs, steps = replayed(document, self._inputs, seed, actions), _count_steps(document, self._steps)
+        return Order(document.duration_ns, document.warm_up_ns, steps, actions, inputs, self._beat, late_ns=self._late_ns)
 
-def judge_cell(result: CellResult, objective: Objective) -> SloResult:
+    def _count_cost(self, runs: Sequence[Totals]) -> None:
+        self.events += sum(run.events for run in runs)
+        self.requests += sum(run.sent for run in runs)
+
+    def _add_up(self, runs: Sequence[Totals]) -> CellTotals:
+        counted = [run.latencies.count + run.failed + run.overdue for run in runs]
+        p99_ns = together(run.latencies for run in runs if run.is_stable).quantile(0.99)
+        return CellTotals(
+            counted=counted,
+            harmed=[count - run.latencies.within(self._late_ns) for count, run in zip(counted, runs, strict=True)],
+            attempts_per_request=fmean(run.attempts_per_request for run in runs),
+            failed=sum(run.failed for run in runs),
+            unanswered=sum(run.unanswered for run in runs),
+            unstable=sum(not run.is_stable for run in runs),
+            p99_ms=None if p99_ns is None else p99_ns / MS,
+        )
+
+
+def judge_cell(result: CellTotals, objective: Objective) -> SloResult:
     """By the rule of a single run. The seeds are pooled, so each request counts once."""
     counted = sum(result["counted"])
     counts = RequestCounts(counted, counted - sum(result["harmed"]), result["unanswered"])

@@ -66,7 +66,7 @@ def run_setup(document: ScenarioDocument, details: Details, runner: Runner, inpu
 
     span_s = cast(float, scenario["duration_s"]) - cast(float, scenario["warm_up_s"])
     victims = _rank_victims(config, calm.attempts.tolist(), measure_loss)
-    measured, stated = calm.sent / span_s, _find_peak_rate(config) * details["load"] * details["example_scale"]
+    measured, stated = calm.totals.sent / span_s, _find_peak_rate(config) * details["load"] * details["example_scale"]
     scale = stated / measured if stated and measured and not config.attacks else 1.0
     log = examine_log(document, inputs) if document.recordings() else None
     return Setup(load=calm.load * scale, rate_per_s=measured * scale, victims=victims[: int(SERVERS.most)], log=log, warnings=[])

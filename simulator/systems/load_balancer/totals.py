@@ -1,0 +1,97 @@
+"""A run that is needed only for its totals, as in the search for a fix. observation.py adds the samples of a stress test."""
+
+from collections import deque
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from simulator.engine.action import Action, ActionRefused
+from simulator.engine.replication import Order
+from simulator.engine.simulation import Plan
+from simulator.judges.tail import Tail
+from simulator.systems.load_balancer import graceful_stop
+from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.judgement import Requests, unanswered, verdict
+from simulator.systems.load_balancer.kernel.workspace import release
+from simulator.systems.load_balancer.recorder import sent
+from simulator.systems.load_balancer.simulation import LoadBalancer
+
+REQUESTS_PER_BEAT = 100_000
+"""About a tenth of a second."""
+
+
+@dataclass(frozen=True, slots=True)
+class Totals:
+    """All counts are of the requests sent after the warm-up. overdue: open at the end, and already late. unanswered: failed or hanging."""
+
+    sent: int
+    failed: int
+    overdue: int
+    unanswered: int
+    latencies: Tail
+    is_stable: bool
+    events: int
+    attempts_per_request: float
+
+
+class ScriptedRun:
+    """A run of an order, which needs `late_ns`. Its requests are exactly those of an ordinary run.
+
+    has_skipped: an action was refused, for instance because an autoscaler had removed its server.
+    """
+
+    def __init__(self, config: Config, seed: int, order: Order) -> None:
+        self.sample_ns = -(-order.duration_ns // order.samples)
+        plan = Plan(order.duration_ns, order.duration_ns, self.sample_ns)
+        self.run = LoadBalancer(config, seed, plan, order.inputs, {"warm_up_ns": order.warm_ns}, False)
+        self.has_skipped = False
+        self._order, self._waiting = order, deque(order.actions)
+        self._grace_ns, self.run.grace_ns = self.run.grace_ns, 0  # the stability is judged before the graceful stop
+
+    def advance(self, until_ns: int) -> None:
+        """Actions at `until_ns` itself are left for the next call."""
+        while self._waiting and self._waiting[0].at_ns < until_ns:
+            self._try_action(self._waiting.popleft())
+        self.run.advance(until_ns)
+        self._order.beat()
+
+    def finish(self) -> Totals:
+        """At the end of the duration. It lets the open requests finish, if the options say so."""
+        run, late_ns = self.run, self._order.late_ns
+        assert late_ns is not None
+        is_stable = verdict(run, 0).stable
+        if self._grace_ns:
+            graceful_stop.finish_requests(run, self._grace_ns, self._order.beat)
+        requests, count = Requests(run), sent(run.state) - run.recorder.sent_before
+        return Totals(
+            sent=count,
+            failed=requests.failed,
+            overdue=requests.open_longer_than(late_ns),
+            unanswered=unanswered(run),
+            latencies=requests.latencies(),
+            is_stable=is_stable,
+            events=run.events,
+            attempts_per_request=int(run.state.nodes["sent"].sum()) / max(1, count),
+        )
+
+    def _try_action(self, action: Action) -> None:
+        self.run.advance(action.at_ns)
+        try:
+            self.run.apply(action)
+        except ActionRefused:
+            self.has_skipped = True
+
+
+def count_totals(config: Config, seed: int, order: Order) -> Totals:
+    """Run `order`. The kernel is interrupted only for the actions, and to show that the run is alive."""
+    script = ScriptedRun(config, seed, order)
+    for until_ns in _list_beats(order.duration_ns, script.run.expected):
+        script.advance(until_ns)
+    script.run.recorder.touch(script.run.state, script.run.now_ns)
+    totals = script.finish()
+    release(script.run.state)
+    return totals
+
+
+def _list_beats(duration_ns: int, requests: float) -> Iterable[int]:
+    beats = 1 + int(requests // REQUESTS_PER_BEAT)
+    return (duration_ns * beat // beats for beat in range(1, beats + 1))
