@@ -16,6 +16,9 @@ for _function in (
     workload.strike_source,
     workload.demand_apart,
     workload.zipf,
+    workload.zipf_power,
+    workload.zipf_areas,
+    workload.zipf_between,
     workload.power_integral,
 ):
     make_jitable(_function)

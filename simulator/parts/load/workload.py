@@ -44,12 +44,32 @@ def zipf(key, k, count, skew):
     """
     if skew == 0.0:
         return below(key, k, count)
-    power = 0.0 if abs(skew - 1.0) < 1e-6 else 1.0 - skew
-    low, high, rank = power_integral(1.5, power) - 1.0, power_integral(count + 0.5, power), 1
+    low, high = zipf_areas(count, skew)
+    return zipf_between(key, k, count, skew, low, high)
+
+
+def zipf_power(skew):
+    """The power of the antiderivative of 1 / x^skew."""
+    return 0.0 if abs(skew - 1.0) < 1e-6 else 1.0 - skew
+
+
+def zipf_areas(count, skew):
+    """The range from which zipf() draws an area. It costs as much as a draw, so a frequent caller keeps it."""
+    power = zipf_power(skew)
+    return power_integral(1.5, power) - 1.0, power_integral(count + 0.5, power)
+
+
+def zipf_between(key, k, count, skew, low, high):
+    """zipf() with the result of zipf_areas()."""
+    if skew == 0.0:
+        return below(key, k, count)
+    power, rank = zipf_power(skew), 1
     for attempt in range(ZIPF_ATTEMPTS):
         area = low + (high - low) * uniform(key, k + (attempt << ATTEMPT_DRAWS))
         x = exp(area if power == 0.0 else log(area * power) / power)
         rank = max(1, min(int(x + 0.5), count))
+        if rank == 1 or x >= rank:  # the density falls, so the costly test below would pass
+            break
         if area >= power_integral(rank + 0.5, power) - exp((power - 1.0) * log(float(rank))):
             break
     return rank - 1

@@ -39,7 +39,7 @@ RULES = _record(
     "tries retrier retry_on try_timeout backoff backoff_most concurrent_at_least hedges hedge_after "
     "curved closed think_law fan_out kinds classes routed lookup_ttl selects narrows reuses pool_size reuses_oldest "
     "faulty connect_timeout retry_statuses idempotent_only counts_repeats queues_checks sessions max_age caches",
-    "budget skew curve_repeat curve_each think non_idempotent session_mean miss_work",
+    "budget skew zipf_low zipf_high curve_repeat curve_each think non_idempotent session_mean miss_work",
     "arrivals_key service_key strategy_key source_key placement_key backoff_key stop_key episode_key members_key "
     "cancel_key think_key class_key method_key error_key session_key",
 )

@@ -3,7 +3,7 @@
 import numpy as np
 
 from simulator.parts.load.ahead import next_arrival
-from simulator.parts.load.workload import FIRST_THOUGHTS, class_of, demand_apart, source_of, strike_gap, strike_source, think_time
+from simulator.parts.load.workload import FIRST_THOUGHTS, class_of, demand_apart, strike_gap, strike_source, think_time, zipf_between
 from simulator.systems.load_balancer.kernel.admission import deposit
 from simulator.systems.load_balancer.kernel.attempts import another_attempt, watch_attempt
 from simulator.systems.load_balancer.kernel.counters import enter_system
@@ -26,11 +26,19 @@ def begin(s, c):
 
 
 @inline
+def draw_source(rules, k):
+    """workload.source_of(), with the constants of its distribution computed beforehand."""
+    if rules.population == 0:
+        return k
+    return zipf_between(rules.source_key, k, rules.population, rules.skew, rules.zipf_low, rules.zipf_high)
+
+
+@inline
 def send(s, c):
     """The next request is sent; the one after it is scheduled."""
     r = take_row(s, c)
     recorded = s.rules[0].selects and c.next_k < s.sources.shape[1]
-    source = s.sources[0, c.next_k] if recorded else source_of(s.rules[0], c.next_k)
+    source = s.sources[0, c.next_k] if recorded else draw_source(s.rules[0], c.next_k)
     put_request(s, c, r, c.next_k, source, s.ahead[1, np.uint64(c.next_k & (AHEAD - 1))])
     c.next_k += 1
     schedule_arrival(s, c)

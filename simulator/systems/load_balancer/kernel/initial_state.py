@@ -10,7 +10,7 @@ from simulator.parts.balancing.strategies import SLOTS, named
 from simulator.parts.load import laws
 from simulator.parts.load.histogram import BUCKETS
 from simulator.parts.load.rate_curve import cumulated
-from simulator.parts.load.workload import THINKING
+from simulator.parts.load.workload import THINKING, zipf_areas
 from simulator.parts.jit.records import MESSAGE, concatenate, empty_tree, rebuild
 from simulator.systems.load_balancer.actions import UP
 from simulator.systems.load_balancer.config.weights import set_weight, strategy_params
@@ -215,6 +215,7 @@ def _rules(config) -> np.ndarray:
     rules["lookup_ttl"] = laws.whole(config.balancers.ttl_s * S)
     rules["pooled"] = getattr(config.balancers.kind, "connections", None) is not None
     rules["population"], rules["skew"] = config.sources.population, config.sources.skew
+    rules["zipf_low"], rules["zipf_high"] = zipf_areas(config.sources.population, config.sources.skew)
     retries, hedging = config.retries, config.hedging
     rules["tries"], rules["retrier"] = 1 + retries.retries, RETRIERS.index(retries.retrier)
     _rules_of_retries(rules, config)
