@@ -10,6 +10,7 @@ from simulator.scenarios.fix.tasks import Candidate
 
 LIKELY = 0.5
 """Up to this risk, a test is expected to pass on other seeds too."""
+BISECTED_TESTS = 2
 RAISES = 2
 """How often servers are added if the fresh seeds need more."""
 
@@ -20,20 +21,37 @@ def add_ample(menu: Menu, candidate: Candidate) -> Candidate:
 
 
 def shrink(evidence: Evidence, menu: Menu, ample: Candidate, watched: Sequence[int] = ()) -> Candidate:
-    """Bisects one ladder after the other, in `watched` and the tests that fail without it. ample: measured in all goals."""
+    """Descends one ladder after the other, in `watched` and the tests that fail without it. ample: measured in all goals."""
     passed, candidate = evidence.list_passed("search", ample), ample
     for ladder in menu.list_ladders():
         rungs = [remove(candidate, *ladder), *(menu.combine(candidate, [key]) for key in ladder)]
         if not evidence.require("search", rungs[:1], passed):
             continue
         tests = [test for test in passed if test in watched or not _holds(evidence, rungs[0], ample, [test])]
-        low, high = 0, len(rungs) - 1 if tests else 0
-        while high - low > 1:
-            middle = (low + high) // 2
-            is_enough = evidence.require("search", [rungs[middle]], tests) and _holds(evidence, rungs[middle], ample, tests)
-            low, high = (low, middle) if is_enough else (middle, high)
-        candidate = rungs[high]
+        candidate = _find_lowest(evidence, rungs, ample, tests)
     return candidate
+
+
+def _find_lowest(evidence: Evidence, rungs: Sequence[Candidate], ample: Candidate, tests: Sequence[int]) -> Candidate:
+    """The lowest rung that holds in `tests`, or else the top one. The hardest tests usually decide, so only those are bisected."""
+    while len(rungs) > 1:
+        evidence.require("search", rungs[:1], tests)
+        failing = [test for test in tests if not _holds(evidence, rungs[0], ample, [test])]
+        if not failing:
+            break
+        hardest = sorted(failing, key=lambda test: -evidence.get("search", rungs[0], test).share)[:BISECTED_TESTS]
+        rungs = rungs[_bisect(evidence, rungs, ample, hardest) :]
+    return rungs[0]
+
+
+def _bisect(evidence: Evidence, rungs: Sequence[Candidate], ample: Candidate, tests: Sequence[int]) -> int:
+    """The index of the lowest rung that holds in `tests`. The first is known not to, and the last is taken to."""
+    low, high = 0, len(rungs) - 1
+    while high - low > 1:
+        middle = (low + high) // 2
+        is_enough = evidence.require("search", [rungs[middle]], tests) and _holds(evidence, rungs[middle], ample, tests)
+        low, high = (low, middle) if is_enough else (middle, high)
+    return high
 
 
 def list_lost(evidence: Evidence, candidate: Candidate, ample: Candidate) -> list[int]:
