@@ -1,10 +1,12 @@
 """The search for a fix in the built-in load balancers that fail: its time, and its fix against the remedy that the scenario teaches.
 
-The time is that of the whole command `distviz fix`, with compiled kernels in the cache. Fixes and taught remedies are compared in the
-scenario's own run, on seeds that neither the search nor its confirmation used. `python -m tests.bench.fix KEY...` runs only some.
+The time is that of the whole command `distviz fix` with the WebAssembly kernels, since few users have Numba's faster ones in their cache.
+Fixes and taught remedies are compared in the scenario's own run, on seeds that neither the search nor its confirmation used.
+`python -m tests.bench.fix KEY...` runs only some.
 """
 
 import json
+import os
 import subprocess
 import sys
 import time
@@ -67,7 +69,8 @@ def _list_failing(keys: Sequence[str]) -> dict[str, ScenarioDocument]:
 
 
 def _search(key: str) -> dict:
-    done = subprocess.run([sys.executable, "-m", "distviz", "fix", key, "--json"], capture_output=True, text=True, check=False)
+    command = [sys.executable, "-m", "distviz", "fix", key, "--json"]
+    done = subprocess.run(command, capture_output=True, text=True, check=False, env=os.environ | {"DISTVIZ_BACKEND": "wasm"})
     assert done.stdout, done.stderr
     return cast(dict, json.loads(done.stdout))
 
