@@ -13,6 +13,7 @@ from simulator.python_api.pool import Pool, Progress
 from simulator.python_api.shared_work import SharedWork
 from simulator.reports.fix.model import FixResult
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.fix.evidence import Losses
 from simulator.scenarios.fix.tasks import SETUP, Plan, Task
 from simulator.standalone.fix import steps
 from simulator.standalone.fix.subjects import Inputs
@@ -50,16 +51,17 @@ _works = SharedWork(_Work)
 def search_locally(document: ScenarioDocument, plan: Plan, inputs: Inputs, jobs: int | None, watchers: Watchers) -> Searched:
     """Run all stages in one pool. Ctrl-C ends the search with the tasks that are done."""
     results: dict[Task, JsonValue] = {}
+    losses: Losses = {}
     with suppress(KeyboardInterrupt), Pool(jobs) as pool, _works.share(document, plan, inputs, pool.jobs) as path, compile_on_demand():
         stage = steps.find_next_stage(results)
         while tasks := stage.tasks:
             arguments = [(path, task, results.get(SETUP), steps.estimate_kernel_runs(plan) / pool.jobs) for task in tasks]
             for task, outcome in zip(tasks, pool.map(_perform, arguments), strict=True):
                 results[task] = outcome
-            stage = steps.find_next_stage(results)
+            earlier, stage = stage, steps.find_next_stage(results, losses)
             if watchers.progress:
                 watchers.progress(int(PROGRESS_STEPS * stage.progress), PROGRESS_STEPS)
-            if watchers.interim:
+            if watchers.interim and stage.progress > earlier.progress:  # only then can the best fix have changed, and the workers wait
                 watchers.interim(steps.describe_fix(document, plan, results))
     result = steps.describe_fix(document, plan, results)
     return Searched(result, {fix.key: steps.apply_fix(document, plan, results, fix.key) for fix in result.fixes})

@@ -1,6 +1,6 @@
-"""A server keeps only a search's plan and measurements, and replays it for every page. So a later release must take the same course.
+"""A server keeps a search's plan, measurements and conclusion. A later release may search differently, but must keep the remedies' keys.
 
-If this fails after a release, keep the earlier search for earlier plans. `python -m tests.scenarios.test_fix_stored` records the samples.
+`python -m tests.scenarios.test_fix_stored` records the samples. Never record those of a release again.
 """
 
 import json
@@ -10,7 +10,8 @@ import pytest
 
 import distviz
 from simulator.scenarios.document import bare, parse
-from simulator.scenarios.fix.tasks import read_task
+from simulator.scenarios.fix import conclusion
+from simulator.scenarios.fix.tasks import CONCLUSION, read_task
 from simulator.standalone.fix import steps
 from tests.scenarios.fix_searches import find, imported
 from tests.scenarios.stress_tables import pool
@@ -22,8 +23,16 @@ def summarise(result):
     return {"rows": [row.passed for row in result.rows], "fixes": {fix.key: fix.config for fix in result.fixes}}
 
 
+def test_a_conclusion_gives_the_same_result_as_the_search():
+    search = find(imported("nginx", pool(85, 6)), "hang", "errors", "spike", seeds=2)
+    stored = json.loads(json.dumps(conclusion.conclude(search.results), sort_keys=True))
+    result = steps.describe_fix(search.document, search.plan, search.results | {CONCLUSION: stored})
+    assert result.fixes and result.document() == search.result.document()
+
+
 @pytest.mark.parametrize("name", ["nginx", "diagram"])
-def test_a_stored_search_opens_with_its_fixes(name):
+def test_a_stored_search_opens_with_its_fixes_without_searching_again(name, monkeypatch):
+    monkeypatch.delattr(conclusion, "search")
     stored = json.loads(SAMPLES.read_bytes())[name]
     results = {read_task(task): result for task, result in stored["results"]}
     result = steps.describe_fix(parse(stored["document"]), stored["plan"], results)
@@ -40,7 +49,7 @@ def record():
         name: {
             "document": bare(search.document.document()),
             "plan": search.plan,
-            "results": [*search.results.items()],
+            "results": [*search.results.items(), (CONCLUSION, conclusion.conclude(search.results))],
             "summary": summarise(search.result),
         }
         for name, search in searches.items()

@@ -12,7 +12,9 @@ from simulator.runs.experiments import staged
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.scheduling.task_queue import CHAINS
-from simulator.scenarios.fix.tasks import SETUP, Plan, Task, read_task
+from simulator.scenarios.fix.conclusion import conclude
+from simulator.scenarios.fix.tasks import CONCLUSION, SETUP, Plan, Task, read_task
+from simulator.scenarios.stress.tasks import Performed
 from simulator.standalone.fix import steps
 
 KIND = "fix"
@@ -31,12 +33,17 @@ def heading(row: Experiment) -> Phrase:
 
 def next_tasks(row: Experiment, count: int) -> list[Task]:
     """The tasks that follow the first `count`, all of which are done."""
-    return steps.find_next_stage(read_results(row)).tasks if count else [SETUP]
+    results = read_results(row) if count else {}
+    if CONCLUSION in results:
+        return []
+    return steps.find_next_stage(results).tasks or [CONCLUSION]
 
 
 def perform(row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> dict[str, object]:
     """Compute a cell and return its record."""
     document, plan, task = staged.load_document(row), get_plan(row), read_task(cell.at)
+    if task == CONCLUSION:
+        return staged.build_record(document, Performed(conclude(read_results(row)), 0, 0))
     setup = None if task == SETUP else staged.load_setup(row)
     with expect_runs(steps.estimate_kernel_runs(plan) / CHAINS):
         performed = steps.perform_task(document, plan, task, setup, inputs_of(document, row), beat)

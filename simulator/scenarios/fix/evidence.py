@@ -11,8 +11,10 @@ from simulator.judges.shares import relate_shares
 from simulator.scenarios.fix.tasks import SETUP, Candidate, Measured, Phase, Results, Setup, Task
 
 ORIGINAL: Candidate = ()
-TESTS_PER_TASK: dict[Phase, int] = {"screen": 5, "search": 3, "confirm": 1}
-"""Later phases have few candidates, whose tests must be spread over the cores."""
+TASKS = 16
+"""A stage is cut into about so many tasks, or one for each candidate. Fewer would leave cores idle, and each has to build its options."""
+
+Losses = dict[tuple[Phase, Candidate, int], float]
 
 
 class Pending(Exception):
@@ -57,21 +59,21 @@ class Score:
 class Evidence:
     """The results by phase, candidate and test. The search is deterministic, so it asks for the same ones each time.
 
-    losses: a cache for loss.py.
+    losses: a cache for loss.py, which may come from earlier stages of the same search.
     """
 
-    def __init__(self, results: Results) -> None:
+    def __init__(self, results: Results, losses: Losses | None = None) -> None:
         self.setup = cast(Setup, results[SETUP])
         self.objective = Objective.model_validate(self.setup["objective"])
         self.tests = range(len(self.setup["tests"]))
         self.goals = [test for test in self.tests if self.setup["tests"][test]["role"] != "check"]
         self.checks = [test for test in self.tests if test not in self.goals]
-        self.losses: dict[tuple[Phase, Candidate, int], float] = {}
+        self.losses = {} if losses is None else losses
         self._invalid = {task.candidate for task, result in results.items() if result is None}
         self._scores = {
             (task.phase, task.candidate, test): Score(measured)
             for task, result in results.items()
-            if task != SETUP and result is not None
+            if task.tests and result is not None
             for test, measured in zip(task.tests, cast(list[Measured], result), strict=True)
         }
 
@@ -83,12 +85,9 @@ class Evidence:
 
     def require_each(self, phase: Phase, wanted: Iterable[tuple[Candidate, Sequence[int]]]) -> None:
         """The same with other tests for each candidate."""
-        size, tasks = TESTS_PER_TASK[phase], []
-        for candidate, tests in wanted:
-            missing = [test for test in tests if candidate not in self._invalid and (phase, candidate, test) not in self._scores]
-            tasks += [Task(phase, candidate, tuple(missing[first : first + size])) for first in range(0, len(missing), size)]
-        if tasks:
-            raise Pending(list(dict.fromkeys(tasks)))
+        cells = dict.fromkeys((phase, candidate, test) for candidate, tests in wanted for test in tests if candidate not in self._invalid)
+        if missing := [(candidate, test) for _phase, candidate, test in cells if (phase, candidate, test) not in self._scores]:
+            raise Pending(_divide(phase, missing))
 
     def get(self, phase: Phase, candidate: Candidate, test: int) -> Score:
         """One that has been required."""
@@ -114,3 +113,16 @@ class Evidence:
     def allowance(self) -> float:
         """The share that the SLO allows to fail or be late."""
         return round(1 - self.objective.percentile, 12) if self.objective.below_ms else self.objective.failure_share
+
+
+def _divide(phase: Phase, cells: Sequence[tuple[Candidate, int]]) -> list[Task]:
+    """The tasks that measure each candidate in its tests."""
+    size = max(1, len(cells) // TASKS)
+    by_candidate: dict[Candidate, list[int]] = {}
+    for candidate, test in cells:
+        by_candidate.setdefault(candidate, []).append(test)
+    return [
+        Task(phase, candidate, tuple(tests[first : first + size]))
+        for candidate, tests in by_candidate.items()
+        for first in range(0, len(tests), size)
+    ]

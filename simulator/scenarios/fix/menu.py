@@ -10,11 +10,12 @@ class Menu:
 
     def __init__(self, items: Iterable[Item]) -> None:
         self._items = {item["key"]: item for item in items}
+        self._places = {key: place for place, key in enumerate(self._items)}
 
     def combine(self, candidate: Candidate, keys: Iterable[str]) -> Candidate:
         """`candidate` with these remedies, each in place of the one that it had for the same setting."""
         by_setting = {self._items[key]["setting"]: key for key in (*candidate, *keys)}
-        return tuple(key for key in self._items if key in by_setting.values())
+        return tuple(sorted(by_setting.values(), key=self._places.__getitem__))
 
     def list_neighbours(self, candidate: Candidate) -> Iterator[tuple[str, Candidate]]:
         """Each remedy's key, and `candidate` with that remedy: alone, and with its companions. The number of servers stays."""

@@ -13,6 +13,8 @@ MORE_RISK = 0.25
 CONFIRMED_TESTS = 2
 """That many tests are reason enough for a change."""
 
+NeedKind = Literal["fails", "worse", "harm", "invalid"]
+
 
 class Need(NamedTuple):
     """What happens in `tests` without a change. fails: they no longer pass. worse: they fail by more. harm: the fix would worsen them.
@@ -20,7 +22,7 @@ class Need(NamedTuple):
     invalid: another change cannot be made without it.
     """
 
-    kind: Literal["fails", "worse", "harm", "invalid"]
+    kind: NeedKind
     tests: tuple[int, ...] = ()
 
 

@@ -6,7 +6,7 @@ It is a function of the results so far. Each call starts over, and runs until it
 from dataclasses import dataclass, field
 
 from simulator.scenarios.fix import capacity
-from simulator.scenarios.fix.evidence import ORIGINAL, Evidence, Pending
+from simulator.scenarios.fix.evidence import ORIGINAL, Evidence, Losses, Pending
 from simulator.scenarios.fix.improvement import improve
 from simulator.scenarios.fix.loss import measure_harm, measure_loss
 from simulator.scenarios.fix.menu import Menu
@@ -44,9 +44,9 @@ class Outcome:
         return self.evidence.setup["load"] >= 1
 
 
-def search(results: Results) -> Outcome:
-    """results: with that of the setup."""
-    outcome = Outcome(Evidence(results))
+def search(results: Results, losses: Losses | None = None) -> Outcome:
+    """results: with that of the setup. losses: see Evidence."""
+    outcome = Outcome(Evidence(results, losses))
     try:
         _Search(outcome).run()
     except Pending as pending:

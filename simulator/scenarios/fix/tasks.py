@@ -8,7 +8,7 @@ from pydantic import JsonValue
 Candidate = tuple[str, ...]
 """The keys of some remedies, in the order of the menu, which is that in which they are applied. () is the user's setup."""
 
-Phase = Literal["setup", "screen", "search", "confirm"]
+Phase = Literal["setup", "screen", "search", "confirm", "conclusion"]
 """screen: one seed, and perhaps shorter runs, to rank many candidates. search: a few more seeds. confirm: the seeds of the table."""
 
 Role = Literal["first", "goal", "check"]
@@ -38,7 +38,9 @@ class Task(NamedTuple):
 
 
 SETUP = Task("setup")
-"""The only task of the first stage. Its result is a Setup; that of any other is a list with a Measured for each test, or None."""
+"""The only task of the first stage. Its result is a Setup; that of a task with tests is a list with a Measured for each, or None."""
+CONCLUSION = Task("conclusion")
+"""The last task of a search that is stored; see conclusion.py."""
 
 Results = Mapping[Task, JsonValue]
 

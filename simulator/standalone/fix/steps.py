@@ -16,10 +16,10 @@ from simulator.engine.words import N_
 from simulator.reports.fix.model import SERVERS, SETTINGS, FixResult
 from simulator.reports.fix.result import describe_search, describe_start, list_rows
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.fix.evidence import ORIGINAL
+from simulator.scenarios.fix.conclusion import read_outcome
+from simulator.scenarios.fix.evidence import ORIGINAL, Losses
 from simulator.scenarios.fix.fixed import with_options
 from simulator.scenarios.fix.request import read_request
-from simulator.scenarios.fix.search import search
 from simulator.scenarios.fix.tasks import SETUP, Plan, Results, Setup, Task
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.stress.tasks import Beat, Limits, Performed, Watched
@@ -45,11 +45,11 @@ def plan_fix(document: ScenarioDocument, request: Mapping[str, object], inputs: 
     return load_subject(SUBJECTS[document.system]).plan(document, read_request(request), inputs, limits)
 
 
-def find_next_stage(results: Results) -> Stage:
-    """It needs the results of all tasks of the earlier stages."""
+def find_next_stage(results: Results, losses: Losses | None = None) -> Stage:
+    """It needs the results of all tasks of the earlier stages. losses: a dict that the caller keeps for one search, to save time."""
     if SETUP not in results:
         return Stage([SETUP], 0.0)
-    outcome = search(results)
+    outcome = read_outcome(results, losses)
     return Stage(outcome.tasks, outcome.progress)
 
 
@@ -75,12 +75,12 @@ def describe_fix(document: ScenarioDocument, plan: Plan, results: Results) -> Fi
         return start
     subject, setup = load_subject(plan["subject"]), cast(Setup, results[SETUP])
     describe = partial(subject.describe_candidate, document, plan, setup)
-    return describe_search(start, search(results), subject.describe_setup(document, plan, setup), describe)
+    return describe_search(start, read_outcome(results), subject.describe_setup(document, plan, setup), describe)
 
 
 def watch_cell(document: ScenarioDocument, plan: Plan, results: Results, row: str, test: str) -> Watched:
     """A run of a row, or of a rejected candidate, beside the user's setup. Raises Mistake if there is none, or none yet."""
-    outcome = search(results) if SETUP in results else None
+    outcome = read_outcome(results) if SETUP in results else None
     rows, keys = (list_rows(outcome), [column["key"] for column in outcome.evidence.setup["tests"]]) if outcome else ({}, [])
     if outcome is None or row not in rows or test not in keys:
         raise Mistake("row", Phrase(N_("The search has no result for {row} in {test}."), row=row[:100], test=test[:100]), status=404)
@@ -96,7 +96,7 @@ def watch_cell(document: ScenarioDocument, plan: Plan, results: Results, row: st
 
 def apply_fix(document: ScenarioDocument, plan: Plan, results: Results, key: str) -> dict[str, JsonValue]:
     """The scenario with the fix of this key, and with its own load and actions. Raises Mistake if there is none."""
-    rows = list_rows(search(results)) if SETUP in results else {}
+    rows = list_rows(read_outcome(results)) if SETUP in results else {}
     if key not in (SETTINGS, SERVERS) or key not in rows:
         raise Mistake("key", Phrase(N_("The search has found no fix “{key}”."), key=key[:100]), status=404)
     texts = load_subject(plan["subject"]).describe_candidate(document, plan, cast(Setup, results[SETUP]), rows[key])

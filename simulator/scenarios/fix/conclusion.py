@@ -1,0 +1,62 @@
+"""What a finished search has decided, as JSON.
+
+A later release may take another course, and would then ask for measurements that a stored search does not have. With its conclusion, such
+a search still opens with the fixes that it found.
+"""
+
+from typing import TypedDict, cast
+
+from pydantic import JsonValue
+
+from simulator.scenarios.fix.evidence import Evidence, Losses
+from simulator.scenarios.fix.necessity import Need, NeedKind
+from simulator.scenarios.fix.search import Found, Outcome, search
+from simulator.scenarios.fix.tasks import CONCLUSION, Results
+
+
+class _StoredNeed(TypedDict):
+    change: str
+    kind: NeedKind
+    tests: list[int]
+
+
+class _StoredRival(TypedDict):
+    candidate: list[str]
+    test: int
+
+
+class _Conclusion(TypedDict):
+    """A fix is the list of its changes in their order, which a database would not keep for the keys of an object. Empty: no such fix."""
+
+    settings: list[_StoredNeed]
+    servers: list[_StoredNeed]
+    rejected: list[_StoredRival]
+
+
+def conclude(results: Results) -> JsonValue:
+    """The result of CONCLUSION. results: those of a finished search."""
+    outcome = search(results)
+    assert not outcome.tasks, "the search has finished"
+    rejected = [_StoredRival(candidate=[*candidate], test=test) for candidate, test in outcome.rejected]
+    return cast(JsonValue, _Conclusion(settings=_write_fix(outcome.settings), servers=_write_fix(outcome.servers), rejected=rejected))
+
+
+def read_outcome(results: Results, losses: Losses | None = None) -> Outcome:
+    """The conclusion if there is one, or else the outcome of the search so far."""
+    if CONCLUSION not in results:
+        return search(results, losses)
+    stored = cast(_Conclusion, results[CONCLUSION])
+    rejected = [(tuple(rival["candidate"]), rival["test"]) for rival in stored["rejected"]]
+    return Outcome(Evidence(results), _read_fix(stored["settings"]), _read_fix(stored["servers"]), rejected, progress=1.0)
+
+
+def _write_fix(found: Found | None) -> list[_StoredNeed]:
+    if found is None:
+        return []
+    assert found.needs is not None, "a finished search has confirmed its fixes"
+    return [_StoredNeed(change=key, kind=found.needs[key].kind, tests=[*found.needs[key].tests]) for key in found.candidate]
+
+
+def _read_fix(stored: list[_StoredNeed]) -> Found | None:
+    needs = {need["change"]: Need(need["kind"], tuple(need["tests"])) for need in stored}
+    return Found(tuple(needs), needs) if needs else None
