@@ -79,15 +79,15 @@ class Evidence:
 
     def require(self, phase: Phase, candidates: Iterable[Candidate], tests: Sequence[int]) -> list[Candidate]:
         """Those of `candidates` whose remedies go together. Raises Pending until all have been measured in `tests`."""
-        distinct = list(dict.fromkeys(candidates))
-        self.require_each(phase, [(candidate, tests) for candidate in distinct])
-        return [candidate for candidate in distinct if candidate not in self._invalid]
+        return self.require_each(phase, [(candidate, tests) for candidate in candidates])
 
-    def require_each(self, phase: Phase, wanted: Iterable[tuple[Candidate, Sequence[int]]]) -> None:
+    def require_each(self, phase: Phase, wanted: Sequence[tuple[Candidate, Sequence[int]]]) -> list[Candidate]:
         """The same with other tests for each candidate."""
-        cells = dict.fromkeys((phase, candidate, test) for candidate, tests in wanted for test in tests if candidate not in self._invalid)
-        if missing := [(candidate, test) for _phase, candidate, test in cells if (phase, candidate, test) not in self._scores]:
-            raise Pending(_divide(phase, missing))
+        valid = [(candidate, tests) for candidate, tests in wanted if candidate not in self._invalid]
+        missing = [(candidate, test) for candidate, tests in valid for test in tests if (phase, candidate, test) not in self._scores]
+        if missing:
+            raise Pending(_divide(phase, [*dict.fromkeys(missing)]))
+        return [*dict.fromkeys(candidate for candidate, _tests in valid)]
 
     def get(self, phase: Phase, candidate: Candidate, test: int) -> Score:
         """One that has been required."""

@@ -14,6 +14,8 @@ CONFIRMED_TESTS = 2
 """That many tests are reason enough for a change."""
 
 NeedKind = Literal["fails", "worse", "harm", "invalid"]
+Suspects = dict[str, list[int]]
+"""For each change, the tests that are most likely to need it. A wrong guess only costs time: all tests are tried before a change goes."""
 
 
 class Need(NamedTuple):
@@ -26,51 +28,56 @@ class Need(NamedTuple):
     tests: tuple[int, ...] = ()
 
 
-def prune(evidence: Evidence, candidate: Candidate) -> Candidate:
+def prune(evidence: Evidence, candidate: Candidate) -> tuple[Candidate, Suspects]:
     """`candidate` without what the search's seeds do not need. Of several such changes, the least useful goes first."""
+    suspects = Suspects()
     while True:
         evidence.require("search", [candidate], evidence.tests)
-        suspected = _list_suspected(evidence, candidate)
-        evidence.require_each("search", suspected.items())
-        unclear = [other for other, tests in suspected.items() if not _find_need(evidence, "search", candidate, other, tests)]
-        evidence.require("search", unclear, evidence.goals)
-        doubtful = [other for other in unclear if not _find_need(evidence, "search", candidate, other, evidence.goals)]
-        evidence.require("search", doubtful, evidence.checks)
-        spare = [other for other in doubtful if not _find_need(evidence, "search", candidate, other, evidence.checks)]
+        lesser = _measure_lesser(evidence, "search", candidate, suspects)
+        spare = [key for key in lesser if not _find_need(evidence, "search", candidate, lesser[key], suspects[key])]
+        for tests in (evidence.goals, evidence.checks):
+            evidence.require("search", [lesser[key] for key in spare], tests)
+            needs = {key: _find_need(evidence, "search", candidate, lesser[key], tests) for key in spare}
+            suspects |= {key: [*need.tests[:CONFIRMED_TESTS]] for key, need in needs.items() if need}
+            spare = [key for key in spare if not needs[key]]
         if not spare:
-            return candidate
-        candidate = min(spare, key=lambda other: measure_loss(evidence, "search", other, evidence.tests))
+            return candidate, suspects
+        candidate = min((lesser[key] for key in spare), key=lambda other: measure_loss(evidence, "search", other, evidence.tests))
 
 
-def confirm(evidence: Evidence, candidate: Candidate) -> tuple[Candidate, dict[str, Need]]:
+def confirm(evidence: Evidence, candidate: Candidate, suspects: Suspects) -> tuple[Candidate, dict[str, Need]]:
     """`candidate` without what the fresh seeds do not need, and why it has each remaining change."""
-    suspected = _list_suspected(evidence, candidate)
-    evidence.require_each("confirm", [(ORIGINAL, evidence.tests), (candidate, evidence.tests), *suspected.items()])
-    needs = {}
+    evidence.require("confirm", [ORIGINAL, candidate], evidence.tests)
+    lesser, needs = _measure_lesser(evidence, "confirm", candidate, suspects), {}
     for key in candidate:
         other = remove(candidate, key)
-        need = _find_need(evidence, "confirm", candidate, other, suspected[other]) if other in suspected else Need("invalid")
-        if need is None:  # the screening may have pointed at the wrong tests
+        need = _find_need(evidence, "confirm", candidate, other, suspects[key]) if key in lesser else Need("invalid")
+        if need is None:  # the suspects were the wrong tests, or there is no need
             evidence.require("confirm", [other], evidence.tests)
             need = _find_need(evidence, "confirm", candidate, other, evidence.tests)
         if need is None:
-            return confirm(evidence, other)
+            return confirm(evidence, other, suspects)
         needs[key] = need
     return candidate, needs
 
 
-def _list_suspected(evidence: Evidence, candidate: Candidate) -> dict[Candidate, list[int]]:
-    """For the candidate without each of its changes, the goals that get worst in the screening."""
-    lesser = [remove(candidate, key) for key in candidate]
-    valid = evidence.require("screen", [ORIGINAL, candidate, *lesser], evidence.goals) if lesser else []
-    suspected = {}
-    for other in (other for other in lesser if other in valid):
-        risks = {test: _measure_rise(evidence, "screen", candidate, other, test) for test in evidence.goals}
-        losses = {test: measure_test(evidence, "screen", other, test) - measure_test(evidence, "screen", candidate, test) for test in risks}
-        at_risk = [test for test in risks if risks[test] > MORE_RISK]
-        worse = at_risk or [test for test in losses if losses[test] > CHANGE_COST]
-        suspected[other] = sorted(sorted(worse, key=losses.__getitem__, reverse=True)[:CONFIRMED_TESTS])
-    return suspected
+def _measure_lesser(evidence: Evidence, phase: Phase, candidate: Candidate, suspects: Suspects) -> dict[str, Candidate]:
+    """For each change that can be left out, `candidate` without it, measured in that change's suspects. It adds the missing suspects."""
+    lesser = {key: remove(candidate, key) for key in candidate}
+    if unknown := [key for key in candidate if not suspects.get(key)]:
+        valid = evidence.require("screen", [ORIGINAL, candidate, *(lesser[key] for key in unknown)], evidence.goals)
+        suspects |= {key: _find_suspects(evidence, candidate, lesser[key]) if lesser[key] in valid else [] for key in unknown}
+    valid = evidence.require_each(phase, [(lesser[key], suspects[key]) for key in candidate])
+    return {key: other for key, other in lesser.items() if other in valid}
+
+
+def _find_suspects(evidence: Evidence, candidate: Candidate, other: Candidate) -> list[int]:
+    """The goals that get worst in the screening without a change."""
+    risks = {test: _measure_rise(evidence, "screen", candidate, other, test) for test in evidence.goals}
+    losses = {test: measure_test(evidence, "screen", other, test) - measure_test(evidence, "screen", candidate, test) for test in risks}
+    at_risk = [test for test in risks if risks[test] > MORE_RISK]
+    worse = at_risk or [test for test in losses if losses[test] > CHANGE_COST]
+    return sorted(sorted(worse, key=losses.__getitem__, reverse=True)[:CONFIRMED_TESTS])
 
 
 def _find_need(evidence: Evidence, phase: Phase, candidate: Candidate, other: Candidate, tests: Sequence[int]) -> Need | None:

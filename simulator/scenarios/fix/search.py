@@ -87,7 +87,7 @@ class _Search:
         for best in improve(evidence, self._menu, ORIGINAL, rounds, self._finalists):
             outcome.settings = Found(best) if best else None
             self._advance()
-        candidate, needs = confirm(evidence, prune(evidence, best))
+        candidate, needs = confirm(evidence, *prune(evidence, best))
         outcome.settings = Found(candidate, needs) if self._is_better(candidate, ORIGINAL) else None
         self._advance(2)
         return best
@@ -100,10 +100,10 @@ class _Search:
         for improved in improve(evidence, menu, ample, rounds, self._finalists):
             ample = improved
             self._advance()
-        smallest = prune(evidence, self._shrink(ample))
+        smallest, suspects = prune(evidence, self._shrink(ample))
         self._advance()
         outcome.servers = Found(smallest) if menu.count_added(smallest) else None
-        candidate, needs = confirm(evidence, capacity.top_up(evidence, menu, smallest, ample))
+        candidate, needs = confirm(evidence, capacity.top_up(evidence, menu, smallest, ample), suspects)
         has_servers = bool(menu.count_added(candidate))
         outcome.servers = Found(candidate, needs) if has_servers else None
         # Ample servers can lead to settings that do without them.
