@@ -56,6 +56,7 @@ def test_a_failing_stress_test_leads_to_a_patch_and_its_tab_finds_the_search_aga
     page.locator('[data-cell="own/errors"]').click()
     assert [*faults(page), *barriers(page)] == []
     assert page.evaluate(WIDTH) == 390
+    assert page.locator(".stress-cell").evaluate_all("(cells) => cells.every((cell) => cell.getBoundingClientRect().right < 390)")
     find_button(page, "Watch before and after").click()
     page.wait_for_url(re.compile("/compare/"))
 
