@@ -14,6 +14,7 @@ from simulator.runs import access
 from simulator.runs.experiments import stages
 from simulator.runs.models import Comparison, Experiment, ExperimentCell, Scenario
 from simulator.runs.scheduling import task_queue
+from simulator.scenarios.fix import conclusion
 from simulator.standalone.stress.pool import describe_pool
 from tests.web import stress
 from tests.web.every_route import addresses, read
@@ -56,6 +57,12 @@ def test_rest_gives_the_result_of_the_python_api_also_after_a_restart(visitor):
     assert found["fixes"][0]["changes"][0]["title"] in read(visitor, f"{FIXES}{search['id']}/report.html")[1]
 
 
+def test_a_finished_search_opens_without_being_replayed(visitor, monkeypatch):
+    search = compute(visitor, {"pool": POOL})
+    monkeypatch.delattr(conclusion, "search")
+    assert search["fix"]["fixes"] and fetch(visitor, search)["fix"] == search["fix"]
+
+
 def test_a_fix_can_be_watched_downloaded_and_saved(visitor):
     search = compute(visitor, {"pool": POOL})
     own, fix = f"{FIXES}{search['id']}/", search["fix"]["fixes"][0]
@@ -67,6 +74,7 @@ def test_a_fix_can_be_watched_downloaded_and_saved(visitor):
     assert downloaded["config"] == fix["config"] and not Scenario.objects.filter(builtin=False).exists()
     saved = post(visitor, f"{own}scenario/", {"key": fix["key"]}).json()
     assert saved["document"]["config"] == fix["config"] and visitor.get(saved["url"]).status_code == 200
+    assert saved["document"]["title"] == "4 servers, 50 requests/s, 50 ms (with a fix)"
     assert post(visitor, f"{own}scenario/", {"key": "other"}).status_code == 404
     assert upload(visitor, f"{own}patch/", NGINX, key=fix["key"]).status_code == 409
 

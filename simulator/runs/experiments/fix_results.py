@@ -6,6 +6,7 @@ from pydantic import JsonValue
 
 from simulator.engine.words import N_
 from simulator.reports.fix.model import Fix, FixResult
+from simulator.reports.language import get_language, gettext
 from simulator.runs import Mistake
 from simulator.runs.access import Who, needs_create
 from simulator.runs.experiments import stress
@@ -15,11 +16,15 @@ from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment
 from simulator.runs.privacy.redaction import redact, redacted_document
 from simulator.runs.recordings.proxy_config import ProxyFile
+from simulator.scenarios.content import MAX_TITLE
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.fix.tasks import Plan, Results
 from simulator.standalone.fix import steps
 from simulator.standalone.fix.patch import write_patch
 from simulator.standalone.stress.subjects import describe_stress
+
+SUFFIX_LENGTH = 20
+"""Room in a title for the words that mark a fix, in any language."""
 
 
 def describe_result(row: Experiment, who: Who) -> FixResult:
@@ -48,6 +53,13 @@ def open_cell(row: Experiment, who: Who, row_key: str, test_key: str) -> Opened:
 def build_scenario(row: Experiment, who: Who, key: str) -> dict[str, JsonValue]:
     """The scenario with the fix of this key."""
     return steps.apply_fix(*_read(row, who), key)
+
+
+def build_copy(row: Experiment, who: Who, key: str) -> dict[str, JsonValue]:
+    """The same with a title that tells it from the original in a list."""
+    document, plan, results = _read(row, who)
+    title = document.told(get_language())["title"][: MAX_TITLE - SUFFIX_LENGTH]
+    return steps.apply_fix(document, plan, results, key) | {"title": gettext(N_("{title} (with a fix)")).format(title=title)}
 
 
 def build_patch(row: Experiment, who: Who, key: str, file: ProxyFile) -> bytes:

@@ -116,7 +116,7 @@ class FixedScenario(Api):
     def post(self, request: Request, id: UUID) -> Response:
         """The original stays as it is."""
         row, wanted = find_search(id, self.who), checked(ChosenFix, request)
-        saved = service.save_scenario(fix_results.build_scenario(row, self.who, wanted["key"]), self.who)
+        saved = service.save_scenario(fix_results.build_copy(row, self.who, wanted["key"]), self.who)
         return Response(shown.whole_card(saved, self.who), status=201)
 
 
