@@ -252,6 +252,14 @@ def test_a_search_for_a_fix_is_the_same_from_python_and_the_terminal_and_its_pat
     assert as_json("fix", *inputs, *stress_cases.SMALL_FLAGS, "--server", there["server"], "--token", there["token"]) == local.summary
 
 
+def test_ctrl_c_cancels_a_search_on_a_server_and_returns_its_last_state(there, owner):
+    def interrupt(_result):
+        raise KeyboardInterrupt
+
+    stopped = distviz.fix("timeouts", **there, interim=interrupt)
+    assert not stopped.is_confirmed and owner.json(f"/api/fixes/{stopped.url.split('/')[-2]}/")["state"] == "cancelled"
+
+
 def test_a_stress_test_on_a_server_keeps_the_warnings_about_its_log(there, tmp_path):
     config, file = fix_cases.write_proxy_files(tmp_path)
     log = distviz.read_log(file, proxy_config=distviz.read_proxy_config(config), workers=1)

@@ -82,6 +82,14 @@ def test_a_custom_test_can_be_fixed():
     assert result.is_solved and not result.passed and "hang" in [check.key for check in result.checks]
 
 
+def test_a_cell_that_fails_only_by_its_errors_says_so():
+    few_errors = {"key": "errors", "params": {"share": 0.05}}
+    result = find(pool(30, 6), few_errors, objective={"percentile": 0.95, "below_ms": 2000, "failure_share": 0.001}).result
+    (cell,) = result.rows[0].cells
+    assert cell.state != "pass" and cell.values["failed_or_late"].value < 0.05 and cell.mark == "too many errors"
+    assert "“Errors” (too many errors)" in " ".join(change.reason for change in result.fixes[0].changes)
+
+
 def test_a_setup_that_passes_gets_no_fix():
     result = find(pool(40), "none", "spike").result
     assert result.passed and not result.fixes and result.candidates == 0 and "nothing to fix" in result.headline

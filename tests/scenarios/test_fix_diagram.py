@@ -136,10 +136,12 @@ def test_writes_are_retried_only_with_permission_and_a_warning():
 def test_the_lines_list_each_changed_option():
     texts = diagram.describe_candidate(*prepare_builtin("retry-storm"), ("retry_budget", "instances_1_3"))
     assert [(line.kind, line.text) for line in texts.lines] == [
-        ("remove", "component checkout: instances: 1"),
-        ("add", "component checkout: instances: 3"),
-        ("remove", "link customers → checkout: budget: 0"),
-        ("add", "link customers → checkout: budget: 10"),
+        ("place", "component checkout"),
+        ("remove", "instances: 1"),
+        ("add", "instances: 3"),
+        ("place", "link customers → checkout"),
+        ("remove", "budget: 0"),
+        ("add", "budget: 10"),
     ]
     assert (texts.size, texts.added) == ("3 instances", "2 more instances")
     assert prepare_builtin("retry-storm").measure("no_retries", "long_backoff") is None

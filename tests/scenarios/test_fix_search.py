@@ -126,6 +126,14 @@ def test_the_second_fix_has_the_fewest_servers(needed):
     assert (outcome.settings.candidate, outcome.servers.candidate) == (("least", "retry"), ("least", "retry", f"+{needed}"))
 
 
+def test_a_milder_failure_that_needs_more_servers_decides():
+    def system(remedies, _phase):
+        needs = {"none": (2, 0.5), "crash": (3, 0.4), "hang": (9, 0.02)}
+        return {test: share for test, (servers, share) in needs.items() if count_added(remedies) < servers}
+
+    assert run(system, ladder(12)).servers.candidate == ("+9",)
+
+
 @pytest.mark.parametrize("searched", [0, 3])
 def test_a_server_is_added_if_the_fresh_seeds_need_it(searched):
     def system(remedies, phase):

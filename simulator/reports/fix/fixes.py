@@ -10,7 +10,7 @@ from simulator.reports.fix.table import Entry, Sheet
 from simulator.reports.sentences import counted, enumerated, listed
 from simulator.reports.stress.measures import format_share
 from simulator.reports.units import number
-from simulator.scenarios.fix.evidence import ORIGINAL, Score
+from simulator.scenarios.fix.evidence import ORIGINAL
 from simulator.scenarios.fix.loss import measure_test
 from simulator.scenarios.fix.menu import remove
 from simulator.scenarios.fix.necessity import Need
@@ -95,7 +95,8 @@ def _name_dependant(sheet: Sheet, entry: Entry, change: Change) -> Phrase:
 
 def _list_shares(sheet: Sheet, candidate: Candidate, tests: Sequence[int]) -> str:
     scores = {test: sheet.evidence.get("confirm", candidate, test) for test in tests}
-    return listed(Phrase(N_("{test} ({share})"), test=sheet.name(test), share=sheet.format(scores[test])) for test in tests)
+    reasons = {test: sheet.name_flaw(score) or sheet.format(score) for test, score in scores.items()}
+    return listed(Phrase(N_("{test} ({share})"), test=sheet.quote(test), share=reasons[test]) for test in tests)
 
 
 def _list_harm(sheet: Sheet, entry: Entry) -> Iterator[str]:
@@ -103,13 +104,15 @@ def _list_harm(sheet: Sheet, entry: Entry) -> Iterator[str]:
         after, before = (sheet.evidence.get("confirm", row, test) for row in (entry.candidate, ORIGINAL))
         worse = N_("Worse than your setup in “{test}”: {after} fail or are late instead of {before}.")
         missed = N_("It misses the SLO in “{test}” ({after}), which your setup meets ({before}).")
-        template = worse if after.is_worse_than(before) else missed
-        yield Phrase(template, test=sheet.name(test), after=sheet.format(after), before=sheet.format(before))
+        if after.is_worse_than(before):
+            yield Phrase(worse, test=sheet.name(test), after=sheet.format(after), before=sheet.format(before))
+        else:
+            yield Phrase(missed, test=sheet.name(test), after=sheet.name_flaw(after) or sheet.format(after), before=sheet.format(before))
 
 
 def _summarise_harm(sheet: Sheet, entry: Entry) -> Phrase:
     if worse := list_worse(sheet, entry):
-        return Phrase(N_("It is worse than your setup in {tests}."), tests=listed(map(sheet.name, worse)))
+        return Phrase(N_("It is worse than your setup in {tests}."), tests=listed(map(sheet.quote, worse)))
     template = N_("No test has clearly more failed or late requests, nor has any of {count} further checks.")
     return Phrase(template, count=number(len(sheet.evidence.checks)))
 
@@ -119,7 +122,7 @@ def _list_costs(sheet: Sheet, entry: Entry) -> Iterator[str]:
     if entry.texts.added:
         yield Phrase(N_("It needs {added}."), added=entry.texts.added)
     if rises := _find_error_rises(sheet, entry):
-        yield Phrase(N_("It turns late responses into errors in {tests}."), tests=listed(map(sheet.name, rises)))
+        yield Phrase(N_("It turns late responses into errors in {tests}."), tests=listed(map(sheet.quote, rises)))
     evidence = sheet.evidence
     pairs = {test: [evidence.get("confirm", row, test) for row in (ORIGINAL, entry.candidate)] for test in evidence.tests}
     extra, test = max((after.measured["attempts"] - before.measured["attempts"], test) for test, (before, after) in pairs.items())
@@ -141,11 +144,7 @@ def _find_error_rises(sheet: Sheet, entry: Entry) -> dict[int, tuple[float, floa
     """By test, the error rates before and after. A cell does not show that a limit or a timeout turns late responses into errors."""
     rises = {}
     for test in sheet.evidence.tests:
-        before, after = (_share_failed(sheet.evidence.get("confirm", row, test)) for row in (ORIGINAL, entry.candidate))
+        before, after = (sheet.evidence.get("confirm", row, test).error_share for row in (ORIGINAL, entry.candidate))
         if after > MORE_ERRORS * before + NOTICEABLE and not sheet.is_worse(entry, test):
             rises[test] = before, after
     return rises
-
-
-def _share_failed(score: Score) -> float:
-    return score.measured["failed"] / max(1, score.counted)

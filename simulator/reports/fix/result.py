@@ -26,6 +26,7 @@ from simulator.scenarios.mistake import Phrase
 
 Describe = Callable[[Candidate], CandidateTexts]
 CHANGES = (N_("{count} change"), N_("{count} changes"))
+OTHER_CHANGES = (N_("{count} other change"), N_("{count} other changes"))
 BASIS = N_("Each cell pools {count} runs; all rows get the same requests.")
 FEW_RUNS = N_("Your setup has {count} runs in each cell. A fix has fewer, and other requests, until it is confirmed.")
 TITLES = {SETTINGS: N_("{letter}. Settings only"), SERVERS: N_("{letter}. With more servers")}
@@ -91,10 +92,13 @@ def _name_row(entry: Entry) -> Phrase:
 
 
 def _annotate_row(entry: Entry) -> str:
-    settings = sum(change.kind != SERVERS for change in entry.texts.changes)
+    """It counts servers as the headline does."""
+    settings, added = sum(change.kind != SERVERS for change in entry.texts.changes), entry.texts.added
     if entry.key == SETTINGS:
         return counted(settings, CHANGES)
-    return Phrase(N_("{first}, {second}"), first=entry.texts.size, second=counted(settings, CHANGES)) if settings else entry.texts.size
+    if entry.key == OWN or not added:
+        return entry.texts.size
+    return Phrase(N_("{first}, {second}"), first=added, second=counted(settings, OTHER_CHANGES)) if settings else added
 
 
 def _refuse(result: FixResult, texts: SetupTexts) -> FixResult:

@@ -6,14 +6,24 @@ from dataclasses import dataclass
 from simulator.engine.words import N_
 from simulator.judges.statistics import mean_interval
 from simulator.reports.fix.subject_texts import CandidateTexts, SetupTexts
+from simulator.reports.sentences import quoted
 from simulator.reports.stress.measures import FAILED_OR_LATE, P99, choose_state, format_estimate, format_share
 from simulator.reports.stress.model import StressCell, StressRow, Value
 from simulator.reports.stress.tables import count_passes
 from simulator.reports.units import duration, number
 from simulator.scenarios.fix.evidence import ORIGINAL, Evidence, Score
 from simulator.scenarios.fix.necessity import Need
-from simulator.scenarios.fix.tasks import Candidate, Phase
+from simulator.scenarios.fix.tasks import Candidate, Flaw, Phase
 from simulator.scenarios.mistake import Phrase
+
+FLAWS: dict[Flaw, str] = {
+    "unstable": N_("unstable"),
+    "no_recovery": N_("no recovery"),
+    "violation": N_("invariant violated"),
+    "single_point": N_("single point of failure"),
+    "messages": N_("unprocessed messages"),
+    "hanging": N_("hanging users"),
+}
 
 
 @dataclass(frozen=True)
@@ -46,6 +56,19 @@ class Sheet:
     def name(self, test: int) -> str:
         """The title of its column."""
         return self.texts.tests[test].title
+
+    def quote(self, test: int) -> str:
+        """The same for a list in a sentence, where a title such as "cache: all down" would run into its neighbours."""
+        return quoted(self.name(test))
+
+    def name_flaw(self, score: Score) -> str:
+        """A few words on why it fails although its share is within the SLO. Otherwise "", because the share says it."""
+        if score.passes or score.share > self.evidence.allowance:
+            return ""
+        if score.error_share > self.evidence.objective.failure_share:
+            return Phrase(N_("too many errors"))
+        flaw = score.measured.get("flaw")
+        return Phrase(FLAWS[flaw]) if flaw else ""
 
     def format(self, score: Score) -> str:
         """Its share, as a cell shows it."""
@@ -81,7 +104,7 @@ def _describe_cell(sheet: Sheet, entry: Entry, test: int) -> StressCell:
     return StressCell(
         choose_state(score.passes, score.share),
         values,
-        Phrase(N_("worse")) if is_worse else "",
+        Phrase(N_("worse")) if is_worse else sheet.name_flaw(score),
         is_worse,
         comparison=_compare(sheet, entry, test, score),
         watch=Phrase(watch),

@@ -63,7 +63,7 @@ def write_caveat(sheet: Sheet, own: Entry, fixes: Sequence[Entry], seeds: int) -
         template = passed if is_passed else searched if sheet.evidence.setup["menu"] else N_("No remedy applies that is not locked.")
         return Phrase(template, **values)
     harm = [
-        Phrase(N_("Fix {letter} is worse than your setup in {tests}."), letter=entry.letter, tests=listed(map(sheet.name, worse)))
+        Phrase(N_("Fix {letter} is worse than your setup in {tests}."), letter=entry.letter, tests=listed(map(sheet.quote, worse)))
         for entry in fixes
         if (worse := list_worse(sheet, entry))
     ]

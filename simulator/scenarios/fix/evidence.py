@@ -47,6 +47,11 @@ class Score:
         return sum(self.measured["harmed"]) / self.counted if self.counted else 1.0
 
     @property
+    def error_share(self) -> float:
+        """Of the requests that failed, for which an SLO may have a smaller budget."""
+        return self.measured["failed"] / max(1, self.counted)
+
+    @property
     def shares(self) -> list[float]:
         """The same for each seed."""
         return [harmed / max(1, counted) for harmed, counted in zip(self.measured["harmed"], self.measured["counted"], strict=True)]

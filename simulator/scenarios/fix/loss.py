@@ -19,7 +19,7 @@ TINY = 1e-6
 
 def measure_risk(evidence: Evidence, score: Score) -> float:
     """From 0 if the test is sure to pass, to 1 if it fails."""
-    errors = score.measured["failed"] / max(1, score.counted) / max(evidence.objective.failure_share, TINY)
+    errors = score.error_share / max(evidence.objective.failure_share, TINY)
     spent = max(score.share / max(evidence.allowance, TINY), errors)
     if score.passes != (spent <= 1):  # another rule has decided, such as a queue that keeps growing
         return float(not score.passes)

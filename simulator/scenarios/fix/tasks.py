@@ -1,7 +1,7 @@
 """The search is computed in stages of independent tasks, like a stress test. Their results are plain JSON, without texts."""
 
 from collections.abc import Mapping
-from typing import Literal, NamedTuple, TypedDict, cast
+from typing import Literal, NamedTuple, NotRequired, TypedDict, cast
 
 from pydantic import JsonValue
 
@@ -13,6 +13,9 @@ Phase = Literal["setup", "screen", "search", "confirm", "conclusion"]
 
 Role = Literal["first", "goal", "check"]
 """first: the usual load or the scenario's own faults, which matter most. goal: another test to pass. check: it must not get worse."""
+
+Flaw = Literal["", "unstable", "no_recovery", "violation", "single_point", "messages", "hanging"]
+"""What fails a test, however few requests fail or are late. messages: some are lost or overdue. hanging: users wait for ever."""
 
 
 class Plan(TypedDict):
@@ -86,6 +89,7 @@ class Measured(TypedDict):
     passes: bool
     attempts: float
     p99_ms: float | None
+    flaw: NotRequired[Flaw]
 
 
 def read_task(stored: JsonValue) -> Task:

@@ -7,7 +7,7 @@ from typing import cast
 from pydantic import JsonValue
 
 from simulator.judges.objective import Objective
-from simulator.reports.stress.components.verdicts import FAULTY, Judged, judge_cell
+from simulator.reports.stress.components.verdicts import FAULTY, Judged, Loss, judge_cell
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.diagram.candidates import build_menu, list_unlocked
 from simulator.scenarios.fix.diagram.checks import CHECKS
@@ -16,7 +16,7 @@ from simulator.scenarios.fix.diagram.observation import Observation, find_target
 from simulator.scenarios.fix.diagram.records import Column, Findings, read_layout
 from simulator.scenarios.fix.diagram.trials import Trials
 from simulator.scenarios.fix.request import read_request
-from simulator.scenarios.fix.tasks import Measured, Phase, Plan, Setup, SetupTest
+from simulator.scenarios.fix.tasks import Flaw, Measured, Phase, Plan, Setup, SetupTest
 from simulator.scenarios.questions.trials import Lab, Trial
 from simulator.scenarios.stress.components import records as stress
 from simulator.scenarios.stress.components.runs import Runner, are_stable
@@ -44,6 +44,7 @@ class Tester:
             passes=judged.passes,
             attempts=fmean(run["attempts"] for run in runs),
             p99_ms=fmean(latencies_ms) if latencies_ms and are_stable(runs) else None,
+            flaw=_find_flaw(judged),
         )
 
     def scout(self, column: Column) -> Scouted:
@@ -86,6 +87,20 @@ def find_setup(lab: Lab, plan: Plan, beat: Beat) -> Setup:
         load=max(utilisations.values()),
         details=cast(dict[str, JsonValue], findings),
     )
+
+
+def _find_flaw(judged: Judged) -> Flaw:
+    """The gravest one."""
+    runs = judged.record["runs"]
+    flaws: dict[Flaw, object] = {
+        "violation": judged.violated,
+        "no_recovery": judged.never_recovers,
+        "messages": judged.lost or judged.overdue,
+        "single_point": judged.loss is Loss.SINGLE_POINT,
+        "unstable": not are_stable(runs),
+        "hanging": any(run["hanging_users"] for run in runs),
+    }
+    return next((flaw for flaw, is_present in flaws.items() if is_present), "")
 
 
 def _list_troubled(failed: Sequence[tuple[Scouted, Trial]], busiest: Sequence[str]) -> list[str]:

@@ -22,7 +22,9 @@ export function ChangesCard({ search, fix, actions }) {
       <${Change} key=${change.key} change=${change} lock=${locks.find(({ key }) => key === change.kind)} actions=${actions} />`)}</ul>
     ${fix.remaining && html`<p>${keepUnits(fix.remaining)}</p>`}
     ${fix.lines.length > 0 && html`<${Diff} lines=${fix.lines} />`}
-    ${product && html`<small>${t("Addresses and host names are placeholders here. The patch keeps those of your file.")}</small>`}
+    <small>${product
+      ? t("Addresses and host names are placeholders here. The patch keeps those of your file.")
+      : t("Options are named as in the scenario's file.")}</small>
     ${fix.warnings.length > 0 && html`<${Warnings} texts=${fix.warnings} />`}
     ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
     ${!isRunning(search) && html`<${Buttons} ...${{ search, fix, actions }} />`}

@@ -30,8 +30,10 @@ REPEATABLE = N_("A call is taken to be safe to repeat unless it writes, publishe
 def list_lines(before: Mapping[str, BaseModel], after: Mapping[str, BaseModel]) -> Iterator[DiffLine]:
     """The options that differ. Both map a place, such as "link a → b", to its options; those of the whole diagram have the place ""."""
     for place, options in before.items():
-        for line in list_option_lines(options, after[place]):
-            yield DiffLine(line.kind, f"{place}: {line.text}") if place else line
+        lines = list_option_lines(options, after[place])
+        if lines and place:
+            yield DiffLine("place", place)
+        yield from lines
 
 
 def list_warnings(remedies: Iterable[Remedy]) -> tuple[str, ...]:

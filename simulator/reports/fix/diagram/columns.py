@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from simulator.engine.words import N_
-from simulator.reports.sentences import counted, listed
+from simulator.reports.sentences import counted, listed, quoted
 from simulator.reports.stress.components.table import describe_column
 from simulator.reports.stress.model import StressTest
 from simulator.reports.stress.tables import describe_test
@@ -49,7 +49,7 @@ def describe_search_test(layout: Layout, column: Column) -> StressTest:
 def list_omissions(layout: Layout, findings: Findings) -> Iterator[str]:
     """Sentences on the tests of the stress test that the search says nothing about."""
     if left_out := findings["left_out"]:
-        titles = [describe_search_test(layout, column).title for column in left_out[:MAX_NAMED]]
+        titles: list[str] = [quoted(describe_search_test(layout, column).title) for column in left_out[:MAX_NAMED]]
         titles += [Phrase(N_("{count} more"), count=len(left_out) - MAX_NAMED)] if left_out[MAX_NAMED:] else []
         sentence = N_("To save time, the search leaves out other tests that your diagram fails: {tests}. Run the stress test on the fix.")
         yield Phrase(sentence, tests=listed(titles))

@@ -12,6 +12,7 @@ from simulator.engine.remedy import Permission
 from simulator.judges.objective import Objective
 from simulator.scenarios.content import ScheduledAction
 from simulator.scenarios.document import ScenarioDocument, configured
+from simulator.scenarios.experiments.cell import is_stable
 from simulator.scenarios.fix.balancer.checks import plan_checks
 from simulator.scenarios.fix.balancer.plan import Details, build_scenario
 from simulator.scenarios.fix.tasks import Measured, Phase, Role, Setup, SetupTest
@@ -100,6 +101,7 @@ def measure_test(
         passes=judge_cell(cell, Objective.model_validate(setup["objective"])).met and any(cell["counted"]),
         attempts=cell["attempts_per_request"],
         p99_ms=cell["p99_ms"],
+        flaw="" if is_stable(cell["unstable"], len(cell["counted"])) else "unstable",
     )
 
 
