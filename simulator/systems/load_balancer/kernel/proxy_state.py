@@ -14,8 +14,8 @@ from simulator.parts.load import laws
 from simulator.systems.load_balancer.config import Config
 
 POLICY = record(
-    "queues queue_limit queue_timeout max_in_flight when_full first_backup passive failures target redispatch_every wait within wait_always "
-    "limits_connections"
+    "queues queue_limit queue_timeout max_in_flight when_full first_backup passive failures target redispatch_every "
+    "wait within wait_always limits_connections"
 )
 """Constants of a run; times in ns, -1 for no limit. failures: a bit for each outcome that counts towards max_fails."""
 

@@ -116,9 +116,9 @@ def keep_unsuspended(s: Kernel, b: Row, count: int) -> int:
     """Remove the servers that passive checks have suspended from `pooled`, and return the number left."""
     kept = 0
     for i in range(count):
-        server = s.pooled[np.uint64(i)]
+        server = s.pooled[i]
         if not is_suspended(s, b, np.uint64(server)):
-            s.pooled[np.uint64(kept)] = server
+            s.pooled[kept] = server
             kept += 1
     return kept
 
