@@ -16,7 +16,12 @@ SERVICE_TIMES = 10
 
 def default_limit_ms(service_time_ms: float) -> int:
     """The limit for a system without an SLO. It is at least a second, so that the network's delay alone makes no request late."""
-    return next(limit_ms for limit_ms in _list_steps_ms() if limit_ms >= SERVICE_TIMES * service_time_ms)
+    return round_up_limit_ms(SERVICE_TIMES * service_time_ms)
+
+
+def round_up_limit_ms(time_ms: float) -> int:
+    """The first step from `time_ms` on."""
+    return next(limit_ms for limit_ms in _list_steps_ms() if limit_ms >= time_ms)
 
 
 def count_late(load: "Load", objective: Objective | None) -> list[tuple[float, int, int]]:

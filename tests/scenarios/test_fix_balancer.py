@@ -188,6 +188,23 @@ def test_no_timeout_cuts_off_a_rare_slow_endpoint():
     assert timeouts and min(timeouts) > 8000
 
 
+def test_the_default_slo_leaves_room_for_a_slow_endpoint():
+    count = 20_000
+    work_ns = np.where(np.arange(count) % 50 == 0, 1400 * MS, 20 * MS)
+    log = Recording("log", np.arange(count, dtype=np.int64) * 50 * MS, work_ns, duration_ns=work_ns)
+    document = pool(arrivals={"law": "recorded", "recording": log.key}, service={"law": "recorded"})
+    result = find(document, "none", inputs={log.key: log}).result
+    assert result.passed and result.report.late_ms == 5000
+
+
+def test_faults_hit_a_server_with_traffic_although_retries_hide_every_crash():
+    servers = [{"count": 1, "slots": 1, "backup": True}, {"count": 2, "slots": 2}, {"count": 2, "slots": 8}]
+    document = pool(100, servers, retries={"retries": 2, "target": "untried"}, strategy={"name": "weighted_least_connections"})
+    for first_seed in range(5):
+        _plan, setup = set_up(document, objective={"below_ms": 200}, first_seed=first_seed)
+        assert setup["details"]["pilot"]["victims"][0] in (3, 4)
+
+
 def test_the_slowest_request_is_that_of_the_distribution():
     assert read_scale(set_up(pool())[1]).slowest_ms == pytest.approx(50 * np.log(1000), rel=0.1)
 

@@ -21,6 +21,7 @@ from simulator.systems.load_balancer.config import Config
 
 MAX_GROUPS = 4
 """Only the largest kinds of server are tried as victims."""
+NOTICEABLE_LOSS = 0.01
 CRASH = PlannedTest(key="crash", params={"servers": 1}, title="", actions=[])
 LOADS = (0.7, 0.8, 0.9, 0.95, 0.5, 0.3)
 """The loads at which the strategies are compared again, in this order."""
@@ -101,8 +102,11 @@ def _rank_victims(config: Config, attempts: Sequence[int], measure_loss: Callabl
         return attempts[servers[0]] > 0, group.speed * group.slots
 
     ranked = sorted(kinds.values(), key=weigh, reverse=True)
-    if ranked[1:]:
-        ranked[:MAX_GROUPS] = sorted(ranked[:MAX_GROUPS], key=lambda servers: -measure_loss(servers[0]))
+    rivals = [servers for servers in ranked[:MAX_GROUPS] if attempts[servers[0]]]
+    if rivals[1:]:
+        losses = {servers[0]: measure_loss(servers[0]) for servers in rivals}
+        # Where retries hide every crash, noise would decide, and the other faults might then hit a server that hardly matters.
+        ranked[: len(rivals)] = sorted(rivals, key=lambda servers: -round((losses[servers[0]] - min(losses.values())) / NOTICEABLE_LOSS))
     return [server for servers in ranked for server in servers]
 
 

@@ -8,6 +8,7 @@ from pydantic import JsonValue
 
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
+from simulator.judges.lateness import round_up_limit_ms
 from simulator.judges.objective import Objective
 from simulator.scenarios.action_validation import check_action
 from simulator.scenarios.document import ScenarioDocument, parse
@@ -23,6 +24,7 @@ from simulator.scenarios.stress.strategies.timing import STEPS, STEPS_BEFORE, ST
 from simulator.scenarios.stress.suite import NO_FAULT, OWN, PlannedTest, select_tests
 from simulator.scenarios.stress.tasks import Limits, Plan
 from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.slowest import find_slowest_ms
 
 Json = dict[str, JsonValue]
 SetupOptions = Config
@@ -34,6 +36,8 @@ USUAL_REMAINING = 0.9
 """The capacity that ten equal servers have left after a crash."""
 LONE_SERVER_SCALE = 0.5
 """Nothing remains of a single active server. At the full example load, its queue alone would miss the default SLO."""
+PERCENTILE, IDLE_MARGIN = 0.99, 1.5
+"""Of the default SLO. With a log, its limit is at least this multiple of that percentile at an idle server."""
 RATES = ("rate_per_s", "low_rate_per_s", "high_rate_per_s", "growth")
 
 
@@ -139,7 +143,9 @@ def _choose_slo(document: ScenarioDocument, request: StressRequest, inputs: Mapp
     given = request.objective or document.objective
     late_ms = late_limit_ms(document.model_copy(update={"objective": given}), inputs)
     assert late_ms is not None, "a load balancer has service times"
-    return given or Objective(percentile=0.99, below_ms=float(late_ms), failure_share=0.01), late_ms
+    if given is None and document.recordings():  # with a slow endpoint, even an idle server would miss a limit derived from the mean
+        late_ms = max(late_ms, round_up_limit_ms(IDLE_MARGIN * find_slowest_ms(cast(Config, document.options), inputs, PERCENTILE)))
+    return given or Objective(percentile=PERCENTILE, below_ms=float(late_ms), failure_share=0.01), late_ms
 
 
 def _scale_example(document: ScenarioDocument) -> float:
