@@ -150,7 +150,7 @@ REASONS = {
         True,
     ),
     "fewer_servers": Reason(
-        "approximated", N_("The file has {file} servers and the scenario {scenario}. The scenario's remaining servers are removed."), True
+        "approximated", N_("The scenario has {scenario} servers and the file {file}. The scenario's remaining servers are removed."), True
     ),
     "inactive_servers": Reason(
         "approximated", N_("The scenario has only the active servers. Each backup or disabled server gets the capacity of its neighbour.")

@@ -293,7 +293,7 @@ def test_included_files_are_patched_and_a_shared_one_stays(is_dump, tmp_path):
     assert (root / "pools.conf").read_text() == INCLUDING["pools.conf"].replace("shop {", "shop {\n  least_conn;")
     assert (root / "timeouts.conf").read_text() == INCLUDING["timeouts.conf"]
     assert site.read_text().endswith("/shop {\n  proxy_read_timeout 1500ms;\n  proxy_buffering off;\n  proxy_pass http://shop;\n}\n")
-    assert ["/etc/nginx" in note for note in patch.notes] == [True] * is_dump
+    assert "were copied" in patch.notes[0] and ["/etc/nginx" in note for note in patch.notes[1:]] == [True] * is_dump
 
 
 @pytest.mark.parametrize("name", SHARED)
@@ -306,6 +306,16 @@ def test_an_upstream_gets_its_own_copy_of_shared_settings(name, tmp_path):
     assert import_file(patched, shop)[0].config == config != document.config
     assert import_file(patched, blog)[0].config == import_file(content, blog)[0].config
     assert patched.count(b"insecureSkipVerify") == 2 * content.count(b"insecureSkipVerify")
+
+
+def test_the_copy_of_a_snippet_keeps_its_comment_and_leaves_the_other_route_alone(tmp_path):
+    route = "\thandle /{0}/* {{\n\t\treverse_proxy {0}:80 {0}2:80 {{\n\t\t\timport common # for {0}\n\t\t}}\n\t}}\n"
+    content = f"(common) {{\n\tlb_policy round_robin\n}}\n:80 {{\n{route.format('blog')}{route.format('shop')}}}\n".encode()
+    document, setup = import_file(content, proxies.upstreams(io.BytesIO(content), "Caddyfile")[1])
+    config = fix_config(document, "least connections")
+    expected = content.replace(b"import common # for shop", b"# for shop\n\t\t\tlb_policy least_conn")
+    assert patch_file(document, config, setup, tmp_path) == expected
+    assert "were copied" in make_patch(document, config, setup, "Caddyfile").notes[0]
 
 
 def test_a_patch_that_would_change_another_upstream_is_refused():

@@ -35,6 +35,7 @@ _SHARED = N_(
     "A patch would also change {name}, which shares these settings and was not simulated. "
     "Give the upstream its own copy of them, or make the listed changes by hand."
 )
+_COPIED = N_("Settings that this upstream shared with {name} were copied, so later changes to the shared ones no longer reach it.")
 _STYLES = {"nginx": lines.NGINX, "haproxy": lines.HAPROXY, "caddy": lines.CADDY, "traefik": lines.YAML}
 _DUMP_HEADER = re.compile(rb"^# configuration file (.+):[ \t]*\r?\n", re.M)
 _OTHERS_COMPARED, _COPIES_TRIED = 50, 30
@@ -52,7 +53,7 @@ def make_patch(document: ScenarioDocument, config: Mapping[str, object], setup: 
     """The patch towards `config`, a result of `read_back`. name: the main file's path in the diff. Raises Mistake."""
     _check_origin(document, setup)
     encoding, patcher = Source(setup.files[MAIN]).encoding, _Patcher(document, config_of(config), setup)
-    before, after, notes = patcher.files, patcher.change_files(), []
+    before, (after, notes) = patcher.files, patcher.change_files()
     changed = [path for path in before if after[path] != before[path]]
     if not changed:
         raise Mistake("file", N_("This fix changes nothing in the proxy's configuration, so there is no patch."))
@@ -92,20 +93,31 @@ class _Patcher:
         self.files = _split_dump(setup.files[MAIN]) if is_dump else setup.files
         self._old = self._parse(self.files)
 
-    def change_files(self) -> Files:
-        """The files with the wanted options for this upstream, and the old ones for all others. Raises Mistake."""
+    def change_files(self) -> tuple[Files, list[Phrase]]:
+        """The files with the wanted options for this upstream and the old ones for all others, and notes on that. Raises Mistake."""
         plan, _goal = plan_patch(self._document, self._wanted, self._setup)
         after = self.files | dict(_edit(self._setup, plan, self.files))
         other = self._find_changed_other(self._verify(after))
         if other is None:
-            return after
+            return after, []
+        unshared = min(self._list_unshared(plan), key=self._measure_diff, default=None)
+        if unshared is None:
+            raise Mistake("file", Phrase(_SHARED, name=shortened(other)))
+        return unshared, [Phrase(_COPIED, name=shortened(other))]
+
+    def _list_unshared(self, plan: Plan) -> Iterator[Files]:
+        """The same, with a copy of the shared settings."""
         for files in islice(list_copies(self._setup.product, plan, self.files), _COPIES_TRIED):
             with suppress(Mistake):
                 setup = ProxySetup(self._setup.product, self._parse(files).select(self._setup.upstream), files)
                 after = files | dict(_edit(setup, plan_patch(self._document, self._wanted, setup)[0], files))
                 if self._find_changed_other(self._verify(after)) is None:
-                    return after
-        raise Mistake("file", Phrase(_SHARED, name=shortened(other)))
+                    yield after
+
+    def _measure_diff(self, after: Files) -> int:
+        """The changed lines. Copying the settings for another upstream instead of this one also works, but changes more."""
+        diffs = (write_diff(MAIN, content, after[path]) for path, content in self.files.items() if content != after[path])
+        return sum(line.startswith((b"+", b"-")) for diff in diffs for line in diff.splitlines())
 
     def _parse(self, files: Files) -> Configuration:
         return parse_files(dict(files) if MAIN in files else {MAIN: _join_dump(files)}, self._setup.include_root)[1]

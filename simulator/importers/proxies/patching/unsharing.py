@@ -27,6 +27,11 @@ def _find_line(text: str, line: int) -> int:
     return len(text) - len(text.split("\n", line - 1)[-1])
 
 
+def _keep_comment(rest: str) -> str:
+    """What follows a directive on its line, as a line of its own."""
+    return rest.lstrip()
+
+
 def _inline_includes(plan: Plan, files: Files) -> Iterator[Files]:
     """NGINX refuses a directive that a location has twice, so one from an included file cannot be overridden there."""
     location = plan.header("route", "location", "server_block")
@@ -35,9 +40,9 @@ def _inline_includes(plan: Plan, files: Files) -> Iterator[Files]:
     path, source, splices = location.original.file, Source(files[location.original.file]), []
     changed = {step.original.file for step in plan.steps if step.is_changed and not step.is_added and step.directive.scope == "route"}
     for included in sorted(changed - {path}):
-        line = re.compile(rf"""^([ \t]*)include\s+["']?(?:\S*/)?{re.escape(posixpath.basename(included))}["']?\s*;.*\n""", re.M)
+        line = re.compile(rf"""^([ \t]*)include\s+["']?(?:\S*/)?{re.escape(posixpath.basename(included))}["']?\s*;(.*\n)""", re.M)
         if found := line.search(source.text, _find_line(source.text, location.directive.line)):
-            splices.append(Splice(*found.span(), indent(dedent(Source(files[included]).text), found[1])))
+            splices.append(Splice(*found.span(), indent(_keep_comment(found[2]) + dedent(Source(files[included]).text), found[1])))
     yield files | {path: source.apply(splices)}
 
 
@@ -54,8 +59,8 @@ def _inline_snippets(plan: Plan, files: Files) -> Iterator[Files]:
 
 def _expand(snippet: Node, text: str) -> Iterator[Splice]:
     body = dedent(snippet.whole_text.partition("\n")[2].rpartition("\n")[0] + "\n")
-    for found in re.finditer(rf"^([ \t]*)import[ \t]+{re.escape(snippet.name[1:-1])}(?!\S)([^#\n]*).*\n", text, re.M):
-        yield Splice(*found.span(), indent(_fill(body, found[2].split()), found[1]))
+    for found in re.finditer(rf"^([ \t]*)import[ \t]+{re.escape(snippet.name[1:-1])}(?!\S)([^#\n]*)(.*\n)", text, re.M):
+        yield Splice(*found.span(), indent(_keep_comment(found[3]) + _fill(body, found[2].split()), found[1]))
 
 
 def _fill(body: str, arguments: list[str]) -> str:
