@@ -16,6 +16,7 @@ from simulator.runs.models import Comparison, Experiment, ExperimentCell, Scenar
 from simulator.runs.scheduling import task_queue
 from simulator.scenarios.fix import conclusion
 from simulator.standalone.stress.pool import describe_pool
+from tests.scenarios.fix_searches import FILES
 from tests.web import stress
 from tests.web.every_route import addresses, read
 from tests.web.fixes import FIXES, NGINX, SMALL, compute, fetch, start
@@ -93,6 +94,7 @@ def test_the_patch_applies_to_the_uploaded_file_and_gives_the_simulated_setup(vi
 
     assert upload(visitor, address, NGINX, key=fix["key"], upstream="other").status_code == 400
     assert upload(visitor, address, b"\x00", key=fix["key"]).json()["field"] == "file"
+    assert "another proxy" in upload(visitor, address, FILES["haproxy"].encode(), key=fix["key"]).json()["error"]
     assert upload(visitor, address, NGINX, key="other").status_code == 404
 
 

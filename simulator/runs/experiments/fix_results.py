@@ -76,6 +76,8 @@ def _write_patch(document: ScenarioDocument, plan: Plan, results: Results, key: 
     fix = _find_confirmed(steps.describe_fix(document, plan, results), key)
     if document.proxy is None:
         raise Mistake("file", N_("This scenario was not imported from a proxy configuration, so there is no file to patch."), status=409)
+    if file.product() not in (None, document.proxy.product):
+        raise Mistake("file", N_("This is the configuration of another proxy. Choose the file that you imported."))
     if file.upstream is None and document.proxy.upstream in file.upstreams():
         file = replace(file, upstream=document.proxy.upstream)
     return write_patch(document, fix, file.setup(), file.name)

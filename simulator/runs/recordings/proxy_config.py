@@ -39,6 +39,10 @@ class ProxyFile:
         """The upstreams, backends or clusters that the user can choose from."""
         return proxies.upstreams(BytesIO(self.content), self.name)
 
+    def product(self) -> str | None:
+        """The key of the proxy whose file it seems to be."""
+        return proxies.product_of(BytesIO(self.content))
+
     def setup(self) -> proxies.ProxySetup:
         """The parsed file. Its `include` directives are not followed."""
         try:

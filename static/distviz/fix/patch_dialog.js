@@ -27,7 +27,8 @@ export function PatchDialog({ search, fix, close }) {
     <div class="stress-dialog-body">
       <div class="field">
         <label for="fix-file">${t("Your {product} configuration", { product: search.fix.product })}</label>
-        <input class="input fix-file" type="file" id="fix-file" name="file" required aria-describedby="fix-file-help" />
+        <input class="input fix-file" type="file" id="fix-file" name="file" required aria-describedby="fix-file-help"
+          onChange=${() => setNeedsUpstream(false)} />
         <p class="field-help" id="fix-file-help">${t("Choose the file that you imported. distviz never stores it, because it may contain secrets.")}</p>
       </div>
       ${needsUpstream && html`<div class="field">
