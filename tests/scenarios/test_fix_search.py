@@ -94,6 +94,19 @@ def test_a_remedy_that_causes_a_storm_is_rejected_for_a_harmless_one():
     assert run(system, [item("retry")]).settings is None
 
 
+def test_a_candidate_that_only_the_fresh_seeds_defeat_is_not_said_to_be_rejected_for_its_harm():
+    def system(remedies, phase):
+        helps = "timeout" in remedies and phase != "confirm"
+        return {
+            "crash": FINE if "retry" in remedies else 0.05,
+            "hang": FINE if helps else 0.08,
+            "storm": 0.05 if "timeout" in remedies else 0.02,
+        }
+
+    outcome = run(system, [item("retry"), item("timeout")])
+    assert outcome.settings.candidate == ("retry",) and (("retry", "timeout"), 4) not in outcome.rejected
+
+
 def test_a_change_is_kept_if_it_prevents_the_harm_of_another():
     def system(remedies, _phase):
         is_storm = "retry" in remedies and "budget" not in remedies

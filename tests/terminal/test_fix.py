@@ -83,7 +83,24 @@ def test_no_patch_is_written_for_a_setup_that_passes(pool, tmp_path):
 
 
 def test_the_exit_code_is_1_if_no_fix_passes(pool):
-    assert run("fix", pool, "--tests", "none", "--objective", "p99 <= 1 ms", *QUICK).code == 1
+    result = run("fix", pool, "--tests", "none", "--objective", "p99 <= 1 ms", *QUICK)
+    assert result.code == 1 and "check the SLO against your service times" in flat(result.out)
+
+
+def test_the_exit_code_is_that_of_the_saved_fix(pool, tmp_path):
+    words = ("fix", pool, "--tests", "errors,spike", "--load", "3", *QUICK)
+    searched, saved = run(*words), run(*words, "--save-scenario", tmp_path / "fixed.json")
+    assert (searched.code, saved.code) == (0, 1) and "Fix A comes first, because it needs no more servers." in flat(saved.out)
+
+
+def test_the_saved_scenario_has_the_slo_that_it_was_fixed_for(pool, tmp_path):
+    run("fix", pool, *ERRORS, "--objective", "p99 <= 2500 ms", "--save-scenario", tmp_path / "fixed.json")
+    assert json.loads((tmp_path / "fixed.json").read_bytes())["objective"]["below_ms"] == 2500
+
+
+def test_a_log_of_other_servers_is_doubted_beside_the_headline(proxy, tmp_path):
+    (tmp_path / "pool.conf").write_text("upstream shop { server 10.0.0.1:8080; server 10.0.0.2:8080; }")
+    assert as_json("fix", *proxy, "--tests", "none", *QUICK)["caveat"].startswith("The log shows 4 servers, not 2.")
 
 
 def test_the_exit_code_is_1_if_the_chosen_fix_does_not_exist(pool, tmp_path):

@@ -113,7 +113,7 @@ def _list_harm(sheet: Sheet, entry: Entry) -> Iterator[str]:
 def _summarise_harm(sheet: Sheet, entry: Entry) -> Phrase:
     if worse := list_worse(sheet, entry):
         return Phrase(N_("It is worse than your setup in {tests}."), tests=listed(map(sheet.quote, worse)))
-    template = N_("No test has clearly more failed or late requests, nor has any of {count} further checks.")
+    template = N_("Counting failed and late requests together, no test is clearly worse, nor is any of {count} further checks.")
     return Phrase(template, count=number(len(sheet.evidence.checks)))
 
 

@@ -126,5 +126,6 @@ def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[En
         " ".join([*(entry.key for entry in fixes), *map(str, counts)]),
         late_ms=sheet.evidence.objective.below_ms,
     )
-    caveat = joined(verdict.write_caveat(sheet, own, fixes, result.seeds), verdict.name_restrictions(result))
+    doubts = verdict.list_doubts(sheet, own, fixes)
+    caveat = joined(*doubts, verdict.write_caveat(sheet, own, fixes, result.seeds), verdict.name_restrictions(result))
     return replace(result, headline=report.headline, caveat=caveat, report=report, passed=passed, is_solved=is_solved)

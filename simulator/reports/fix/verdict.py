@@ -10,6 +10,7 @@ from simulator.reports.sentences import counted, enumerated, joined, listed
 from simulator.reports.units import number, percent
 from simulator.scenarios.fix.evidence import ORIGINAL
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.stress.suite import NO_FAULT
 
 PASSES_ALL = (N_("one change passes every test"), N_("{count} changes pass every test"))
 PASSES_SOME = (N_("one change passes {passed} of {all} tests"), N_("{count} changes pass {passed} of {all} tests"))
@@ -21,6 +22,7 @@ SMALLEST = (
     N_("The smallest fix found among {candidates} candidates, confirmed on {seeds} runs of each test that the search did not use."),
     N_("The smallest fixes found among {candidates} candidates, confirmed on {seeds} runs of each test that the search did not use."),
 )
+OUT_OF_REACH = N_("Nothing that was found meets the SLO even without a fault, so check the SLO against your service times.")
 BOTH = N_("{first}; {second}")
 
 
@@ -63,11 +65,19 @@ def write_caveat(sheet: Sheet, own: Entry, fixes: Sequence[Entry], seeds: int) -
         template = passed if is_passed else searched if sheet.evidence.setup["menu"] else N_("No remedy applies that is not locked.")
         return Phrase(template, **values)
     harm = [
-        Phrase(N_("Fix {letter} is worse than your setup in {tests}."), letter=entry.letter, tests=listed(map(sheet.quote, worse)))
+        Phrase(N_("Fix {letter} is worse than your setup in {tests}."), letter=entry.letter, tests=_list_rises(sheet, entry, worse))
         for entry in fixes
         if (worse := list_worse(sheet, entry))
     ]
-    return joined(counted(len(fixes), SMALLEST, **values), *harm)
+    return joined(counted(len(fixes), SMALLEST, **values), *harm, _explain_choice(sheet, fixes))
+
+
+def list_doubts(sheet: Sheet, own: Entry, fixes: Sequence[Entry]) -> list[str]:
+    """Sentences on inputs that may be wrong. They come first, because the fix would then be pointless."""
+    evidence = sheet.evidence
+    calm = [test for test in evidence.goals if evidence.setup["tests"][test]["key"] == NO_FAULT]
+    is_out_of_reach = any(all(test not in sheet.list_passed(entry) for entry in (own, *fixes)) for test in calm)
+    return [*sheet.texts.doubts, *([Phrase(OUT_OF_REACH)] if is_out_of_reach and evidence.setup["load"] < 1 else [])]
 
 
 def name_restrictions(result: FixResult) -> str:
@@ -89,6 +99,30 @@ def describe_progress(sheet: Sheet, fixes: Sequence[Entry]) -> tuple[Phrase, Phr
         return Phrase(N_("No fix so far.")), caveat
     template = N_("The best fix so far passes {passed} of {all} tests.")
     return Phrase(template, passed=number(len(sheet.list_passed(best))), all=number(len(sheet.evidence.goals))), caveat
+
+
+def _list_rises(sheet: Sheet, entry: Entry, tests: Sequence[int]) -> str:
+    def describe(test: int) -> Phrase:
+        after, before = (sheet.evidence.get("confirm", row, test) for row in (entry.candidate, ORIGINAL))
+        if flaw := sheet.name_flaw(after):
+            return Phrase(N_("{test} ({share})"), test=sheet.quote(test), share=flaw)
+        values = {"test": sheet.quote(test), "after": sheet.format(after), "before": sheet.format(before)}
+        return Phrase(N_("{test} ({after} instead of {before})"), **values)
+
+    return listed(map(describe, tests))
+
+
+def _explain_choice(sheet: Sheet, fixes: Sequence[Entry]) -> str:
+    """The reason of `choose_best`, if there is a choice."""
+    if len(fixes) < 2:
+        return ""
+    settings, servers = fixes
+    if choose_best(sheet, fixes) is settings:
+        return Phrase(N_("Fix A comes first, because it needs no more servers."))
+    needed = [test for test in sheet.list_passed(servers) if sheet.evidence.is_first(test) and test not in sheet.list_passed(settings)]
+    if needed:
+        return Phrase(N_("Fix B comes first, because only it passes {tests}."), tests=listed(map(sheet.quote, needed)))
+    return Phrase(N_("Fix B comes first, because Fix A makes a test worse."))
 
 
 def _claim_settings(sheet: Sheet, own: Entry, entry: Entry) -> Phrase:

@@ -11,7 +11,7 @@ from simulator.scenarios.fix.improvement import improve
 from simulator.scenarios.fix.loss import measure_harm, measure_loss
 from simulator.scenarios.fix.menu import Menu
 from simulator.scenarios.fix.necessity import Need, confirm, prune
-from simulator.scenarios.fix.tasks import Candidate, Results, Task
+from simulator.scenarios.fix.tasks import Candidate, Phase, Results, Task
 
 ROUNDS, FEW_ROUNDS = 4, 2
 """Of the search over settings. It gets fewer where little is left to find: beyond the capacity, or after an earlier search."""
@@ -132,7 +132,8 @@ class _Search:
         rivals = sorted(rivals, key=lambda rival: (-len(evidence.list_passed("search", rival)), len(rival)))[: 2 * REJECTED]
         evidence.require("search", rivals, evidence.tests)
         by_test: dict[int, Candidate] = {}
-        for rival in rivals:
+        # One that beats the fix here was not dropped for its harm: the fresh seeds took away some of its passes.
+        for rival in (rival for rival in rivals if self._is_better(fix, rival, "search")):
             harm, test = max(
                 (measure_harm(evidence, "search", rival, test) - measure_harm(evidence, "search", fix, test), test)
                 for test in evidence.tests
@@ -158,10 +159,10 @@ class _Search:
     def _passes_all(self, candidate: Candidate) -> bool:
         return self._evidence.list_passed("confirm", candidate) == self._evidence.goals
 
-    def _is_better(self, candidate: Candidate, other: Candidate) -> bool:
-        """On the fresh seeds, and with its harm counted."""
+    def _is_better(self, candidate: Candidate, other: Candidate, phase: Phase = "confirm") -> bool:
+        """With its harm counted."""
         evidence = self._evidence
-        return measure_loss(evidence, "confirm", candidate, evidence.tests) < measure_loss(evidence, "confirm", other, evidence.tests)
+        return measure_loss(evidence, phase, candidate, evidence.tests) < measure_loss(evidence, phase, other, evidence.tests)
 
     def _advance(self, steps: int = 1) -> None:
         """The number of steps is not known in advance, so each covers a part of what remains."""

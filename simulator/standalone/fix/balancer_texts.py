@@ -26,6 +26,7 @@ from simulator.scenarios.fix.balancer.runs import read_scale, read_setup
 from simulator.scenarios.fix.request import read_request
 from simulator.scenarios.fix.tasks import Plan, Setup
 from simulator.scenarios.mistake import Phrase, restored
+from simulator.scenarios.recordings.fit_notes import OTHER_COUNT, SERVER_ERRORS
 from simulator.scenarios.stress.strategies.rows import misses_cookie, misses_weights
 from simulator.scenarios.stress.suite import PlannedTest
 from simulator.scenarios.stress.tasks import SETUP
@@ -38,9 +39,10 @@ from simulator.systems.load_balancer.remedies.routing import has_affinity
 PERMISSIONS = {"unsafe_retries": N_("Retry requests that are not idempotent"), "no_affinity": N_("Drop client affinity")}
 MORE_SERVERS = (N_("{count} more server"), N_("{count} more servers"))
 UNKNOWN_WORKERS = N_(
-    "No limits were tried, because the log does not show how many requests a server processes at once. "
+    "No limits were tried, because the log does not show for certain how many requests a server processes at once. "
     "State that with --workers, or when you import the log."
 )
+MISMATCH = N_("Check that the log comes from this configuration and this upstream.")
 IGNORED_COOKIE = N_("Your sticky sessions stay in the file, but were not simulated, so the numbers may be too good.")
 
 
@@ -52,6 +54,8 @@ def describe_setup(document: ScenarioDocument, plan: Plan, setup: Setup) -> Setu
     columns, _unused = describe_tests(Grid(document, details | {"tests": suite}, grid.results))
     log = own["pilot"]["log"]
     reasons = [restored(reason) if isinstance(reason, dict) else reason for reason in log["withheld"]] if log else []
+    # `_list_warnings` has its own sentence on the log's failures.
+    of_inputs = [text for text in list_input_warnings(document, own["pilot"]) if not _is_sentence(text, SERVER_ERRORS)]
     return SetupTexts(
         (*columns, *(_describe_check(test) for test in own["tests"] if _is_check(test))),
         describe_slo(grid.objective, details["has_default_slo"]),
@@ -59,9 +63,10 @@ def describe_setup(document: ScenarioDocument, plan: Plan, setup: Setup) -> Setu
         tuple(Choice(key, Phrase(title), key in allowed) for key, title in PERMISSIONS.items() if key in (*own["permissions"], *allowed)),
         tuple(conditions.list_general(grid)),
         tuple(conditions.list_setup_assumptions(grid)),
-        (*_list_warnings(grid, read_scale(setup)), *list_input_warnings(document, own["pilot"])),
+        (*_list_warnings(grid, read_scale(setup)), *(text for text in of_inputs if not _is_sentence(text, OTHER_COUNT))),
         joined(*reasons),
         grid.product_name,
+        tuple(joined(text, Phrase(MISMATCH)) for text in of_inputs if _is_sentence(text, OTHER_COUNT)),
     )
 
 
@@ -77,6 +82,10 @@ def describe_candidate(document: ScenarioDocument, setup: Setup, applied: Applie
     costs = tuple(_list_costs(cast(Config, document.options), applied))
     assumptions = tuple(_list_assumptions(document, setup, applied))
     return CandidateTexts(config, changes, lines, size, counted(added, MORE_SERVERS) if added else "", warnings, costs, assumptions)
+
+
+def _is_sentence(text: str, template: str) -> bool:
+    return isinstance(text, Phrase) and text.template == template
 
 
 def _is_check(test: PlannedTest) -> bool:
@@ -138,7 +147,8 @@ def _warn_of_side_effects(applied: Applied) -> Iterator[str]:
 
 
 def _list_workers(config: Config) -> str:
-    return " / ".join(str(slots) for slots in sorted({group.slots for group in config.servers}))
+    least, most = (choose(group.slots for group in config.servers) for choose in (min, max))
+    return number(most) if least == most else Phrase(N_("{low} to {high}"), low=number(least), high=number(most))
 
 
 def _list_costs(original: Config, applied: Applied) -> Iterator[str]:

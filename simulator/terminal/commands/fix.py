@@ -48,7 +48,7 @@ class Command(TerminalCommand):
   distviz fix --proxy-config nginx.conf --recording access.log --patch fix.patch
 
 exit codes:
-  0    your setup or a fix passes every test; with --fix, your setup or that fix
+  0    your setup or a fix passes every test; if a fix is chosen or saved, your setup or that fix
   1    a test still fails, or there is no verdict
   2    invalid input or command line
   130  interrupted; the best fix so far is shown, and no patch is written"""
@@ -129,7 +129,8 @@ exit codes:
     def _choose_exit_code(self, found: "FixSearch") -> int:
         if not found.is_confirmed:
             return INTERRUPTED
-        if found.ok and self.options["fix"] and not found.passed:
+        is_one_meant = any(self.options[name] for name in ("fix", "patch", "save_scenario"))
+        if found.ok and is_one_meant and not found.passed:
             fix = self._choose_fix(found)
             return 0 if fix and not fix.remaining else NOT_PASSED
         return 0 if found.ok else NOT_PASSED

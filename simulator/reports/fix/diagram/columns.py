@@ -26,7 +26,7 @@ CELL_TITLES = {
 CHECK_DETAILS = {
     checks.SPIKE: Phrase(N_("{factor}× the load"), factor=number(checks.SPIKE_FACTOR)),
     checks.ALL_SLOW: Phrase(N_("all instances, {factor}×"), factor=number(checks.SLOW_FACTOR)),
-    checks.ALL_ERRORS: Phrase(N_("{share} of calls"), share=percent(checks.ERROR_SHARE, 0)),
+    checks.ALL_ERRORS: Phrase(N_("{share} of calls to backends"), share=percent(checks.ERROR_SHARE, 0)),
     checks.LONGER: Phrase(N_("all instances, {factor}×"), factor=number(checks.LONGER_FACTOR)),
 }
 
