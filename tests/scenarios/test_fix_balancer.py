@@ -122,6 +122,23 @@ def test_no_remedy_repeats_unsafe_requests_unless_that_is_allowed(product):
     assert not [candidate for candidate, config in configs.items() if repeats_more(document.options, config)]
 
 
+@pytest.mark.parametrize(
+    ("product", "anchor", "line"),
+    [
+        ("nginx", "location / {\n", "proxy_next_upstream off;"),
+        ("nginx", "location / {\n", "proxy_next_upstream_tries 1;"),
+        ("haproxy", "backend shop\n", "retries 0"),
+        ("haproxy", "backend shop\n", "retry-on none"),
+    ],
+)
+def test_retries_that_the_file_turns_off_can_be_turned_on(product, anchor, line, monkeypatch):
+    monkeypatch.setitem(FILES, product, FILES[product].replace(anchor, f"{anchor}  {line}\n"))
+    document = imported(product)
+    options = [document.options, *list_single_configs(document).values()]
+    is_retried = [bool(config.retries.retries) and "refused" in config.retries.retry_on for config in options]
+    assert not is_retried[0] and any(is_retried)
+
+
 def test_locked_retries_are_not_restricted_to_make_a_timeout_safe():
     document = pool(retries={"retries": 2})
     assert list_single_configs(document)["attempt_timeout",].retries.idempotent_only

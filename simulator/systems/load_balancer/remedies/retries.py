@@ -56,8 +56,9 @@ def _list_counts(config: Config) -> Iterator[BalancerRemedy]:
 
     now = config.retries.retries
     if not now:
-        yield count("one_retry", N_("Retry a failed request once"), 1, target="untried")
-        yield count("two_retries", N_("Retry a failed request up to twice"), 2, target="untried")
+        failures = [*config.retries.retry_on] or ["refused", "crashed"]  # `proxy_next_upstream off` leaves none
+        yield count("one_retry", N_("Retry a failed request once"), 1, target="untried", retry_on=failures)
+        yield count("two_retries", N_("Retry a failed request up to twice"), 2, target="untried", retry_on=failures)
         return
     if now > 1:
         yield count("fewer_retries", N_("Retry only once"), 1)
@@ -80,6 +81,9 @@ def _list_conditions(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
         title = N_("Retry 5xx responses, with at most 2 retries") if is_capped else N_("Retry 5xx responses")
         options |= {"retries": 2} if is_capped else {}
         yield condition("retry_statuses", title, "statuses", "no_passive_checks", **options)
+    if "refused" not in retries.retry_on:
+        failures = _add(retries.retry_on, "refused")
+        yield condition("retry_refusals", N_("Retry when a connection is refused"), "retry_on", retry_on=failures)
     if "crashed" not in retries.retry_on:
         yield condition("retry_resets", N_("Retry when a connection breaks"), "retry_on", retry_on=_add(retries.retry_on, "crashed"))
     if "timeout" not in retries.retry_on and not stops_ejection:
