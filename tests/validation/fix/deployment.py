@@ -6,7 +6,7 @@ import tempfile
 from collections.abc import Sequence
 from pathlib import Path
 
-from tests.validation.fix.cases import Setup
+from tests.validation.fix.definition import Setup
 from tests.validation.rig.programs import RigError
 from tests.validation.rig.proxy import ARGUMENTS
 from tests.validation.setups import CONFIG_NAMES, HOST

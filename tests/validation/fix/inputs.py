@@ -7,7 +7,7 @@ from pathlib import Path
 
 from simulator.scenarios.document import FORMAT
 from simulator.standalone.inputs.simulation_inputs import Inputs, Options, read_inputs
-from tests.validation.fix.cases import Setup
+from tests.validation.fix.definition import Setup
 
 
 def read_setup(setup: Setup) -> Inputs:

@@ -4,7 +4,7 @@ import lzma
 import multiprocessing
 from collections.abc import Sequence
 
-from tests.validation.fix.cases import Setup
+from tests.validation.fix.definition import Setup
 from tests.validation.fix.deployment import deploy
 from tests.validation.measure import LATE_MS, prepare_worker
 from tests.validation.rig import programs

@@ -10,7 +10,7 @@ from itertools import islice
 from multiprocessing.queues import SimpleQueue
 from typing import NamedTuple
 
-from tests.validation.fix.cases import Setup
+from tests.validation.fix.definition import Setup
 from tests.validation.fix.deployment import PORTS, apply_patch, deploy
 from tests.validation.fix.store import BEFORE_AND_AFTER, PredictedSide, Run, Series, name_run
 from tests.validation.measure import LATE_MS, REPEATS, prepare_worker

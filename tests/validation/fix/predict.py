@@ -17,7 +17,7 @@ from simulator.standalone.fix.patch import write_patch
 from simulator.standalone.inputs.errors import InputError
 from simulator.standalone.inputs.simulation_inputs import Inputs
 from simulator.standalone.kernels import compile_on_demand
-from tests.validation.fix.cases import FAULT_S, Setup
+from tests.validation.fix.definition import FAULT_S, Setup
 from tests.validation.fix.deployment import PLACEHOLDER, PORTS, apply_patch, deploy, list_servers
 from tests.validation.fix.inputs import read_setup
 from tests.validation.fix.store import PredictedCell, PredictedSide, Prediction, Series

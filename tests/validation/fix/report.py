@@ -4,8 +4,9 @@ from collections.abc import Mapping, Sequence
 from statistics import fmean, median
 from string import Template
 
-from tests.validation.fix.cases import SETUPS, Setup
+from tests.validation.fix.cases import FIRST_SET, SECOND_SET, SETUPS
 from tests.validation.fix.criteria import WANTED_IMPROVED, Cell, Score
+from tests.validation.fix.definition import Setup
 from tests.validation.fix.store import FIRST, LATEST, Prediction, Series
 from tests.validation.measure import LATE_MS, REPEATS
 from tests.validation.services.report import HEADING as NEXT_HEADING
@@ -16,7 +17,15 @@ COLUMNS = ("Case", "Changes", "Predicted", "Real", "Better, of the tests that sh
 NO_RESULT = "The setups have not been measured yet."
 
 
-def write_section(first: Series = FIRST, latest: Series = LATEST, setups: Mapping[str, Setup] = SETUPS) -> str:
+def write_section(first: Series = FIRST, latest: Series = LATEST) -> str:
+    return Template(cut_section(TEMPLATE.read_text(encoding="utf-8"))).substitute(
+        fix_first_set=_format_set(first, latest, FIRST_SET),
+        fix_second_set=_format_set(first, latest, SECOND_SET),
+        fix_setups="\n".join(map(_format_setup, SETUPS.values())),
+    )
+
+
+def _format_set(first: Series, latest: Series, setups: Mapping[str, Setup]) -> str:
     parts = [NO_RESULT]
     if is_finished(first, setups):
         scores = {name: first.score()[name] for name in setups}
@@ -24,10 +33,7 @@ def write_section(first: Series = FIRST, latest: Series = LATEST, setups: Mappin
         if later := {name: latest.score()[name] for name in setups if name in latest.list_finished()}:
             lead = f"**Later result,** after the search had seen these setups: {format_verdict(scores | later)} These were measured again:"
             parts += [lead, *_format_series(latest, later)]
-    return Template(cut_section(TEMPLATE.read_text(encoding="utf-8"))).substitute(
-        fix_results="\n\n".join(parts),
-        fix_setups="\n".join(map(_format_setup, setups.values())),
-    )
+    return "\n\n".join(parts)
 
 
 def is_finished(series: Series, setups: Mapping[str, Setup] = SETUPS) -> bool:

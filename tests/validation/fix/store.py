@@ -7,8 +7,8 @@ from itertools import count, takewhile
 from pathlib import Path
 from typing import Literal, TypedDict
 
-from tests.validation.fix.cases import FOLDER
 from tests.validation.fix.criteria import Cell, Score, Side
+from tests.validation.fix.definition import FOLDER
 from tests.validation.stress.trial import Counts
 
 When = Literal["before", "after"]

@@ -6,7 +6,7 @@ from collections import Counter
 import pytest
 
 from tests.validation.fix import measure, report, steps
-from tests.validation.fix.cases import SETUPS
+from tests.validation.fix.cases import FIRST_SET, SECOND_SET, SETUPS
 from tests.validation.fix.store import FIRST, LATEST, PredictedCell, PredictedSide, Prediction, Run, Series
 from tests.validation.services.report import PAGE
 
@@ -51,19 +51,22 @@ def latest(tmp_path) -> Series:
     return Series(tmp_path / "latest")
 
 
-def test_there_are_three_setups_for_each_proxy():
-    assert Counter(setup.proxy for setup in SETUPS.values()) == {"nginx": 3, "haproxy": 3, "caddy": 3, "traefik": 3}
-    assert sum(setup.log_file.exists() for setup in SETUPS.values()) == sum(setup.has_log for setup in SETUPS.values()) == 6
+@pytest.mark.parametrize("setups", [FIRST_SET, SECOND_SET])
+def test_a_set_has_three_setups_for_each_proxy(setups):
+    assert Counter(setup.proxy for setup in setups.values()) == {"nginx": 3, "haproxy": 3, "caddy": 3, "traefik": 3}
+    assert sum(setup.log_file.exists() for setup in setups.values()) == sum(setup.has_log for setup in setups.values()) == 6
 
 
 def test_the_published_section_is_current():
     assert report.write_section() == PUBLISHED, "Run: python -m tests.validation.fix publish"
 
 
-def test_the_published_first_result_counts_its_rows():
+@pytest.mark.parametrize("heading", ["### The first set", "### The second set"])
+def test_the_published_first_result_counts_its_rows(heading):
     """The page is read as text, not with the code that wrote it."""
-    rows = [line for line in PUBLISHED.splitlines() if re.match(r"\| fix-.* \| (yes|\*\*no\*\*) \|", line)][: len(SETUPS)]
-    claim = re.search(r"First result:\*\* (\d+) of 12 improve as predicted, and (\w+) ha", PUBLISHED)
+    text = PUBLISHED[PUBLISHED.index(heading) :]
+    rows = [line for line in text.splitlines() if re.match(r"\| fix-.* \| (yes|\*\*no\*\*) \|", line)][:12]
+    claim = re.search(r"First result:\*\* (\d+) of 12 improve as predicted, and (\w+) ha", text)
     counted = (str(sum("| yes |" in row for row in rows)), str(sum("not named" in row for row in rows) or "none"))
     assert (claim and claim.groups()) == (counted if rows else None)
 
@@ -85,7 +88,7 @@ def test_no_setup_has_changed_since_its_prediction():
 )
 def test_a_planted_miss_reaches_the_verdict(first, latest, planted, verdict):
     fill(first, planted)
-    assert f"**First result:** {verdict}" in report.write_section(first, latest)
+    assert f"### The first set\n\n**First result:** {verdict}" in report.write_section(first, latest)
 
 
 def test_a_named_regression_is_listed_and_a_refusal_is_a_miss(first, latest):
