@@ -82,6 +82,18 @@ def test_remedies_that_work_only_together_are_found_through_their_companions():
     assert run(system, [item("timeout"), item("eject")]).settings is None
 
 
+def test_a_remedy_is_also_tried_with_only_the_companion_that_it_requires():
+    def system(remedies, _phase):
+        if "statuses" in remedies and "retry" not in remedies:
+            return None
+        return {"crash": FINE if "statuses" in remedies else 0.05, "hang": 0.9 if "unchecked" in remedies else FINE}
+
+    menu = [item("retry"), item("statuses", "retry", "unchecked") | {"requires": "retry"}, item("unchecked")]
+    outcome = run(system, menu)
+    assert outcome.settings.candidate == ("retry", "statuses")
+    assert outcome.evidence.find("screen", ("statuses",), 1) is None and outcome.evidence.find("screen", ("retry", "statuses"), 1)
+
+
 def test_a_remedy_that_causes_a_storm_is_rejected_for_a_harmless_one():
     def system(remedies, _phase):
         return {

@@ -18,13 +18,16 @@ class Menu:
         return tuple(sorted(by_setting.values(), key=self._places.__getitem__))
 
     def list_neighbours(self, candidate: Candidate) -> Iterator[tuple[str, Candidate]]:
-        """Each remedy's key, and `candidate` with that remedy: alone, and with its companions. The number of servers stays."""
+        """Each remedy's key, and `candidate` with that remedy: with what it requires, and with all companions.
+
+        The number of servers stays.
+        """
         taken = {self._items[key]["setting"] for key in candidate}
         for key, item in self._items.items():
             if item["added"] or key in candidate:
                 continue
             companions = [other for other in item["companions"] if other in self._items and self._items[other]["setting"] not in taken]
-            yield key, self.combine(candidate, [key])
+            yield key, self.combine(candidate, [*(other for other in companions if other == item.get("requires")), key])
             yield key, self.combine(candidate, [*companions, key])
 
     def list_ladders(self) -> list[list[str]]:

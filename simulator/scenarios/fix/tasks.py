@@ -49,11 +49,15 @@ Results = Mapping[Task, JsonValue]
 
 
 class Item(TypedDict):
-    """A remedy on the menu; see Remedy. Those that add servers form one ladder for each setting, with the smallest first."""
+    """A remedy on the menu; see Remedy. Those that add servers form one ladder for each setting, with the smallest first.
+
+    requires: the companion without which it does not apply to the user's setup.
+    """
 
     key: str
     setting: str
     companions: list[str]
+    requires: NotRequired[str]
     added: int
 
 

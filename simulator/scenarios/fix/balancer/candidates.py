@@ -51,7 +51,13 @@ class Candidates:
         known = {remedy.key: remedy for _before, remedy in self._explore()}
         usable = {remedy.key for before, remedy in self._explore() if self._is_useful(before, remedy)}
         remedies = sorted((known[key] for key in known if key in usable), key=lambda remedy: [*KINDS].index(remedy.kind))
-        return [Item(key=item.key, setting=item.setting or item.key, companions=[*item.companions], added=item.added) for item in remedies]
+        menu = [Item(key=item.key, setting=item.setting or item.key, companions=[*item.companions], added=item.added) for item in remedies]
+        first = {remedy.key for remedy in self._list_remedies(self.original)}
+        required = {remedy.key: before[0] for before, remedy in self._explore() if remedy.key not in first}
+        for item in menu:
+            if item["key"] in required:
+                item["requires"] = required[item["key"]]
+        return menu
 
     def list_permissions(self) -> set[Permission]:
         """Those that some remedy needs."""
