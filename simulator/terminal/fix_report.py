@@ -1,12 +1,12 @@
 """Writes the search for a fix on a terminal: the verdict, the table, and for each fix what to change."""
 
 from collections.abc import Iterator
-from itertools import dropwhile
 
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.fix_results import FixSearch, format_change
 from simulator.reports.fix.model import Fix, FixResult
 from simulator.standalone.fix.exports import format_line
+from simulator.standalone.fix.patch import list_header
 from simulator.terminal.page import Page, Styled, Tone
 from simulator.terminal.report_page import TONES
 from simulator.terminal.stress_report import format_legend, write_cells, write_turned_cells
@@ -95,13 +95,13 @@ def _write_assumptions(page: Page, fix: Fix, earlier: tuple[Fix, ...]) -> None:
 
 
 def _list_diff(found: FixSearch, fix: Fix) -> Iterator[str]:
-    """The patch for the proxy's file without its leading comments, which repeat the warnings. Otherwise the fix's own lines."""
+    """The patch for the proxy's file without the comments that repeat the report. Otherwise the fix's own lines."""
     if found.is_confirmed and found.scenario.inputs.setup:
         try:
             lines = found.patch(fix.key).decode(errors="replace").splitlines()
         except DistvizError as error:
             yield f"# There is no patch. {error}"
         else:
-            yield from dropwhile(lambda line: not line.startswith("--- "), lines)
+            yield from lines[len(list_header(fix)) :]
             return
     yield from map(format_line, fix.lines)

@@ -1,5 +1,7 @@
 """The search for a fix in a load balancer, against stress tests of the fixed scenarios and setups whose traps are known."""
 
+import copy
+
 import numpy as np
 import pytest
 
@@ -7,7 +9,8 @@ from simulator.engine.clock import MS
 from simulator.importers.proxies.read_back import read_back
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.fix.balancer.runs import read_scale
-from simulator.scenarios.fix.tasks import SETUP
+from simulator.scenarios.fix.conclusion import conclude
+from simulator.scenarios.fix.tasks import CONCLUSION, SETUP
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.recording import Recording
 from simulator.standalone.fix import balancer, steps
@@ -212,6 +215,29 @@ def test_the_default_slo_leaves_room_for_a_slow_endpoint():
     document = pool(arrivals={"law": "recorded", "recording": log.key}, service={"law": "recorded"})
     result = find(document, "none", inputs={log.key: log}).result
     assert result.passed and result.report.late_ms == 5000
+
+
+@pytest.mark.parametrize(("failed_ms", "is_named"), [(301, True), (20, False)])
+def test_logged_requests_that_the_own_timeout_cut_off_are_named_beside_the_headline(failed_ms, is_named):
+    failures = np.arange(5000) % 100 == 0
+    work_ns = np.where(failures, failed_ms * MS, 20 * MS)
+    log = Recording("log", np.arange(5000, dtype=np.int64) * 50 * MS, work_ns, duration_ns=work_ns, status=np.where(failures, 504, 200))
+    document = pool(arrivals={"law": "recorded", "recording": log.key}, service={"law": "recorded"}, retries={"try_timeout_ms": 300})
+    caveat = find(document, "none", inputs={log.key: log}, locks=["timeouts", "servers"]).result.caveat
+    assert caveat.startswith("Logged requests that failed at your timeout of 300 ms: 50.") == is_named
+
+
+def test_a_large_rise_in_one_run_is_named_although_it_is_not_clear(reference):
+    candidate, test = tuple(change.key for change in reference.result.fixes[0].changes), len(reference.results[SETUP]["tests"]) - 1
+    results = copy.deepcopy(reference.results)
+    task = next(task for task in results if task[:2] == ("confirm", candidate) and test in task.tests)
+    measured = results[task][task.tests.index(test)]
+    measured["harmed"][0], measured["passes"] = measured["counted"][0], False
+    own = next(task for task in results if task[:2] == ("confirm", ()) and test in task.tests)
+    results[own][own.tests.index(test)]["passes"] = False
+    fix = steps.describe_fix(reference.document, reference.plan, results | {CONCLUSION: conclude(reference.results)}).fixes[0]
+    assert any(warning.startswith("Perhaps worse in “Longer service”") for warning in fix.warnings)
+    assert not any("Perhaps worse in “Longer service”" in warning for warning in reference.result.fixes[0].warnings)
 
 
 def test_faults_hit_a_server_with_traffic_although_retries_hide_every_crash():

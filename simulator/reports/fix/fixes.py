@@ -10,8 +10,8 @@ from simulator.reports.fix.table import Entry, Sheet
 from simulator.reports.sentences import counted, enumerated, listed
 from simulator.reports.stress.measures import format_share
 from simulator.reports.units import number
-from simulator.scenarios.fix.evidence import ORIGINAL
-from simulator.scenarios.fix.loss import measure_test
+from simulator.scenarios.fix.evidence import ORIGINAL, Score
+from simulator.scenarios.fix.loss import CHANGE_COST, measure_harm, measure_test
 from simulator.scenarios.fix.menu import remove
 from simulator.scenarios.fix.necessity import Need
 from simulator.scenarios.fix.tasks import Candidate
@@ -34,7 +34,7 @@ def describe_fix(sheet: Sheet, entry: Entry) -> Fix:
     return replace(
         fix,
         changes=tuple(_explain(sheet, entry, change, entry.needs[change.key]) for change in texts.changes),
-        warnings=(*_list_harm(sheet, entry), *_warn_of_errors(sheet, entry), *fix.warnings),
+        warnings=(*_list_harm(sheet, entry), *_list_possible_harm(sheet, entry), *_warn_of_errors(sheet, entry), *fix.warnings),
         costs=(_summarise_harm(sheet, entry), *_list_costs(sheet, entry), *fix.costs),
         remaining=counted(len(failed), REMAINING, tests=_list_shares(sheet, entry.candidate, failed)) if failed else "",
         focus=sheet.texts.tests[find_most_improved(sheet, entry)].key,
@@ -110,6 +110,18 @@ def _list_harm(sheet: Sheet, entry: Entry) -> Iterator[str]:
             yield Phrase(missed, test=sheet.name(test), after=sheet.name_flaw(after) or sheet.format(after), before=sheet.format(before))
 
 
+def _list_possible_harm(sheet: Sheet, entry: Entry) -> Iterator[str]:
+    template = N_("Perhaps worse in “{test}”: {after} fail or are late instead of {before}, but the runs vary too much to be sure.")
+    for test in (test for test in sheet.evidence.tests if _may_be_worse(sheet, entry, test)):
+        after, before = (sheet.format(sheet.evidence.get("confirm", row, test)) for row in (entry.candidate, ORIGINAL))
+        yield Phrase(template, test=sheet.name(test), after=after, before=before)
+
+
+def _may_be_worse(sheet: Sheet, entry: Entry, test: int) -> bool:
+    """A collapse in one run of a few is not clearly worse, but the user should know."""
+    return measure_harm(sheet.evidence, "confirm", entry.candidate, test) > CHANGE_COST and not sheet.is_worse(entry, test)
+
+
 def _summarise_harm(sheet: Sheet, entry: Entry) -> Phrase:
     if worse := list_worse(sheet, entry):
         return Phrase(N_("It is worse than your setup in {tests}."), tests=listed(map(sheet.quote, worse)))
@@ -125,10 +137,15 @@ def _list_costs(sheet: Sheet, entry: Entry) -> Iterator[str]:
         yield Phrase(N_("It turns late responses into errors in {tests}."), tests=listed(map(sheet.quote, rises)))
     evidence = sheet.evidence
     pairs = {test: [evidence.get("confirm", row, test) for row in (ORIGINAL, entry.candidate)] for test in evidence.tests}
-    extra, test = max((after.measured["attempts"] - before.measured["attempts"], test) for test, (before, after) in pairs.items())
+    extra, test = max((_count_repeats(after) - _count_repeats(before), test) for test, (before, after) in pairs.items())
     if extra > NOTICEABLE:
         template = N_("Repeated requests add up to {share} to the calls to the servers, in “{test}”.")
         yield Phrase(template, share=format_share(extra), test=sheet.name(test))
+
+
+def _count_repeats(score: Score) -> float:
+    """For each request. Requests that reach no server lower the attempts, and serving them again is no repetition."""
+    return max(0.0, score.measured["attempts"] - 1)
 
 
 def _warn_of_errors(sheet: Sheet, entry: Entry) -> Iterator[str]:
@@ -145,6 +162,6 @@ def _find_error_rises(sheet: Sheet, entry: Entry) -> dict[int, tuple[float, floa
     rises = {}
     for test in sheet.evidence.tests:
         before, after = (sheet.evidence.get("confirm", row, test).error_share for row in (ORIGINAL, entry.candidate))
-        if after > MORE_ERRORS * before + NOTICEABLE and not sheet.is_worse(entry, test):
+        if after > MORE_ERRORS * before + NOTICEABLE and not (sheet.is_worse(entry, test) or _may_be_worse(sheet, entry, test)):
             rises[test] = before, after
     return rises

@@ -51,7 +51,7 @@ def list_claims(sheet: Sheet, own: Entry, fixes: Sequence[Entry]) -> list[str]:
         assert settings is not None
         return [Phrase(BOTH, first=settings, second=overload or now), settings]
     servers = _claim_servers(sheet, by_key[SERVERS])
-    firsts = [overload, settings, Phrase(N_("no setting is enough"))]
+    firsts = [overload, settings, Phrase(N_("settings help") if settings else N_("no setting is enough"))]
     return [Phrase(BOTH, first=first, second=servers) for first in firsts if first]
 
 

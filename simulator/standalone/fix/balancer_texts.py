@@ -1,6 +1,6 @@
 """What the result of a search says about a load balancer's tests and candidates."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import cast
 
 from pydantic import JsonValue
@@ -22,7 +22,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.balancer.candidates import Applied
 from simulator.scenarios.fix.balancer.checks import ALL_ERRORS, CHECKS
 from simulator.scenarios.fix.balancer.plan import read_details
-from simulator.scenarios.fix.balancer.runs import read_scale, read_setup
+from simulator.scenarios.fix.balancer.runs import SetupDetails, read_scale, read_setup
 from simulator.scenarios.fix.request import read_request
 from simulator.scenarios.fix.tasks import Plan, Setup
 from simulator.scenarios.mistake import Phrase, restored
@@ -43,6 +43,10 @@ UNKNOWN_WORKERS = N_(
     "State that with --workers, or when you import the log."
 )
 MISMATCH = N_("Check that the log comes from this configuration and this upstream.")
+CUT_OFF = N_(
+    "Logged requests that failed at your timeout of {timeout}: {count}. They are not simulated, because the log cannot show "
+    "how long they needed. If no server hung, raise that timeout."
+)
 IGNORED_COOKIE = N_("Your sticky sessions stay in the file, but were not simulated, so the numbers may be too good.")
 
 
@@ -66,7 +70,7 @@ def describe_setup(document: ScenarioDocument, plan: Plan, setup: Setup) -> Setu
         (*_list_warnings(grid, read_scale(setup)), *(text for text in of_inputs if not _is_sentence(text, OTHER_COUNT))),
         joined(*reasons),
         grid.product_name,
-        tuple(joined(text, Phrase(MISMATCH)) for text in of_inputs if _is_sentence(text, OTHER_COUNT)),
+        tuple(_list_doubts(grid.config, own, of_inputs)),
     )
 
 
@@ -82,6 +86,13 @@ def describe_candidate(document: ScenarioDocument, setup: Setup, applied: Applie
     costs = tuple(_list_costs(cast(Config, document.options), applied))
     assumptions = tuple(_list_assumptions(document, setup, applied))
     return CandidateTexts(config, changes, lines, size, counted(added, MORE_SERVERS) if added else "", warnings, costs, assumptions)
+
+
+def _list_doubts(config: Config, own: SetupDetails, warnings: Sequence[str]) -> Iterator[str]:
+    """warnings: those on the inputs."""
+    yield from (joined(text, Phrase(MISMATCH)) for text in warnings if _is_sentence(text, OTHER_COUNT))
+    if (count := own.get("cut_off")) and config.retries.try_timeout_ms:
+        yield Phrase(CUT_OFF, count=number(count), timeout=duration(config.retries.try_timeout_ms))
 
 
 def _is_sentence(text: str, template: str) -> bool:

@@ -21,7 +21,7 @@ def write_patch(document: ScenarioDocument, fix: Fix, setup: ProxySetup, name: s
     from simulator.importers.proxies.patching.text import write_comments
 
     patch = make_patch(document, fix.config, setup, name)
-    return write_comments(_translate([*_list_header(fix), *patch.notes]), patch.encoding) + patch.diff
+    return write_comments(_translate([*list_header(fix), *patch.notes]), patch.encoding) + patch.diff
 
 
 def write_scenario_patch(text: bytes, fix: Fix, name: str) -> bytes:
@@ -29,13 +29,13 @@ def write_scenario_patch(text: bytes, fix: Fix, name: str) -> bytes:
     from simulator.importers.proxies.patching.scenario_file import patch_scenario
     from simulator.importers.proxies.patching.text import write_comments
 
-    return write_comments(_translate(_list_header(fix))) + patch_scenario(text, fix.config, name)
+    return write_comments(_translate(list_header(fix))) + patch_scenario(text, fix.config, name)
 
 
-def _list_header(fix: Fix) -> list[str]:
+def list_header(fix: Fix) -> list[str]:
     """A patch is reviewed without the report, so it says what it changes and what it does not fix."""
     changes = [Phrase(N_("Change: {title}"), title=change.title) for change in fix.changes]
-    return [*changes, *filter(None, [fix.remaining]), *fix.warnings]
+    return [*dict.fromkeys([*changes, *filter(None, [fix.remaining]), *fix.warnings])]
 
 
 def _translate(sentences: Iterable[str]) -> list[str]:

@@ -1,6 +1,6 @@
 """The lines of a diagram's fix, and what its changes assume or risk beyond what the model shows."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from pydantic import BaseModel
 
@@ -24,6 +24,7 @@ WARNINGS = {
     "more_connections": N_("In the model, more connections cost no memory."),
     "lower_target": N_("A lower target utilisation keeps more instances running."),
 }
+SAME_COMPONENTS = N_("The components stay as they are. A new one, such as a load balancer or a cache, may do with fewer instances.")
 REPEATABLE = N_("A call is taken to be safe to repeat unless it writes, publishes, or has a side effect without an idempotency key.")
 
 
@@ -43,7 +44,10 @@ def list_warnings(remedies: Iterable[Remedy]) -> tuple[str, ...]:
     return tuple(Phrase(template) for template in dict.fromkeys(templates) if template)
 
 
-def list_assumptions(remedies: Iterable[Remedy]) -> tuple[str, ...]:
+def list_assumptions(remedies: Sequence[Remedy]) -> tuple[str, ...]:
     """Sentences."""
-    retries_more = any(remedy.setting == "more_retries" and not remedy.needs for remedy in remedies)
-    return (Phrase(REPEATABLE),) if retries_more else ()
+    assumed = {
+        REPEATABLE: any(remedy.setting == "more_retries" and not remedy.needs for remedy in remedies),
+        SAME_COMPONENTS: any(remedy.added for remedy in remedies),
+    }
+    return tuple(Phrase(sentence) for sentence, holds in assumed.items() if holds)

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import asdict
-from typing import TypedDict, cast
+from typing import NotRequired, TypedDict, cast
 
 import numpy as np
 from pydantic import JsonValue
@@ -30,18 +30,21 @@ from simulator.systems.load_balancer.slowest import find_slowest_ms
 
 SLOWEST = 0.999
 """The quantile of each endpoint's response times that a timeout must not cut off."""
+TIMER_SLACK = 1.05
+"""A proxy logs a request that timed out as taking up to this multiple of the timeout."""
 
 
 class SetupDetails(TypedDict):
     """pilot: the stress test's setup. tests: the goals, and then the checks. scale: the fields of a Scale.
 
-    permissions: those that some remedy needs.
+    permissions: those that some remedy needs. cut_off: the logged requests that failed at the time of the setup's own timeout.
     """
 
     pilot: pilots.Setup
     tests: list[PlannedTest]
     scale: dict[str, JsonValue]
     permissions: list[Permission]
+    cut_off: NotRequired[int]
 
 
 def read_setup(setup: Setup) -> SetupDetails:
@@ -76,7 +79,8 @@ def build_setup(document: ScenarioDocument, details: Details, pilot: pilots.Setu
         knows_workers=not is_example and all(_shows_workers(inputs[key]) for key in document.recordings()),
     )
     roles = [*map(_choose_role, goals), *["check"] * (len(others) + len(checks))]
-    own = SetupDetails(pilot=pilot, tests=[*goals, *others, *checks], scale=asdict(scale), permissions=[])
+    cut_off = sum(_count_cut_off(inputs[key], config.retries.try_timeout_ms) for key in document.recordings())
+    own = SetupDetails(pilot=pilot, tests=[*goals, *others, *checks], scale=asdict(scale), permissions=[], cut_off=cut_off)
     return Setup(
         menu=[],
         tests=[SetupTest(key=test["key"], role=cast(Role, role)) for test, role in zip(own["tests"], roles, strict=True)],
@@ -129,6 +133,13 @@ def _shows_workers(log: Recording) -> bool:
     if fitted is None or fitted.workers_from == "given":
         return True
     return fitted.workers_from == "log" and all(other.differs == "strategy" for other in fitted.explanations)
+
+
+def _count_cut_off(log: Recording, timeout_ms: float | None) -> int:
+    if timeout_ms is None or log.duration_ns is None or log.failures is None:
+        return 0
+    durations_ms = log.duration_ns[log.failures] / MS
+    return int(np.count_nonzero((durations_ms >= timeout_ms) & (durations_ms <= TIMER_SLACK * timeout_ms)))
 
 
 def _find_slowest_logged_ms(log: Recording) -> float:
