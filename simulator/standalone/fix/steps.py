@@ -95,7 +95,7 @@ def watch_cell(document: ScenarioDocument, plan: Plan, results: Results, row: st
 
 
 def apply_fix(document: ScenarioDocument, plan: Plan, results: Results, key: str) -> dict[str, JsonValue]:
-    """The scenario with the fix of this key, and with its own load and actions, and with the SLO that was asked for. Raises Mistake if there is none."""
+    """The scenario with the fix of this key: with its own load and actions, and the SLO that was asked for. Raises Mistake."""
     rows = list_rows(read_outcome(results)) if SETUP in results else {}
     if key not in (SETTINGS, SERVERS) or key not in rows:
         raise Mistake("key", Phrase(N_("The search has found no fix “{key}”."), key=key[:100]), status=404)
