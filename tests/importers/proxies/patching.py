@@ -11,6 +11,7 @@ from simulator.importers import proxies
 from simulator.importers.proxies.patching.patch import make_patch
 from simulator.importers.proxies.read_back import read_back
 from simulator.scenarios.document import merged, parse
+from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.reading import read, scenario
 
 FAILURES = ["timeout", "crashed", "refused"]
@@ -87,3 +88,10 @@ def import_patched(content, config, upstream):
     names = proxies.upstreams(io.BytesIO(content), "proxy.conf")
     base = scenario(**config | {"timeout_ms": None})
     return import_file(content, upstream if upstream in names else "backend_pool", base=base)[0].config
+
+
+def refusal(content, config_of=lambda document: fix_config(document, "least connections"), imported=None, upstream=None):
+    document, _setup = import_file(imported or content, upstream)
+    with pytest.raises(Mistake) as error:
+        make_patch(document, config_of(document), read(content, upstream), "proxy.conf")
+    return str(error.value)
