@@ -274,7 +274,7 @@ def test_scenario_keeps_its_traffic_and_loses_its_balancer():
     assert (config.arrivals.rate_per_s, config.timeout_ms, [action.target for action in document.actions]) == (7, 900, ["server-1"])
     assert (config.outliers.on, config.balancers.count, config.balancers.kind.name) == (False, 1, "ideal")
     assert [lane["title"] for lane in document.lanes("en")] == ["least_conn (current)", "round robin", "random two least_conn", "random"]
-    assert "2 servers and the scenario 3" in " ".join(proxies.warnings_of(document))
+    assert "3 servers and the file 2" in " ".join(proxies.warnings_of(document))
 
 
 def test_a_cookie_is_simulated_with_or_without_a_population():
