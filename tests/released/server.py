@@ -2,10 +2,12 @@
 
 import os
 import shutil
+from collections import deque
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
+from threading import get_ident
 from unittest.mock import patch
 
 from django.conf import global_settings, settings
@@ -115,11 +117,22 @@ def data_of(database: Path) -> Iterator[None]:
 
 @contextmanager
 def tasks_at_once() -> Iterator[None]:
-    """Run each task when it is queued, in the thread that queues it."""
+    """Run each task in the thread that queues it: at once, or after the task that queued it, so that a long chain needs no deep stack."""
     import simulator.runs.tasks  # noqa: F401  (tasks are queued by their names)
 
+    queues: dict[int, deque] = {}
+
     def do(name: str, arguments: list, **_options) -> None:
-        app.tasks[name].apply(arguments, throw=True)
+        if (thread := get_ident()) in queues:
+            queues[thread].append((name, arguments))
+            return
+        waiting = queues[thread] = deque([(name, arguments)])
+        try:
+            while waiting:
+                name, arguments = waiting.popleft()
+                app.tasks[name].apply(arguments, throw=True)
+        finally:
+            del queues[thread]
 
     with patch.object(app, "send_task", do):
         yield
