@@ -5,6 +5,7 @@ from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.trials import Lab
 from simulator.standalone.what_if.question import question_report
+from simulator.standalone.what_if.stages import run_stages
 
 S = 10**9
 FORMER_CALIBRATION = {"diagram": "", "requests": 1, "entries": [{"name": "GET /", "requests": 1, "measured": {}, "simulated": {}}]}
@@ -91,11 +92,14 @@ def finished(raw: dict, key: str, component: str = "", **setup) -> tuple[Scenari
     """
     document = parse(raw)
     question = plan.checked(document, key, component)
-    found = dict(zip(plan.first_tasks(document, question), answers(raw, key, component), strict=True))
-    if key == plan.RECOVERY:
-        own = found[plan.Task()] = found[plan.Task()] | {"seeds": 1, "loads": [found[plan.Task()]["load"]]} | setup
-        found |= {task: plan.perform(Lab(document, {}), question, task, own) for task in plan.map_tasks(document, question, own)}
-    return document, question, found
+
+    def perform(tasks: list[plan.Task], known: dict | None) -> list:
+        results = [plan.perform(Lab(document, {}), question, task, known) for task in tasks]
+        if key == plan.RECOVERY and known is None:
+            return [results[0] | {"seeds": 1, "loads": [results[0]["load"]]} | setup]
+        return results
+
+    return document, question, run_stages(document, question, perform)
 
 
 def report(raw: dict, key: str, component: str = "", **setup) -> Report:

@@ -8,119 +8,44 @@ from typing import cast
 from pydantic import JsonValue
 
 from simulator.engine.words import N_
-from simulator.reports.assumptions import fault_names
-from simulator.reports.model import Report
-from simulator.reports.sentences import listed
-from simulator.runs import Mistake, Phrase
+from simulator.runs import Mistake
 from simulator.runs.access import Who
 from simulator.runs.experiments.presentation import experiment_entry
-from simulator.runs.experiments.questions import map_phrases, results, setup_of
+from simulator.runs.experiments.questions import results, setup_of
 from simulator.runs.models import Comparison, Experiment, Run
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.runs.creation import create_comparison, create_run
-from simulator.scenarios.document import ScenarioDocument, bare, parse
+from simulator.scenarios.document import bare, parse
 from simulator.scenarios.questions import mitigations, plan
 from simulator.scenarios.questions.answers import Answer
 from simulator.scenarios.questions.plan import Task
-from simulator.scenarios.questions.recovery_setup import TYPICAL_LENGTH, Setup, cell_trial, lasting_of, on_screen
+from simulator.scenarios.questions.recovery_setup import Setup, cell_trial, lasting_of
 from simulator.scenarios.questions.trials import Trial, situation, trial_document
 from simulator.standalone.told import said
 from simulator.standalone.what_if import recovery
 from simulator.standalone.what_if.question import TONES as TONES
 from simulator.standalone.what_if.question import Results as Results
-from simulator.standalone.what_if.question import final_answer, guess_range, question_report, rows
-from simulator.standalone.what_if.recovery_range import RecoveryMap
+from simulator.standalone.what_if.question import final_answer, rows
+from simulator.standalone.what_if.question_json import QuestionJson, describe_question, list_rows
 from simulator.systems.architecture.config import Config
 
 ENTRY_FIELDS = ("id", "state", "title", "done", "total", "compiled", "unattended", "events", "seconds", "error", "visibility", "mine")
-SETUP_FIELDS = (
-    "component",
-    "disturbance",
-    "slowdown",
-    "mitigation",
-    "load",
-    "unit",
-    "capacity",
-    "loads",
-    "lengths_s",
-    "time_unit_s",
-    "horizon_s",
-    "seeds",
-)
 NOT_YET = N_("This part of the answer has not been computed.")
 
 
 def question_json(row: Experiment, who: Who) -> dict[str, object]:
     """A question with its report, and with its `answer` or its `map`, as far as these are known."""
-    entry, question = experiment_entry(row, who), row.plan["question"]
-    document, found = parse(row.document), results(row)
-    report, is_map = question_report(document, question, found), question["key"] == plan.RECOVERY
-    guessed = guess_range(document, question, found)
-    recovery_map = RecoveryMap(document, question, found) if is_map and Task() in found else None
-    content = {
-        "question": question["key"],
-        "component": question["component"] or None,
-        "heading": plan.title(question),
-        "report": report and report.document(),
-        "answer": _answer(final_answer(document, question, found)) | {"guesses": guessed} if report and not is_map else None,
-        "map": _map(document, recovery_map, report) | {"guesses": guessed} if recovery_map else None,
-    }
-    return {name: entry[name] for name in ENTRY_FIELDS} | redact(map_phrases(content, said), row, who)
-
-
-def _answer(answer: Answer) -> dict[str, object]:
-    cases = [{name: value for name, value in case.items() if name != "trial"} for case in answer["cases"]]
-    return {**answer, "cases": cases}
-
-
-def _map(document: ScenarioDocument, found: RecoveryMap, report: Report | None) -> dict[str, object]:
-    config, setup = cast(Config, document.options), found.setup
-    drawn, mitigated, titles = found.marked_rows(False), found.marked_rows(True), recovery.titles(config, setup)
-    verdict = report and {
-        "word": recovery.WORDS[report.outcome],
-        "sentence": report.headline,
-        "details": [Phrase(N_("{sentence}."), sentence=finding.title) for finding in report.findings],
-        "tone": TONES[report.severity],
-        "helps": found.helps,
-    }
-    own_s, names = setup.get("own_length_s"), fault_names(document, on_screen(document).fault) if "fault" in setup else []
-    typical_s = setup["lengths_s"][-1] if names else TYPICAL_LENGTH * setup["time_unit_s"]  # the headline is about the longest fault
-    return {name: value for name, value in setup.items() if name in SETUP_FIELDS} | {
-        "fault": listed(names) or None,
-        "typical_length_s": typical_s if own_s is None else own_s,
-        "components": [part.name for part in config.parts if part.kind != "clients"],
-        "mitigations": list(mitigations.MITIGATIONS if mitigations.unbudgeted(config) else [mitigations.LOAD_SHEDDING]),
-        "drawn": {"title": titles[0], "rows": drawn},
-        "mitigated": {"title": titles[1], "rows": mitigated},
-        "verdict": verdict,
-        "definitions": [{"term": term, "text": text} for term, text in recovery.definitions(document, setup)],
-    }
+    entry = experiment_entry(row, who)
+    return {name: entry[name] for name in ENTRY_FIELDS} | redact(dict(_describe(row)), row, who)
 
 
 def question_rows(row: Experiment) -> list[dict[str, object]]:
     """A table with a row for each finished cell of a recovery map, or for each case of another answer."""
-    found, setup, document, question = results(row), setup_of(row), parse(row.document), row.plan["question"]
-    if setup is None:
-        cases = final_answer(document, question, found)["cases"] if Task() in found else []
-        return [map_phrases({name: value for name, value in case.items() if name != "trial"}, said) for case in cases]
-    load = "load_per_s" if setup["unit"] == "requests" else "users"
-    return [
-        {
-            "diagram": setup["mitigation"] if is_mitigated else "as_drawn",
-            "component": setup["component"],
-            load: level,
-            "disturbance_s": length_s,
-            "state": cell["state"],
-            "recovery_s": cell["recovery_s"],
-            "seed": cell["seed"],
-            "seeds": setup["seeds"],
-            "never_seeds": cell["never_seeds"],
-            **({"uncertain": cell["uncertain"]} if "uncertain" in cell else {}),
-        }
-        for is_mitigated in (False, True)
-        for level, cells in zip(setup["loads"], RecoveryMap(document, question, found).marked_rows(is_mitigated), strict=True)
-        for length_s, cell in zip(setup["lengths_s"], cells or (), strict=False)
-    ]
+    return list_rows(_describe(row))
+
+
+def _describe(row: Experiment) -> QuestionJson:
+    return describe_question(parse(row.document), row.plan["question"], results(row))
 
 
 def _main_answer(row: Experiment) -> Answer:

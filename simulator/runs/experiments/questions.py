@@ -1,7 +1,7 @@
 """A question about an architecture as an experiment: each of its tasks is a cell with one slot, whose record holds the result."""
 
-from collections.abc import Callable, Mapping
-from typing import TypeVar, cast
+from collections.abc import Callable
+from typing import cast
 
 from simulator.moved import forward
 from simulator.runs import Phrase
@@ -12,13 +12,11 @@ from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.recovery_setup import Setup
 from simulator.scenarios.questions.trials import Lab
-from simulator.standalone.told import kept
+from simulator.standalone.what_if.stages import list_next_tasks, restore_result, store_result
 
 forward(__name__, "simulator.former.runs")
 
 KIND = "question"
-
-Value = TypeVar("Value")
 
 
 def experiment_plan(question: Question, seed: int) -> dict[str, object]:
@@ -33,10 +31,7 @@ def heading(row: Experiment) -> Phrase:
 
 def next_tasks(row: Experiment, count: int) -> list[Task]:
     """The tasks that follow the first `count`. There are none once the question is answered."""
-    document, question = parse(row.document), row.plan["question"]
-    if count == 0:
-        return plan.first_tasks(document, question)
-    return plan.map_tasks(document, question, setup) if count == 1 and (setup := setup_of(row)) else []
+    return list_next_tasks(parse(row.document), row.plan["question"], count, setup_of(row))
 
 
 def perform(row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> dict[str, object]:
@@ -44,7 +39,7 @@ def perform(row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> 
     document = parse(row.document)
     lab = Lab(document, inputs_of(document), beat)
     result = plan.perform(lab, row.plan["question"], Task(*cell.at), setup_of(row))
-    return {"seed": document.seed, "events": lab.events, "sent": lab.requests, "result": map_phrases(result, kept)}
+    return {"seed": document.seed, "events": lab.events, "sent": lab.requests, "result": store_result(result)}
 
 
 def setup_of(row: Experiment) -> Setup | None:
@@ -57,23 +52,4 @@ def setup_of(row: Experiment) -> Setup | None:
 
 def results(row: Experiment) -> dict[Task, object]:
     """The results of the finished tasks."""
-    return {Task(*at): _restored(records[0]["result"]) for at, records in row.cells.values_list("at", "records") if records}
-
-
-def map_phrases(value: Value, change: Callable[[Phrase], object]) -> Value:
-    """A copy of nested dicts and lists with `change` applied to each Phrase."""
-    if isinstance(value, Phrase):
-        return cast(Value, change(value))
-    if isinstance(value, Mapping):
-        return cast(Value, {key: map_phrases(item, change) for key, item in value.items()})
-    return cast(Value, [map_phrases(item, change) for item in value]) if isinstance(value, list | tuple) else value
-
-
-def _restored(value: object) -> object:
-    if isinstance(value, list):
-        return [_restored(item) for item in value]
-    if not isinstance(value, dict):
-        return value
-    if value.keys() == {"template", "values"} and isinstance(value["template"], str):
-        return Phrase(value["template"], **{name: _restored(item) for name, item in value["values"].items()})
-    return {key: _restored(item) for key, item in value.items()}
+    return {Task(*at): restore_result(records[0]["result"]) for at, records in row.cells.values_list("at", "records") if records}

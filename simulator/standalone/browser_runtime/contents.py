@@ -20,7 +20,8 @@ _is_excluded = matcher("""
     parts/backends/numba_kernel parts/backends/wasm_kernel parts/jit/wasm/cache parts/jit/wasm/wasmtime_host
     programs/hunt programs/jepsen_files programs/live programs/replay programs/search programs/store programs/store_browser programs/wasi
     reports/experiment* reports/repeats
-    standalone/what_if/answer_range standalone/what_if/doubts standalone/what_if/question standalone/what_if/recovery*
+    standalone/what_if/answer_range standalone/what_if/doubts standalone/what_if/question* standalone/what_if/recovery*
+    standalone/what_if/offered standalone/what_if/stages
     standalone/advice/experiment_changes standalone/browser_runtime standalone/custom_systems/checking standalone/experiment_report
     standalone/experiments standalone/inputs/architectures standalone/inputs/import_inputs standalone/inputs/proxy_terms standalone/lessons
     standalone/stress/default_proxies reports/fix scenarios/fix standalone/fix

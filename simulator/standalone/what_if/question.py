@@ -14,7 +14,7 @@ from simulator.reports.sentences import Statement, capitalised, joined, listed, 
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.questions import faults, plan
-from simulator.scenarios.questions.answers import Answer, Case, Tone
+from simulator.scenarios.questions.answers import Answer, Case, Result, Tone
 from simulator.scenarios.questions.guesses import AS_DRAWN
 from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.trials import lasting_faults
@@ -141,12 +141,18 @@ def guess_range(document: ScenarioDocument, question: Question, found: Results) 
     """Names the guesses and unknown limits, if there are any. Once all variants are known, it gives their results."""
     if Task() not in found:
         return None
-    doubts, answers = _doubts_and_answers(document, question, found)
+    doubts, _answers = _doubts_and_answers(document, question, found)
     if not (doubts.guesses or doubts.limits):
+        return None
+    return range_sentence(doubts.guesses, variant_results(document, question, found), doubts.limits)
+
+
+def variant_results(document: ScenarioDocument, question: Question, found: Results) -> dict[int, Result] | None:
+    """The results of the diagram and of its variants, by variant. None while some are missing."""
+    if Task() not in found:
         return None
     if question["key"] == plan.RECOVERY:
         recovery_map = RecoveryMap(document, question, found)
-        is_known = AS_DRAWN in recovery_map.results and not recovery_map.is_pending
-        return range_sentence(doubts.guesses, recovery_map.results if is_known else None, doubts.limits)
-    results = {variant: answer["result"] for variant, answer in answers.items()}
-    return range_sentence(doubts.guesses, results if len(results) > len(doubts.variants) else None, doubts.limits)
+        return recovery_map.results if AS_DRAWN in recovery_map.results and not recovery_map.is_pending else None
+    doubts, answers = _doubts_and_answers(document, question, found)
+    return {variant: answer["result"] for variant, answer in answers.items()} if len(answers) > len(doubts.variants) else None

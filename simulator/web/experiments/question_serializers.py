@@ -84,6 +84,14 @@ class QuestionAnswer(s.Serializer):
     certain = s.BooleanField()
 
 
+class QuestionRange(s.Serializer):
+    """The result of the diagram itself, and the worst and the best of it and of the variants of its guesses and unknown limits."""
+
+    as_drawn = shapes.Free()
+    pessimistic = shapes.Free()
+    optimistic = shapes.Free()
+
+
 class RecoveryMap(s.Serializer):
     """`drawn.rows` and `mitigated.rows` have a list of cells for each of `loads`, or null until it has been computed."""
 
@@ -135,5 +143,6 @@ class QuestionShape(TaskExperiment):
 
     question = s.ChoiceField(choices=QUESTIONS)
     component = s.CharField(allow_null=True)
+    range = QuestionRange(allow_null=True)
     answer = QuestionAnswer(allow_null=True)
     map = RecoveryMap(allow_null=True)

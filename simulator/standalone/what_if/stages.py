@@ -1,0 +1,56 @@
+"""The order of a question's tasks and the stored form of their results. A server's workers and local processes share both."""
+
+from collections.abc import Callable, Iterable, Mapping
+from typing import TypeVar, cast
+
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Phrase, kept
+from simulator.scenarios.questions import plan
+from simulator.scenarios.questions.plan import Question, Task
+from simulator.scenarios.questions.recovery_setup import Setup
+
+Value = TypeVar("Value")
+Perform = Callable[[list[Task], Setup | None], Iterable[object]]
+"""Gives the results of a stage's tasks, in their order. It also gets the setup of a recovery map, once that is known."""
+
+
+def list_next_tasks(document: ScenarioDocument, question: Question, count: int, setup: Setup | None) -> list[Task]:
+    """The tasks that follow the first `count`. There are none once the question is answered."""
+    if count == 0:
+        return plan.first_tasks(document, question)
+    return plan.map_tasks(document, question, setup) if count == 1 and setup else []
+
+
+def run_stages(document: ScenarioDocument, question: Question, perform: Perform) -> dict[Task, object]:
+    """The results of all tasks of a question."""
+    found: dict[Task, object] = {}
+    setup = None
+    while tasks := list_next_tasks(document, question, len(found), setup):
+        found.update(zip(tasks, perform(tasks, setup), strict=True))
+        setup = cast(Setup, found[Task()]) if question["key"] == plan.RECOVERY else None
+    return found
+
+
+def map_phrases(value: Value, change: Callable[[Phrase], object]) -> Value:
+    """A copy of nested dicts and lists with `change` applied to each Phrase."""
+    if isinstance(value, Phrase):
+        return cast(Value, change(value))
+    if isinstance(value, Mapping):
+        return cast(Value, {key: map_phrases(item, change) for key, item in value.items()})
+    return cast(Value, [map_phrases(item, change) for item in value]) if isinstance(value, list | tuple) else value
+
+
+def store_result(result: object) -> object:
+    """A task's result as JSON that keeps its Phrases."""
+    return map_phrases(result, kept)
+
+
+def restore_result(value: object) -> object:
+    """The inverse of `store_result`."""
+    if isinstance(value, list):
+        return [restore_result(item) for item in value]
+    if not isinstance(value, dict):
+        return value
+    if value.keys() == {"template", "values"} and isinstance(value["template"], str):
+        return Phrase(value["template"], **{name: restore_result(item) for name, item in value["values"].items()})
+    return {key: restore_result(item) for key, item in value.items()}
