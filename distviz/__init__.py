@@ -1,4 +1,4 @@
-"""distviz, a deterministic simulator of distributed systems: `simulate`, `compare`, `experiment`, `stress`, `fix`, `hunt` and `check`.
+"""distviz, a deterministic simulator of distributed systems: `simulate`, `compare`, `experiment`, `stress`, `fix`, `ask`, `hunt` and `check`.
 
 Importing this package has no side effects, and each name is loaded on first use. Its modules are the Django project of the server.
 """

@@ -17,6 +17,9 @@ from simulator.python_api.fix_results import FixSearch as FixSearch
 from simulator.python_api.fixes import fix as fix
 from simulator.python_api.hunts import Hunt as Hunt
 from simulator.python_api.hunts import hunt as hunt
+from simulator.python_api.question_results import Answer as Answer
+from simulator.python_api.questions import ask as ask
+from simulator.python_api.questions import list_questions as list_questions
 from simulator.python_api.readers import Log as Log
 from simulator.python_api.readers import ProxyConfig as ProxyConfig
 from simulator.python_api.readers import read_log as read_log

@@ -16,6 +16,7 @@ COMMANDS = {
     "stress": "test every strategy, or every component, against a suite of faults",
     "fix": "search for the smallest change that passes the stress test, as a patch",
     "import": "create a scenario from traces, a Compose file or Kubernetes manifests",
+    "ask": "answer a what-if question about a diagram, such as its highest load",
     "hunt": "search seeds for an invariant violation under fault injection",
     "maelstrom": "test your own program, in any language, with Maelstrom's workloads",
     "judge": "check a client history against consistency models and isolation levels",

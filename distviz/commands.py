@@ -17,6 +17,7 @@ STANDALONE = (
     "experiment",
     "stress",
     "fix",
+    "ask",
     "check-system",
     "maelstrom",
     "lesson",

@@ -1,9 +1,9 @@
 """The Python API, which `import distviz` exposes. It needs no server, database or broker, and does not set up Django.
 
 scenarios.py turns a key, file, document or custom system into a Scenario; readers.py and architectures.py import other formats. runs.py,
-comparisons.py, experiments.py, stress_tests.py, fixes.py and hunts.py validate their arguments (arguments.py), have the layers below
-compute, and return result objects with tables (tables.py). Runs and comparisons also have a playable stage (stage.py). checks.py checks
-histories. Verdicts come from `simulator.reports`, and errors.py converts validation errors to DistvizError.
+comparisons.py, experiments.py, stress_tests.py, fixes.py, questions.py and hunts.py validate their arguments (arguments.py), have the
+layers below compute, and return result objects with tables (tables.py). Runs and comparisons also have a playable stage (stage.py).
+checks.py checks histories. Verdicts come from `simulator.reports`, and errors.py converts validation errors to DistvizError.
 
 experiment_runner.py and hunt_search.py spread their work over local cores (pool.py), or remote.py sends it to a server. The result does
 not depend on where the work runs or how it is divided.
@@ -24,6 +24,8 @@ _MODULES = {
     "stress_results": ("Stress",),
     "fixes": ("fix",),
     "fix_results": ("FixSearch",),
+    "questions": ("ask", "list_questions"),
+    "question_results": ("Answer",),
     "hunts": ("Hunt", "hunt"),
     "checks": ("Check", "check"),
     "conformance": ("check_system",),

@@ -8,6 +8,7 @@ from pathlib import Path
 from simulator.python_api.arguments import file_name
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.tables import Table, printable
+from simulator.reports import model
 from simulator.reports.model import Report
 
 
@@ -50,20 +51,27 @@ def report_html(report: Report, tables: bool = False) -> str:
 
 
 def _parts(report: Report, tables: bool) -> Iterator[str | Table]:
+    yield from list_parts(report)
+    yield from map(tabulate, report.tables[:1] if tables else ())
+
+
+def list_parts(report: Report) -> Iterator[str | Table]:
+    """The sentences that follow a report's headline."""
     yield from filter(None, [report.conditions, report.basis])
     for finding in report.findings:
         yield f"- {finding.title}{'' if finding.title.endswith('.') else '.'} {finding.detail}".rstrip()
         yield from (f"    {step}" for step in finding.steps)
     yield from (f"Warning: {warning}" for warning in report.warnings)
-    for table in report.tables[:1] if tables else ():
-        head, rows = (
-            [table.head, *(column.title for column in table.columns)],
-            [[row.name, *(cell.text for cell in row.cells)] for row in table.rows],
-        )
-        lines = [*zip(["Metric", *head[1:]], *rows, strict=True)] if table.transposed else [head, *rows]
-        yield Table(
-            {" " * [*lines[0][:index]].count(name) + name: [line[index] for line in lines[1:]] for index, name in enumerate(lines[0])}
-        )
+
+
+def tabulate(table: model.Table) -> Table:
+    """The texts of a report's table."""
+    head, rows = (
+        [table.head, *(column.title for column in table.columns)],
+        [[row.name, *(cell.text for cell in row.cells)] for row in table.rows],
+    )
+    lines = [*zip(["Metric", *head[1:]], *rows, strict=True)] if table.transposed else [head, *rows]
+    return Table({" " * [*lines[0][:index]].count(name) + name: [line[index] for line in lines[1:]] for index, name in enumerate(lines[0])})
 
 
 def inline_stage(page: Callable[[], str], kernel: str, events: int) -> str:

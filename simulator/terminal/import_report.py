@@ -41,8 +41,14 @@ def report(document: ImportedScenario, output: Path | None, screen: Screen | Non
     if parsed.calibration:
         sections += filter(None, [_limits(config), _calibration(parsed.calibration)])
     write_import_report(page, rows_of(parsed.import_report or (), str))
-    ending = _printable(f"Wrote {output}. Run it with: distviz simulate {shlex.quote(str(output))}") if output else ""
+    ending = "\n".join(map(_printable, _next_steps(output))) if output else ""
     return "\n\n".join(filter(None, [*("\n".join(map(_printable, lines)) for lines in sections), page.render().strip("\n"), ending]))
+
+
+def _next_steps(output: Path) -> Iterator[str]:
+    name = shlex.quote(str(output))
+    yield f"Wrote {output}. Run it with: distviz simulate {name}"
+    yield f"For its highest load and other what-if questions: distviz ask {name}"
 
 
 def _limits(config: Config) -> list[str]:

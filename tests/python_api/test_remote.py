@@ -14,6 +14,7 @@ from simulator.python_api import remote
 from tests.own_folder import opened
 from tests.python_api import fix_cases, stress_cases
 from tests.python_api.experiment_cases import CASES, RING, STRATEGIES, arguments, queued_log
+from tests.scenarios.questions import single
 from tests.stack import Stack, Visitor
 from tests.terminal.screens import as_json, piped
 
@@ -238,6 +239,13 @@ def test_a_stress_test_is_the_same_from_python_the_terminal_and_rest(subject, th
     assert owner.json(f"{path}results.json") == local.summary
     assert owner.get(f"{path}results.csv").decode() == local.csv()
     assert owner.get(f"{path}report.html").decode() == local.html()
+
+
+def test_a_question_has_the_same_answer_on_a_server(there):
+    diagram = single(70, options={"guessed": ["cores"]})
+    local, served = distviz.ask(diagram, "slower", "api", jobs=1), distviz.ask(diagram, "slower", "api", **there)
+    assert (served.summary, repr(served)) == (local.summary, repr(local))
+    assert served.url.startswith(f"{there['server']}/experiments/")
 
 
 def test_a_search_for_a_fix_is_the_same_from_python_and_the_terminal_and_its_patch_is_made_locally(there, tmp_path):

@@ -76,5 +76,5 @@ def _call(words, out) -> None:
     try:
         call_command(*map(str, words), stdout=out, stderr=StringIO())
     except SystemExit:
-        if words[0] not in ("judge", "stress", "fix"):  # whose verdict is its exit code
+        if words[0] not in ("judge", "stress", "fix", "ask"):  # whose verdict is its exit code
             raise

@@ -15,6 +15,7 @@ SHARES_OPTIONS_WITH = {
     "experiment": ("simulate", "hunt"),
     "stress": ("simulate", "hunt"),
     "fix": ("stress",),
+    "ask": ("stress", "import"),
     "maelstrom_hunt": ("maelstrom_test",),
     "maelstrom_again": ("maelstrom_test",),
 }

@@ -34,7 +34,7 @@ def reject_other_kind(name: str, expected: str) -> None:
             f"{name} is a folder, not a request log. If it holds traces, a Compose file or Kubernetes manifests, turn it "
             f"into a scenario with: distviz import {shlex.quote(name)} -o scenario.json"
         )
-    _reject(name, _kind(Path(name)), expected)
+    _reject(name, find_kind(Path(name)), expected)
 
 
 @contextmanager
@@ -44,9 +44,14 @@ def explain_failure(name: str, expected: str) -> Iterator[None]:
         yield
     except Mistake as error:
         if error.field != "upstream":
-            kind = _kind(Path(name))
+            kind = find_kind(Path(name))
             _reject(name, "log" if kind is None and expected != "log" and _is_log(Path(name)) else kind, expected)
         raise
+
+
+def is_architecture(kind: str) -> bool:
+    """Whether `import` reads files of this kind."""
+    return kind in _ARCHITECTURES
 
 
 def _reject(name: str, kind: str | None, expected: str) -> None:
@@ -75,8 +80,8 @@ def _refusal(path: Path, kind: str) -> Mistake | None:
     return None
 
 
-def _kind(path: Path) -> str | None:
-    """Raises Mistake for a known kind that no command reads."""
+def find_kind(path: Path) -> str | None:
+    """A key of NOUNS, or None. Raises Mistake for a known kind that no command reads."""
     from simulator.importers.detection import is_proxy_config, kind_of_file, supported_kind  # a valid scenario needs no importer
 
     if not path.is_file():  # a pipe can be read only once

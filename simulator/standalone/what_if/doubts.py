@@ -33,7 +33,7 @@ OVERLOADS = ("unstable", "unprocessed")
 RECOVERY_AGREEMENT, RECOVERY_SLACK_S = 0.25, 2
 """Recovery times are noisier."""
 
-PENDING, RANGE, UNKNOWN, MARGINAL = "pending", "range", "unknown", "marginal"
+PENDING, RANGE, UNKNOWN, MARGINAL = UNCERTAIN = ("pending", "range", "unknown", "marginal")
 """The outcomes of a report that is not certain."""
 UNCHECKED = N_("The runs that check this answer are incomplete.")
 """They may never finish: a question can be cancelled, or fail."""

@@ -1,0 +1,36 @@
+"""Reads the diagram that the command line of `ask` describes: a scenario, or a file that has to be imported first."""
+
+from collections.abc import Mapping
+from pathlib import Path
+
+from simulator.python_api.scenarios import Scenario
+from simulator.scenarios.document import parse
+from simulator.scenarios.files import builtin_files
+from simulator.standalone.custom_systems.keys import custom_scenario
+from simulator.standalone.inputs.simulation_inputs import Inputs, Options, combined, named_inputs, read_log
+from simulator.standalone.inputs.wrong_files import find_kind, is_architecture
+from simulator.terminal.command import CommandError
+from simulator.terminal.import_options import IMPORT_FLAGS, import_files
+from simulator.terminal.process import flags
+
+
+def read_diagram(name: str, options: Mapping[str, object]) -> Scenario:
+    """The scenario with all options applied."""
+    given = Options(name, **{key: options[key] for key in ("pairs", "objective", "seed", "recording", "mapping")})  # type: ignore[arg-type]
+    if is_import(name, options):
+        base = Inputs(parse(dict(import_files([name], options))))
+    else:
+        base = named_inputs(name)
+        if unused := [flag for option, flag in IMPORT_FLAGS.items() if flags(options, option)]:
+            raise CommandError(f"{unused[0]} applies to a file that is imported, and {name} is a scenario. Change it with --set.")
+    log = read_log(given.recording, given, None) if given.recording else None
+    return Scenario(combined(given, base, log, None))
+
+
+def is_import(name: str, options: Mapping[str, object]) -> bool:
+    """A pipe cannot be examined, and some files are not recognised. These are imported if an import option is given."""
+    path = Path(name)
+    if name in builtin_files() or custom_scenario(name) or not (name == "-" or path.exists()):
+        return False
+    kind = find_kind(path)
+    return path.is_dir() or (is_architecture(kind) if kind else bool(flags(options, *IMPORT_FLAGS)))

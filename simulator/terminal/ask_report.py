@@ -1,0 +1,44 @@
+"""Writes the answer to a question on a terminal, or the questions that a diagram offers."""
+
+from collections.abc import Callable, Sequence
+
+from simulator.python_api.question_results import Answer
+from simulator.standalone.what_if.offered import Offer
+from simulator.terminal.page import Page, Styled, Tone
+from simulator.terminal.report_page import TONES, write_table
+
+
+def write_answer(page: Page, answer: Answer) -> None:
+    """The verdict with its assumptions and calibration, then the findings, warnings and tables."""
+    report = answer.full_report
+    page.verdict(TONES[report.severity], report.headline)
+    for line in filter(None, (report.conditions, report.basis)):
+        page.prose(line, indent=2)
+    if answer.calibration:
+        page.item(Tone.NOTE if answer.calibration["trusted"] else Tone.WARNING, answer.calibration_text)
+    page.section("Findings")
+    for finding in report.findings:
+        page.item(TONES[finding.severity], finding.title)
+    if answer.recommendation:
+        page.item(Tone.NOTE, f"Recommended: {answer.recommendation}")
+    page.section("Warnings")
+    for warning in report.warnings:
+        page.item(Tone.WARNING, warning)
+    for table in report.tables:
+        write_table(page, table)
+
+
+def write_offers(page: Page, title: str, offers: Sequence[Offer], format_command: Callable[..., str]) -> None:
+    """Each question with its parameters and an example. format_command: the command line that asks the question in its arguments."""
+    page.prose(Styled(f"Questions about {title}", "bold"))
+    for offer in offers:
+        page.section(f"{offer.question}: {offer.title}")
+        page.prose(f"Finds {offer.answer}.")
+        if offer.components:
+            label = "COMPONENT" if offer.needs_component else "COMPONENT to disturb (optional)"
+            page.prose(Styled(f"{label}: {', '.join(offer.components)}", "dim"))
+        if offer.mitigations:
+            page.prose(Styled(f"--mitigation (optional): {', '.join(offer.mitigations)}", "dim"))
+        page.code(format_command(offer.question, *offer.components[:1] * offer.needs_component), indent=2)
+    page.section()
+    page.prose('Every question takes an SLO, as in --objective "p99 <= 300 ms", and changes to the diagram with --set.')
