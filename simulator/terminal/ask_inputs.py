@@ -13,6 +13,8 @@ from simulator.terminal.command import CommandError
 from simulator.terminal.import_options import IMPORT_FLAGS, import_files
 from simulator.terminal.process import flags
 
+HEAD_BYTES = 4 * 2**20
+
 
 def read_diagram(name: str, options: Mapping[str, object]) -> Scenario:
     """The scenario with all options applied."""
@@ -28,9 +30,21 @@ def read_diagram(name: str, options: Mapping[str, object]) -> Scenario:
 
 
 def is_import(name: str, options: Mapping[str, object]) -> bool:
-    """A pipe cannot be examined, and some files are not recognised. These are imported if an import option is given."""
+    """Whether `name` is for the importer, which also explains the files that it cannot read.
+
+    A pipe cannot be examined, so it is a scenario unless an import option is given.
+    """
     path = Path(name)
     if name in builtin_files() or custom_scenario(name) or not (name == "-" or path.exists()):
         return False
+    if not path.is_file():
+        return path.is_dir() or bool(flags(options, *IMPORT_FLAGS))
     kind = find_kind(path)
-    return path.is_dir() or (is_architecture(kind) if kind else bool(flags(options, *IMPORT_FLAGS)))
+    return is_architecture(kind) if kind else not _may_be_scenario(path)
+
+
+def _may_be_scenario(path: Path) -> bool:
+    """Also true for one that lacks its format, has it at the end, or is in UTF-16."""
+    with path.open("rb") as file:
+        head = file.read(HEAD_BYTES).replace(b"\0", b"")
+    return b'"distviz-' in head or b'"system"' in head

@@ -71,6 +71,21 @@ def test_traces_give_the_answer_of_their_import_with_the_calibration_below_it(tr
     assert (tmp_path / "cases.csv").read_text() == answer.csv() and "edited" not in text
 
 
+def test_a_file_that_is_no_scenario_gets_the_message_of_import(tmp_path):
+    (path := tmp_path / "export.bin").write_bytes(bytes(range(256)))
+    with pytest.raises(CommandError) as of_import:
+        piped("import", path)
+    with pytest.raises(CommandError) as of_ask:
+        piped("ask", path, "capacity")
+    assert str(of_ask.value) == str(of_import.value)
+
+
+def test_a_scenario_is_recognised_with_its_format_at_the_end(tmp_path):
+    (path := tmp_path / "sorted.json").write_text(json.dumps(single(30), sort_keys=True, indent=100))
+    assert path.read_text().index("distviz-scenario") > 4096
+    assert as_json("ask", path)[0]["question"] == "capacity"
+
+
 def test_options_that_do_not_apply_are_refused(diagram, compose):
     for words, message in [
         ((diagram, "capacity", "--threads", "3"), "--threads applies to a file that is imported"),

@@ -26,6 +26,7 @@ from simulator.standalone.what_if import recovery
 from simulator.standalone.what_if.question import TONES as TONES
 from simulator.standalone.what_if.question import Results as Results
 from simulator.standalone.what_if.question import final_answer, rows
+from simulator.standalone.what_if.question_json import SETUP_FIELDS as SETUP_FIELDS
 from simulator.standalone.what_if.question_json import QuestionJson, describe_question, list_rows
 from simulator.systems.architecture.config import Config
 

@@ -14,7 +14,7 @@ from simulator.scenarios.questions.recovery_setup import Setup
 from simulator.scenarios.questions.trials import Lab
 from simulator.standalone.what_if.stages import list_next_tasks, restore_result, store_result
 
-forward(__name__, "simulator.former.runs")
+forward(__name__, "simulator.former.runs", "simulator.standalone.what_if.stages")
 
 KIND = "question"
 
