@@ -2,16 +2,19 @@
 
 import re
 import secrets
+import shlex
 from argparse import ArgumentParser
 from collections.abc import Mapping
 from dataclasses import replace
 from math import prod
+from pathlib import Path
 from typing import cast
 
 from simulator.maelstrom.config import Config
 from simulator.moved import forward
 from simulator.programs.command import DEFAULT_MEMORY_MB, Command, ProgramError, find_command, is_module
 from simulator.programs.wasi.commands import go_command, module_command
+from simulator.programs.wasi.go_settings import read_build_settings
 from simulator.standalone.inputs import program_flags
 from simulator.standalone.inputs.errors import InputError
 from simulator.standalone.inputs.program_flags import TEST_DEFAULTS as TEST_DEFAULTS
@@ -77,6 +80,13 @@ def program_flag(options: Mapping[str, object]) -> tuple[str, str]:
     if (options.get("bin") is None) == (options.get("go") is None):
         raise ProgramError("Name the program with either --bin FILE or --go DIR.")
     return ("--bin", str(options["bin"])) if options.get("go") is None else ("--go", str(options["go"]))
+
+
+def with_build_settings(options: Mapping[str, object], line: str) -> str:
+    """A command line, after the environment variables with which --go built the program."""
+    flag, program = program_flag(options)
+    settings = read_build_settings(Path(program).expanduser()) if flag == "--go" else {}
+    return " ".join([*(f"{name}={shlex.quote(value)}" for name, value in settings.items()), line])
 
 
 def names_module(options: Mapping[str, object]) -> bool:

@@ -14,6 +14,7 @@ from tempfile import TemporaryDirectory
 from simulator.parts.jit.wasm import cache
 from simulator.programs.command import WASM_MAGIC, ProgramError
 from simulator.programs.wasi.go_overlay import REJECTED, write_overlay
+from simulator.programs.wasi.go_settings import add_tag, read_build_settings
 
 OLDEST = (1, 21)
 INSTALL = "Install Go 1.21 or later: https://go.dev/dl/"
@@ -24,7 +25,7 @@ NO_ADDITIONS = (
 TARGET = {"GOOS": "wasip1", "GOARCH": "wasm", "CGO_ENABLED": "0"}
 REPRODUCIBLE = ("-trimpath", "-buildvcs=false")
 """The same source gives the same module in another folder, and after a commit."""
-SANDBOX_TAG, NEEDS_SANDBOX_TAG = "-tags=appengine", re.compile(r"undefined: .*is\w*terminal", re.I)
+SANDBOX_TAG, NEEDS_SANDBOX_TAG = "appengine", re.compile(r"undefined: .*is\w*terminal", re.I)
 """Logging libraries from before WASI, such as logrus 1.9.3, cannot detect a terminal there. This conventional tag leaves that out."""
 MAX_LINES, MAX_SEARCHED, MAX_SUGGESTED = 30, 2000, 8
 
@@ -52,8 +53,8 @@ def build(path: Path) -> bytes:
         while (done := _run([*command, *additions, *targets], folder, variables)).returncode:
             if additions and REJECTED.search(done.stderr):
                 additions = []
-            elif SANDBOX_TAG not in command and NEEDS_SANDBOX_TAG.search(done.stderr):
-                command.append(SANDBOX_TAG)
+            elif not command[-1].startswith("-tags=") and NEEDS_SANDBOX_TAG.search(done.stderr):
+                command.append(add_tag(SANDBOX_TAG, read_build_settings(path).get("GOFLAGS", "")))
             else:
                 raise ProgramError(f"--go: {path} does not build with GOOS=wasip1 GOARCH=wasm:\n{_quoted(done.stderr)}")
         if not (content := output.read_bytes()).startswith(WASM_MAGIC):

@@ -224,7 +224,8 @@ class Command(TerminalCommand):
         again += ["--empty-dir"] * bool(self.options.get("empty_dir"))
         again += ["--shared-dir"] * bool(self.options.get("shared_dir")) + (["--", *arguments] if arguments else [])
         exact = "Repeat it exactly, for example after a fix:"
-        yield exact if header.repeatable else "Run again with the same faults; the timing will differ:", command_line(again)
+        line = flags.with_build_settings(self.options, command_line(again))
+        yield exact if header.repeatable else "Run again with the same faults; the timing will differ:", line
 
     def _test(self) -> int:
         from simulator.programs.runner import Trial
