@@ -13,6 +13,7 @@ from simulator.importers.proxies.products import PRODUCTS, Configuration
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS
 from simulator.importers.proxies.report import Report, Text, condensed, report_on, warnings_in
+from simulator.importers.proxies.role_checks import check_settings, find_role_checks
 from simulator.importers.proxies.selection import Selection
 from simulator.importers.proxies.source import MAX_BYTES, product_in, text_of
 from simulator.importers.unsupported import unsupported_kind
@@ -97,6 +98,7 @@ def read(file: BinaryIO, filename: str, upstream: str | None = None, include_roo
     files = {MAIN: file.read(MAX_BYTES + 1)}
     product, configuration = parse_files(files, include_root)
     selection = configuration.select(upstream)
+    selection.findings += list(find_role_checks(check_settings(selection), selection.addresses))
     if repeated := len(selection.addresses) - len(set(selection.addresses)):
         selection.findings.append(finding(ADDRESS, "repeated_address", count=repeated))
     return ProxySetup(product, selection, files, include_root)

@@ -13,6 +13,7 @@ from simulator.importers.proxies.envoy.document import Value, is_json, load
 from simulator.importers.proxies.envoy.unread import filter_name, unread, unread_filters
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS, OMITTED, UNREADABLE
+from simulator.importers.proxies.role_checks import Setting, find_role_checks
 from simulator.importers.proxies.selection import DataPath, Original, Selection, Words, choose
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import Finding, Scope
@@ -99,6 +100,7 @@ class Configuration:
         header = Original([], f"cluster {name}", path=cluster.path)
         selection.add("pool", ["cluster", selection.label, *(["json"] if self._is_json else [])], ("", cluster.line), header)
         _add_cluster(selection, cluster)
+        selection.findings += find_role_checks(list(_check_settings(cluster, assignment)), selection.addresses)
         if routes:
             route = next((route for route in routes if route.entry.at("match", "prefix").text == "/"), routes[0])
             for scope, words, line in _route_fields(route):
@@ -216,6 +218,16 @@ def _unread_route(route: Route) -> Iterator[Finding]:
     yield from unread(route.table, ("virtual_hosts",))
     yield from unread(route.manager, ("route_config", "rds", "http_filters"))
     yield from unread_filters(route.manager.at("http_filters"), (*_FILTERS, "local_ratelimit"))
+
+
+def _check_settings(cluster: Value, assignment: Value) -> Iterator[Setting]:
+    """The paths and ports of HTTP health checks, which the directives do not keep."""
+    for check in cluster.at("health_checks").listed():
+        if path := check.at("http_health_check").fields.get("path"):
+            yield Setting(f"health_checks.http_health_check.path {OMITTED}", f"http_health_check {path.text}", "", path.line)
+    for value in assignment.walk():
+        if port := value.at("health_check_config").fields.get("port_value"):
+            yield Setting(f"health_check_config.port_value {OMITTED}", f"port {port.text}", "", port.line)
 
 
 def _add_endpoints(selection: Selection, cluster: Value, assignment: Value) -> None:

@@ -1,6 +1,5 @@
 """Finds the backends of an HAProxy configuration, and collects the directives that apply to one of them."""
 
-import re
 from collections import Counter
 from collections.abc import Collection
 from pathlib import Path
@@ -18,8 +17,6 @@ from simulator.scenarios.proxy_origin import Scope
 
 _REPEATED = ("rule", vocabulary.NO_L7_RETRY, "redirect", "tune", "use_backend", "use-server", "http-check", "tcp-check")
 _REPEATS_KEPT = 20
-_ROLE_CHECK = re.compile(r"(?:option httpchk|(?:http|tcp)-check) .{0,200}?(?:role:|/)(?:master|primary|leader|slave|replica|standby|read-)")
-"""As with Redis's role:master and Patroni's /primary."""
 
 
 class Configuration:
@@ -126,8 +123,6 @@ def _add_lines(selection: Selection, scope: Scope, section: Section, keys: Colle
         if key in keys:
             seen[key] += 1
             safe = [key, NAME] if key.endswith("_backend") and words[1:] == [selection.name] else vocabulary.redacted(words)
-            if _ROLE_CHECK.match(" ".join(line.words)):
-                selection.findings.append(finding(" ".join(safe), "role_check", "", line.number))
             if key in _REPEATED and seen[key] > _REPEATS_KEPT and "expect" not in safe:
                 selection.findings.append(finding(" ".join(safe), vocabulary.REPORTED[key], "", line.number))
             else:
