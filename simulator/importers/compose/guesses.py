@@ -10,6 +10,8 @@ Callees = dict[str, list[str]]
 
 _DATA = ("store", "cache", "queue")
 _FRONT_END = re.compile(r"front|gateway|(?:page|\bweb|\bui)\b", re.I)
+_USER_INTERFACE = re.compile(r"front|(?<![a-z])(?:(?:web)?ui|spa)(?![a-z])", re.I)
+_APPLICATION_SERVER = re.compile(r"(?<![a-z])(?:api|app|appserver|back-?end)(?![a-z])|\Aserver\Z", re.I)
 _SERVES_NO_FILES = re.compile(r"traefik|haproxy|envoy", re.I)
 _MIN_BACKENDS = 3
 """One or two services without callers may be background processes. More are taken for the backends of the front end."""
@@ -33,8 +35,9 @@ def add_guesses(components: Mapping[str, Component], callees: Callees) -> list[t
     for orphan in orphans():  # "orders-db" belongs to "orders"
         if orphan.kind in _DATA and _stem(orphan.name) and _stem(orphan.name) in owners:
             add(owners[_stem(orphan.name)], [orphan])
-    if len(services) == 1:
-        add(services[0].name, [orphan for orphan in orphans() if orphan.kind in _DATA])
+    application = services[0] if len(services) == 1 else _application_server(services)
+    if application and (len(services) == 1 or application.name not in states_calls):
+        add(application.name, [orphan for orphan in orphans() if orphan.kind in _DATA])
     for name, proxy in components.items():  # its configuration is in another file
         if proxy.kind == "proxy" and proxy.exposure == Exposure.PUBLIC and not callees[name]:
             add(name, [orphan for orphan in orphans() if orphan.kind == "service" and _is_backend(orphan)])
@@ -44,8 +47,21 @@ def add_guesses(components: Mapping[str, Component], callees: Callees) -> list[t
     if len(fronts) == 1 and fronts[0] not in states_calls:
         backends = [orphan for orphan in orphans() if orphan.kind != "queue" and _is_backend(orphan) and orphan.name != fronts[0]]
         many = [backend for backend in backends if backend.kind == "service"]
-        add(fronts[0], [backend for backend in backends if backend.expects_calls] or (many if len(many) >= _MIN_BACKENDS else []))
+        likely = many if len(many) >= _MIN_BACKENDS else [backend for backend in many if backend is application]
+        add(fronts[0], [backend for backend in backends if backend.expects_calls] or likely)
     return added
+
+
+def _application_server(services: list[Component]) -> Component | None:
+    """The middle one of three tiers: the only server behind a user interface, or the only one behind a front end that is named like it."""
+    servers = [service for service in services if service.role == "server"]
+    interfaces = [server for server in servers if _USER_INTERFACE.search(server.name)]
+    others = [server for server in servers if server not in interfaces]
+    if interfaces and len(others) == 1:
+        return others[0]
+    named = [server for server in others if _APPLICATION_SERVER.search(server.name) and not _FRONT_END.search(server.name)]
+    has_front = any(_FRONT_END.search(server.name) or server.exposure == Exposure.PUBLIC for server in servers if server not in named)
+    return named[0] if len(named) == 1 and (interfaces or has_front) else None
 
 
 def _stem(name: str) -> str:

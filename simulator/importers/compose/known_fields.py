@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from simulator.importers.compose.composition import Component
 from simulator.importers.compose.services import Service
-from simulator.importers.compose.settings import annotation_reason
+from simulator.importers.compose.settings import MONITORING, annotation_reason
 from simulator.importers.report.entries import Finding
 from simulator.importers.report.fields import HARMLESS, OTHERS, Treatment, findings, harmless, tracked, treated, unless
 
@@ -20,7 +20,8 @@ def _other(key: str, _value: object) -> str:
 
 
 def _mounted(key: str, value: object) -> str:
-    return "mounted_config" if key == "configs" or _CONFIGURATION.search(str(value)) else HARMLESS
+    mounts = [mount for mount in map(str, value if isinstance(value, list) else [value]) if not MONITORING.search(mount)]
+    return "mounted_config" if any(key == "configs" or _CONFIGURATION.search(mount) for mount in mounts) else HARMLESS
 
 
 def _mounted_in_proxy(key: str, value: object) -> str:

@@ -26,10 +26,10 @@ _SCHEMES: dict[str, ComponentKind] = {
     **dict.fromkeys(("amqp", "amqps", "kafka", "nats", "mqtt"), "queue"),
     **dict.fromkeys(("redis", "rediss", "memcached"), "cache"),
 }
-_EVERYDAY = re.compile(r"collector|exporter|commander|flower|sentinel|tempo|loki")
+EVERYDAY = re.compile(r"collector|exporter|commander|flower|sentinel|tempo|loki")
 """Names of tools that also occur in the names of applications, such as pdf-exporter."""
 
-_TOOL_CONTEXT = ("celery", "log", "logs", "metrics", "node", "telemetry", "trace", "traces")
+TOOL_CONTEXT = ("celery", "log", "logs", "metrics", "node", "telemetry", "trace", "traces")
 
 
 def classified(
@@ -71,7 +71,7 @@ def corrected(components: Sequence[Component], links: Sequence[Link], routed: Co
 def is_omitted_by_name(component: Component) -> bool:
     """Whether only a word in its name or image keeps the component out of the diagram."""
     role = "server" if "role" in component.by_name else component.role
-    is_known_tool = component.monitoring and names_a_tool(_EVERYDAY.sub("", program_of(component.image)))
+    is_known_tool = component.monitoring and names_a_tool(EVERYDAY.sub("", program_of(component.image)))
     return component.is_omitted and not replace(component, role=role, monitoring=is_known_tool).is_omitted
 
 
@@ -110,9 +110,9 @@ def _is_application(component: Component) -> bool:
     """Whether only an everyday word, as part of a longer name, made it look like a tool. Applications call tools too."""
     names = [component.name.lower(), program_of(component.image)]
     text = " ".join(names)
-    if not _EVERYDAY.search(text) or _EVERYDAY.fullmatch(names[1] or names[0]) or names_a_tool(_EVERYDAY.sub("", text)):
+    if not EVERYDAY.search(text) or EVERYDAY.fullmatch(names[1] or names[0]) or names_a_tool(EVERYDAY.sub("", text)):
         return False
-    return not any(word in _TOOL_CONTEXT or kind_of(word) != "service" for word in _words(text))
+    return not any(word in TOOL_CONTEXT or kind_of(word) != "service" for word in _words(text))
 
 
 def _settled(component: Component, field: str) -> Component:

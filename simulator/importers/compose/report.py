@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from simulator.importers.compose.composition import NO_POLICY, Composition
 from simulator.importers.compose.diagram import Diagram
 from simulator.importers.compose.naming import is_omitted_by_name
+from simulator.importers.compose.tools import is_evident_tool
 from simulator.importers.diagram.common import Json
 from simulator.importers.report.entries import Finding, condensed
 from simulator.systems.architecture.options.route_options import MAX_ROUTES
@@ -16,14 +17,32 @@ _SUSPICIONS = ("tuning", "address_and_tuning", "command_tuning", "outside", "oth
 
 def import_report(composition: Composition, diagram: Diagram) -> list[Json]:
     """The scenario's `import_report`."""
-    found = [*_of_routes(diagram), *diagram.timeouts.findings, *_of_fields(composition, diagram)]
+    found = [*_of_calls(composition, diagram), *_of_routes(diagram), *diagram.timeouts.findings, *_of_fields(composition, diagram)]
     found.sort(key=lambda finding: (finding.reason in _SUSPICIONS, finding.field))  # the order of a file's keys does not matter
     return [entry.model_dump(mode="json", exclude_defaults=True) for entry in condensed(found)]
 
 
+def _of_calls(composition: Composition, diagram: Diagram) -> Iterator[Finding]:
+    """The calls that only the diagram has, and the dependencies that only the file has."""
+    topology = diagram.topology
+    by_network = [
+        (link.source, link.target)
+        for link in composition.links
+        if composition.source == "compose" and link.evidence == ("networks",) and link.target in topology.callees.get(link.source, ())
+    ]
+    routed = {(name, route.target) for name, component in topology.components.items() for route in component.routes}
+    calls = {
+        "guessed_call": [*topology.guessed_links, *by_network],
+        "cyclic_call": [call for call in topology.cyclic_links if call not in routed],  # a dropped route has its own entry
+        "startup_order": topology.startup_links,
+    }
+    for reason, pairs in calls.items():
+        yield from (Finding("", reason, f"{source} → {target}") for source, target in pairs)
+
+
 def _of_fields(composition: Composition, diagram: Diagram) -> Iterator[Finding]:
     specs = {spec["name"]: spec for spec in diagram.components}
-    by_name = {component.name for component in composition.components if is_omitted_by_name(component)}
+    by_name = {component.name for component in composition.components if is_omitted_by_name(component) and not is_evident_tool(component)}
     has_uncalled = bool(_uncalled(diagram))
     for finding in composition.findings:
         name = composition.places.get(finding.place)

@@ -13,6 +13,7 @@ from simulator.importers.diagram.common import ImportedScenario, Json, Sentence,
 from simulator.scenarios.document import FORMAT
 
 _SENTENCES = Path(__file__).parent / "scenario.json"
+_OF_CALLS = ("guessed_calls", "cycles", "startup_order", "equal_splits")
 _MAX_LISTED, _LIST_CHARACTERS = 30, 1800
 """All lists share these characters, because a scenario's text is limited."""
 
@@ -27,7 +28,8 @@ def scenario_of_compose(
     diagram = Diagram(composition, cores, rate_per_s)
     check_diagram(diagram.components)
     links: Json = {"links": diagram.links} if diagram.links else {}
-    text: list[Sentence] = [(f"source_{composition.source}", {}), *_assumptions(diagram, rate_per_s is None), *_lists(diagram, composition)]
+    guesses = [*_assumptions(diagram, rate_per_s is None), *_lists(diagram, composition)]
+    text: list[Sentence] = [(f"source_{composition.source}", {}), *sorted(guesses, key=lambda sentence: sentence[0] not in _OF_CALLS)]
     return {
         "format": FORMAT,
         "system": "architecture",

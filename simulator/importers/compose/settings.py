@@ -15,9 +15,15 @@ _TUNING = re.compile(
 )
 _ASSIGNMENT = re.compile(rf"""(?:{_TUNING.pattern})[a-z_. -]{{0,40}}["']?[ \t=:]{{1,9}}+["']?\d""", re.I)
 _WORKERS_FLAG = re.compile(r"(?:gunicorn|uvicorn|hypercorn|celery|sidekiq|puma|uwsgi|pm2)\b.{0,500}?\s-[wctpi]\s?\d")
-_TELEMETRY = re.compile(r"OTEL|OTLP|SENTRY|JAEGER|ZIPKIN|STATSD|TRACING|TELEMETRY|METRICS|SMTP", re.I)
+MONITORING = re.compile(
+    r"(?<![a-z])(?:otel(?:col)?|otlp|opentelemetry|opamp|sentry|jaeger(?:tracing)?|zipkin|statsd|prometheus|promtail|grafana|loki"
+    r"|datadog(?:hq)?|new_?relic|dynatrace|fluent(?:d|bit)?|filebeat|logstash|kibana|pyroscope|victoriametrics)(?![a-z])",
+    re.I,
+)
+"""Monitoring products, as the names of variables, files, annotations and API groups have them."""
+_TELEMETRY = re.compile(rf"{MONITORING.pattern}|TRACING|TELEMETRY|METRICS|SMTP", re.I)
 _TRAFFIC = re.compile(
-    r"limit|affinity|sticky|session|balanc(?:e|ing)\b|lb[-_.]|hash-by|weight|canary|mirror|snippet|middleware|plugin|auth-url|actions\."
+    r"limit|affinity|sticky|session|balanc(?:e|ing)\b|(?<![a-z])lb[-_.]|hash-by|weight|canary|mirror|snippet|middleware|plugin|auth-url|actions\."
     r"|conditions\.|drain|deregist|scal(?:e|ing)|topology|upstream|connection|outlier|traffic|cach(?:e|ing)|slow|inflight|priority"
     r"|attributes|backend-?config|proxy\.istio\.io|^caddy|failure-accrual|cross-zone|serverstransport|connects-to",
     re.I,
@@ -35,7 +41,8 @@ def setting_reason(name: str, references: Iterable[Reference], value: str) -> st
     targets = {reference.target for reference in references}
     if None in targets:
         return "telemetry" if _TELEMETRY.search(name) else "outside"
-    if (_TUNING.search(name) and re.search(r"\d", value)) or _ASSIGNMENT.search(value):
+    is_tuning = (_TUNING.search(name) and re.search(r"\d", value)) or _ASSIGNMENT.search(value)
+    if is_tuning and not MONITORING.search(name):
         return "address_and_tuning" if targets else "tuning"
     return "address" if targets else "own_address" if names_callers(name) and "://" in value else "searched"
 
@@ -60,6 +67,8 @@ def annotation_reason(name: str, _value: object = None) -> str:
     """What to report of an annotation, or of a Compose label, that was not read."""
     if _BOOKKEEPING.match(name):
         return HARMLESS
+    if MONITORING.search(name.rpartition("/")[0]):
+        return "monitoring"
     return "not_modelled" if _TUNING.search(name) or _TRAFFIC.search(name) else "unknown_label"
 
 

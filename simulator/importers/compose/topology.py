@@ -62,7 +62,7 @@ class Topology:
         consumers = {name: self._detach_consumers(name) for name, component in self.components.items() if component.kind == "queue"}
         self.callees |= consumers
         self._consumers = {name for names in consumers.values() for name in names}
-        self.cyclic_links = self._cut_cycles({(link.source, link.target) for link in composition.links if link.is_call}, set(guesses))
+        self.cyclic_links = self._cut_cycles(composition.links, set(guesses))
         self.guessed_links = [(source, target) for source, target in guesses if target in self.callees[source]]
         self.entries = self._entries()
         if not self.entries:
@@ -174,17 +174,25 @@ class Topology:
             self.callees[name].remove(queue)
         return consumers
 
-    def _cut_cycles(self, addressed: set[tuple[str, str]], guessed: set[tuple[str, str]]) -> list[tuple[str, str]]:
-        """Drop the least certain call of each cycle. A cycle deadlocks or, through a queue, multiplies messages without end."""
+    def _cut_cycles(self, links: tuple[Link, ...], guessed: set[tuple[str, str]]) -> list[tuple[str, str]]:
+        """Drop the least certain call of each cycle. A cycle deadlocks or, through a queue, multiplies messages without end.
+
+        A proxy exists to call its backends, so those calls stay, and the backends' calls back to it go.
+        """
+        addressed = {(link.source, link.target) for link in links if link.is_call}
+        awaited = {(link.source, link.target) for link in links if "depends_on" in link.evidence}
 
         def doubt(call: tuple[str, str]) -> tuple[bool, ...]:
             source, target = self.components[call[0]], self.components[call[1]]
             return (
-                call in guessed,
+                call in guessed and source.kind != "proxy",
                 source.kind != "queue" and not source.routes,
+                source.kind != "proxy" or self.is_database_proxy(source.name),
                 source.name in self._consumers,
                 source.exposure < target.exposure,
+                target.kind == "proxy" and target.exposure == Exposure.PUBLIC,
                 call not in addressed,
+                call not in awaited,
             )
 
         reaches = {name: {name} for name in self.components}

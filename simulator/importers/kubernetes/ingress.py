@@ -9,6 +9,7 @@ from itertools import chain
 from simulator.importers.compose.composition import NO_POLICY, Exposure, Policy, Route
 from simulator.importers.compose.expansion import Budget
 from simulator.importers.compose.rules import Rule, routes_of
+from simulator.importers.compose.tools import is_evident_tool
 from simulator.importers.diagram.common import rounded
 from simulator.importers.kubernetes import gateway_api, istio, other_routes
 from simulator.importers.kubernetes.backends import Backends
@@ -67,7 +68,9 @@ class Routing:
         for (name, noun), rules in self._rules.items():
             used = [rule for rule in rules if cluster.serves(rule.target) and rule.weight]
             omitted = (rule.target for rule in rules if rule.weight and not cluster.serves(rule.target))
-            self.findings += [Finding("", "omitted_target", f"{name} → {target}") for target in omitted]
+            for target in omitted:
+                reason = "monitoring" if is_evident_tool(cluster.components[target]) else "omitted_target"
+                self.findings.append(Finding("", reason, f"{name} → {target}"))
             if routes := routes_of(used):
                 proxy = cluster.components[name if noun == "controller" else cluster.add(name, noun, "proxy")]
                 cluster.components[proxy.name] = replace(proxy, kind="proxy", role="server", exposure=Exposure.PUBLIC, routes=routes)

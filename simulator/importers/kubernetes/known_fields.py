@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 from simulator.importers.compose.settings import annotation_reason
 from simulator.importers.kubernetes.manifests import WORKLOADS, Manifest
+from simulator.importers.kubernetes.skipped import is_for_monitoring
 from simulator.importers.report.entries import Finding
 from simulator.importers.report.fields import HARMLESS, OTHERS, Treatment, findings, harmless, mark_whole, treated, unless
 
@@ -110,7 +111,7 @@ _KINDS = {
         """APIService BuildConfig Certificate ClusterIssuer ClusterRole ClusterRoleBinding CustomResourceDefinition GatewayClass ImageStream
         IngressClass Issuer ManagedCertificate Namespace PeerAuthentication PersistentVolume PersistentVolumeClaim PodMonitor
         PodSecurityPolicy PrometheusRule ReferenceGrant Role RoleBinding ServiceAccount ServiceMonitor StorageClass Telemetry
-        TriggerAuthentication"""
+        TriggerAuthentication ValidatingWebhookConfiguration VolumeSnapshot VolumeSnapshotClass"""
     ),
     **treated("placement", "PodDisruptionBudget PriorityClass"),
     **treated("minor", "RequestAuthentication Endpoints EndpointSlice ExternalSecret SealedSecret ServiceEntry Sidecar"),
@@ -130,7 +131,7 @@ def place_of(manifest: Manifest) -> str:
 def findings_of(manifest: Manifest) -> Iterator[Finding]:
     """What became of the object's fields, once every reader has seen it. Paths leave out `spec` and the pod template."""
     if manifest.kind not in _SPECS:
-        mark_whole(manifest.body, str(_KINDS.get(manifest.kind, "unknown_kind")))
+        mark_whole(manifest.body, str(_KINDS.get(manifest.kind, "monitoring" if is_for_monitoring(manifest) else "unknown_kind")))
     of_data = harmless("data stringData binaryData type immutable") if manifest.kind in ("ConfigMap", "Secret") else {}
     known = {**harmless("apiVersion kind status"), **of_data, "metadata": _METADATA, "spec": _SPECS.get(manifest.kind, HARMLESS)}
     for found in findings(manifest.body, place_of(manifest), known):

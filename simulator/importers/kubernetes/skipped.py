@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 
+from simulator.importers.compose.settings import MONITORING
 from simulator.importers.kubernetes.manifests import WORKLOADS, Manifest, string
 
 _CONFIGURATION_GROUP = re.compile(
@@ -14,12 +15,18 @@ _CONFIGURATION_KIND = re.compile(
 )
 
 
+def is_for_monitoring(manifest: Manifest) -> bool:
+    """Whether the object's API group is that of a monitoring tool, as for OpenTelemetry's Instrumentation."""
+    group = string(manifest.body, "apiVersion").rpartition("/")[0]
+    return group.startswith(("monitoring.", "logging.")) or MONITORING.search(group) is not None
+
+
 def possible_workloads(manifests: Sequence[Manifest]) -> list[str]:
     """The kind and name of each such resource."""
     found = []
     for manifest in manifests:
         group = string(manifest.body, "apiVersion").rpartition("/")[0]
-        is_custom = "." in group and manifest.kind not in WORKLOADS
+        is_custom = "." in group and manifest.kind not in WORKLOADS and not is_for_monitoring(manifest)
         if is_custom and not _CONFIGURATION_GROUP.search(group) and not _CONFIGURATION_KIND.search(manifest.kind):
             found.append(f"{manifest.kind} {manifest.name}")
     return found

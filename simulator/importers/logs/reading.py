@@ -8,7 +8,7 @@ from simulator.importers.logs.lines import Limits
 from simulator.importers.logs.log import read_requests
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.methods import count_non_idempotent, method_finding
-from simulator.importers.report.entries import condensed
+from simulator.importers.report.entries import with_finding
 from simulator.scenarios.recordings.columns import Columns
 from simulator.scenarios.recordings.current import CurrentSetup
 from simulator.scenarios.recordings.failed import beyond_status, failure_warning, mostly_failed
@@ -39,7 +39,7 @@ def recorded(log: Requests, name: str, servers: int | None = None, current: Curr
     work, reading = work_of(log, servers, current), log.reading
     non_idempotent = count_non_idempotent(log)
     if non_idempotent is not None:
-        reading = replace(reading, import_report=[*reading.import_report, *condensed([method_finding(log, non_idempotent)])])
+        reading = replace(reading, import_report=with_finding(reading.import_report, method_finding(log, non_idempotent)))
     first = [failure_warning(log, work.is_replaced, work.demand_ns is not None)] if mostly_failed(log) else []
     warnings = list(dict.fromkeys([*first, *reading.warnings, *doubts(log, work), *work.notes]))
     known = {"arrival_ns": log.start_ns, "demand_ns": work.demand_ns, "duration_ns": log.duration_ns, "endpoint": log.endpoint,

@@ -4,6 +4,10 @@ from simulator.engine.words import N_
 from simulator.importers.report.reason import Reason
 
 DEPLOYMENT_REASONS = {
+    "guessed_call": Reason("approximated", N_("Guessed: the file does not state these calls. Check them in the diagram."), True),
+    "cyclic_call": Reason("ignored", N_("These calls are not in the diagram, because they would close a cycle."), True),
+    "startup_order": Reason("ignored", N_("Guessed to be startup order, so these calls are not in the diagram."), True),
+    "monitoring": Reason("ignored", N_("Concerns a monitoring or admin tool, which is not on the request path.")),
     "connects": Reason("used", N_("Decides which components this applies to.")),
     "evidence": Reason("used", N_("Evidence for the component's kind, role or calls.")),
     "address": Reason("used", N_("Has the address of a component.")),

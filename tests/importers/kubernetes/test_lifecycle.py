@@ -142,7 +142,8 @@ def test_a_variable_that_limits_concurrency_warns(name):
 )
 def test_an_autoscaler_that_is_not_simulated_has_its_real_reason(web, spec, reason):
     found = cluster(web, workload("app"), autoscaler(**spec))
-    assert not any("autoscaling" in part for part in found.parts.values()) and [reason in note for note in found.warned.values()] == [True]
+    notes = [note for name, note in found.warned.items() if name != "app → web"]  # the only database is guessed to be that of app
+    assert not any("autoscaling" in part for part in found.parts.values()) and [reason in note for note in notes] == [True]
 
 
 def test_a_web_server_without_backends_is_autoscaled():

@@ -237,10 +237,11 @@ def test_workloads_without_a_namespace_are_in_that_of_their_routes():
     assert cluster(*API, SUBSETS, rule).link("edge", "v1") == {"timeout_ms": 7000}
 
 
-def test_a_route_to_a_tool_warns_and_a_tag_can_show_an_application():
+def test_a_route_to_a_tool_is_listed_and_a_tag_can_show_an_application():
     tools = [workload("shop", image="me/jaeger-demo:shop-1"), workload("graphs", image="grafana/grafana:11")]
     found = cluster(*tools, http_route(GATEWAY, to("shop"), at("/graphs") | to("graphs")))
-    assert found.calls == calls("clients>edge edge>shop") and list(found.warned) == ["edge → graphs"]
+    assert found.calls == calls("clients>edge edge>shop") and not found.warned
+    assert "monitoring or admin tool" in next(row["note"] for row in found.rows if row["place"] == "edge → graphs")
 
 
 def test_a_proxy_behind_an_ingress_is_not_its_controller():
