@@ -30,7 +30,8 @@ def as_lines(summary: Summary, advice: "Advice", report: "Report | None" = None)
         else []
     )
     tables = [*_classes(summary), *_connection_pools(summary)]
-    lines = [*_verdicts(summary), *advice.beside_verdicts(), *tables, *_found(summary), *_lines(summary), *reported]
+    leading = [*_verdicts(summary), *advice.beside_verdicts()]
+    lines = [*leading, *tables, *_found(summary), *_without_repeats(_lines(summary), leading), *reported]
     if not advice.calibration:  # there is none, or a missed baseline overrules it
         lines = [line for line in lines if not line.startswith("recording.calibration.")]
     return "\n\n".join(["\n".join(lines), *advice.sections])
@@ -39,6 +40,12 @@ def as_lines(summary: Summary, advice: "Advice", report: "Report | None" = None)
 def assumption_lines(report: "Report") -> list[str]:
     """The line that goes with `verdict:`, if the verdict has assumptions."""
     return [f"assumptions: {'; '.join(report.assumptions)}"] if report.assumptions else []
+
+
+def _without_repeats(lines: Iterator[str], leading: list[str]) -> Iterator[str]:
+    """The lines, apart from those whose sentence one of the `leading` lines has."""
+    sentences = {line.partition(": ")[2] for line in leading if line.endswith(".")}
+    return (line for line in lines if line.partition(": ")[2] not in sentences)
 
 
 def _rows(summary: Summary, name: str) -> list[Summary]:

@@ -120,7 +120,7 @@ def test_a_slow_server_splits_the_pool_and_the_output_shows_it(files):
     assert "servers in total: 5 (" in whole and "only one group" not in whole and "\n- server 10.0.0.6:80" in whole
     assert "which is number 3 of 6." in whole and "\nhint: To describe the setup that wrote the log, add --workers N" in whole
     p99 = latencies[-(len(latencies) // 100) - 1]
-    assert f"and p99 {p99:.0f} ms." in whole.rpartition("\n\nSummary (")[2]
+    assert f"\nprediction.logged.p99_ms: {p99:.0f}\n" in whole
 
 
 @pytest.mark.proof

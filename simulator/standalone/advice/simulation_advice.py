@@ -20,7 +20,6 @@ from simulator.standalone.told import ADVICE, said
 if TYPE_CHECKING:  # only a load balancer's advice needs these, and they load NumPy and two systems
     from simulator.importers import logs, proxies
     from simulator.scenarios.play import Playing
-    from simulator.scenarios.recordings.prediction import Prediction
     from simulator.systems.load_balancer.config import Config
 
 UNUSED_LOG = N_("The log was not replayed, because the scenario has its own traffic. To replay it, omit SCENARIO or add {options}.")
@@ -121,10 +120,7 @@ def advice_for(inputs: Inputs, playing: Playing | None = None) -> Advice:
         of_sources += [] if traces["trusted"] else [cast(Phrase, traces["sentence"])]
     of_sources += report_warnings(document.import_report)
     warnings = list(dict.fromkeys([*of_sources, *unused, *advice.warnings, *(execution_warnings(playing) if playing else ())]))
-    sections = advice.sections
-    if advice.prediction and warnings:
-        sections = [*sections[:-1], f"{sections[-1]}\nWarnings at the top of this output: {len(warnings)}."]
-    return replace(advice, warnings=warnings, calibration=calibration, sections=sections, traces=traces, of_sources=of_sources)
+    return replace(advice, warnings=warnings, calibration=calibration, traces=traces, of_sources=of_sources)
 
 
 def _rendered(value: object, render: Callable[[str], str]) -> object:
@@ -149,8 +145,6 @@ def _load_balancer_advice(inputs: Inputs, replayed: list[logs.Recording]) -> Adv
         sections.append(f"Lines to change:\n{changes.text().rstrip()}")
     config = config_of(document.config)
     one_group = [Phrase(ONE_GROUP, total=sum(group.count for group in config.servers))] if inputs.one_group else []
-    if prediction:
-        sections.append(_summary_section(prediction, config))
     product = report["product"] if report else inputs.preset
     return Advice(
         [*one_group, *scenario_warnings(document), *change_warnings(changes)],
@@ -175,16 +169,6 @@ def _hint(replayed: list[logs.Recording]) -> str | None:
         if getattr(log.fitted, name) == "guessed" or (name == "workers_from" and log.fitted.workers_from == "log")
     ]
     return f"To describe the setup that wrote the log, add {'; '.join(dict.fromkeys(open_parts))}." if open_parts else None
-
-
-def _summary_section(prediction: Prediction, config: Config) -> str:
-    """The result once more, because a terminal shows the end of a long output."""
-    active = sum(config.active_counts().values())
-    lines = [f"Summary (strategy {config.strategy.name}, active servers: {active}):", prediction.sentence, *prediction.notes]
-    if prediction.logged:
-        p50, p99 = (_number(prediction.logged[name]) for name in ("p50_ms", "p99_ms"))
-        lines.append(f"The log's successful requests have p50 {p50} ms and p99 {p99} ms.")
-    return "\n".join(lines)
 
 
 def _setup(config: Config) -> str:
@@ -214,11 +198,12 @@ def log_warnings(log: logs.Recording) -> list[Phrase]:
 def _log_section(log: logs.Recording) -> str:
     from simulator.importers.report.rows import rows_of
 
-    lines = [
-        f"  {row['status'] + ' !' * row['important']:<14}  {row['field']}  # {row['note']}"
-        for row in rows_of(log.reading.import_report if log.reading else (), str)
-    ]
-    return "\n".join(["Import report of the log (! could change the result):", *lines]) if lines else ""
+    fields: dict[tuple[str, str], list[str]] = {}  # columns with the same note share a line
+    for row in rows_of(log.reading.import_report if log.reading else (), str):
+        fields.setdefault((row["status"] + " !" * row["important"], row["note"]), []).append(row["field"])
+    lines = [f"  {status:<14}  {', '.join(names)}  # {note}" for (status, note), names in fields.items()]
+    legend = " (! could change the result)" * any(status.endswith("!") for status, _note in fields)
+    return "\n".join([f"Import report of the log{legend}:", *lines]) if lines else ""
 
 
 def _report_section(report: proxies.Report[str]) -> str:
