@@ -3,12 +3,14 @@
 from collections.abc import Sequence
 from typing import NamedTuple, cast
 
+from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.option_paths import suggesting
 from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.mitigations import MITIGATIONS
 from simulator.scenarios.questions.plan import Question
-from simulator.scenarios.spelling import did_you_mean
+from simulator.scenarios.spelling import similar
 from simulator.systems.architecture.config import Config
 
 ANSWERS = {
@@ -20,6 +22,16 @@ ANSWERS = {
     "warm": "the provisioned concurrency that avoids cold starts, and its cost",
 }
 """What each question finds."""
+NO_DIAGRAM = N_(
+    "Questions apply only to the diagram of an architecture, and this scenario's system is {system}. Use a scenario of the system "
+    "architecture, or traces, a Compose file or Kubernetes manifests."
+)
+NO_QUESTION = N_("There is no question {name}. The questions are: {names}.")
+INAPPLICABLE = N_("The question {name} applies to no component of this diagram. The questions are: {names}.")
+NEEDS_COMPONENT = N_("The question {question} needs a component. Name one of: {names}.")
+TAKES_NO_COMPONENT = N_("The question {question} is about the whole system, so it takes no component.")
+WRONG_COMPONENT = N_("The question {question} cannot be asked about {name}. Name one of: {names}.")
+NO_MITIGATION = N_("There is no mitigation {name}. This diagram allows: {names}.")
 
 
 class Offer(NamedTuple):
@@ -36,11 +48,7 @@ class Offer(NamedTuple):
 def list_offers(document: ScenarioDocument) -> list[Offer]:
     """The questions that apply. Raises Mistake if the scenario allows none."""
     if not isinstance(document.options, Config):
-        raise Mistake(
-            "scenario",
-            f"Questions apply only to the diagram of an architecture, and this scenario's system is {document.system}. "
-            "Use a scenario of the system architecture, or traces, a Compose file or Kubernetes manifests.",
-        )
+        raise Mistake("scenario", Phrase(NO_DIAGRAM, system=document.system))
     plan.checked(document, "capacity")  # what rules this one out rules out all
     offers = [_make_offer(document, key) for key in ANSWERS]
     return [offer for offer in offers if offer.components or not offer.needs_component]
@@ -50,19 +58,18 @@ def choose_question(document: ScenarioDocument, key: str, component: str | None,
     """The question with these names. Raises Mistake, with the names that are valid."""
     offers = {offer.question: offer for offer in list_offers(document)}
     if key not in offers:
-        problem = f"The question {key} applies to no component of this diagram." if key in ANSWERS else f"There is no question {key}."
-        raise _refuse("question", f"{problem} The questions are", key, [*offers])
+        raise _refuse("question", INAPPLICABLE if key in ANSWERS else NO_QUESTION, key, key, [*offers])
     offer = offers[key]
     if component is None and offer.needs_component:
-        raise _refuse("component", f"The question {key} needs a component. Name one of", "", offer.components)
+        raise _refuse("component", NEEDS_COMPONENT, key, "", offer.components)
     if component is not None and not offer.components:
-        raise Mistake("component", f"The question {key} is about the whole system, so it takes no component.")
+        raise Mistake("component", Phrase(TAKES_NO_COMPONENT, question=key))
     if component is not None and component not in offer.components:
-        raise _refuse("component", f"The question {key} cannot be asked about {component}. Name one of", component, offer.components)
+        raise _refuse("component", WRONG_COMPONENT, key, component, offer.components)
     if mitigation is not None and not offer.mitigations:
-        raise Mistake("mitigation", f"Only the question {plan.RECOVERY} takes a mitigation.")
+        raise Mistake("mitigation", N_("Only the question recovery takes a mitigation."))
     if mitigation is not None and mitigation not in MITIGATIONS:
-        raise _refuse("mitigation", f"There is no mitigation {mitigation}. This diagram allows", mitigation, offer.mitigations)
+        raise _refuse("mitigation", NO_MITIGATION, key, mitigation, offer.mitigations)
     return plan.checked(document, key, component or "", mitigation or "")
 
 
@@ -86,5 +93,6 @@ def _applies(document: ScenarioDocument, key: str, component: str = "", mitigati
     return True
 
 
-def _refuse(field: str, opening: str, given: str, valid: Sequence[str]) -> Mistake:
-    return Mistake(field, f"{opening}: {', '.join(valid)}. {did_you_mean(given, valid)}".rstrip())
+def _refuse(field: str, template: str, key: str, given: str, valid: Sequence[str]) -> Mistake:
+    sentence = Phrase(template, question=key, name=given, names=", ".join(valid))
+    return Mistake(field, suggesting(sentence, similar(given, valid)))
