@@ -318,7 +318,8 @@ def test_requirements_are_pinned_exactly(listed):
 # How a distribution is called where it is imported, started or named in the settings.
 CALLED = {"djangorestframework": "rest_framework", "drf-spectacular": "drf_spectacular", "django-filter": "django_filters",
           "django-csp": "csp", "django-rest-knox": "knox", "pyjwt": "jwt", "pyyaml": "yaml", "psycopg": "django.db.backends.postgresql",
-          "import-linter": "importlinter", "python-json-logger": "pythonjsonlogger", "markdown-it-py": "markdown_it"}
+          "import-linter": "importlinter", "python-json-logger": "pythonjsonlogger", "markdown-it-py": "markdown_it",
+          "opentelemetry-proto": "opentelemetry.proto"}
 # Used without being named: redis-py takes hiredis up by itself; Django takes psycopg by DATABASE_URL.
 # Plugins of the tests act by being there. cryptography is listed only for its upper bound on Intel Macs.
 UNNAMED = {"pytest-split", "pytest-random-order",
