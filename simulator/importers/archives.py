@@ -1,10 +1,10 @@
-"""Reads the YAML and JSON files in a zip or tar archive, within limits. Nothing is written to disk."""
+"""Reads the YAML, JSON and trace files in a zip or tar archive, within limits. Nothing is written to disk."""
 
 import gzip
 import tarfile
 import zipfile
 import zlib
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from io import BufferedIOBase
 from pathlib import PurePosixPath
 from typing import BinaryIO
@@ -15,6 +15,7 @@ from simulator.scenarios.mistake import Mistake, Phrase
 
 MAX_MEMBERS, MAX_UNPACKED_BYTES = 10_000, 64 << 20
 _SUFFIXES = (".yaml", ".yml", ".json")
+_TRACE_SUFFIXES = (".json", ".jsonl", ".ndjson", ".pb", ".binpb", ".proto", ".protobuf", ".otlp", ".bin", ".txt", ".log", ".out")
 _SKIPPED_FOLDERS = ("__MACOSX", "node_modules")
 _ZIP, _GZIP, _TAR_MARK = b"PK\x03\x04", b"\x1f\x8b", slice(257, 262)
 _ERRORS = (OSError, EOFError, zlib.error, tarfile.TarError, zipfile.BadZipFile, NotImplementedError, RuntimeError, ValueError)
@@ -35,16 +36,25 @@ def is_archive(file: BinaryIO) -> bool:
 
 def is_document(path: str) -> bool:
     """Whether a relative path is that of a YAML or JSON file outside of hidden and generated folders."""
-    hidden = any(part.startswith(".") or part in _SKIPPED_FOLDERS for part in PurePosixPath(path).parts)
-    return path.lower().endswith(_SUFFIXES) and not hidden
+    return path.lower().endswith(_SUFFIXES) and not _is_hidden(path)
 
 
-def members(file: BinaryIO, most: int) -> Iterator[tuple[str, bytes]]:
-    """The path and the first `most` bytes of each YAML or JSON file. Raises Mistake for a corrupt or oversized archive."""
+def may_hold_traces(path: str) -> bool:
+    """Like `is_document`, for the names that people give to trace exports and to an application's output, gzipped or not."""
+    return path.lower().removesuffix(".gz").endswith(_TRACE_SUFFIXES) and not _is_hidden(path)
+
+
+def _is_hidden(path: str) -> bool:
+    return any(part.startswith(".") or part in _SKIPPED_FOLDERS for part in PurePosixPath(path).parts)
+
+
+def members(file: BinaryIO, most: int, is_wanted: Callable[[str], bool] = is_document) -> Iterator[tuple[str, bytes]]:
+    """The path and the first `most` bytes of each wanted file. Raises Mistake for a corrupt or oversized archive."""
     magic, unpacked = file.read(len(_ZIP)), 0
     file.seek(0)
+    found = _of_zip(file, most, is_wanted) if magic == _ZIP else _of_tar(file, most, is_wanted, magic.startswith(_GZIP))
     try:
-        for count, (path, content) in enumerate(_of_zip(file, most) if magic == _ZIP else _of_tar(file, most, magic.startswith(_GZIP))):
+        for count, (path, content) in enumerate(found):
             unpacked += len(content)
             if count == MAX_MEMBERS or unpacked > MAX_UNPACKED_BYTES:
                 raise _too_large()
@@ -56,20 +66,20 @@ def members(file: BinaryIO, most: int) -> Iterator[tuple[str, bytes]]:
         raise Mistake("file", N_("This archive is corrupt or password-protected.")) from None
 
 
-def _of_zip(file: BinaryIO, most: int) -> Iterator[tuple[str, bytes]]:
+def _of_zip(file: BinaryIO, most: int, is_wanted: Callable[[str], bool]) -> Iterator[tuple[str, bytes]]:
     with zipfile.ZipFile(file) as archive:
         for member in archive.infolist():
-            if is_document(member.filename):
+            if is_wanted(member.filename):
                 if member.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):  # the others are unpacked without a bound
                     raise Mistake("file", N_("This zip archive uses an unsupported compression method. Use Deflate, or a tar.gz archive."))
                 with archive.open(member) as inner:
                     yield member.filename, inner.read(most)
 
 
-def _of_tar(file: BinaryIO, most: int, compressed: bool) -> Iterator[tuple[str, bytes]]:
+def _of_tar(file: BinaryIO, most: int, is_wanted: Callable[[str], bool], compressed: bool) -> Iterator[tuple[str, bytes]]:
     with tarfile.open(fileobj=_Limited(gzip.GzipFile(fileobj=file) if compressed else file), mode="r|") as archive:
         for member in archive:
-            inner = archive.extractfile(member) if member.isfile() and is_document(member.name) else None
+            inner = archive.extractfile(member) if member.isfile() and is_wanted(member.name) else None
             yield member.name, inner.read(most) if inner else b""
 
 

@@ -2,27 +2,17 @@
 
 import re
 from io import BytesIO
-from typing import BinaryIO, Literal
+from typing import BinaryIO, Literal, NamedTuple
 
-from simulator.importers import archives, proxies
+from simulator.importers import archives, otlp_wire, proxies, trace_signs
 from simulator.importers.kubernetes.manifests import WORKLOADS
-from simulator.importers.logs.lines import Limits, decoded
+from simulator.importers.logs.lines import CHUNK, Limits, decode_chunks, read_head
 from simulator.importers.unsupported import KINDS, unsupported_kind
 from simulator.scenarios.mistake import Mistake
 
 Kind = Literal["traces", "compose", "kubernetes"]
 
 _HEAD_LENGTH = 65536
-_SPANS = (
-    {"resourceSpans"},
-    {"instrumentationLibrarySpans"},
-    {"startTimeUnixNano"},
-    {"traceID", "operationName", "startTime"},
-    {"traceId", "operationName", "startTime"},
-    {"traceId", "localEndpoint"},
-    {"traceId", "binaryAnnotations"},
-)
-"""Key combinations that occur in OpenTelemetry, Jaeger and Zipkin spans, but not in a log that merely has trace IDs."""
 
 _SERVICES = re.compile(r"^services[ \t]*:[ \t]*(?:\{.*|#.*)?$", re.M)
 _SERVICES_BLOCK = re.compile(r"^services[ \t]*:.*+(?>\n(?![\w\"']).*+)*+", re.M)
@@ -35,17 +25,24 @@ _JSON_KIND = re.compile(r'"kind"\s*:\s*"(\w+)"')
 _WORKLOAD = re.compile(rf"""\bkind["']?[ \t]*:[ \t]*["']?(?:{"|".join(WORKLOADS)})\b""")
 
 
+class _Head(NamedTuple):
+    """The start of a file, decompressed. `text` is empty if it is binary."""
+
+    content: bytes
+    text: str
+
+
 def kind_of_file(file: BinaryIO, filename: str) -> Kind | None:
     """Classify a file by its first bytes, or an archive by its files, and rewind it. None means a request log or an unreadable file."""
     if archives.is_archive(file):
         return _kind_of_archive(file)
     head = _head(file)
-    return _kind_of_text(head) or _kind_of_name(head, filename)
+    return _kind_of_head(head) or _kind_of_name(head.text, filename)
 
 
 def kind_of_member(content: bytes) -> Kind | None:
     """Classify a file in an archive. Its name does not count, because a project has many other YAML files."""
-    return _kind_of_text(_head(BytesIO(content[:_HEAD_LENGTH])))
+    return _kind_of_head(_head(BytesIO(content[:_HEAD_LENGTH])))
 
 
 def is_proxy_config(file: BinaryIO, filename: str) -> bool:
@@ -53,7 +50,8 @@ def is_proxy_config(file: BinaryIO, filename: str) -> bool:
     if archives.is_archive(file) or not proxies.product_of(file, filename):
         return False
     head = _head(file)
-    return not (_kind_of_text(head) == "kubernetes" and _WORKLOAD.search(head))
+    kind = _kind_of_head(head)
+    return kind != "traces" and not (kind == "kubernetes" and _WORKLOAD.search(head.text))
 
 
 def supported_kind(file: BinaryIO, filename: str) -> Kind | None:
@@ -61,19 +59,32 @@ def supported_kind(file: BinaryIO, filename: str) -> Kind | None:
     if archives.is_archive(file):
         return _kind_of_archive(file)
     head = _head(file)
-    kind = _kind_of_text(head)
-    if not kind and (unsupported := unsupported_kind(head)):
+    if error := trace_signs.binary_error(head.content, is_whole=len(head.content) < CHUNK):
+        raise error
+    if kind := _kind_of_head(head):
+        return kind
+    if error := trace_signs.exporter_error(head.text, may_be_log=True):
+        raise error
+    if unsupported := unsupported_kind(head.text):
         raise unsupported.error()
-    return kind or _kind_of_name(head, filename)
+    return _kind_of_name(head.text, filename)
 
 
-def _head(file: BinaryIO) -> str:
+def _head(file: BinaryIO) -> _Head:
+    content = read_head(file, Limits())
+    file.seek(0)
     try:
-        return next(decoded(file, Limits())).replace("\xa0", " ").replace("\ufeff", "").replace("\r\n", "\n")
+        text = next(decode_chunks(iter([content])))
     except Mistake:
-        return ""
-    finally:
-        file.seek(0)
+        text = ""
+    return _Head(content, text.replace("\xa0", " ").replace("\ufeff", "").replace("\r\n", "\n"))
+
+
+def _kind_of_head(head: _Head) -> Kind | None:
+    """OTLP protobuf that starts with metrics or logs may have spans further on."""
+    if otlp_wire.sniff(head.content)[1]:
+        return "traces"
+    return _kind_of_text(head.text) or ("traces" if trace_signs.count_console_spans(head.text) else None)
 
 
 def _kind_of_text(text: str) -> Kind | None:
@@ -82,10 +93,9 @@ def _kind_of_text(text: str) -> Kind | None:
         return None if _has_other_services(head) else "compose"
     if all(key.search(head) for key in _YAML_KEYS) or _is_json_manifest(head):
         return "kubernetes"
-    names = set(re.findall(r'"(\w+)"\s*:', head))
-    if any(keys <= names for keys in _SPANS):
+    if trace_signs.has_json_spans(head):
         return "traces"
-    return "compose" if names & {"image", "build"} and _JSON_SERVICES.search(head) else None
+    return "compose" if re.search(r'"(?:image|build)"\s*:', head) and _JSON_SERVICES.search(head) else None
 
 
 def _kind_of_name(head: str, filename: str) -> Kind | None:
@@ -118,4 +128,15 @@ def _kind_of_archive(file: BinaryIO) -> Kind | None:
         return found  # the reader reports it
     finally:
         file.seek(0)
-    return found
+    return found or _kind_of_other_members(file)
+
+
+def _kind_of_other_members(file: BinaryIO) -> Kind | None:
+    """Files that are neither YAML nor JSON by name count last, so that a saved log does not turn a project into traces."""
+    try:
+        heads = (_head(BytesIO(content)) for _path, content in archives.members(file, CHUNK, archives.may_hold_traces))
+        return "traces" if any(_kind_of_head(head) == "traces" for head in heads) else None
+    except Mistake:
+        return None
+    finally:
+        file.seek(0)

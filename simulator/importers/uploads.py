@@ -16,7 +16,7 @@ from simulator.scenarios.mistake import Mistake, Phrase
 
 __all__ = ["Kind", "kind_of_file", "scenario_of_file"]
 
-_ENDINGS = re.compile(r"(?:\.(?:json|jsonl|ndjson|txt|ya?ml|gz|zip|tar|tgz))+$", re.I)
+_ENDINGS = re.compile(r"(?:\.(?:json|jsonl|ndjson|pb|binpb|otlp|txt|ya?ml|gz|zip|tar|tgz))+$", re.I)
 MIN_RATE_PER_S, MAX_RATE_PER_S = 0.001, 10_000_000
 
 

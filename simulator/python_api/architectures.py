@@ -22,7 +22,7 @@ Counts: TypeAlias = int | Mapping[str, int] | None
 def read_traces(
     path: File | Sequence[File], *, cores: Cores = None, sampling_rate: float | None = None, threads: Counts = None, pools: Counts = None
 ) -> Scenario:
-    """An architecture scenario from Jaeger, Zipkin or OpenTelemetry JSON: a file, an archive, a folder or several files.
+    """An architecture scenario from Jaeger, Zipkin or OpenTelemetry traces: a file, an archive, a folder or several files.
 
     sampling_rate: the fraction of requests that were traced. threads: of each instance of a service. pools: the connection pool size
     of each calling instance, for all links to databases, for those of one service, or for one link: {"orders->postgresql": 4}.

@@ -5,6 +5,7 @@ import io
 import re
 import zlib
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from itertools import chain
 from typing import Any, BinaryIO
@@ -60,6 +61,35 @@ def texts(file: BinaryIO, limits: Limits) -> Iterator[str]:
 def decoded(file: BinaryIO, limits: Limits, otherwise: str = _NO_LOG) -> Iterator[str]:
     """The text of the file in pieces, as it is written but with "\\n" for every kind of line end. A file that holds none is refused by `otherwise`."""
     return _pieces(_text_chunks(file, limits), otherwise)
+
+
+def read_chunks(file: BinaryIO, limits: Limits) -> Iterator[bytes]:
+    """The bytes of the file, decompressed if it is gzip."""
+    return _text_chunks(file, limits)
+
+
+def read_head(file: BinaryIO, limits: Limits) -> bytes:
+    """The decompressed start of the file, as far as it can be read. It is shorter than CHUNK only if there is no more."""
+    head = bytearray()
+    with suppress(Mistake):
+        chunks = _text_chunks(file, limits)
+        while len(head) < CHUNK and (more := next(chunks, b"")):
+            head += more
+    return bytes(head)
+
+
+def split_head(chunks: Iterator[bytes]) -> tuple[bytes, Iterator[bytes]]:
+    """The start of the file, which is shorter than CHUNK only if it is all of it, and all chunks including that start."""
+    start = bytearray()
+    while len(start) < CHUNK and (more := next(chunks, b"")):
+        start += more
+    head = bytes(start)
+    return head, chain([head], chunks)
+
+
+def decode_chunks(chunks: Iterator[bytes], otherwise: str = _NO_LOG) -> Iterator[str]:
+    """Like `decoded`, for the result of `read_chunks`."""
+    return _pieces(chunks, otherwise)
 
 
 def _plain(text: str) -> str:

@@ -1,6 +1,7 @@
 """Trace importer: builds a call graph from Jaeger, Zipkin or OpenTelemetry exports, and a scenario from the graph.
 
 1. reading.py detects the format, and jaeger.py, zipkin.py or otlp.py converts it to tool-independent spans (span.py).
+   sources.py first turns OTLP protobuf (otlp_protobuf.py) and console output (console.py) into the documents of OTLP JSON.
 2. trees.py assembles each trace and corrects clock skew. visits.py splits it into visits: one service's work for one request.
 3. graph.py groups visits by endpoint (names.py), and aggregation.py derives each endpoint's steps.
 4. model.py finds the limits at which requests queued (queueing/) and cache-aside (cache_aside.py), and takes the waiting out (retiming.py).

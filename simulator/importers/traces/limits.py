@@ -23,24 +23,24 @@ def bounded_json(pieces: Iterator[str]) -> Iterator[str]:
     for piece in pieces:
         containers += piece.count("{") + piece.count("[")
         values += piece.count(",")
-        _check(containers, MAX_CONTAINERS, N_("The file has more than {most:,} JSON objects and arrays. Export fewer traces."))
-        _check(values, MAX_VALUES, N_("The file has more than {most:,} JSON values. Export fewer traces."))
+        check_limit(containers, MAX_CONTAINERS, N_("The file has more than {most:,} JSON objects and arrays. Export fewer traces."))
+        check_limit(values, MAX_VALUES, N_("The file has more than {most:,} JSON values. Export fewer traces."))
         yield piece
 
 
 def check_documents(count: int) -> None:
     """Raise Mistake (413) if the file has too many top-level JSON values."""
-    _check(count, MAX_DOCUMENTS, N_("The file has more than {most:,} JSON documents. Export fewer traces."))
+    check_limit(count, MAX_DOCUMENTS, N_("The file has more than {most:,} JSON documents. Export fewer traces."))
 
 
 def check_archived_text(size: int, limit: int) -> None:
     """Raise Mistake (413) if the files of an archive, which may be compressed themselves, have too much text."""
-    _check(size, limit, N_("The file's uncompressed text must not exceed {most:,} bytes."))
+    check_limit(size, limit, N_("The file's uncompressed text must not exceed {most:,} bytes."))
 
 
 def check_spans(count: int, limit: int) -> None:
     """Raise Mistake (413) if `count` spans exceed `limit`."""
-    _check(count, limit, N_("The file has more than {most:,} spans. Export a shorter time range or fewer traces."))
+    check_limit(count, limit, N_("The file has more than {most:,} spans. Export a shorter time range or fewer traces."))
 
 
 def check_graph(visits: Mapping[EndpointKey, Sequence[Visit]]) -> None:
@@ -55,7 +55,7 @@ def check_graph(visits: Mapping[EndpointKey, Sequence[Visit]]) -> None:
         calls += called + len({call.key for visit in requests for call in visit.async_calls})
         samples += called * len(requests)
     check_calls(calls)
-    _check(
+    check_limit(
         samples,
         MAX_SAMPLES,
         N_(
@@ -65,6 +65,7 @@ def check_graph(visits: Mapping[EndpointKey, Sequence[Visit]]) -> None:
     )
 
 
-def _check(count: int, limit: int, sentence: str) -> None:
+def check_limit(count: int, limit: int, sentence: str) -> None:
+    """Raise Mistake (413) with `sentence` if `count` exceeds `limit`, which the sentence calls {most}."""
     if count > limit:
         raise Mistake("file", Phrase(sentence, most=limit), status=413)

@@ -71,7 +71,7 @@ def _kind(path: Path, filename: str) -> str | None:
 
 
 def _packed(paths: list[Path]) -> BinaryIO:
-    """A tar archive of the files, and of the YAML and JSON files in the folders."""
+    """A tar archive of the files, and of the YAML, JSON and trace files in the folders."""
     packed = TemporaryFile()  # noqa: SIM115  the caller closes it
     with tarfile.open(fileobj=packed, mode="w", dereference=True) as archive:
         for name, path in _documents(paths):
@@ -88,5 +88,18 @@ def _documents(paths: list[Path]) -> Iterator[tuple[str, Path]]:
             yield prefix + (path.name if archives.is_document(path.name) else f"{path.name.lstrip('.')}.json"), path
         for folder, inner, files in os.walk(path):
             inner[:] = sorted(name for name in inner if archives.is_document(f"{name}/any.yaml"))
-            found = (Path(folder, name) for name in sorted(files) if archives.is_document(name))
-            yield from ((prefix + file.relative_to(path).as_posix(), file) for file in found if file.is_file())
+            found = (Path(folder, name) for name in sorted(files) if archives.is_document(name) or archives.may_hold_traces(name))
+            yield from ((prefix + file.relative_to(path).as_posix(), file) for file in found if _is_input(file))
+
+
+def _is_input(path: Path) -> bool:
+    """A folder's logs and binary files may be large, so they are packed only if they hold traces."""
+    if not path.is_file():
+        return False
+    if archives.is_document(path.name):
+        return True
+    try:
+        with path.open("rb") as file:
+            return not archives.is_archive(file) and kind_of_file(file, "") == "traces"
+    except PermissionError:  # a container's log, in a project that is imported for its Compose file
+        return False

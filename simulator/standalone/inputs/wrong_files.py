@@ -43,7 +43,8 @@ def explain_failure(name: str, expected: str) -> Iterator[None]:
     try:
         yield
     except Mistake as error:
-        if error.field != "upstream":
+        names_its_kind = expected == "architecture" and error.status == 415
+        if error.field != "upstream" and not names_its_kind:
             kind = find_kind(Path(name))
             _reject(name, "log" if kind is None and expected != "log" and _is_log(Path(name)) else kind, expected)
         raise

@@ -23,8 +23,8 @@ class Command(TerminalCommand):
             nargs="+",
             metavar="FILE",
             help=(
-                "Jaeger, Zipkin or OpenTelemetry JSON, a Compose file, or Kubernetes manifests; an archive, a folder or several files; "
-                "- for standard input"
+                "traces (Jaeger or Zipkin JSON; OTLP as JSON or protobuf; the output of an OpenTelemetry console exporter), "
+                "a Compose file, or Kubernetes manifests; an archive, a folder or several files; - for standard input"
             ),
         )
         parser.add_argument("-o", "--output", metavar="FILE", help="write the scenario to this file (default: standard output)")

@@ -167,7 +167,7 @@ class NewRecording(LogSetupFields):
 
 
 class NewArchitecture(TraceFields):
-    """Jaeger, Zipkin or OpenTelemetry traces as JSON, a Docker Compose file, or Kubernetes manifests."""
+    """Traces (Jaeger or Zipkin JSON, OTLP JSON or protobuf, console exporter output), a Docker Compose file, or Kubernetes manifests."""
 
     file = s.FileField()
     visibility = s.ChoiceField(choices=VISIBILITIES, default="private")

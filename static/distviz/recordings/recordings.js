@@ -85,7 +85,7 @@ function Drop({ choose, files, next, busy, may, most }) {
       <input class="visually-hidden" type="file" id="file" multiple disabled=${busy} onChange=${pick} /></label>
     ${!small && html`<p class="quiet-text small">${t("Logs from a web server, proxy, load balancer or load test, or CSV or JSON Lines files; plain text or .gz, up to {size}. The file is parsed on this server. Only request timestamps, durations, status codes and paths are stored, and a hash of client addresses only for a strategy that hashes them.", { size: sized(most) })}</p>
     <p class="quiet-text small">${t("nginx.conf, the output of nginx -T, haproxy.cfg, Envoy YAML, a Caddyfile or Traefik's dynamic configuration sets the strategy, weights, health checks, retries and limits. Only these options are stored, never the file.")}</p>
-    <p class="quiet-text small">${t("Compose files, Kubernetes manifests and JSON traces from Jaeger, Zipkin or OpenTelemetry are converted into a diagram that you can run and edit.")}</p>`}
+    <p class="quiet-text small">${t("Compose files, Kubernetes manifests and traces from Jaeger, Zipkin or OpenTelemetry are converted into a diagram that you can run and edit.")}</p>`}
   </div>`;
 }
 
