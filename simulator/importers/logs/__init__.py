@@ -20,6 +20,7 @@ from simulator.importers.logs.functions import functions_scenario, is_function_l
 from simulator.importers.logs.hashes import source_role
 from simulator.importers.logs.lines import Limits
 from simulator.importers.logs.mapping import Mapping, parse_mapping
+from simulator.importers.logs.not_traces import refuse_traces
 from simulator.importers.logs.preview import Preview, columns_of, figures, first_rows
 from simulator.importers.logs.proposal import agreed  # noqa: F401  a released name
 from simulator.importers.logs.provenance import OF_LINES, formats, provenance
@@ -44,7 +45,7 @@ def preview(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None
     current: what else is known about today's setup.
     """
     limits = limits or Limits()
-    source = Source(file, limits)
+    source = Source(file if mapping else refuse_traces(file, limits), limits)
     mapping = _with_hash(configured_mapping(mapping, source.head, current.log_formats if current else ()), current)
     names, rows = head_rows(mapping, source.head)
     recording = _recording(source, filename, mapping, limits, servers, current)
@@ -55,7 +56,7 @@ def read(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None, l
          servers: int | None = None, current: CurrentSetup | None = None) -> Recording:
     """The Recording in `file`, called `filename`; servers as for `preview`. Mistake says what is wrong; status 413 where it is too large."""
     limits = limits or Limits()
-    source = Source(file, limits)
+    source = Source(file if mapping else refuse_traces(file, limits), limits)
     mapping = _with_hash(configured_mapping(mapping, source.head, current.log_formats if current else ()), current)
     return _recording(source, filename, mapping, limits, servers, current)
 
