@@ -31,14 +31,14 @@ def prepare(runtime: str) -> None:
         program(name)
     if runtime == "python":
         wanted = APPS / "python" / "requirements.txt"
-        _install(wanted, [sys.executable, "-m", "venv", "."], [str(PYTHON), "-m", "pip", "install", "--quiet", "-r", str(wanted)])
+        install(wanted, [sys.executable, "-m", "venv", "."], [str(PYTHON), "-m", "pip", "install", "--quiet", "-r", str(wanted)])
     else:
         # Node looks for packages beside the importing file, so the sources are copied to them.
         shutil.copytree(APPS / "node", NODE_FOLDER, dirs_exist_ok=True)
-        _install(APPS / "node" / "package.json", [program("npm"), "install", "--no-audit", "--no-fund", "--ignore-scripts"])
+        install(APPS / "node" / "package.json", [program("npm"), "install", "--no-audit", "--no-fund", "--ignore-scripts"])
 
 
-def _install(wanted: Path, *commands: list[str]) -> None:
+def install(wanted: Path, *commands: list[str]) -> None:
     folder = FOLDER / wanted.parent.name
     installed = folder / "installed.txt"
     if installed.exists() and installed.read_bytes() == wanted.read_bytes():

@@ -30,7 +30,7 @@ async def generate(stack: Stack, seed: int) -> Run:
 
     async def send(at_s: float, path: str) -> Request:
         late_ms.append(1000 * (time.monotonic() - start - at_s))
-        ok = await _get(stack.entry_port, path, case.client_timeout_s)
+        ok = await get(stack.entry_port, path, case.client_timeout_s)
         return Request(int(1000 * at_s), 1000 * (time.monotonic() - start - at_s) if ok else None)
 
     async def inject(at_s: float, fault: Callable[[], None]) -> None:
@@ -63,7 +63,7 @@ def _faults(stack: Stack) -> list[tuple[float, Callable[[], None]]]:
     return faults
 
 
-async def _get(port: int, path: str, timeout_s: float) -> bool:
+async def get(port: int, path: str, timeout_s: float) -> bool:
     """Whether the response was 200. A client that times out closes its connection."""
     with suppress(OSError):
         async with asyncio.timeout(timeout_s):

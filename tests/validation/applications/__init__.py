@@ -1,0 +1,1 @@
+"""Validates the highest load from traces against applications that others wrote."""
