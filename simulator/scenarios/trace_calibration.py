@@ -15,6 +15,7 @@ from simulator.scenarios.mistake import Phrase
 GOOD, ROUGH = 0.15, 0.4
 """The largest relative error of p50 and p99 for these verdicts."""
 
+MAX_ALLOWANCE = 0.5
 REQUESTS_FOR_P99 = 100
 MAX_ENTRIES = 100
 _RESOLUTION_MS = 0.001
@@ -38,6 +39,11 @@ _SENTENCES: dict[Verdict, str] = {
     ),
     "poor": N_("The imported diagram does not match the traces: {figure} of {name} is off by {error} %. Its latencies are unreliable."),
 }
+_WITHIN_NOISE = N_(
+    "The imported diagram reproduces the traced latencies as far as so few traces show: {figure} of {name} is off by {error} %, of which "
+    "sampling error can explain {allowed} %. It replays samples of the same traces, so this checks the diagram at the traced load, not "
+    "its capacity."
+)
 _UNCHECKED = N_(
     "The imported diagram could not be checked against the traces, because too few of its requests finished in the calibration "
     "run. Its latencies are unreliable."
@@ -52,12 +58,16 @@ class Latencies(Part):
 
 
 class Entry(Part):
-    """An endpoint at which traces begin, and their number."""
+    """An endpoint at which traces begin, and their number.
+
+    allowance: the relative sampling error of each figure, where requests queue. Otherwise a run only replays the traced latencies.
+    """
 
     name: str = Field(max_length=201)
     requests: int = Field(ge=1, le=1_000_000_000)
     measured: Latencies
     simulated: Latencies
+    allowance: dict[Literal["p50", "p99"], Annotated[float, Field(ge=0, le=MAX_ALLOWANCE)]] | None = None
 
     @property
     def errors(self) -> dict[str, float]:
@@ -70,15 +80,21 @@ class Entry(Part):
         }
 
     @property
+    def excesses(self) -> dict[str, float]:
+        """The part of each error that sampling error cannot explain."""
+        allowed: Mapping[str, float] = {str(figure): share for figure, share in (self.allowance or {}).items()}
+        return {figure: max(0.0, error - allowed.get(figure, 0.0)) for figure, error in self.errors.items()}
+
+    @property
     def deviates(self) -> bool:
-        """Whether a figure is off by more than GOOD."""
-        return any(error > GOOD for error in self.errors.values())
+        """Whether a figure is off by more than GOOD, beyond its allowance."""
+        return any(excess > GOOD for excess in self.excesses.values())
 
     @property
     def verdict(self) -> Verdict:
         """The verdict on this endpoint alone."""
         if self.deviates:
-            return "poor" if max(self.errors.values()) > ROUGH else "rough"
+            return "poor" if max(self.excesses.values()) > ROUGH else "rough"
         return "good" if "p99" in self.errors else "few"
 
 
@@ -97,18 +113,29 @@ class TraceCalibration(Part):
         """The largest error, with its figure and endpoint."""
         return max(((error, figure, entry.name) for entry in self.entries for figure, error in entry.errors.items()), default=(0.0, "", ""))
 
+    @property
+    def excess(self) -> float:
+        """The largest error beyond its allowance."""
+        return max((excess for entry in self.entries for excess in entry.excesses.values()), default=0.0)
+
     def judged(self) -> tuple[Verdict, Phrase]:
         """The worst verdict on any endpoint. It is good only if nine in ten requests go to endpoints whose p99 was checked."""
-        error, figure, name = self.worst()
-        verdict: Verdict = "poor" if error > ROUGH else "rough" if error > GOOD else "good"
+        figures = [
+            (excess, entry.errors[figure], figure, entry.name) for entry in self.entries for figure, excess in entry.excesses.items()
+        ]
+        excess, error, figure, name = max(figures, default=(0.0, 0.0, "", ""))
+        verdict: Verdict = "poor" if excess > ROUGH else "rough" if excess > GOOD else "good"
+        if verdict == "good":
+            excess, error, figure, name = max(figures, key=lambda found: found[1], default=(0.0, 0.0, "", ""))
         if verdict == "good" and sum(entry.requests for entry in self.entries if not entry.errors) > self.requests / 2:
             return "poor", Phrase(_UNCHECKED)
         checked = sum(entry.requests for entry in self.entries if "p99" in entry.errors)
         if verdict == "good" and checked < _MIN_CHECKED_SHARE * self.requests:
             verdict = "few"
         return verdict, Phrase(
-            _SENTENCES[verdict],
+            _WITHIN_NOISE if verdict == "good" and error > GOOD else _SENTENCES[verdict],
             error=f"{max(1, ceil(100 * error)):,}",
+            allowed=ceil(100 * (error - excess)),
             figure=figure,
             name=name,
             needed=REQUESTS_FOR_P99,
@@ -135,5 +162,5 @@ def calibration_report(document: Mapping[str, object], render: Callable[[Phrase]
         "tolerance": GOOD,
         "changed": calibration.diagram != fingerprint(document["config"]),
         "requests": calibration.requests,
-        "entries": [entry.model_dump() | {"verdict": entry.verdict} for entry in calibration.entries],
+        "entries": [entry.model_dump(exclude={"allowance"}) | {"verdict": entry.verdict} for entry in calibration.entries],
     }
