@@ -81,13 +81,22 @@ def scaled(arrivals: Arrivals, factor: float) -> Arrivals:
     return arrivals.model_copy(update={"rate_per_s": rate(arrivals.rate_per_s)})
 
 
+def faster(config: Config, name: str, factor: float) -> Config:
+    """`config` in which a service does its work `factor` times as fast."""
+    return _with_speed(config, name, getattr(component(config, name), "speed", 1.0) * factor)
+
+
+def _with_speed(config: Config, name: str, speed: float) -> Config:
+    return edited(config, name, speed=min(1000.0, max(0.001, speed)))
+
+
 def slowed(config: Config, faults: list[Action], name: str, factor: float, pauses: bool = True) -> tuple[Config, list[Action]]:
     """(config, faults) in which a component's work, and its `pauses`, take `factor` times as long."""
     part = component(config, name)
     part = type(part).model_validate(_longer_pauses(part.model_dump(mode="json"), factor if pauses else 1.0))
     config = config.model_copy(update={"parts": [part if other.name == name else other for other in config.parts]})
     if part.kind == "service":
-        return edited(config, name, speed=min(1000.0, max(0.001, part.speed / factor))), faults
+        return _with_speed(config, name, part.speed / factor), faults
     ids = instances(part)
     earlier = {fault.target: fault.params["factor"] for fault in faults if fault.kind == "slower"}
     others = [fault for fault in faults if fault.kind != "slower" or fault.target not in ids]

@@ -26,9 +26,11 @@ KINDS = {
     "work": "work",
     "read": "work",
     "write": "work",
+    "speed": "speed",
 }
 """The options that are varied, and the kind of guess that each is."""
 FACTORS = {"cores": (0.5, 4.0), "instances": (0.5, 4.0), "pool": (0.5, 4.0), "work": (2.0, 0.5), "load": (2.0, 0.5)}
+"""By kind, for WORSE and BETTER. A speed has its own range in the diagram."""
 
 Guess = tuple[str, str]
 """(component, option)."""
@@ -61,15 +63,25 @@ def unbounded(guesses: list[Guess], limits: Sequence[Limit]) -> list[Guess]:
     return [guess for guess in guesses if guess not in bounded]
 
 
-def varied(trial: Trial, guesses: list[Guess], variant: int, limits: Sequence[Limit] = (), lifted: Sequence[Limit] = ()) -> Trial:
-    """`trial` with all guesses wrong in the same direction. In WORSE, the unknown `limits` other than `lifted` are at their bounds."""
+def varied(
+    trial: Trial, guesses: list[Guess], variant: int, limits: Sequence[Limit] = (), lifted: Sequence[Limit] = (), may_merge: bool = False
+) -> Trial:
+    """`trial` with all guesses wrong in the same direction. In WORSE, the unknown `limits` other than `lifted` are at their bounds.
+
+    may_merge: see `at_lower_bounds`.
+    """
     if variant == AS_DRAWN:
         return trial
     config, faults = trial.config, trial.actions
     if variant == WORSE:
-        config, guesses = at_lower_bounds(config, (limit for limit in limits if limit not in lifted)), unbounded(guesses, limits)
+        config = at_lower_bounds(config, (limit for limit in limits if limit not in lifted), may_merge)
+        guesses = unbounded(guesses, limits)
     for name, option in sorted(guesses, key=lambda guess: KINDS[guess[1]] == "work"):  # slow down the final instances
-        part, factor = edits.component(config, name), FACTORS[KINDS[option]][variant - 1]
+        part = edits.component(config, name)
+        if part.kind == "service" and option == "speed":
+            config = edits.faster(config, name, (part.min_speed if variant == WORSE else part.max_speed) or 1.0)
+            continue
+        factor = FACTORS[KINDS[option]][variant - 1]
         if KINDS[option] == "work":
             config, faults = edits.slowed(config, faults, name, factor)
         elif part.kind == "clients":

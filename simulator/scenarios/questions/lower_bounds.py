@@ -13,16 +13,43 @@ from simulator.systems.architecture.options.unknown_limits import Limit
 if TYPE_CHECKING:
     from simulator.systems.architecture.probe import Measurement
 
+MAX_CORES, MAX_SIZE = 1000, 100_000
 
-def at_lower_bounds(config: Config, limits: Iterable[Limit]) -> Config:
-    """The pools open connections on demand, so that they take no more of a database's than the traced ones did."""
+
+def at_lower_bounds(config: Config, limits: Iterable[Limit], may_merge: bool = False) -> Config:
+    """The pools open connections on demand, so that they take no more of a database's than the traced ones did.
+
+    may_merge: no fault will name an instance, so instances that share their cores can become one.
+    """
+    limits = [*limits]
     for limit in limits:
         if limit.option == "pool_size":
             config = edits.edited_link(config, limit.name, limit.target, pool_size=limit.value, pool_lazy=True)
         else:
             drawn = getattr(edits.component(config, limit.name), limit.option)
             config = edits.edited(config, limit.name, **{limit.option: min(limit.value, drawn or limit.value)})
+    for limit in limits:
+        if limit.option == "cores":
+            config = _on_shared_cores(config, limit.name, may_merge)
     return config
+
+
+def _on_shared_cores(config: Config, name: str, may_merge: bool) -> Config:
+    """Instances cannot share a core in a run. Slower ones have the same throughput, but a longer latency than a merged one."""
+    part = edits.component(config, name)
+    if part.kind != "service" or not part.min_total_cores or part.min_total_cores >= part.instances * part.cores:
+        return config
+    if not may_merge or part.max_instances > part.instances:
+        return edits.faster(config, name, part.min_total_cores / (part.instances * part.cores))
+
+    def total(size: int | None) -> int | None:
+        return size and min(MAX_SIZE, size * part.instances)
+
+    for link in config.links:
+        if link.source == name:
+            config = edits.edited_link(config, name, link.target, pool_size=total(link.pool_size))
+    cores = min(MAX_CORES, part.min_total_cores)
+    return edits.edited(config, name, instances=1, cores=cores, threads=total(part.threads), backlog=total(part.backlog))
 
 
 def throttling(config: Config, limits: Iterable[Limit]) -> list[Limit]:

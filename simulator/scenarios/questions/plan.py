@@ -186,9 +186,10 @@ def _answer(lab: Lab, question: Question, variant: int) -> Answer:
     trial = replace(trial, slo=trial.slo or lab.default_slo(trial))
     of_connections = question["key"] == "size" and variant != guesses.AS_DRAWN and sizes_connections(lab, trial, question["component"])
     guessed, limits = guesses_of(lab.document, question, of_connections), limits_of(lab.document, question, of_connections)
+    may_merge = question["key"] in ("capacity", "slower") and not trial.actions
 
     def ask(*lifted: Limit) -> Answer:
-        return ANSWERS[question["key"]](lab, guesses.varied(trial, guessed, variant, limits, lifted), question["component"])
+        return ANSWERS[question["key"]](lab, guesses.varied(trial, guessed, variant, limits, lifted, may_merge), question["component"])
 
     answer = ask()
     deciding = answer.pop("deciding", None)

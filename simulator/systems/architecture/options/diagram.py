@@ -30,7 +30,13 @@ from simulator.systems.architecture.options.queue_options import ASYNCHRONOUS as
 from simulator.systems.architecture.options.queue_options import QueuePart
 from simulator.systems.architecture.options.route_options import Route, routes_option
 from simulator.systems.architecture.options.steps import MAX_STEPS, Steps
-from simulator.systems.architecture.options.traced_limits import inferred_option, lower_bound_option, min_cores_option
+from simulator.systems.architecture.options.traced_limits import (
+    inferred_option,
+    lower_bound_option,
+    min_cores_option,
+    min_total_cores_option,
+    speed_bound_option,
+)
 
 NAME = "^[a-z][a-z0-9_]{0,30}$"  # released; names.py has today's rule
 MAX_COMPONENTS, MAX_USERS = 100, 2_000_000
@@ -201,6 +207,9 @@ class ServicePart(Option, title=N_("Service")):
     inferred: list[str] = inferred_option()
     min_threads: int | None = lower_bound_option(N_("Lower bound of threads"), "!threads")
     min_cores: int | None = min_cores_option()
+    min_total_cores: int | None = min_total_cores_option()
+    min_speed: float | None = speed_bound_option(N_("Lowest speed"))
+    max_speed: float | None = speed_bound_option(N_("Highest speed"))
 
     @property
     def max_instances(self) -> int:

@@ -33,3 +33,22 @@ def lower_bound_option(title: str, when: str) -> int | None:
 def min_cores_option() -> int | None:
     """The lower bound of cores, which counts while they are guessed."""
     return lower_bound_option(N_("Lower bound of cores"), "guessed")
+
+
+def min_total_cores_option() -> int | None:
+    """The same for instances that may run on one machine."""
+    return lower_bound_option(N_("Lower bound of the cores that the instances share"), "guessed")
+
+
+def speed_bound_option(title: str) -> float | None:
+    """One end of the range of a guessed speed."""
+    field: float | None = quantity(
+        None,
+        title,
+        when="guessed",
+        ge=0.001,
+        le=1000,
+        only_set=True,
+        about=N_("Spans do not show all CPU time. While the speed is guessed, questions also try this multiple of it."),
+    )
+    return field

@@ -27,10 +27,19 @@ def exceeded_limit(run: Run, backlog: Backlog) -> Limit | None:
     def excess(limit: Limit) -> float:
         mean = max((_in_progress(run, limit, *window) for window in windows), default=0.0)
         most = max(mean, _most_at_once(run, limit))  # abandoned calls go on without a connection, so the mean can be higher
-        return min(most, mean + HEADROOM * sqrt(mean)) / limit.value
+        return max(min(most, mean + HEADROOM * sqrt(mean)) / limit.value, _excess_of_shared_cores(run, limit, mean))
 
     worst = max(limits, key=excess)
     return worst if excess(worst) > 1 else None
+
+
+def _excess_of_shared_cores(run: Run, limit: Limit, mean: float) -> float:
+    """The same for all instances together, if they may run on one machine."""
+    part = next(part for part in run.config.parts if part.name == limit.name)
+    if limit.option != "cores" or part.kind != "service" or not part.min_total_cores:
+        return 0.0
+    total = mean * part.instances
+    return (total + HEADROOM * sqrt(total)) / part.min_total_cores
 
 
 def _most_at_once(run: Run, limit: Limit) -> float:

@@ -22,11 +22,12 @@ _OPTIONS = {
     "cores": N_("the cores of {names}"),
     "instances": N_("the instances of {names}"),
     "arrivals": N_("the load from {names}"),
+    "speed": N_("the CPU time of {names}, which its spans show only in part"),
     **dict.fromkeys(("threads", "connections", "at_once"), _POOL),
     **dict.fromkeys(("endpoints", "steps", "work", "read", "write"), _TIME),
 }
 _OTHER = N_("other settings of {names}")
-_MAX_NAMES = 3
+_MAX_NAMES, _SAFE_UTILISATION = 3, 0.7
 
 Sentence = dict[str, object]
 """{"template", "values"}, where a value is text or another Sentence."""
@@ -47,7 +48,8 @@ def with_guess_note(verdicts: Verdicts, parts: Sequence[Drawn], limit: Bottlenec
         is_general = not all(passed.values()) and not limit.saturated
         if found := guesses([*_causes(parts, limit), *(part for part in parts if is_general or part.kind == "clients")]):
             values["guesses"] = found
-            affected |= {name for name, is_positive in passed.items() if not is_positive}
+            is_close = _may_be_nearly_full(parts[limit.component], limit)
+            affected |= {name for name, is_positive in passed.items() if is_close or not is_positive}
     if exceeded and (verdicts["served"] or (verdicts["stable"] and has_cause)):
         named = {"template": NAMES[exceeded.option], "values": {"name": exceeded.name, "target": exceeded.target}}
         values |= {"limit": named, "bound": f"{exceeded.value:,}"}
@@ -55,6 +57,11 @@ def with_guess_note(verdicts: Verdicts, parts: Sequence[Drawn], limit: Bottlenec
     if not values:
         return verdicts
     return _noted(verdicts, values, [name for name in passed if name in affected] + ["bottleneck_sentence"] * has_cause)
+
+
+def _may_be_nearly_full(part: Drawn, limit: Bottleneck) -> bool:
+    """Whether the bottleneck would be so busy at its lowest speed that the traces cannot vouch for a positive verdict."""
+    return part.kind == "service" and "speed" in part.guessed and limit.utilisation > _SAFE_UTILISATION * (part.min_speed or 1.0)
 
 
 def _causes(parts: Sequence[Drawn], limit: Bottleneck) -> list[Drawn]:

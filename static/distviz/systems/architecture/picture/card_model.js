@@ -152,7 +152,7 @@ export function queuedText(card) {
 export function guessedText(part) {
   const guessed = guessesOf(part);
   if (!guessed.length) return "";
-  const single = { cores: t("cores guessed"), instances: t("instances guessed"), arrivals: t("load guessed"), endpoints: t("work guessed") }[guessed[0]];
+  const single = { cores: t("cores guessed"), instances: t("instances guessed"), arrivals: t("load guessed"), endpoints: t("work guessed"), speed: t("speed guessed") }[guessed[0]];
   return guessed.length > 1 ? t("{count} values guessed", { count: guessed.length }) : single ?? t("1 value guessed");
 }
 
