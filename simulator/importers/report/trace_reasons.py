@@ -8,6 +8,7 @@ TRACE_REASONS: dict[str, Reason] = {
     "trace_route": Reason("used", N_("Identifies the endpoint or the cache key.")),
     "trace_peer": Reason("used", N_("Identifies a callee that has no spans of its own.")),
     "trace_instance": Reason("used", N_("Identifies the instance.")),
+    "trace_language": Reason("used", N_("Shows whether a process can compute on several cores.")),
     "trace_sampling": Reason("used", N_("Corrects the request rate for sampling.")),
     "trace_links": Reason("used", N_("Linked spans become asynchronous calls.")),
     "trace_status": Reason("approximated", N_("Only used to count the spans with an error.")),

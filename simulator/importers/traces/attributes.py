@@ -25,6 +25,7 @@ _STRUCTURE = ("service.name", "span.kind", "lc", "sa", "ca", "ma")
 _SAMPLING = ("sampler.type", "sampler.param", "w3c.tracestate")
 _PROCESS = ("service.instance.id", "process.pid", "client-uuid")
 _MACHINE = ("k8s.pod.uid", "k8s.pod.name", "container.id", "faas.instance", "host.name", "hostname", "host.id", "ip", "ipv4", "ipv6")
+_LANGUAGE, _SINGLE_CORE = "telemetry.sdk.language", ("python", "ruby", "nodejs", "php")
 _PORT = ("server.port", "net.host.port")
 _SUBJECT = ("db.query.text", "db.statement", "http.target", "url.path", "url.query", "http.path", "http.url", "url.full")
 
@@ -33,6 +34,7 @@ PURPOSES = {
     **dict.fromkeys((*_NAMED, *_SYSTEMS, *_QUERIES), "peer"),
     **dict.fromkeys((*_ROUTE, *_TEMPLATE, *_SUBJECT), "route"),
     **dict.fromkeys((*_PROCESS, *_MACHINE, *_PORT), "instance"),
+    _LANGUAGE: "language",
     **dict.fromkeys(_STRUCTURE, "structure"),
     **dict.fromkeys(_SAMPLING, "sampling"),
 }
@@ -90,7 +92,9 @@ def route_template(tags: Mapping[str, object]) -> str:
 def process_of(resource: Mapping[str, object]) -> Origin:
     """The process that resource attributes, Jaeger's process tags or Zipkin's local endpoint describe."""
     host = next((scalar(resource[name]) for name in _MACHINE if resource.get(name)), "")
-    return _shared(Origin(" ".join(filter(None, (host, *(scalar(resource.get(name)) for name in _PROCESS)))), host))
+    names = [scalar(resource.get(name)) for name in _PROCESS]
+    is_single_core = any(names) and scalar(resource.get(_LANGUAGE)) in _SINGLE_CORE  # without a name, it may be several processes
+    return _shared(Origin(" ".join(filter(None, (host, *names))), host, is_single_core=is_single_core))
 
 
 def origin(process: Origin, tags: Mapping[str, object], kind: SpanKind) -> Origin:

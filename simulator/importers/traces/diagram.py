@@ -15,7 +15,7 @@ from simulator.importers.traces.components import is_external, is_service
 from simulator.importers.traces.demands import demands_ns
 from simulator.importers.traces.distributions import NO_TIME, SHORTEST_MS, distribution, option_ms
 from simulator.importers.traces.graph import CallGraph
-from simulator.importers.traces.limit_options import Caches, merged, pool_options, thread_options
+from simulator.importers.traces.limit_options import Caches, merged, pool_options, speed_options, thread_options
 from simulator.importers.traces.model import Model
 from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.queueing.limits import Limits
@@ -87,7 +87,8 @@ class Diagram:
         per_s, seconds = np.array(pairs).reshape(-1, 2).T
         concurrency, instances = float(per_s @ seconds), self._limits.instance_count(service)
         if limit := self._limits.cores.get(service):
-            known: Json = {"guessed": []} | ({} if service in self.cores else {"inferred": ["cores"]})
+            is_given = service in self.cores and service not in self._limits.single_core
+            known: Json = {"guessed": []} | ({} if is_given else {"inferred": ["cores"]})
             if limit.is_shared and concurrency:
                 known["time_slice_ms"] = min(60_000, max(0.01, rounded(float(per_s @ seconds**2) / concurrency * S / MS / SLICES, 2)))
             return Capacity(self._limits.per_instance(service, limit)), known
@@ -102,7 +103,8 @@ class Diagram:
         capacity = guessed_capacity(load, self._infer_cores)
         self.queueing += [name] * (capacity.work < 1)
         bound = min(self._limits.min_cores.get(service, 0), capacity.cores, MAX_CORES)
-        return capacity, {"guessed": ["cores"]} | ({"min_cores": bound} if bound else {})
+        total = self._limits.min_total_cores.get(service)
+        return capacity, {"guessed": ["cores"]} | ({"min_cores": bound} if bound else {}) | ({"min_total_cores": total} if total else {})
 
     def _pieces(self, service: str) -> list[Samples]:
         """For each endpoint, the traced work of the busiest instance."""
@@ -125,12 +127,15 @@ class Diagram:
         for key in keys:
             factor, share = self._correction(self.targets.of[key], work[key]), self._limits.cpu_shares.get(key)
             shares = (capacity.work, capacity.pause) if share is None else (share, 1 - share)
-            steps = _steps(self.replay.steps[key], Capacity(capacity.cores, factor * shares[0], factor * shares[1]), across)
+            scaled = Capacity(capacity.cores, factor * shares[0], factor * shares[1])
+            steps = _steps(self.replay.steps[key], scaled, across, self.outside_steps(key))
             endpoints.append({"name": self.targets.of[key].endpoint, "steps": sequential(steps)})
         if any(link[0] == service for link in self._limits.guessed_transactions):
             known = merged(known, {"guessed": ["endpoints"]})
         if service in self._limits.merged:
             known = merged(known, {"guessed": ["instances"]})
+        if not capacity.pause:  # otherwise all its times are guessed
+            known = merged(known, speed_options(self._limits, service))
         split = self._splits[service] = ceil(capacity.cores / MAX_CORES)
         return {
             "kind": "service",
@@ -140,6 +145,11 @@ class Diagram:
             "endpoints": endpoints,
             **merged(thread_options(self._limits, service, split), known),
         }
+
+    def outside_steps(self, key: EndpointKey) -> list[Json]:
+        """The first steps of an endpoint, for the work that its spans leave out."""
+        time = distribution([self._limits.outside_ns.get(key[0], 0.0)])
+        return [{"do": "work", "time": time}] if time and self._graph.endpoints[key].root_requests else []
 
     def _datastore(self, service: str) -> Json:
         """A database or a cache. Without cache-aside, a cache always hits: the callers' own calls after a miss are in the traces."""
@@ -193,9 +203,9 @@ class Diagram:
         ]
 
 
-def _steps(planned: Iterable[Planned], capacity: Capacity, across: Container[str]) -> list[Json]:
-    """across: the components whose connections are kept during other calls."""
-    found: list[Json] = []
+def _steps(planned: Iterable[Planned], capacity: Capacity, across: Container[str], first: Iterable[Json] = ()) -> list[Json]:
+    """across: the components whose connections are kept during other calls. first: the steps before the planned ones."""
+    found = [*first]
     for step in planned:
         if isinstance(step, Branches):
             found += parallel([_steps(branch, capacity, across) for branch in step.branches])

@@ -1,6 +1,8 @@
 """Compares the latencies of an imported scenario with the traced ones."""
 
+from collections import defaultdict
 from collections.abc import Mapping
+from math import ceil, sqrt
 from typing import NamedTuple
 
 import numpy as np
@@ -9,14 +11,25 @@ from simulator.engine.clock import MS
 from simulator.importers.diagram.common import rounded, shortened
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.names import EndpointKey
+from simulator.importers.traces.queueing.overlap import Times
+from simulator.importers.traces.targets import Target
 from simulator.importers.traces.traffic import entries
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.play import prepare
-from simulator.scenarios.trace_calibration import MAX_ENTRIES, REQUESTS_FOR_P99, Entry, Latencies, TraceCalibration, fingerprint
+from simulator.scenarios.play import Playing, prepare
+from simulator.scenarios.trace_calibration import (
+    MAX_ALLOWANCE,
+    MAX_ENTRIES,
+    REQUESTS_FOR_P99,
+    Entry,
+    Latencies,
+    TraceCalibration,
+    fingerprint,
+)
 
 QUANTILES = {"p50": 0.5, "p90": 0.9, "p99": 0.99}
 MAX_EVENTS = 600_000
 """A calibration run is shortened to this size, which takes seconds even before the kernel is compiled."""
+_DRAWS, _BLOCK, _TINY_MS = 200, 25, 1e-6
 
 
 class LatencyComparison(NamedTuple):
@@ -33,11 +46,15 @@ def measured_ms(graph: CallGraph, key: EndpointKey) -> dict[str, float]:
     return {name: float(np.quantile(latency_ns, share, method="inverted_cdf")) / MS for name, share in QUANTILES.items()}
 
 
-def compared(graph: CallGraph, document: ScenarioDocument, seconds: float | None = None) -> dict[EndpointKey, LatencyComparison]:
-    """Run the scenario of `graph` for `seconds`, or for its own duration as far as MAX_EVENTS allows."""
+def _prepare(document: ScenarioDocument, seconds: float | None = None, keep: bool = False) -> Playing:
     events = max(1.0, document.facts.estimate(document.options, document.duration_ns, {}))
     duration_s = seconds or max(1e-6, document.duration_s * min(1.0, MAX_EVENTS / events))
-    simulation = prepare(document.model_copy(update={"duration_s": duration_s}), keep=False)
+    return prepare(document.model_copy(update={"duration_s": duration_s}), keep=keep)
+
+
+def compared(graph: CallGraph, document: ScenarioDocument, seconds: float | None = None) -> dict[EndpointKey, LatencyComparison]:
+    """Run the scenario of `graph` for `seconds`, or for its own duration as far as MAX_EVENTS allows."""
+    simulation = _prepare(document, seconds)
     simulation.rush()
     return {
         key: LatencyComparison(measured_ms(graph, key), {quantile: called["latency_ms"][quantile] for quantile in QUANTILES})
@@ -46,16 +63,58 @@ def compared(graph: CallGraph, document: ScenarioDocument, seconds: float | None
 
 
 def calibrated(graph: CallGraph, document: ScenarioDocument) -> TraceCalibration:
-    """The calibration to store with the scenario. Of more than MAX_ENTRIES endpoints, those that deviate are kept first."""
-    found = [
-        Entry(
-            name=shortened(" ".join(key)),
-            requests=(count := graph.endpoints[key].root_requests),
-            measured=_figures(measured, count),
-            simulated=_figures(simulated, count),
-        )
-        for key, (measured, simulated) in compared(graph, document).items()
-    ]
+    """The calibration to store with a scenario in which nothing queues."""
+    found = [_entry(graph, key, comparison.simulated) for key, comparison in compared(graph, document).items()]
+    return _calibration(document, found)
+
+
+def calibrated_with_queueing(graph: CallGraph, document: ScenarioDocument, targets: Mapping[EndpointKey, Target]) -> TraceCalibration:
+    """The same for one with limits. Like a server span, a simulated latency starts when the request gets a thread."""
+    found, spans_ms = [], _server_spans_ms(document)
+    for key in entries(graph):
+        times_ms = np.array(spans_ms[".".join(targets[key])])
+        if not len(times_ms):
+            found.append(_entry(graph, key, dict.fromkeys(QUANTILES)))
+            continue
+        simulated = {name: float(np.quantile(times_ms, share, method="inverted_cdf")) for name, share in QUANTILES.items()}
+        allowance = _sampling_errors(times_ms, graph.endpoints[key].root_requests)
+        found.append(_entry(graph, key, simulated).model_copy(update={"allowance": allowance}))
+    return _calibration(document, found)
+
+
+def _server_spans_ms(document: ScenarioDocument) -> defaultdict[str, list[float]]:
+    """The durations of the clients' successful calls, by endpoint, in the order in which they ended."""
+    clients = {f"{part['name']}-0" for part in document.config["parts"] if part["kind"] == "clients"}
+    found: defaultdict[str, list[float]] = defaultdict(list)
+    for block in _prepare(document, keep=True).columns("calls"):
+        columns = (block[name] for name in ("caller", "outcome", "endpoint", "began_ns", "left_ns"))
+        for caller, outcome, endpoint, began_ns, left_ns in zip(*columns, strict=True):
+            if caller in clients and outcome == "ok":
+                found[endpoint].append((left_ns - began_ns) / MS)
+    return found
+
+
+def _sampling_errors(times_ms: Times, traced: int) -> dict[str, float]:
+    """Twice the relative standard error of the difference between each figure of `traced` requests and that of all `times_ms`.
+
+    A queue slows down consecutive requests, so the bootstrap draws blocks of them.
+    """
+    count = min(traced, len(times_ms))
+    starts = np.random.default_rng(0).integers(len(times_ms), size=(_DRAWS, ceil(count / _BLOCK), 1))
+    drawn = times_ms[(starts + np.arange(_BLOCK)) % len(times_ms)].reshape(_DRAWS, -1)[:, :count]
+    scale = 2 * sqrt(count / traced + count / len(times_ms))
+    spreads = {name: np.log(np.quantile(drawn, QUANTILES[name], axis=1) + _TINY_MS).std() for name in ("p50", "p99")}
+    return {name: round(min(MAX_ALLOWANCE, scale * float(spread)), 3) for name, spread in spreads.items()}
+
+
+def _entry(graph: CallGraph, key: EndpointKey, simulated: Mapping[str, float | None]) -> Entry:
+    count = graph.endpoints[key].root_requests
+    measured = _figures(measured_ms(graph, key), count)
+    return Entry(name=shortened(" ".join(key)), requests=count, measured=measured, simulated=_figures(simulated, count))
+
+
+def _calibration(document: ScenarioDocument, found: list[Entry]) -> TraceCalibration:
+    """Of more than MAX_ENTRIES endpoints, those that deviate are kept first."""
     kept = sorted(sorted(range(len(found)), key=lambda number: not found[number].deviates)[:MAX_ENTRIES])
     return TraceCalibration(
         diagram=fingerprint(document.config),

@@ -26,6 +26,14 @@ def pool_options(limits: Limits, link: Link, instances: int) -> Json:
     return found | {"pool_timeout_ms": None} if link in limits.pools else found
 
 
+def speed_options(limits: Limits, service: str) -> Json:
+    """The range of an entry service's speed."""
+    if service not in limits.speeds:
+        return {}
+    low, high = (min(1000.0, max(0.001, rounded(speed, 2))) for speed in limits.speeds[service])
+    return {"guessed": ["speed"], "min_speed": low, "max_speed": high}
+
+
 def merged(first: Json, second: Json) -> Json:
     """Both sets of options, with the names of all that were inferred or guessed."""
     found = first | second

@@ -1,8 +1,10 @@
 """The sentences of an imported scenario that say which limits were given, inferred or are unknown, and how its caches behave."""
 
 from collections.abc import Iterator, Mapping
+from functools import partial
+from typing import cast
 
-from simulator.importers.diagram.common import Sentence, name_list
+from simulator.importers.diagram.common import Json, Sentence, format_duration, name_list
 from simulator.importers.traces.diagram import Diagram
 from simulator.importers.traces.queueing.holds import Link
 from simulator.importers.traces.queueing.limits import Limit
@@ -11,20 +13,11 @@ from simulator.importers.traces.queueing.limits import Limit
 def limit_text(diagram: Diagram) -> Iterator[Sentence]:
     """The keys are those of scenario.json."""
     limits, names, traffic = diagram.model.limits, diagram.targets.components, diagram.traffic
-
-    def named(subject: str | Link) -> str:
-        return names[subject] if isinstance(subject, str) else " → ".join(names[end] for end in subject)
-
-    def listed(known: Mapping[str, Limit] | Mapping[Link, Limit], is_given: bool) -> list[str]:
-        return [
-            f"{named(subject)} ({limits.per_instance(subject if isinstance(subject, str) else subject[0], limit):,})"
-            for subject, limit in known.items()
-            if limit.is_given == is_given
-        ]
-
+    named = partial(_name, diagram)
     yield from _lists({"instances": [f"{names[name]} ({found.running})" for name, found in limits.instances.items() if found.running > 1]})
-    yield from _lists({"given threads": listed(limits.threads, True), "given pools": listed(limits.pools, True)})
-    yield from _lists({f"inferred {option}": listed(getattr(limits, option), False) for option in ("threads", "cores", "pools")})
+    for option in ("threads", "pools"):
+        yield from _given_text(diagram, option)
+    yield from _lists({f"inferred {option}": _inferred(diagram, getattr(limits, option)) for option in ("threads", "cores", "pools")})
     if limits.has_any():
         yield "without queueing", {}
     own = [*limits.threads.items(), *limits.cores.items()]
@@ -36,6 +29,11 @@ def limit_text(diagram: Diagram) -> Iterator[Sentence]:
             "across calls": [*map(named, limits.held_across_calls)],
             "possibly across calls": [*map(named, limits.possibly_across_calls)],
             "merged": [names[name] for name in limits.merged],
+            "may share cores": [
+                f"{names[name]} ({total:,})" for name, total in limits.min_total_cores.items() if name not in diagram.cores
+            ],
+            "outside time": [f"{names[name]} ({format_duration(time_ns)})" for name, time_ns in limits.outside_ns.items() if time_ns >= 1],
+            "guessed speed": [_cpu_range(part) for part in diagram.components if "min_speed" in part],
             "rounded cores": [names[name] for name, cores in diagram.cores.items() if cores % limits.instance_count(name)],
             "contradicted": [f"{named(subject)} ({peak:,})" for subject, peak in limits.contradicted.items()],
         }
@@ -48,6 +46,44 @@ def limit_text(diagram: Diagram) -> Iterator[Sentence]:
         yield "unknown limits", {}
     yield from _lists({"possible transactions": [*map(named, limits.possible_transactions)]})
     yield from _cache_text(diagram)
+
+
+def rejection_text(rejected: Diagram, diagram: Diagram) -> Iterator[Sentence]:
+    """The limits that were inferred for `rejected`, and that `diagram` does without."""
+    for option in ("threads", "cores", "pools"):
+        before, after = (getattr(found.model.limits, option) for found in (rejected, diagram))
+        dropped = {subject: limit for subject, limit in before.items() if subject not in after}
+        yield from _lists({f"rejected {option}": _inferred(rejected, dropped)})
+
+
+def _name(diagram: Diagram, subject: str | Link) -> str:
+    names = diagram.targets.components
+    return names[subject] if isinstance(subject, str) else " → ".join(names[end] for end in subject)
+
+
+def _per_instance(diagram: Diagram, subject: str | Link, limit: Limit) -> int:
+    return diagram.model.limits.per_instance(subject if isinstance(subject, str) else subject[0], limit)
+
+
+def _inferred(diagram: Diagram, known: Mapping[str, Limit] | Mapping[Link, Limit]) -> list[str]:
+    inferred = [(subject, limit) for subject, limit in known.items() if not limit.is_given]
+    return [f"{_name(diagram, subject)} ({_per_instance(diagram, subject, limit):,})" for subject, limit in inferred]
+
+
+def _given_text(diagram: Diagram, option: str) -> Iterator[Sentence]:
+    """The values as the user gave them, and what they add up to where an instance has several processes."""
+    given, totals = [], []
+    for subject, limit in getattr(diagram.model.limits, option).items():
+        if limit.is_given:
+            name, total = _name(diagram, subject), _per_instance(diagram, subject, limit)
+            given.append(f"{name} ({limit.value:,})")
+            totals += [f"{name} ({total:,})"] * (total != limit.value)
+    yield from _lists({f"given {option}": given, "per process": totals})
+
+
+def _cpu_range(part: Json) -> str:
+    least, most = (round(100 / cast(float, part[option])) for option in ("max_speed", "min_speed"))
+    return f"{part['name']} ({least:,}–{most:,} %)"
 
 
 def _cache_text(diagram: Diagram) -> Iterator[Sentence]:

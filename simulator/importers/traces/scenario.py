@@ -1,6 +1,6 @@
 """Builds a scenario from a call graph, with or without its calibration."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
@@ -17,12 +17,14 @@ from simulator.importers.diagram.common import (
     name_list,
     rounded,
 )
+from simulator.importers.traces.as_traced import as_traced
 from simulator.importers.traces.components import is_external, is_service
 from simulator.importers.traces.diagram import Diagram
+from simulator.importers.traces.embedded import find_embedded, fold
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.latencies import QUANTILES as QUANTILES  # a released name
-from simulator.importers.traces.latencies import LatencyComparison, calibrated, compared, measured_ms
-from simulator.importers.traces.limit_text import limit_text
+from simulator.importers.traces.latencies import LatencyComparison, calibrated, calibrated_with_queueing, compared, measured_ms
+from simulator.importers.traces.limit_text import limit_text, rejection_text
 from simulator.importers.traces.model import model_of
 from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.options import (
@@ -38,13 +40,12 @@ from simulator.importers.traces.options import (
     pools_by_link,
 )
 from simulator.importers.traces.queueing.limits import Given
-from simulator.importers.traces.sizing import MAX_CORES
 from simulator.importers.traces.steps import calls_in
 from simulator.importers.traces.traffic import REQUESTS_FOR_A_RATE as REQUESTS_FOR_A_RATE  # a released name
 from simulator.importers.traces.traffic import Traffic, traffic_of
 from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.mistake import Mistake
-from simulator.scenarios.trace_calibration import REQUESTS_FOR_P99, TraceCalibration, fingerprint
+from simulator.scenarios.trace_calibration import GOOD, REQUESTS_FOR_P99, TraceCalibration, fingerprint
 
 REQUESTS_PER_SAMPLE, MAX_REQUESTS = 4, 5000
 """A run is long enough to replay each sample this often, as far as that number of requests allows."""
@@ -60,6 +61,16 @@ class Rate(NamedTuple):
     measured: bool
 
 
+class _Source(NamedTuple):
+    """What a scenario is built from. embedded: the databases whose queries have become work of their callers in `graph`."""
+
+    graph: CallGraph
+    name: str
+    given: Given
+    sampling_rate: SamplingRate
+    embedded: list[str]
+
+
 class CalibratedScenario(ImportedScenario, total=False):
     """A scenario document with the JSON of a TraceCalibration."""
 
@@ -73,24 +84,34 @@ def scenario_of_traces(
 
     See options.py for the keywords.
     """
-    return _scenario(graph, name, _given(graph, cores, threads, pools), sampling_rate, by_slowdown=True)[0]
+    return _scenario(_source(graph, name, cores, threads, pools, sampling_rate), by_slowdown=True)[0]
 
 
 def calibrated_scenario(
     graph: CallGraph, name: str, *, cores: Cores = None, sampling_rate: SamplingRate = None, threads: Threads = None, pools: Pools = None
 ) -> CalibratedScenario:
-    """Like scenario_of_traces, with a calibration. Limits that rest on a slowdown alone are dropped if the traces fit only without them."""
-    given = _given(graph, cores, threads, pools)
-    document, diagram = _scenario(graph, name, given, sampling_rate, by_slowdown=True)
-    found = _calibration(graph, document, diagram)
+    """Like scenario_of_traces, with a calibration.
+
+    Limits that rest on a slowdown alone are dropped if the traces fit only without them, and the description then says so.
+    """
+    source = _source(graph, name, cores, threads, pools, sampling_rate)
+    document, diagram = _scenario(source, by_slowdown=True)
+    found = _calibration(source.graph, document, diagram)
     if found and diagram.model.limits.has_slowdowns and found.judged()[0] == "poor":
-        plain, plain_diagram = _scenario(graph, name, given, sampling_rate, by_slowdown=False)
-        other = _calibration(graph, plain, plain_diagram)
+        plain, plain_diagram = _scenario(source, by_slowdown=False, rejected=diagram)
+        other = _calibration(source.graph, plain, plain_diagram)
         if other and other.judged()[0] in ("good", "few"):
             document, found = plain, other
     if found:
         document["calibration"] = found.model_dump(mode="json", exclude_none=True)
     return document
+
+
+def _source(graph: CallGraph, name: str, cores: Cores, threads: Threads, pools: Pools, sampling_rate: SamplingRate) -> _Source:
+    """An embedded database stays a component if the user gives it a limit."""
+    given = _given(graph, cores, threads, pools)
+    embedded = find_embedded(graph, kept=[*given.cores, *(link[1] for link in given.pools)])
+    return _Source(fold(graph, embedded), name, given, sampling_rate, embedded)
 
 
 def _given(graph: CallGraph, cores: Cores, threads: Threads, pools: Pools) -> Given:
@@ -116,19 +137,20 @@ def _calibration(graph: CallGraph, document: ImportedScenario, diagram: Diagram)
         parsed = parse(dict(document))
     except Mistake:
         return None
-    limits, names = diagram.model.limits, diagram.targets.components
-    ample = {"threads": None, "cores": MAX_CORES}
-    lifted = [(names[name], option) for option in ample for name, limit in getattr(limits, option).items() if limit.is_outside]
-    if not lifted:
+    if not diagram.model.limits.has_any():
         return calibrated(graph, parsed)
-    parts = [part | {option: ample[option] for name, option in lifted if name == part["name"]} for part in diagram.components]
-    config = {**document["config"], "parts": [*_clients(diagram)[0], *parts]}  # root spans do not include the wait for these limits
-    return calibrated(graph, parse({**document, "config": config})).model_copy(update={"diagram": fingerprint(parsed.config)})
+    found = []
+    for parts in as_traced(diagram):
+        config = {**document["config"], "parts": [*_clients(diagram)[0], *parts]}
+        found.append(calibrated_with_queueing(graph, parse({**document, "config": config}), diagram.targets.of))
+        if found[-1].excess <= GOOD:
+            break
+    return min(found, key=lambda tried: tried.excess).model_copy(update={"diagram": fingerprint(parsed.config)})
 
 
-def _scenario(
-    graph: CallGraph, name: str, given: Given, sampling_rate: SamplingRate, by_slowdown: bool
-) -> tuple[CalibratedScenario, Diagram]:
+def _scenario(source: _Source, by_slowdown: bool, rejected: Diagram | None = None) -> tuple[CalibratedScenario, Diagram]:
+    """rejected: the diagram that this one replaces."""
+    graph, name, given, sampling_rate, _embedded = source
     traffic = traffic_of(graph, parse_sampling_rate(sampling_rate))
     model = model_of(graph, traffic, given, by_slowdown)
     if traffic.source == "unknown" and model.limits.proves_complete:
@@ -141,7 +163,7 @@ def _scenario(
         "format": FORMAT,
         "system": "architecture",
         "title": localized(_SENTENCES, [("title", {"name": name[:100]})]),
-        "text": localized(_SENTENCES, _text(graph, diagram, traffic, given.cores)),
+        "text": localized(_SENTENCES, _text(source, diagram, rejected)),
         "watch_for": _watch_for(graph, list(traffic.rates)),
         "duration_s": _duration_s(graph, diagram, traffic),
         "config": {"parts": components, "links": links},
@@ -169,12 +191,14 @@ def _duration_s(graph: CallGraph, diagram: Diagram, traffic: Traffic) -> float:
     return max(duration_s(traffic.per_s), min(86_400.0, rounded(wanted_s, 2)))
 
 
-def _text(graph: CallGraph, diagram: Diagram, traffic: Traffic, given: Mapping[str, int]) -> Iterator[Sentence]:
+def _text(source: _Source, diagram: Diagram, rejected: Diagram | None) -> Iterator[Sentence]:
     """The scenario's description: measurements, assumptions and approximations."""
+    graph, given, traffic = source.graph, source.given.cores, diagram.traffic
     requests = sum(graph.endpoints[key].root_requests for key in traffic.rates)
     yield "measured", {"requests": f"{requests:,}", "parts": len(graph.kinds)}
     yield f"{traffic.source} rate", {"rate": f"{rounded(traffic.per_s, 3):,.10g}", "share": f"{rounded(100 * traffic.sampling_rate, 3):g}"}
     yield from _gap_text(traffic)
+    yield from rejection_text(rejected, diagram) if rejected else ()
     yield from limit_text(diagram)
     targets, replay, limits = diagram.targets, diagram.replay, diagram.model.limits
     external = [
@@ -182,7 +206,9 @@ def _text(graph: CallGraph, diagram: Diagram, traffic: Traffic, given: Mapping[s
     ]
     brokers = [broker for broker, _consumer in targets.queues]
     named = {
-        "given cores": [targets.components[service] for service in given],
+        "given cores": [f"{targets.components[service]} ({count:,})" for service, count in given.items()],
+        "single core": [f"{targets.components[service]} ({limits.cores[service].total:,})" for service in limits.single_core],
+        "embedded": source.embedded,
         "waiting": diagram.waiting,
         "external": external,
         "guessed cores": [

@@ -15,11 +15,15 @@ class Peer(NamedTuple):
 
 
 class Origin(NamedTuple):
-    """Where a span was recorded, as far as its attributes say. port: the one at which a server span's request arrived."""
+    """Where a span was recorded, as far as its attributes say. port: the one at which a server span's request arrived.
+
+    is_single_core: the process runs its code on one core at a time, because of a global interpreter lock or an event loop.
+    """
 
     process: str = ""
     host: str = ""
     port: str = ""
+    is_single_core: bool = False
 
 
 class Span(NamedTuple):

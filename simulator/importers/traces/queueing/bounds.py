@@ -1,17 +1,36 @@
 """The lower bounds of limits. A system that had so many requests in progress at once has at least so many threads or connections."""
 
 from bisect import bisect_left
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
-import numpy as np
-
-from simulator.importers.traces.queueing.holds import Axis, Hold, kinds
-from simulator.importers.traces.queueing.instances import Grouping
+from simulator.importers.traces.components import is_service
+from simulator.importers.traces.graph import CallGraph
+from simulator.importers.traces.queueing.holds import Axis, Hold, Holds, kinds
+from simulator.importers.traces.queueing.instances import Grouping, Groupings
+from simulator.importers.traces.queueing.limits import Limits
 from simulator.importers.traces.queueing.slowdowns import Durations, fifo_waits
+from simulator.importers.traces.queueing.throughput import FIFO_SHARE, keeps_up
 
 _MAX_BOUND, _MAX_UTILISATION = 100_000, 0.9
-_MIN_UNSLOWED = 10
-"""Work can queue inside its span. So an overlap proves that there are so many cores only if this many pieces reached it at full speed."""
+
+
+def bound_limits(limits: Limits, graph: CallGraph, holds: Holds, groupings: Mapping[str, Groupings], per_traced_ns: float) -> None:
+    """Add the lower bound of each limit that is not known."""
+    for name in holds.visits:
+        grouping = limits.instances.get(name)
+        if is_service(graph, name) and name not in limits.threads:
+            limits.min_threads[name] = highest_overlap(holds.threads(name), grouping, per_traced_ns)
+        if name in limits.cores:
+            continue
+        bursts = holds.bursts(name)
+        limits.min_cores[name] = unslowed_overlap(bursts, grouping, per_traced_ns)
+        if grouping and (host := groupings[name].host).running < grouping.running:
+            total = unslowed_overlap(bursts, host, per_traced_ns) * host.running
+            limits.min_total_cores |= {name: total} if total < limits.min_cores[name] * grouping.running else {}
+    for link in holds.calls.keys() - limits.pools.keys():
+        served = holds.served_connections(link)
+        bound = highest_overlap if served else unqueued_overlap
+        limits.min_pools[link] = bound(served or holds.connections(link), limits.instances[link[0]], per_traced_ns)
 
 
 def by_load(holds: Sequence[Hold], grouping: Grouping | None, per_traced_ns: float) -> int:
@@ -34,9 +53,24 @@ def unqueued_overlap(calls: Sequence[Hold], grouping: Grouping | None, per_trace
 
 
 def unslowed_overlap(work: Sequence[Hold], grouping: Grouping | None, per_traced_ns: float) -> int:
-    """The bound of cores, if all self time is CPU time."""
+    """The bound of cores, if all self time is CPU time. They must also be able to do that much work."""
+    return max(fewest_cores(work, grouping), by_load(work, grouping, per_traced_ns))
+
+
+def fewest_cores(work: Sequence[Hold], grouping: Grouping | None) -> int:
+    """Work can queue inside its span. So overlap proves nothing, unless the spans slow down less than they would on fewer cores.
+
+    If a newcomer waits, its own span is longer. If it preempts the others, only the throughput shows that.
+    Up to half of the time may need no core.
+    """
     if not work:
         return 1
     spans = Axis(work, grouping).overlap
-    reached = max(1, int(np.sum(spans.observed_above() >= _MIN_UNSLOWED)))
-    return max(min([reached, *Durations(spans, kinds(work)).limits()[:1]]), by_load(work, grouping, per_traced_ns))
+    durations = Durations(spans, kinds(work))
+
+    def is_possible(cores: int) -> bool:
+        if durations.rules_out(cores):
+            return bool(keeps_up(spans.starts, spans.ends, cores, 0.5))
+        return keeps_up(spans.starts, spans.ends, cores, FIFO_SHARE) is not False
+
+    return bisect_left(range(spans.peak), True, lo=1, key=is_possible)

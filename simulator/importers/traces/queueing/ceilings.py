@@ -11,7 +11,6 @@ from typing import NamedTuple
 
 import numpy as np
 
-from simulator.engine.clock import MS
 from simulator.importers.traces.queueing.overlap import Counts, Mask, Overlap, Times, kinds_of
 
 _MIN_EVENTS, _MIN_DEVIATIONS = 8, 4.5
@@ -21,6 +20,7 @@ _CLEAN, _MIN_PAIRED, _MAX_SAMPLED_PAIRED = 0.8, 0.8, 0.75
 _PROOF_PAIRED, _PROOF_WAITS = 0.95, 60
 _CLOSED_LOOP = 0.8
 """If a larger share of requests without a caller are handovers, they come from a fixed number of users who do not think."""
+_WINDOWS = 2.0 ** np.arange(-5, 2.5, 0.5)
 _GOLDEN = 0.6180339887498949
 
 
@@ -120,14 +120,19 @@ class Handovers:
         lags = self._lags[self.at_top & self.is_long]
         return Ceiling(self.limit, self.waits(), max(0.0, float(lags.mean())) if len(lags) >= _MIN_EVENTS else 0.0, self.is_clean)
 
-    def without_callers(self) -> Ceiling | None:
-        """The limit if starts follow releases at the ceiling, and only there, much more closely than chance allows."""
-        window, holds = min(self._window, 3 * MS), self._holds
+    def without_callers(self, is_given: bool = False) -> Ceiling | None:
+        """The limit if starts follow releases at the ceiling, and only there, much more closely than chance allows.
+
+        A handover may take any share of a span's time, so the window is the one that holds most of them.
+        A limit that `is_given` needs no proof, so less evidence is enough to time its handovers.
+        """
+        holds = self._holds
+        window = max(self._window * _WINDOWS, key=lambda window: (self._lags <= window).sum() - holds.rate * window * len(self._releases))
         top, anywhere = self._lags <= window, self._any_lags <= window
         chance = holds.rate * (window + holds.tolerance)
         expected, expected_lower = chance * len(self._releases), chance * (len(holds.starts) - len(self._releases))
         surplus, lower = top.sum() - expected, (anywhere & ~top).sum() - expected_lower
-        if surplus < max(_MIN_EVENTS, 1.5 * expected, _MIN_DEVIATIONS * sqrt(expected)) or top.mean() > _CLOSED_LOOP:
+        if surplus < max(_MIN_EVENTS, (0.5 if is_given else 1.5) * expected, _MIN_DEVIATIONS * sqrt(expected)) or top.mean() > _CLOSED_LOOP:
             return None
         if lower - 3 * sqrt(expected_lower) > (1 - _CLEAN) * surplus:
             return None

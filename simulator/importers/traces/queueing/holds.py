@@ -19,6 +19,8 @@ from simulator.importers.traces.visits import Activity, Visit
 Link = tuple[str, str]
 """(calling service, called service)."""
 
+MIN_HOLDS = 100
+"""Fewer show no limit."""
 _MAX_PIECES = 8
 
 
@@ -151,6 +153,38 @@ class Holds:
                     found.append(Hold(start_ns, start_ns + length, visit.origin, kind, visit, None, (slot,)))
         return found
 
+    def bursts(self, service: str) -> list[Hold]:
+        """The stretches for which a request works without a break, however many spans divide them."""
+        found = []
+        for key, visit in self.visits[service]:
+            after = {call.end_ns: call.key for call in visit.calls}
+            for number, (pieces, end_ns) in enumerate(_stretches(visit.work)):
+                slots, start_ns = tuple(Slot(visit, piece) for piece in pieces), pieces[0].start_ns
+                cut_ns = sum(self._retiming.cuts.get(slot, 0) for slot in slots)
+                if end_ns - cut_ns > start_ns:
+                    times = start_ns + visit.offset_ns, end_ns - cut_ns + visit.offset_ns
+                    found.append(Hold(*times, visit.origin, (key, after.get(start_ns, number > 0)), visit, None, slots))
+        return found
+
+    def keys(self, service: str) -> list[EndpointKey]:
+        """The endpoints of a component."""
+        return list(dict.fromkeys(key for key, _visit in self.visits[service]))
+
+    def is_entry(self, service: str) -> bool:
+        """Whether more of its requests begin a trace than have a caller that waits for them."""
+        visits = [visit for _key, visit in self.visits[service]]
+        return sum(visit.is_root for visit in visits) > sum(visit in self._caller for visit in visits)
+
+    def untraced_calls(self, service: str) -> list[Hold]:
+        """Its client spans for components that have no spans of their own."""
+        links = [link for link in self.calls if link[0] == service and link[1] in self._graph.uninstrumented]
+        return [hold for link in links for hold in self.connections(link)]
+
+    def time_in_datastores_ns(self, service: str) -> int:
+        """The total time of its calls to databases and caches."""
+        links = [link for link in self.calls if link[0] == service and self._graph.kinds[link[1]] in ("store", "cache")]
+        return sum(slot.activity.end_ns - slot.activity.start_ns for link in links for _key, slot in self.calls[link])
+
     def resumptions(self, service: str) -> list[Hold]:
         """The moments at which an event loop turns to a request, with the gap before: when it arrives, and when a call returns."""
         found = [hold for hold in self.threads(service) if hold.gap is not None]
@@ -168,6 +202,19 @@ class Holds:
         length = self._retiming.length
         lengths = [np.nan if hold.gap is None else sum(map(length, hold.gap)) for hold in holds]
         return Gaps(axis.times(holds, 0), np.array(lengths, float), kinds(holds))
+
+
+def _stretches(work: Iterable[Activity]) -> list[tuple[list[Activity], int]]:
+    """Groups of pieces that touch or overlap, each with its end."""
+    groups: list[list[Activity]] = []
+    ends: list[int] = []
+    for piece in sorted(work):
+        if not groups or piece.start_ns > ends[-1]:
+            groups.append([])
+            ends.append(piece.end_ns)
+        groups[-1].append(piece)
+        ends[-1] = max(ends[-1], piece.end_ns)
+    return list(zip(groups, ends, strict=True))
 
 
 class Axis:

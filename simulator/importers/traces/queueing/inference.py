@@ -17,9 +17,10 @@ from simulator.importers.traces.components import is_service
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.queueing import bounds, ceilings, slowdowns, transactions
-from simulator.importers.traces.queueing.holds import Axis, Hold, Holds, Link, kinds
-from simulator.importers.traces.queueing.instances import Grouping, groupings
+from simulator.importers.traces.queueing.holds import MIN_HOLDS, Axis, Hold, Holds, Link, kinds
+from simulator.importers.traces.queueing.instances import Grouping
 from simulator.importers.traces.queueing.limits import Given, Limit, Limits
+from simulator.importers.traces.queueing.machines import Machines, group_processes
 from simulator.importers.traces.queueing.overlap import Times
 from simulator.importers.traces.queueing.transactions import Extent
 from simulator.importers.traces.queueing.work import idle_kinds, serial_work
@@ -27,10 +28,8 @@ from simulator.importers.traces.retiming import Retiming
 from simulator.importers.traces.sizing import queue_length
 from simulator.importers.traces.traffic import Traffic
 
-MIN_HOLDS, MAX_INSTANCES = 100, 500
 _MIN_BUSY_UNTRACED = 0.4
 """A client span also grows when its caller is busy. So shared cores of a component without spans count only at this utilisation."""
-_ROUNDED_CORES = 0.1
 _SIMPLER = 1.2
 """The factor by which a candidate must explain more waiting than an earlier one to be preferred."""
 
@@ -62,11 +61,6 @@ class Finding(NamedTuple):
     handover_ns: float = 0.0
 
 
-def _is_entry(candidate: Candidate) -> bool:
-    """Whether most of its requests have no traced caller."""
-    return candidate.option != "pools" and 2 * sum(hold.visit.is_root for hold in candidate.holds) > len(candidate.holds)
-
-
 def _is_worth_testing(candidate: Candidate) -> bool:
     """A link has many extents of transactions, and a ceiling is the cheapest part of the evidence."""
     if len(candidate.holds) < MIN_HOLDS:
@@ -83,11 +77,13 @@ class Inference:
         self._holds = Holds(graph, self.retiming)
         self._per_traced_ns = traffic.per_s / sum(graph.endpoints[key].root_requests for key in traffic.rates) / S
         self._services = [name for name in self._holds.visits if name not in graph.uninstrumented]
-        self._groupings = {name: groupings([visit for _key, visit in self._holds.visits[name]]) for name in self._services}
+        self._groupings = {name: group_processes(self._holds, name, given) for name in self._services}
+        self._entry_services = {name for name in self._services if self._holds.is_entry(name)}
         self._accepted: dict[tuple[str, str | Link], Limit] = {}
         self._handovers: list[tuple[Candidate, Finding]] = []
         self._transactions: list[tuple[Link, float, Extent]] = []  # the arguments of hold_work
         self._queued_pools: set[Link] = set()  # those whose use the queueing shows
+        self._queued: set[str | Link] = set()  # the subjects for which requests waited
         self._slowed: set[str] = set()  # the components inside whose spans a queue was found
         resources = list(self._pools_and_threads())
         self._runs = {found.subject: found for found in resources if self._may_be_kept(found)}
@@ -97,17 +93,22 @@ class Inference:
         is_complete = traffic.is_complete and self.limits.traced_share == 1
         self.limits.proves_complete = is_complete and ceilings.proves_complete([found for _candidate, found in queues])
         pools = [candidate for candidate, _found in queues if candidate.via == "calls" or candidate.extent]
+        machines = Machines(self._holds, self._groupings, given, is_complete, self._per_traced_ns)
+        self._settled = machines.with_given_cores
         self._take_given(candidates, is_complete)
         if is_complete:
+            self._time_given_workers(candidates)
             self._accept_best([*candidates, *self._event_loops(pools)], self._ceiling)
         if is_complete and by_slowdown:
             waiting = {pool.subject[0] for pool in pools if pool[:2] not in self._accepted}
             inner = [candidate for candidate in self._inner_queues() if len(candidate.holds) >= MIN_HOLDS]
             self._accept_best([found for found in inner if found.subject not in waiting], self._slowdown)  # their self time has that wait
-        self._choose_instances()
-        self._bound()
+        machines.choose_instances(self.limits)
+        machines.share_cores(self.limits, self.retiming, self._slowed, self._queued)
+        bounds.bound_limits(self.limits, graph, self._holds, self._groupings, self._per_traced_ns)
         for candidate, finding in self._handovers:
             self._add_handover(candidate, finding)
+        machines.estimate_cpu_times(self.limits, self._queued)
         for transaction in self._transactions:
             transactions.hold_work(self._holds, self.retiming, *transaction)
         self.limits.possible_transactions = [link for link in self._holds.calls if link in self._runs and link in self.limits.min_pools]
@@ -140,21 +141,23 @@ class Inference:
         """Work that ends with the wait for one of `pools` is left out: it ends when another call does, as it would on an event loop."""
         limited = [pool for pool in pools if pool.subject in self._given.pools or self._ceiling(pool)]
         waits = {hold.gap[0] for pool in limited for hold in pool.holds if hold.gap}
-        for service in self._services:
+        for service in (name for name in self._services if name not in self._settled):
             process = self._groupings[service].process
             serial, idle = serial_work([piece for piece in self._holds.work(service) if piece.inside[0] not in waits], process)
             if len(serial) >= MIN_HOLDS:
                 if waiters := self._holds.resumptions(service):
                     yield Candidate("cores", service, serial, process, waiters, frozenset(idle))
-                if _is_entry(outside := Candidate("cores", service, serial, process, (), frozenset(idle))):
-                    yield outside
+                if service in self._entry_services:
+                    yield Candidate("cores", service, serial, process, (), frozenset(idle))
 
     def _inner_queues(self) -> Iterator[Candidate]:
         holds = self._holds
         for name in holds.visits:
             work = holds.work(name)
             if name in self._services:
-                for grouping in self._distinct(name, "process", "host"):
+                for grouping in self._distinct(name, "process", "host") if name not in self._settled else ():
+                    if name in self._entry_services:
+                        yield Candidate("cores", name, holds.bursts(name), grouping)
                     idle = idle_kinds(work, grouping)
                     yield Candidate("cores", name, [piece for piece in work if piece.kind not in idle], grouping, (), frozenset(idle))
                 yield Candidate("threads", name, holds.threads(name), self._groupings[name].process)
@@ -185,7 +188,7 @@ class Inference:
             return None
         if candidate.option == "cores" and (found.limit > 1 or self._has_one_thread(candidate)):
             return None
-        limit = Limit(found.limit, candidate.grouping, is_outside=_is_entry(candidate))
+        limit = Limit(found.limit, candidate.grouping, is_outside=candidate.subject in self._entry_services)
         return Finding(limit, found.waits, False, found.handover_ns) if self._agrees_with_user(candidate, limit) else None
 
     def _is_finest(self, candidate: Candidate) -> bool:
@@ -245,6 +248,7 @@ class Inference:
     def _accept(self, candidate: Candidate, finding: Finding) -> None:
         limits, retiming, subject = self.limits, self.retiming, candidate.subject
         self._accepted[candidate.option, subject] = finding.limit
+        self._queued |= {subject} if finding.waits.any() else set()
         for hold, wait_ns in zip(candidate.waiters or candidate.holds, finding.waits.tolist(), strict=True):
             if wait_ns >= 1:
                 retiming.cut(hold.inside if finding.is_inside else hold.gap or (), wait_ns)
@@ -274,6 +278,10 @@ class Inference:
         if candidate.option == "threads" and cores and cores.is_shared:
             had_a_core = Axis(self._holds.work(str(candidate.subject)), cores.grouping).overlap.others < cores.value
             time_ns *= min(1.0, cores.total / finding.limit.total) * float(had_a_core.mean())
+        if finding.limit.is_outside:
+            service, outside_ns = str(candidate.subject), self.limits.outside_ns
+            outside_ns[service] = max(outside_ns.get(service, 0.0), time_ns)
+            return
         for hold in candidate.holds:
             self.retiming.cut(hold.gap or (), time_ns)
             if candidate.option == "threads":
@@ -307,6 +315,14 @@ class Inference:
                 else:
                     self.limits.contradicted[subject] = min(Axis(found.holds, found.grouping).overlap.peak for found in own)
                     self._accept(own[0], Finding(Limit(count, own[0].grouping, is_given=True), np.zeros(len(own[0].holds))))
+
+    def _time_given_workers(self, candidates: Sequence[Candidate]) -> None:
+        """The handovers of each worker process may show where those of all workers together do not."""
+        for candidate in candidates:
+            is_given = candidate.option == "threads" and candidate.subject in self._given.threads
+            is_timed = any(other[:2] == candidate[:2] for other, _finding in self._handovers)
+            if is_given and not is_timed and candidate.subject in self._entry_services and (finding := self._ceiling(candidate)):
+                self._handovers.append((candidate, finding))
 
     def _is_usual(self, candidate: Candidate) -> bool:
         """Whether a given limit may be taken to mean this, even if no request queues for it."""
@@ -343,14 +359,15 @@ class Inference:
     def _with_limit(self, count: int, is_complete: bool, candidate: Candidate) -> Finding | None:
         """None if more than `count` are in progress, and not because they queue inside their spans."""
         overlap, gaps = self._arrays(candidate)
-        is_entry = _is_entry(candidate)
+        is_entry = candidate.subject in self._entry_services
         limit = Limit(count, candidate.grouping, is_given=True)
         if (overlap.others >= count).mean() > 0.01:
             inner = slowdowns.fifo(slowdowns.Durations(overlap, kinds(candidate.holds)), [count]) if candidate.holds[0].inside else None
             return Finding(limit, inner.waits, True) if inner else None
         if not is_complete:
             return Finding(limit._replace(is_outside=is_entry), self._expected_waits(candidate, count, gaps))
-        found = ceilings.handovers(overlap, gaps, count).ceiling()
+        handovers = ceilings.handovers(overlap, gaps, count)
+        found = (is_entry and handovers.without_callers(is_given=True)) or handovers.ceiling()
         return Finding(limit._replace(is_outside=is_entry), found.waits, False, found.handover_ns)
 
     def _expected_waits(self, candidate: Candidate, count: int, gaps: ceilings.Gaps) -> Times:
@@ -364,29 +381,3 @@ class Inference:
         wanted = queue_length(count, busy, float(times.var() / times.mean() ** 2)) / busy * times.sum()
         waits: Times = excess * min(1.0, wanted / excess.sum())
         return waits
-
-    def _choose_instances(self) -> None:
-        """An instance is as large as its largest limit requires. Given cores that cannot be divided among them may merge them."""
-        for service, found in self._groupings.items():
-            own = [limit.grouping for (_option, subject), limit in self._accepted.items() if subject == service and limit.grouping]
-            has_pool = any(link[0] == service for link in self.limits.pools)
-            chosen = min(own, key=lambda grouping: grouping.running, default=found.process if has_pool else found.usual)
-            cores = self._given.cores.get(service, chosen.running)
-            is_merged = cores < chosen.running or (cores % chosen.running > _ROUNDED_CORES * cores and not (own or has_pool))
-            self.limits.instances[service] = found.whole if is_merged else chosen
-            self.limits.merged += [service] * is_merged
-        if sum(grouping.running for grouping in self.limits.instances.values()) > MAX_INSTANCES:
-            self.limits.instances = {service: found.whole for service, found in self._groupings.items()}
-
-    def _bound(self) -> None:
-        limits, holds = self.limits, self._holds
-        for name in holds.visits:
-            grouping = limits.instances.get(name)
-            if is_service(self._graph, name) and name not in limits.threads:
-                limits.min_threads[name] = bounds.highest_overlap(holds.threads(name), grouping, self._per_traced_ns)
-            if name not in limits.cores:
-                limits.min_cores[name] = bounds.unslowed_overlap(holds.work(name), grouping, self._per_traced_ns)
-        for link in holds.calls.keys() - limits.pools.keys():
-            served = holds.served_connections(link)
-            bound = bounds.highest_overlap if served else bounds.unqueued_overlap
-            limits.min_pools[link] = bound(served or holds.connections(link), limits.instances[link[0]], self._per_traced_ns)

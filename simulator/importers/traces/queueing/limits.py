@@ -37,11 +37,21 @@ class Limit(NamedTuple):
         return self.value * (self.grouping.running if self.grouping else 1)
 
 
+class SpeedRange(NamedTuple):
+    """The multiples of its speed between which the real one of a service lies."""
+
+    low: float
+    high: float
+
+
 @dataclass
 class Limits:
     """The limits that were given or inferred, and the lower bounds of all, for each of a component's `instances`.
 
     cpu_shares: for an endpoint of a service with inferred cores, the fraction of its self time that needs one.
+    min_total_cores: the lower bound for all instances together, where they may share fewer cores than each has on its own.
+    outside_ns: the CPU time of a request that the self time of an entry service leaves out. speeds: how far off the sum may be.
+    single_core: the services that cannot use all of their given cores, because each process computes on one.
     held_ns: the time for which a link's connection is held beyond the callee's own.
     guessed_transactions: the links with a given pool whose consecutive queries are taken to keep one connection, without evidence.
     possible_transactions: those with an unknown pool whose queries may.
@@ -60,7 +70,11 @@ class Limits:
     min_threads: dict[str, int] = field(default_factory=dict)
     min_cores: dict[str, int] = field(default_factory=dict)
     min_pools: dict[Link, int] = field(default_factory=dict)
+    min_total_cores: dict[str, int] = field(default_factory=dict)
     cpu_shares: dict[EndpointKey, float] = field(default_factory=dict)
+    outside_ns: dict[str, float] = field(default_factory=dict)
+    speeds: dict[str, SpeedRange] = field(default_factory=dict)
+    single_core: list[str] = field(default_factory=list)
     held_ns: dict[Link, float] = field(default_factory=dict)
     guessed_transactions: list[Link] = field(default_factory=list)
     possible_transactions: list[Link] = field(default_factory=list)

@@ -57,6 +57,17 @@ class Overlap:
         changes = np.diff((self.levels >= level).astype(np.int64), prepend=0)
         return self.times[changes > 0], self.times[changes < 0]
 
+    def level_at(self, moments: Times) -> Counts:
+        """How many are in progress at each moment."""
+        levels: Counts = np.append(0, self.levels)[np.searchsorted(self.times, moments, "right")]
+        return levels
+
+    def time_above(self, level: int, moments: Times) -> Times:
+        """For each moment: for how long at least `level` have been in progress until then."""
+        totals = np.append(0.0, np.cumsum(np.diff(self.times) * (self.levels[:-1] >= level)))
+        found: Times = np.interp(moments, self.times, totals)
+        return found
+
     def since(self, releases: Times, moments: Times) -> tuple[Times, Counts]:
         """For each moment: the time since the last of the ascending, trimmed `releases`, or infinity, and the index of that."""
         last = np.searchsorted(releases, moments, "right") - 1

@@ -21,6 +21,8 @@ _BLOCK = 100
 _FIFO_FIT, _SHARING_FIT, _MAX_ON_ONE_CORE = 1.25, 1.45, 2.5
 """The tolerated ratio of observed to predicted slowdown. A single core may also serve processes that are not traced."""
 _MAX_OVERTAKING = 0.02
+_MIN_UNSLOWED, _HALF_BUSY = 10, 0.25
+"""Two spans that each need a core for half of their time compete for a quarter of it."""
 
 
 class Slowdown(NamedTuple):
@@ -59,6 +61,21 @@ class Durations:
     def fit(self, limit: int, waits: Times) -> float:
         """The observed slowdown as a multiple of the predicted one."""
         return self.slowdown(limit) / max(1.0, _difference(self._centred(waits), self.spans.others >= limit))
+
+    def excess_ns(self, crowded: Mask) -> float:
+        """The total time by which these spans are longer than the others; 0 unless that is significant."""
+        if min(crowded.sum(), (~crowded).sum()) < _MIN_SPANS:
+            return 0.0
+        found = _difference(self._residuals, crowded)
+        return found * int(crowded.sum()) if found > _MIN_DEVIATIONS * _error(self._residuals, crowded) else 0.0
+
+    def rules_out(self, limit: int) -> bool:
+        """Whether crowded spans are clearly too fast for `limit` shared cores, even if half of their time needs none."""
+        crowded = self.spans.others >= max(limit, int(np.median(self.spans.others)))
+        if min(crowded.sum(), (~crowded).sum()) < _MIN_UNSLOWED:
+            return False
+        predicted = _difference(self._centred(sharing_waits(self.spans, limit)), crowded)
+        return _difference(self._residuals, crowded) + 2 * _error(self._residuals, crowded) < _HALF_BUSY * predicted
 
     def follows_arrivals(self, waits: Times) -> bool:
         """Whether the spans after a burst of arrivals slow down by at least half of what `waits` predicts."""

@@ -1,0 +1,41 @@
+"""Changes a diagram so that a run measures what the spans of an entry service do, for a calibration that compares like with like."""
+
+from collections.abc import Iterator
+from math import ceil
+from typing import cast
+
+from simulator.importers.diagram.common import Json
+from simulator.importers.traces.diagram import Diagram
+
+ADMITTED = (1.0, 0.5, 0.25)
+"""A server span starts when its request is accepted, and the others wait where no span shows them. With known cores and unknown threads,
+a service accepts one of these shares of the most requests that the traces show at once. An event loop rarely has that many."""
+
+
+def as_traced(diagram: Diagram) -> Iterator[list[Json]]:
+    """The components without the work outside their spans, once for each way to accept requests."""
+    tried: list[list[Json]] = []
+    for share in ADMITTED:
+        if (parts := _components(diagram, share)) not in tried:
+            tried.append(parts)
+            yield parts
+
+
+def _components(diagram: Diagram, admitted: float) -> list[Json]:
+    limits, targets = diagram.model.limits, diagram.targets
+    with_outside_step = {targets.of[key] for key in diagram.replay.steps if diagram.outside_steps(key)}
+    on_known_cores = {targets.components[name] for name in limits.speeds if name in (*limits.cores, *diagram.cores)}
+    parts = []
+    for part in diagram.components:
+        changes: Json = {}
+        if part["kind"] == "service":
+            endpoints = cast(list[Json], part["endpoints"])
+            changes["endpoints"] = [_traced(endpoint, (part["name"], endpoint["name"]) in with_outside_step) for endpoint in endpoints]
+        if part["name"] in on_known_cores and "min_threads" in part:
+            changes["threads"] = ceil(admitted * cast(int, part["min_threads"]))
+        parts.append(part | changes)
+    return parts
+
+
+def _traced(endpoint: Json, has_outside_step: bool) -> Json:
+    return endpoint | {"steps": cast(list[Json], endpoint["steps"])[1:]} if has_outside_step else endpoint
