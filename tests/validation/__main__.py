@@ -52,6 +52,7 @@ def main() -> None:
             raise SystemExit(str(error)) from None
     set_up_django()  # only now, so that the measuring processes are forked from a small one
     from tests.validation import compare, report
+    from tests.validation.applications import report as applications
     from tests.validation.fix import report as fixes
     from tests.validation.services import report as services
     from tests.validation.stress import report as stress
@@ -63,7 +64,8 @@ def main() -> None:
         tables = compare_tables(stress_runs)
     except (compare.ObsoleteMeasurementError, ObsoleteRunError) as error:
         raise SystemExit(str(error)) from None
-    report.write(results, stress.write_section(tables, stress_runs) + fixes.write_section() + services.section(what_ifs))
+    of_traces = applications.format_section(applications.evaluate_all()) + services.section(what_ifs)
+    report.write(results, stress.write_section(tables, stress_runs) + fixes.write_section() + of_traces)
     scores = [stress.format_score(table, stress_runs) for table in tables]
     print(*report.target_rows(results), *scores, services.score_table(what_ifs), f"Wrote {report.PAGE}.", sep="\n")
 

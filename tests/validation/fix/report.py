@@ -9,7 +9,7 @@ from tests.validation.fix.criteria import WANTED_IMPROVED, Cell, Score
 from tests.validation.fix.definition import Setup
 from tests.validation.fix.store import FIRST, LATEST, Prediction, Series
 from tests.validation.measure import LATE_MS, REPEATS
-from tests.validation.services.report import HEADING as NEXT_HEADING
+from tests.validation.applications.report import HEADING as NEXT_HEADING
 from tests.validation.services.report import TEMPLATE
 
 HEADING = "## Fixes on real proxies\n"

@@ -61,7 +61,7 @@ def keep_first_result(result: Result, folder: Path = store.FOLDER) -> None:
 
 
 def score_table(results: Sequence[Result]) -> str:
-    return _table(SCORE_COLUMNS, [_score_cells(f"`{result.system.name}`", result.score) for result in results])
+    return format_table(SCORE_COLUMNS, [_score_cells(f"`{result.system.name}`", result.score) for result in results])
 
 
 def system_section(result: Result) -> str:
@@ -71,7 +71,7 @@ def system_section(result: Result) -> str:
         f"### {system.name}\n\n{system.description}\n"
         f"It was traced at {system.rate_per_s:g} requests/s, and its SLO is p99 ≤ {system.slo_ms:,} ms. "
         f"The bottleneck is {limit}, as “{system.case(real.confirmed_by).title}” confirms.\n\n"
-        f"{_table(CASE_COLUMNS, [_case_cells(comparison) for comparison in result.comparisons])}"
+        f"{format_table(CASE_COLUMNS, [_case_cells(comparison) for comparison in result.comparisons])}"
     )
 
 
@@ -80,18 +80,18 @@ def _held_out(result: Result, folder: Path) -> str:
     if file.exists():
         rows.insert(0, _score_cells(f"`{result.system.name}`, first result", Score(**json.loads(file.read_text(encoding="utf-8")))))
     introduction = f"`{result.system.name}` was held out: it was measured only after the importer was finished. Its first result is kept."
-    return f"{introduction}\n\n{_table(SCORE_COLUMNS, rows)}"
+    return f"{introduction}\n\n{format_table(SCORE_COLUMNS, rows)}"
 
 
 def _score_cells(name: str, score: Score) -> list[str]:
-    load = f"{score.real_per_s:.0f} / {score.predicted_per_s:.0f} / {_error(score.real_per_s, score.predicted_per_s)}"
+    load = f"{score.real_per_s:.0f} / {score.predicted_per_s:.0f} / {format_error(score.real_per_s, score.predicted_per_s)}"
     return [
         name,
         _share(score.hits, score.predictions),
-        _bold_unless(score.load_matches, load),
-        _bold_unless(score.bottleneck_matches, score.bottleneck),
+        bold_unless(score.load_matches, load),
+        bold_unless(score.bottleneck_matches, score.bottleneck),
         f"{score.too_optimistic} of {score.verdicts}",
-        _bold_unless(not score.confident, str(score.confident)),
+        bold_unless(not score.confident, str(score.confident)),
     ]
 
 
@@ -100,7 +100,7 @@ def _case_cells(comparison: Comparison) -> list[str]:
     verdicts = " or ".join(dict.fromkeys(map(_verdict, real.runs))).replace(f" s or {RECOVERS} in ", " or ")
     note = ", with a note" if comparison.is_too_optimistic and predicted.is_qualified else ""
     verdict = verdicts if verdicts == _verdict(predicted.figures) else f"{verdicts} / {_verdict(predicted.figures)}{note}"
-    return [real.case.title, *(_figure(comparison, name) for name in FORMATS), _bold_unless(comparison.matches("verdict"), verdict)]
+    return [real.case.title, *(_figure(comparison, name) for name in FORMATS), bold_unless(comparison.matches("verdict"), verdict)]
 
 
 def _figure(comparison: Comparison, name: str) -> str:
@@ -114,15 +114,15 @@ def _figure(comparison: Comparison, name: str) -> str:
     ]
     by_range = matches and abs(predicted - real) > TOLERANCE * real and runs[0] <= predicted <= runs[-1] and texts[2] != texts[3]
     spread = f" ({texts[2]} to {texts[3]})" if by_range else ""
-    error = f" / {_error(real, predicted)}" if name.endswith("_ms") and math.isfinite(predicted) else ""
-    return _bold_unless(matches, f"{texts[0]}{spread} / {texts[1]}{error}")
+    error = f" / {format_error(real, predicted)}" if name.endswith("_ms") and math.isfinite(predicted) else ""
+    return bold_unless(matches, f"{texts[0]}{spread} / {texts[1]}{error}")
 
 
 def _verdict(figures: Figures) -> str:
     return f"{RECOVERS} in {figures.recovery_s:.0f} s" if figures.verdict == RECOVERS else figures.verdict
 
 
-def _error(real: float, predicted: float) -> str:
+def format_error(real: float, predicted: float) -> str:
     percent = round(100 * (predicted / real - 1))
     return f"{percent:+,} %" if percent else "0 %"
 
@@ -131,10 +131,10 @@ def _share(hits: int, count: int) -> str:
     return f"{hits} of {count} ({100 * hits // max(1, count)} %)"
 
 
-def _bold_unless(matches: bool, text: str) -> str:
+def bold_unless(matches: bool, text: str) -> str:
     return text if matches else f"**{text}**"
 
 
-def _table(columns: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
+def format_table(columns: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
     header, *body = (f"| {' | '.join(cells)} |" for cells in (columns, *rows))
     return "\n".join([header, "|" + "---|" * len(columns), *body])
