@@ -50,8 +50,18 @@ def question_report(document: ScenarioDocument, question: Question, found: Resul
     report = (
         RecoveryMap(document, question, found).report if question["key"] == plan.RECOVERY else _answer_report(document, question, found)
     )
-    warnings = (unrecorded_warning(document), guess_range(document, question, found), *warnings_of(document.import_report or ()))
+    warnings = (
+        _calibration_warning(document),
+        unrecorded_warning(document),
+        guess_range(document, question, found),
+        *warnings_of(document.import_report or ()),
+    )
     return report and replace(report, warnings=tuple(filter(None, warnings)))
+
+
+def _calibration_warning(document: ScenarioDocument) -> Phrase | None:
+    verdict, sentence = document.calibration.judged() if document.calibration else ("good", None)
+    return sentence if verdict in ("rough", "poor") else None
 
 
 def final_answer(document: ScenarioDocument, question: Question, found: Results) -> Answer:
