@@ -13,6 +13,7 @@ from tests.validation.services.rig.environment import program
 from tests.validation.setups import HOST
 
 WORDS = ("alpha", "bravo", "charlie", "delta", "echo", "foxtrot", "golf", "hotel", "india", "juliett", "kilo", "lima")
+NODE_TRACING = ("--require", "@opentelemetry/auto-instrumentations-node/register")
 KINTO_SETTINGS = """[app:main]
 use = egg:kinto
 kinto.storage_backend = kinto.core.storage.postgresql
@@ -85,8 +86,8 @@ def _put(url: str, data: dict) -> None:
 def _start_json_server(site: Site) -> None:
     authors = [{"id": number, "name": f"Author {number}"} for number in range(50)]
     (site.folder / "db.json").write_text(json.dumps({"books": _books(5000), "authors": authors}))
-    tracing = ("--require", "@opentelemetry/auto-instrumentations-node/register")
-    site.serve(program("node"), *tracing, NODE_MODULES / ".bin" / "json-server", "db.json", "--quiet", "--host", HOST, "--port", site.port)
+    server = NODE_MODULES / ".bin" / "json-server"
+    site.serve(program("node"), *NODE_TRACING, server, "db.json", "--quiet", "--host", HOST, "--port", site.port)
 
 
 def _start_datasette(site: Site) -> None:
@@ -94,6 +95,31 @@ def _start_datasette(site: Site) -> None:
         database.execute("CREATE TABLE books (id INTEGER PRIMARY KEY, author INTEGER, title TEXT)")
         database.executemany("INSERT INTO books VALUES (:id, :author, :title)", _books(2000))
     site.serve("opentelemetry-instrument", "uvicorn", "traced_datasette:app", "--no-access-log", "--host", HOST, "--port", site.port)
+
+
+def _start_verdaccio(site: Site) -> None:
+    """Without uplinks, it serves only what is in its storage."""
+    for number in range(50):
+        name, folder = f"package-{number}", site.folder / "storage" / f"package-{number}"
+        folder.mkdir(parents=True)
+        (folder / "package.json").write_text(json.dumps(_describe_package(name, 20 + 4 * number)))
+    settings = {"storage": "./storage", "packages": {"**": {"access": "$all"}}, "log": {"type": "stdout", "level": "warn"}}
+    (site.folder / "config.yaml").write_text(json.dumps(settings))
+    site.serve(program("node"), *NODE_TRACING, NODE_MODULES / ".bin" / "verdaccio", "-c", "config.yaml", "-l", f"{HOST}:{site.port}")
+
+
+def _describe_package(name: str, count: int) -> dict:
+    versions = {
+        f"1.0.{book['id']}": {
+            "name": name,
+            "version": f"1.0.{book['id']}",
+            "description": book["title"],
+            "dependencies": dict.fromkeys(WORDS, "^1.0.0"),
+            "dist": {"tarball": f"http://{HOST}/{name}/-/{name}-1.0.{book['id']}.tgz"},
+        }
+        for book in _books(count)
+    }
+    return {"name": name, "versions": versions, "dist-tags": {"latest": "1.0.0"}, "time": {}, "_attachments": {}, "_uplinks": {}}
 
 
 _KINTO_RECORDS = "/v1/buckets/library/collections/books/records"
@@ -128,6 +154,15 @@ _ALL = (
         _start_datasette,
         ("/books/books/{}", "/books/books.json?author={}", "/books/books?author={}"),
         slo_ms=500,
+        threads=None,
+        held_out=True,
+    ),
+    Application(
+        "verdaccio",
+        "Verdaccio 6.0 on Express and Node.js, an event loop that reads files",
+        _start_verdaccio,
+        ("/package-{}", "/package-{}/1.0.1", "/-/package/package-{}/dist-tags"),
+        slo_ms=200,
         threads=None,
         held_out=True,
     ),
