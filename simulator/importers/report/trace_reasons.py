@@ -16,6 +16,11 @@ TRACE_REASONS: dict[str, Reason] = {
     "trace_lone_calls": Reason(
         "approximated", N_("Client spans without a parent or child, which count as requests that the caller serves itself: {count}."), True
     ),
+    "trace_strays": Reason(
+        "ignored",
+        N_("Spans without a parent that are not requests: {count}. During a request, their time counts as the service's own."),
+        True,
+    ),
     "trace_long_delay": Reason(
         "approximated", N_("The call outlasts the callee's span, so the link has a delay of {delay} ms. That is probably work."), True
     ),

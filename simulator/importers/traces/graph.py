@@ -14,6 +14,7 @@ from simulator.importers.traces.limits import check_graph
 from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.span import Span
 from simulator.importers.traces.steps import Call, Samples, Step, calls_in
+from simulator.importers.traces.strays import find_strays
 from simulator.importers.traces.trees import trees
 from simulator.importers.traces.visits import Activity, Visit, Visits
 from simulator.scenarios.mistake import Phrase
@@ -56,6 +57,7 @@ class CallGraph:
     starts_ns: the start of each request, in ascending order.
     uninstrumented: the components that appear only in their callers' spans.
     visits: the requests to each endpoint, in the order of its samples.
+    strays: (trace, id) of the root spans that were left out, because they are not requests.
     """
 
     endpoints: dict[EndpointKey, Endpoint]
@@ -65,6 +67,7 @@ class CallGraph:
     starts_ns: Samples = field(default_factory=lambda: np.zeros(0, np.int64))
     uninstrumented: frozenset[str] = frozenset()
     visits: Mapping[EndpointKey, list[Visit]] = field(default_factory=dict, repr=False)
+    strays: frozenset[tuple[str, str]] = field(default=frozenset(), repr=False)
 
     def links(self) -> dict[tuple[str, str], int]:
         """The number of calls and messages by (caller, callee), excluding calls within a component."""
@@ -82,7 +85,9 @@ def call_graph(spans: Iterable[Span], peers: bool = True) -> CallGraph:
     With `peers`, it includes databases, caches and queues that appear only in their callers' spans. Otherwise their time counts as the
     callers' work.
     """
-    roots = trees(spans)
+    every_root = trees(spans)
+    strays = find_strays(every_root)
+    roots = [root for root in every_root if root not in strays]
     visits = Visits(roots, peers)
     check_graph(visits.of)
     endpoints = {key: _endpoint(key, visits.of[key]) for key in sorted(visits.of)}
@@ -97,6 +102,7 @@ def call_graph(spans: Iterable[Span], peers: bool = True) -> CallGraph:
         np.array([root.start_ns for root in roots], np.int64),
         frozenset(visits.kinds),
         visits.of,
+        frozenset((root.span.trace, root.span.id) for root in strays),
     )
 
 

@@ -23,7 +23,7 @@ _LONGEST_DELAY_MS = 200
 def import_report(traces: Traces, graph: CallGraph, document: ImportedScenario, sampling_rate: SamplingRate = None) -> list[Json]:
     """The `import_report` of the scenario that was built from `traces`."""
     source = traffic_of(graph, parse_sampling_rate(sampling_rate)).source
-    found = (*_spans(traces), *_attributes(traces, source), *_links(traces.spans), *_cache_links(document), *_long_delays(document))
+    found = (*_spans(traces, graph), *_attributes(traces, source), *_links(traces.spans), *_cache_links(document), *_long_delays(document))
     return [entry.model_dump(mode="json") for entry in condensed(found)]
 
 
@@ -43,16 +43,18 @@ def _attributes(traces: Traces, source: str) -> Iterator[Finding]:
         yield Finding("…", "trace_many_names", values={"count": MAX_NAMES})
 
 
-def _spans(traces: Traces) -> Iterator[Finding]:
+def _spans(traces: Traces, graph: CallGraph) -> Iterator[Finding]:
     ids = Counter((span.trace, span.id) for span in traces.spans)
     failed = [span.service for span in traces.spans if span.failed]
-    orphans = [span.service for span in traces.spans if span.parent and (span.trace, span.parent) not in ids]
+    kept = [span for span in traces.spans if (span.trace, span.id) not in graph.strays]
+    orphans = [span.service for span in kept if span.parent and (span.trace, span.parent) not in ids]
+    yield from _by_service("parent span", "trace_strays", [span.service for span in traces.spans if (span.trace, span.id) in graph.strays])
     yield from _by_service("error status", "trace_errors", failed)
     yield from _by_service("parent span", "trace_orphans", orphans)
     parents = {(span.trace, span.parent) for span in traces.spans}
     lone_calls = [
         span.service
-        for span in traces.spans
+        for span in kept
         if span.kind == "client"
         and (span.trace, span.parent) not in ids
         and (span.trace, span.id) not in parents

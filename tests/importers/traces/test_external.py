@@ -108,7 +108,7 @@ def with_payment_api():
 @pytest.mark.parametrize("cores", [None, 4])
 def test_an_external_service_does_not_saturate(cores):
     document = calibrated_scenario(with_payment_api(), "shop", cores=cores, sampling_rate=1)
-    assert [parts(document)[name]["guessed"] for name in ("shop", "api.example.com")] == [[] if cores else ["cores"], ["cores"]]
+    assert [parts(document)[name]["guessed"] for name in ("shop", "api.example.com")] == [["cores"] * (not cores) + ["speed"], ["cores"]]
     assert "unlimited: api.example.com." in document["text"]["en"]
     summary = numbers(edited(document, "clients", arrivals={"law": "poisson", "rate_per_s": 600}), 10)
     measured = document["calibration"]["entries"][0]["measured"]

@@ -29,8 +29,8 @@ def test_guesses_are_marked_until_the_values_are_given():
     found = graph(*steady())
     known = {"cores": "2, ORDERS=64", "sampling_rate": "10 %", "threads": 200, "pools": "shop->orders=200"}
     guessed, given = (scenario_of_traces(found, "shop", **options) for options in ({}, known))
-    assert [part["guessed"] for part in parts(guessed).values()] == [["arrivals"], ["cores"], ["cores"]]
-    assert [(part.get("cores"), part["guessed"]) for part in parts(given).values()] == [(None, []), (2, []), (64, [])]
+    assert [part["guessed"] for part in parts(guessed).values()] == [["arrivals"], ["cores", "speed"], ["cores"]]
+    assert [(part.get("cores"), part["guessed"]) for part in parts(given).values()] == [(None, []), (2, ["speed"]), (64, [])]
     assert rate(given) == pytest.approx(10 * rate(guessed), rel=1e-4) and "guess_note" not in numbers(given, 1)
 
 
@@ -45,6 +45,7 @@ def test_self_time_that_the_given_cores_cannot_account_for_is_waiting():
 @pytest.mark.proof
 def test_a_verdict_names_the_guesses_that_it_rests_on():
     document = scenario_of_traces(graph(*steady()), "shop") | {"objective": {"percentile": 0.99, "below_ms": 500}}
+    document = edited(document, "orders", min_cores=6)  # so that the healthy run stays within the bound
     note = "This rests on guessed values: the cores of orders; the load from clients."
     healthy, overloaded = (numbers(variant, 10) for variant in (document, edited(document, "orders", speed=0.05)))
     assert healthy["bottleneck_sentence"].endswith(note) and note not in healthy["service"] + healthy["objective"]["sentence"]

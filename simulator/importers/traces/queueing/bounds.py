@@ -61,7 +61,6 @@ def fewest_cores(work: Sequence[Hold], grouping: Grouping | None) -> int:
     """Work can queue inside its span. So overlap proves nothing, unless the spans slow down less than they would on fewer cores.
 
     If a newcomer waits, its own span is longer. If it preempts the others, only the throughput shows that.
-    Up to half of the time may need no core.
     """
     if not work:
         return 1
@@ -69,8 +68,9 @@ def fewest_cores(work: Sequence[Hold], grouping: Grouping | None) -> int:
     durations = Durations(spans, kinds(work))
 
     def is_possible(cores: int) -> bool:
-        if durations.rules_out(cores):
-            return bool(keeps_up(spans.starts, spans.ends, cores, 0.5))
+        cpu_share = cores / (cores + 1)  # with less, these cores are as good as one more on which all time is CPU time
+        if durations.rules_out(cores, cpu_share):
+            return bool(keeps_up(spans.starts, spans.ends, cores, cpu_share, is_strict=cores > 1))
         return keeps_up(spans.starts, spans.ends, cores, FIFO_SHARE) is not False
 
     return bisect_left(range(spans.peak), True, lo=1, key=is_possible)

@@ -20,8 +20,8 @@ from simulator.importers.traces.retiming import Retiming
 
 MAX_ERROR = 2.0
 """Without evidence, the CPU time is between half and twice the self time."""
-MIN_ERROR = 1.2
-"""However well it was measured, the CPU time of real applications varies by this factor with the load and from minute to minute."""
+MIN_ERROR, MIN_SPEED_UP = 1.2, 1.4
+"""However well it was measured, CPU time varies from minute to minute. And it falls near saturation, through batching and warm caches."""
 _MAX_UTILISATION, _MIN_CPU_SHARE = 0.9, 0.05
 
 
@@ -105,7 +105,7 @@ class EntryService:
                 self._most_ns(own_ns, fitted, cores, limits, may_share=is_slower or not limit.is_given),
             )
             limits.outside_ns[name] = found.likely - self_ns
-        limits.speeds[name] = SpeedRange(min(1 / MIN_ERROR, found.likely / found.most), max(MIN_ERROR, found.likely / found.least))
+        limits.speeds[name] = SpeedRange(min(1 / MIN_ERROR, found.likely / found.most), max(MIN_SPEED_UP, found.likely / found.least))
 
     def _with_waiting(self, self_ns: float, fitted: CpuTime, cores: Cores) -> CpuTime:
         """The CPU time if a part of the self time seems to need no core, unless the order of service explains that."""
@@ -128,7 +128,7 @@ class EntryService:
             own_ns -= float(sharing_waits(Axis(bursts, host).overlap, cores.count).sum()) / len(self._requests)
         most_ns = self._most_ns(own_ns, self._fit(cores), cores, limits, may_share=not given_cores)
         slowest = drawn_ns / drawn_cores / (max(most_ns, MIN_ERROR * own_ns) / cores.total)
-        limits.speeds[name] = SpeedRange(min(1 / MIN_ERROR, slowest), MIN_ERROR)
+        limits.speeds[name] = SpeedRange(min(1 / MIN_ERROR, slowest), MIN_SPEED_UP)
 
     def _overlap(self, grouping: Grouping) -> Overlap:
         return Axis(self._requests, grouping).overlap

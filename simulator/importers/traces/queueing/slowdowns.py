@@ -21,8 +21,7 @@ _BLOCK = 100
 _FIFO_FIT, _SHARING_FIT, _MAX_ON_ONE_CORE = 1.25, 1.45, 2.5
 """The tolerated ratio of observed to predicted slowdown. A single core may also serve processes that are not traced."""
 _MAX_OVERTAKING = 0.02
-_MIN_UNSLOWED, _HALF_BUSY = 10, 0.25
-"""Two spans that each need a core for half of their time compete for a quarter of it."""
+_MIN_UNSLOWED = 10
 
 
 class Slowdown(NamedTuple):
@@ -69,13 +68,13 @@ class Durations:
         found = _difference(self._residuals, crowded)
         return found * int(crowded.sum()) if found > _MIN_DEVIATIONS * _error(self._residuals, crowded) else 0.0
 
-    def rules_out(self, limit: int) -> bool:
-        """Whether crowded spans are clearly too fast for `limit` shared cores, even if half of their time needs none."""
+    def rules_out(self, limit: int, cpu_share: float) -> bool:
+        """Whether crowded spans are clearly too fast for `limit` shared cores. Two compete only while both are in their `cpu_share`."""
         crowded = self.spans.others >= max(limit, int(np.median(self.spans.others)))
         if min(crowded.sum(), (~crowded).sum()) < _MIN_UNSLOWED:
             return False
         predicted = _difference(self._centred(sharing_waits(self.spans, limit)), crowded)
-        return _difference(self._residuals, crowded) + 2 * _error(self._residuals, crowded) < _HALF_BUSY * predicted
+        return _difference(self._residuals, crowded) + 2 * _error(self._residuals, crowded) < cpu_share**2 * predicted
 
     def follows_arrivals(self, waits: Times) -> bool:
         """Whether the spans after a burst of arrivals slow down by at least half of what `waits` predicts."""

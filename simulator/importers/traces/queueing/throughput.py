@@ -36,10 +36,13 @@ def fit_cpu_time(starts: Times, ends: Times, cores: int) -> CpuTime:
     return CpuTime(*(found.solve(found.finished * factor) for factor in (1 + found.error, 1, 1 / (1 + found.error))))
 
 
-def keeps_up(starts: Times, ends: Times, cores: int, cpu_share: float) -> bool | None:
-    """Whether so many cores could have finished the overlapping spans as fast, if this share of each needs one. None: too few overlap."""
+def keeps_up(starts: Times, ends: Times, cores: int, cpu_share: float, is_strict: bool = False) -> bool | None:
+    """Whether so many cores could have finished the overlapping spans as fast, if this share of each needs one. None: too few overlap.
+
+    is_strict: without the benefit of the sampling error.
+    """
     found = _observe(starts, ends, cores)
-    return found and found.predict(cpu_share * found.unloaded_ns) * (1 + found.error) >= found.finished
+    return found and found.predict(cpu_share * found.unloaded_ns) * (1 if is_strict else 1 + found.error) >= found.finished
 
 
 class _Crowding(NamedTuple):

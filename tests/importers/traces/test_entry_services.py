@@ -1,0 +1,129 @@
+"""The highest load of a web application without a client span, against a SimPy model whose cores and CPU time are known."""
+
+import pytest
+
+import distviz
+from simulator.importers.traces import calibrated_scenario, call_graph, scenario_of_traces
+from simulator.importers.traces.queueing import slowdowns
+from simulator.scenarios.trace_calibration import TraceCalibration
+from tests.importers.traces.documents import parts, rate
+from tests.importers.traces.traced_application import Application, Run, find_highest_load
+from tests.importers.traces.traced_system import Setup, System
+
+pytestmark = pytest.mark.slow
+
+SLO_MS, OBJECTIVE = 500, "p99 <= 500 ms, at most 1 % errors"
+RATINGS = ("good", "few", "rough", "poor")
+WORKERS = Application(processes=3)
+APPLICATIONS = {
+    "one worker": Application(),
+    "nearly half of the time outside the spans": Application(work_ms=4, outside_ms=3),
+    "workers on one core": Application(processes=4),
+    "workers on two cores": Application(processes=4, cores=2),
+    "a core for each worker": Application(processes=4, cores=4),
+    "SQLite": Application(processes=4, work_ms=12, query_ms=8, is_local=True, database="sqlite"),
+    "a database on the same core": Application(processes=4, work_ms=10, query_ms=10, is_local=True),
+    "workers that wait for a database": Application(processes=4, work_ms=6, outside_ms=2, query_ms=60),
+    "threads under a global lock": Application(threads=8, cores=4, query_ms=10),
+    "two processes with threads on one core": Application(processes=2, threads=4, query_ms=10),
+    "threads on two cores": Application(threads=50, cores=2, is_single_core=False, query_ms=10),
+}
+
+
+def imported(application, rate_per_s, requests=1200, **options):
+    return calibrated_scenario(call_graph(Run(application, rate_per_s, requests).spans), "web", **({"sampling_rate": 1} | options))
+
+
+def ask_capacity(document):
+    return distviz.ask(document, "capacity", objective=OBJECTIVE, jobs=1)
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("name", APPLICATIONS)
+def test_the_range_contains_the_highest_load_and_true_limits_come_close(name):
+    application = APPLICATIONS[name]
+    real = find_highest_load(application, SLO_MS)
+    limits = {"threads": application.threads if application.threads > 1 else application.processes, "cores": application.cores}
+    plain, informed = (ask_capacity(imported(application, 0.55 * real, **options)) for options in ({}, limits))
+    light = ask_capacity(imported(application, 0.15 * real, 400))
+    for answer in (plain, informed, light):
+        assert answer.pessimistic.value <= real <= answer.optimistic.value and not answer.certain
+    assert informed.as_drawn.value == pytest.approx(real, rel=0.2)
+    assert RATINGS.index(informed.calibration["verdict"]) <= RATINGS.index(plain.calibration["verdict"])
+
+
+def test_workers_whose_spans_lengthen_when_they_overlap_share_a_core():
+    document = imported(WORKERS, 24, 600)
+    web = parts(document)["web"]
+    assert (web["instances"], web["cores"], "cores" in web["inferred"]) == (1, 1, True)
+    assert TraceCalibration.model_validate(document["calibration"]).judged()[0] == "good"
+
+
+def test_instances_without_a_host_may_share_a_core_and_those_of_other_hosts_do_not():
+    spans = Run(Application(processes=3, cores=3), 2, 150).spans
+    apart = [span._replace(origin=span.origin._replace(host=span.origin.process)) for span in spans]
+    shared, separate = (parts(scenario_of_traces(call_graph(found), "web", sampling_rate=1))["web"] for found in (spans, apart))
+    assert (shared["instances"], shared["min_total_cores"]) == (3, 1)
+    assert separate["instances"] == 3 and "min_total_cores" not in separate
+
+
+@pytest.mark.parametrize("options", [{}, {"threads": 1}, {"threads": 1, "cores": 1}])
+def test_the_time_outside_the_spans_is_measured_but_not_calibrated(options):
+    document = imported(Application(work_ms=20, outside_ms=5), 20, 600, **options)
+    web, (entry,) = parts(document)["web"], document["calibration"]["entries"]
+    assert web["threads"] == 1 and web["endpoints"][0]["steps"][0]["time"]["mean_ms"] == pytest.approx(5, rel=0.15)
+    assert entry["simulated"]["p50_ms"] == pytest.approx(entry["measured"]["p50_ms"], rel=0.05)
+
+
+@pytest.mark.parametrize(("threads", "shown"), [(3, "Given threads: web (3). Any"), (1, "Given threads: web (1). That is taken")])
+def test_given_threads_are_shown_as_given(threads, shown):
+    document = imported(WORKERS, 24, 300, threads=threads, cores=1)
+    assert parts(document)["web"]["threads"] == 3 and shown in document["text"]["en"]
+    assert parts(document)["web"]["guessed"] == ["speed"]
+
+
+@pytest.mark.parametrize(("is_single_core", "cores"), [(True, 1), (False, 4)])
+def test_a_process_with_a_global_lock_uses_one_of_its_given_cores(is_single_core, cores):
+    document = imported(Application(threads=8, cores=4, is_single_core=is_single_core), 10, 200, threads=8, cores=4)
+    text = document["text"]["en"]
+    assert parts(document)["web"]["cores"] == cores and "Given cores: web (4)" in text and ("one core at a time" in text) == is_single_core
+
+
+def test_sqlite_is_work_of_its_caller_unless_it_is_given_a_limit():
+    application = Application(query_ms=10, database="sqlite")
+    folded, kept = (imported(application, 5, 50, **options) for options in ({}, {"cores": "sqlite=1"}))
+    assert [*parts(folded)] == ["clients", "web"] and "count as the callers' work: sqlite" in folded["text"]["en"]
+    assert parts(kept)["sqlite"]["cores"] == 1
+
+
+@pytest.mark.parametrize("kind", ["client", "internal"])
+def test_queries_that_lost_their_trace_context_are_no_requests(kind):
+    spans = Run(Application(query_ms=10), 5, 100).spans
+    lost = [span._replace(trace=f"lost {span.id}", parent="", kind=kind) if span.peer else span for span in spans]
+    whole, broken = (scenario_of_traces(call_graph(found), "web", sampling_rate=1) for found in (spans, lost))
+    assert rate(broken) == rate(whole) and [endpoint["name"] for endpoint in parts(broken)["web"]["endpoints"]] == ["GET /"]
+
+
+def test_a_background_job_stays():
+    spans = Run(Application(), 5, 100).spans
+    jobs = [span._replace(trace=f"job {span.id}", operation="job", kind="internal", start_ns=span.start_ns - 10**7) for span in spans]
+    assert ("web", "job") in call_graph([*spans, *jobs]).endpoints
+
+
+@pytest.mark.proof
+def test_a_limit_that_the_calibration_rejects_is_named(monkeypatch):
+    def invent_a_core(durations, _limits):
+        return slowdowns.Slowdown(1, 0.7 * (durations.spans.ends - durations.spans.starts), True)
+
+    monkeypatch.setattr(slowdowns, "sharing", invent_a_core)
+    document = calibrated_scenario(call_graph(System(Setup(rate=10, requests=400)).spans), "shop", sampling_rate=1)
+    assert "cores" in parts(document)["db"]["guessed"]
+    assert "db (1)" in document["text"]["en"].partition("as if there were only so many cores")[2].partition("That model did not")[0]
+
+
+@pytest.mark.proof
+def test_a_run_near_the_limit_says_that_the_cpu_time_is_guessed():
+    document = imported(WORKERS, 24, 600, threads=3, cores=1)
+    runs = [distviz.simulate(document, {"parts.0.arrivals.rate_per_s": load}, objective=OBJECTIVE) for load in (10, 32)]
+    assert all(run.summary["objective"]["met"] for run in runs)
+    assert ["objective" in run.summary["guess_note_on"] for run in runs] == [False, True]
