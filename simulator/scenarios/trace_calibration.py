@@ -40,9 +40,8 @@ _SENTENCES: dict[Verdict, str] = {
     "poor": N_("The imported diagram does not match the traces: {figure} of {name} is off by {error} %. Its latencies are unreliable."),
 }
 _WITHIN_NOISE = N_(
-    "The imported diagram reproduces the traced latencies as far as so few traces show: {figure} of {name} is off by {error} %, of which "
-    "sampling error can explain {allowed} %. It replays samples of the same traces, so this checks the diagram at the traced load, not "
-    "its capacity."
+    "The imported diagram reproduces the traced latencies: {figure} of {name} is off by {error} %, of which sampling error can explain "
+    "{allowed} %. It replays samples of the same traces, so this checks the diagram at the traced load, not its capacity."
 )
 _UNCHECKED = N_(
     "The imported diagram could not be checked against the traces, because too few of its requests finished in the calibration "

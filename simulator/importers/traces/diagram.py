@@ -103,8 +103,8 @@ class Diagram:
         capacity = guessed_capacity(load, self._infer_cores)
         self.queueing += [name] * (capacity.work < 1)
         bound = min(self._limits.min_cores.get(service, 0), capacity.cores, MAX_CORES)
-        total = self._limits.min_total_cores.get(service)
-        return capacity, {"guessed": ["cores"]} | ({"min_cores": bound} if bound else {}) | ({"min_total_cores": total} if total else {})
+        bounds: Json = {"min_cores": bound, "min_total_cores": self._limits.min_total_cores.get(service)}
+        return capacity, {"guessed": ["cores"], **{option: value for option, value in bounds.items() if value}}
 
     def _pieces(self, service: str) -> list[Samples]:
         """For each endpoint, the traced work of the busiest instance."""

@@ -46,6 +46,7 @@ class Application:
     threads: int | None
     cores: int = 1
     held_out: bool = False
+    traced_s: int = 40
 
 
 def _books(count: int) -> list[dict]:
@@ -165,6 +166,7 @@ _ALL = (
         slo_ms=200,
         threads=None,
         held_out=True,
+        traced_s=20,  # for the limit on spans
     ),
 )
 APPLICATIONS = {application.name: application for application in _ALL}

@@ -17,7 +17,6 @@ WARM_UP_S, SATURATION_S, EXPORT_S = 8, 6, 6
 LOADS = (0.6, 0.7, 0.8, 0.9, 1.0)
 """As shares of the highest throughput."""
 ROUNDS, RUN_S = 3, 20
-TRACED_S = {"half": 40, "light": 40}
 
 
 def measure(application: Application, output: Path = store.FOLDER, rounds: int = ROUNDS) -> None:
@@ -55,7 +54,7 @@ def _record_traces(application: Application, port: int, highest_per_s: float, ex
         time.sleep(EXPORT_S)
         exports.clear()
         from_ns = time.time_ns()
-        _run(application, port, share * highest_per_s, TRACED_S[name], 0)
+        _run(application, port, share * highest_per_s, application.traced_s, 0)
         until_ns = time.time_ns()
         time.sleep(EXPORT_S)
         store.traces_file(application.name, name, output).write_bytes(packed(json_lines(exports, from_ns, until_ns)))

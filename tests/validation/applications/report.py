@@ -76,7 +76,7 @@ def format_result(title: str, application: Application, result: Result) -> list[
     confident = plain.confident + informed.confident
     return [
         title,
-        f"{real:.0f} ({min(each):.0f} to {max(each):.0f})",
+        f"{real:.0f}{' or more' * (real == rounds[0][-1].rate_per_s)} ({min(each):.0f} to {max(each):.0f})",
         bold_unless(plain.contains(real), _format_range(plain)),
         f"{bold_unless(informed.is_close(real), close)} ({bold_unless(informed.contains(real), _format_range(informed))})",
         " / ".join(dict.fromkeys((plain.calibration, informed.calibration))),

@@ -4,12 +4,12 @@ from collections.abc import Mapping, Sequence
 from statistics import fmean, median
 from string import Template
 
+from tests.validation.applications.report import HEADING as NEXT_HEADING
 from tests.validation.fix.cases import FIRST_SET, SECOND_SET, SETUPS
 from tests.validation.fix.criteria import WANTED_IMPROVED, Cell, Score
 from tests.validation.fix.definition import Setup
 from tests.validation.fix.store import FIRST, LATEST, Prediction, Series
 from tests.validation.measure import LATE_MS, REPEATS
-from tests.validation.applications.report import HEADING as NEXT_HEADING
 from tests.validation.services.report import TEMPLATE
 
 HEADING = "## Fixes on real proxies\n"

@@ -26,15 +26,15 @@ _MAX_UTILISATION, _MIN_CPU_SHARE = 0.9, 0.05
 
 
 class Cores(NamedTuple):
-    """The requests to each instance of `grouping` share `count` cores."""
+    """each: the cores that the requests to one instance of `grouping` share."""
 
-    count: int
+    each: int
     grouping: Grouping
 
     @property
     def total(self) -> int:
         """Those of all instances."""
-        return self.count * self.grouping.running
+        return self.each * self.grouping.running
 
 
 class EntryService:
@@ -57,15 +57,15 @@ class EntryService:
     def fits(self, cores: Cores) -> bool:
         """Whether most of its self time can be CPU time on these cores."""
         bursts = self._holds.bursts(self._name) if self._is_complete else []
-        if not bursts or bounds.fewest_cores(bursts, cores.grouping) > cores.count:
+        if not bursts or bounds.fewest_cores(bursts, cores.grouping) > cores.each:
             return False
         spans = Axis(bursts, cores.grouping).overlap
-        return keeps_up(spans.starts, spans.ends, cores.count, 0.5) is not False or fifo_waits(spans, cores.count) is not None
+        return keeps_up(spans.starts, spans.ends, cores.each, 0.5) is not False or fifo_waits(spans, cores.each) is not None
 
     def remove_sharing(self, cores: Cores, retiming: Retiming) -> None:
         """Take the time that requests lose to each other out of their self time."""
         bursts = self._holds.bursts(self._name)
-        waits = sharing_waits(Axis(bursts, cores.grouping).overlap, cores.count).tolist()
+        waits = sharing_waits(Axis(bursts, cores.grouping).overlap, cores.each).tolist()
         for burst, wait_ns in zip(bursts, waits, strict=True):
             retiming.cut(burst.inside, wait_ns)
 
@@ -76,9 +76,9 @@ class EntryService:
             return
         axis = Axis([*self._requests, *bursts, *calls], cores.grouping)
         requests, work, waiting = (Overlap(axis.times(some, 0), axis.times(some, 1)) for some in (self._requests, bursts, calls))
-        is_crowded = requests.level_at(waiting.starts) > cores.count
+        is_crowded = requests.level_at(waiting.starts) > cores.each
         excess_ns = Durations(waiting, kinds(calls)).excess_ns(is_crowded)
-        blocked_ns = work.time_above(cores.count, waiting.ends) - work.time_above(cores.count, waiting.starts)
+        blocked_ns = work.time_above(cores.each, waiting.ends) - work.time_above(cores.each, waiting.starts)
         share = min(1.0, excess_ns / max(1.0, float(blocked_ns.sum())))
         for call, time_ns in zip(calls, blocked_ns.tolist(), strict=True):
             retiming.cut(call.inside, share * time_ns)
@@ -111,7 +111,7 @@ class EntryService:
         """The CPU time if a part of the self time seems to need no core, unless the order of service explains that."""
         likely_ns, overlap = max(fitted.likely, _MIN_CPU_SHARE * self_ns), self._overlap(cores.grouping)
         if likely_ns >= FIFO_SHARE * self_ns:
-            surely_ns = marginal_time_ns(overlap.starts, overlap.ends) if cores.count == 1 else inf
+            surely_ns = marginal_time_ns(overlap.starts, overlap.ends) if cores.each == 1 else inf
             likely_ns = min(self_ns, max(likely_ns, surely_ns))
         most_ns = min(self_ns, MAX_ERROR * fitted.most, self._saturating_ns(cores))
         return CpuTime(max(fitted.least, fitted.likely / MAX_ERROR, _MIN_CPU_SHARE * self_ns), likely_ns, max(most_ns, likely_ns))
@@ -125,7 +125,7 @@ class EntryService:
         if self._is_complete and not given_cores:
             host = self._groupings.host
             cores = Cores(bounds.fewest_cores(bursts, host), host)
-            own_ns -= float(sharing_waits(Axis(bursts, host).overlap, cores.count).sum()) / len(self._requests)
+            own_ns -= float(sharing_waits(Axis(bursts, host).overlap, cores.each).sum()) / len(self._requests)
         most_ns = self._most_ns(own_ns, self._fit(cores), cores, limits, may_share=not given_cores)
         slowest = drawn_ns / drawn_cores / (max(most_ns, MIN_ERROR * own_ns) / cores.total)
         limits.speeds[name] = SpeedRange(min(1 / MIN_ERROR, slowest), MIN_SPEED_UP)
@@ -135,7 +135,7 @@ class EntryService:
 
     def _fit(self, cores: Cores) -> CpuTime:
         overlap = self._overlap(cores.grouping)
-        return fit_cpu_time(overlap.starts, overlap.ends, cores.count) if self._is_complete else UNKNOWN
+        return fit_cpu_time(overlap.starts, overlap.ends, cores.each) if self._is_complete else UNKNOWN
 
     def _self_time_ns(self, limits: Limits) -> float:
         """The CPU time in the spans of a request."""

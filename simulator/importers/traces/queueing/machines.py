@@ -84,7 +84,7 @@ class Machines:
     def _usable_cores(self, name: str, limits: Limits) -> Limit:
         given, instances, threads = self._given.cores[name], limits.instances[name], limits.threads.get(name)
         cores, processes = self._entries[name].divide(given, instances), self._groupings[name].process
-        if cores.grouping is processes and cores.count == 1 and processes.running < min(given, threads.total if threads else given):
+        if cores.grouping is processes and cores.each == 1 and processes.running < min(given, threads.total if threads else given):
             limits.single_core.append(name)
             return Limit(1, processes, is_given=True, is_shared=True)
         return Limit(given // instances.running, instances, is_given=True, is_shared=True)
