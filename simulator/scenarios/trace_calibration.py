@@ -112,11 +112,6 @@ class TraceCalibration(Part):
         """The largest error, with its figure and endpoint."""
         return max(((error, figure, entry.name) for entry in self.entries for figure, error in entry.errors.items()), default=(0.0, "", ""))
 
-    @property
-    def excess(self) -> float:
-        """The largest error beyond its allowance."""
-        return max((excess for entry in self.entries for excess in entry.excesses.values()), default=0.0)
-
     def judged(self) -> tuple[Verdict, Phrase]:
         """The worst verdict on any endpoint. It is good only if nine in ten requests go to endpoints whose p99 was checked."""
         figures = [

@@ -7,9 +7,11 @@ from typing import cast
 from simulator.importers.diagram.common import Json
 from simulator.importers.traces.diagram import Diagram
 
-ADMITTED = (1.0, 0.5, 0.25)
-"""A server span starts when its request is accepted, and the others wait where no span shows them. With known cores and unknown threads,
-a service accepts one of these shares of the most requests that the traces show at once. An event loop rarely has that many."""
+ADMITTED = (1.0, 0.25, 0.0)
+"""With known cores and unknown threads, a service accepts these shares of the most requests that the traces show at once, and at least one.
+
+The others wait where no span shows them. An event loop accepts a request only between its tasks, so it may hide any part of the waiting.
+"""
 
 
 def as_traced(diagram: Diagram) -> Iterator[list[Json]]:
@@ -32,7 +34,7 @@ def _components(diagram: Diagram, admitted: float) -> list[Json]:
             endpoints = cast(list[Json], part["endpoints"])
             changes["endpoints"] = [_traced(endpoint, (part["name"], endpoint["name"]) in with_outside_step) for endpoint in endpoints]
         if part["name"] in on_known_cores and "min_threads" in part:
-            changes["threads"] = ceil(admitted * cast(int, part["min_threads"]))
+            changes["threads"] = max(1, ceil(admitted * cast(int, part["min_threads"])))
         parts.append(part | changes)
     return parts
 

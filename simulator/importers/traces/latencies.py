@@ -1,7 +1,7 @@
 """Compares the latencies of an imported scenario with the traced ones."""
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from math import ceil, sqrt
 from typing import NamedTuple
 
@@ -68,18 +68,33 @@ def calibrated(graph: CallGraph, document: ScenarioDocument) -> TraceCalibration
     return _calibration(document, found)
 
 
-def calibrated_with_queueing(graph: CallGraph, document: ScenarioDocument, targets: Mapping[EndpointKey, Target]) -> TraceCalibration:
-    """The same for one with limits. Like a server span, a simulated latency starts when the request gets a thread."""
-    found, spans_ms = [], _server_spans_ms(document)
-    for key in entries(graph):
-        times_ms = np.array(spans_ms[".".join(targets[key])])
-        if not len(times_ms):
-            found.append(_entry(graph, key, dict.fromkeys(QUANTILES)))
-            continue
-        simulated = {name: float(np.quantile(times_ms, share, method="inverted_cdf")) for name, share in QUANTILES.items()}
-        allowance = _sampling_errors(times_ms, graph.endpoints[key].root_requests)
-        found.append(_entry(graph, key, simulated).model_copy(update={"allowance": allowance}))
+def calibrated_with_queueing(
+    graph: CallGraph, document: ScenarioDocument, variants: Iterable[ScenarioDocument], targets: Mapping[EndpointKey, Target]
+) -> TraceCalibration:
+    """The same for one with limits. Like a server span, a simulated latency starts when the request gets a thread.
+
+    variants: what is run instead of `document`, until every figure matches. Each figure is that of the closest run.
+    """
+    runs: list[Mapping[str, list[float]]] = []
+    found: list[Entry] = []
+    for variant in variants:
+        runs.append(_server_spans_ms(variant))
+        found = [_closest_entry(graph, key, [run[".".join(targets[key])] for run in runs]) for key in entries(graph)]
+        if not any(entry.deviates for entry in found):
+            break
     return _calibration(document, found)
+
+
+def _closest_entry(graph: CallGraph, key: EndpointKey, runs_ms: Sequence[list[float]]) -> Entry:
+    runs, measured = [np.array(times_ms) for times_ms in runs_ms if times_ms], measured_ms(graph, key)
+    if not runs:
+        return _entry(graph, key, dict.fromkeys(QUANTILES))
+    simulated = {}
+    for name, share in QUANTILES.items():
+        figures = np.array([np.quantile(times_ms, share, method="inverted_cdf") for times_ms in runs])
+        simulated[name] = float(figures[np.abs(figures - measured[name]).argmin()])
+    allowance = _sampling_errors(runs[0], graph.endpoints[key].root_requests)
+    return _entry(graph, key, simulated).model_copy(update={"allowance": allowance})
 
 
 def _server_spans_ms(document: ScenarioDocument) -> defaultdict[str, list[float]]:

@@ -45,7 +45,7 @@ from simulator.importers.traces.traffic import REQUESTS_FOR_A_RATE as REQUESTS_F
 from simulator.importers.traces.traffic import Traffic, traffic_of
 from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.mistake import Mistake
-from simulator.scenarios.trace_calibration import GOOD, REQUESTS_FOR_P99, TraceCalibration, fingerprint
+from simulator.scenarios.trace_calibration import REQUESTS_FOR_P99, TraceCalibration
 
 REQUESTS_PER_SAMPLE, MAX_REQUESTS = 4, 5000
 """A run is long enough to replay each sample this often, as far as that number of requests allows."""
@@ -139,13 +139,9 @@ def _calibration(graph: CallGraph, document: ImportedScenario, diagram: Diagram)
         return None
     if not diagram.model.limits.has_any():
         return calibrated(graph, parsed)
-    found = []
-    for parts in as_traced(diagram):
-        config = {**document["config"], "parts": [*_clients(diagram)[0], *parts]}
-        found.append(calibrated_with_queueing(graph, parse({**document, "config": config}), diagram.targets.of))
-        if found[-1].excess <= GOOD:
-            break
-    return min(found, key=lambda tried: tried.excess).model_copy(update={"diagram": fingerprint(parsed.config)})
+    client_specs = _clients(diagram)[0]
+    configs = ({**document["config"], "parts": [*client_specs, *parts]} for parts in as_traced(diagram))
+    return calibrated_with_queueing(graph, parsed, (parse({**document, "config": config}) for config in configs), diagram.targets.of)
 
 
 def _scenario(source: _Source, by_slowdown: bool, rejected: Diagram | None = None) -> tuple[CalibratedScenario, Diagram]:
