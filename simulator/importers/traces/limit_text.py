@@ -17,6 +17,7 @@ def limit_text(diagram: Diagram) -> Iterator[Sentence]:
     yield from _lists({"instances": [f"{names[name]} ({found.running})" for name, found in limits.instances.items() if found.running > 1]})
     for option in ("threads", "pools"):
         yield from _given_text(diagram, option)
+    yield from _lists({"async workers": [f"{names[name]} ({count:,})" for name, count in limits.async_workers.items()]})
     yield from _lists({f"inferred {option}": _inferred(diagram, getattr(limits, option)) for option in ("threads", "cores", "pools")})
     if limits.has_any():
         yield "without queueing", {}

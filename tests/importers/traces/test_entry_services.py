@@ -82,6 +82,11 @@ def test_given_threads_are_shown_as_given(threads, shown):
     assert parts(document)["web"]["guessed"] == ["speed"]
 
 
+def test_the_one_worker_of_an_event_loop_does_not_limit_its_requests():
+    document = imported(Application(threads=100, query_ms=40), 20, 200, threads=1, cores=1)
+    assert parts(document)["web"]["threads"] is None and "Given workers: web (1)" in document["text"]["en"]
+
+
 @pytest.mark.parametrize(("is_single_core", "cores"), [(True, 1), (False, 4)])
 def test_a_process_with_a_global_lock_uses_one_of_its_given_cores(is_single_core, cores):
     document = imported(Application(threads=8, cores=4, is_single_core=is_single_core), 10, 200, threads=8, cores=4)

@@ -20,7 +20,7 @@ from simulator.importers.traces.queueing import bounds, ceilings, slowdowns, tra
 from simulator.importers.traces.queueing.holds import MIN_HOLDS, Axis, Hold, Holds, Link, kinds
 from simulator.importers.traces.queueing.instances import Grouping
 from simulator.importers.traces.queueing.limits import Given, Limit, Limits
-from simulator.importers.traces.queueing.machines import Machines, group_processes
+from simulator.importers.traces.queueing.machines import LATE_SPANS, Machines, group_processes
 from simulator.importers.traces.queueing.overlap import Times
 from simulator.importers.traces.queueing.transactions import Extent
 from simulator.importers.traces.queueing.work import idle_kinds, serial_work
@@ -94,7 +94,10 @@ class Inference:
         self.limits.proves_complete = is_complete and ceilings.proves_complete([found for _candidate, found in queues])
         pools = [candidate for candidate, _found in queues if candidate.via == "calls" or candidate.extent]
         machines = Machines(self._holds, self._groupings, given, is_complete, self._per_traced_ns)
-        self._settled = machines.with_given_cores
+        self._settled, self.limits.async_workers = machines.with_given_cores, machines.find_async_workers()
+        self._given = given._replace(
+            threads={name: count for name, count in given.threads.items() if name not in self.limits.async_workers}
+        )
         self._take_given(candidates, is_complete)
         if is_complete:
             self._time_given_workers(candidates)
@@ -361,7 +364,7 @@ class Inference:
         overlap, gaps = self._arrays(candidate)
         is_entry = candidate.subject in self._entry_services
         limit = Limit(count, candidate.grouping, is_given=True)
-        if (overlap.others >= count).mean() > 0.01:
+        if (overlap.others >= count).mean() > LATE_SPANS:
             inner = slowdowns.fifo(slowdowns.Durations(overlap, kinds(candidate.holds)), [count]) if candidate.holds[0].inside else None
             return Finding(limit, inner.waits, True) if inner else None
         if not is_complete:

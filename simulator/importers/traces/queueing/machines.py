@@ -9,6 +9,8 @@ from simulator.importers.traces.queueing.limits import Given, Limit, Limits
 from simulator.importers.traces.retiming import Retiming
 
 MAX_INSTANCES = 500
+LATE_SPANS = 0.01
+"""This share of the spans may exceed a given limit, because others end late."""
 _ROUNDED_CORES = 0.1
 
 
@@ -45,6 +47,15 @@ class Machines:
             for name, entry in self._entries.items()
             if name in given.cores and entry.fits(entry.divide(given.cores[name], groupings[name].usual))
         }
+
+    def find_async_workers(self) -> dict[str, int]:
+        """The given threads that must count an entry service's processes, because each of these has more requests in progress."""
+        found = {}
+        for name, count in self._given.threads.items():
+            if name in self._entries and count == (process := self._groupings[name].process).running:
+                is_exceeded = (Axis(self._holds.threads(name), process).overlap.others >= count).mean() > LATE_SPANS
+                found |= {name: count} if is_exceeded else {}
+        return found
 
     def choose_instances(self, limits: Limits) -> None:
         """An instance is as large as its largest limit requires. Given cores that cannot be divided among them may merge them.
