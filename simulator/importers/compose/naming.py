@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from simulator.importers.compose.composition import Component, Link
 from simulator.importers.compose.roles import names_a_tool
-from simulator.importers.diagram.kinds import ComponentKind, is_monitoring, kind_by_name, kind_of, program_of
+from simulator.importers.diagram.kinds import ComponentKind, is_known_tool_image, is_monitoring, kind_by_name, kind_of, program_of
 
 _PACKAGING = re.compile(
     r"alpine|bitnami|ce|cluster|community|cp|db|ee|enterprise|ha|image|local|management|oss|repmgr|server|stack"
@@ -71,7 +71,8 @@ def corrected(components: Sequence[Component], links: Sequence[Link], routed: Co
 def is_omitted_by_name(component: Component) -> bool:
     """Whether only a word in its name or image keeps the component out of the diagram."""
     role = "server" if "role" in component.by_name else component.role
-    is_known_tool = component.monitoring and names_a_tool(EVERYDAY.sub("", program_of(component.image)))
+    has_tool_image = is_known_tool_image(component.image) or names_a_tool(EVERYDAY.sub("", program_of(component.image)))
+    is_known_tool = component.monitoring and has_tool_image
     return component.is_omitted and not replace(component, role=role, monitoring=is_known_tool).is_omitted
 
 

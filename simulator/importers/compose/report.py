@@ -94,4 +94,6 @@ def _of_routes(diagram: Diagram) -> Iterator[Finding]:
     for entry in diagram.topology.entries:
         unused = {route.path for route in diagram.routes.get(entry, ())} - {path for name, path in diagram.requests if name == entry}
         yield from (Finding(path, "operational_path", entry) for path in sorted(unused))
+    if len(diagram.topology.entries) > 1:
+        yield from (Finding("", "several_entries", entry) for entry in diagram.topology.entries)
     yield from (Finding("", "equal_split", name) for name in diagram.guessed_splits)

@@ -71,10 +71,22 @@ _MONITORING = re.compile(
     r"|collector|commander|redisinsight|mongo-express|kafka-ui|all-in-one)(?![a-z])"
 )
 
+_TOOL_IMAGE = re.compile(
+    r"(?:\A|/)(?:uptime-kuma|gatus|statping(?:-ng)?|smokeping|netdata|glances|beszel(?:-agent)?|telegraf|chronograf|kapacitor|metricbeat"
+    r"|elastic-agent|apm-server|graylog|uptrace|openobserve|thanos|mimir|pushgateway|dockge|diun|dd-agent|datadog-agent"
+    r"|datadog(?:hq)?/(?:agent|cluster-agent|dogstatsd)|newrelic/infrastructure(?:-bundle)?|signoz/[\w-]+|timberio/vector)\Z"
+)
+"""Whole names of images, because applications have these words in theirs, as in telegraf-bot."""
+
+
+def is_known_tool_image(image: str) -> bool:
+    """Whether the image is certainly that of a tool for monitoring or operations."""
+    return _TOOL_IMAGE.search(_untagged(image.lower())) is not None
+
 
 def is_monitoring(image: str) -> bool:
     """Whether the image is a monitoring or admin tool, which is off the request path."""
-    return _MONITORING.search(image.lower().rsplit("/", 1)[-1].replace("_", "-")) is not None
+    return is_known_tool_image(image) or _MONITORING.search(image.lower().rsplit("/", 1)[-1].replace("_", "-")) is not None
 
 
 def kind_by_name(name: str) -> ComponentKind:

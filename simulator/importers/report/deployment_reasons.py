@@ -5,6 +5,9 @@ from simulator.importers.report.reason import Reason
 
 DEPLOYMENT_REASONS = {
     "guessed_call": Reason("approximated", N_("Guessed: the file does not state these calls. Check them in the diagram."), True),
+    "several_entries": Reason(
+        "approximated", N_("Guessed: clients send equal load to each path of these entry points. Check the clients in the diagram."), True
+    ),
     "cyclic_call": Reason("ignored", N_("These calls are not in the diagram, because they would close a cycle."), True),
     "startup_order": Reason("ignored", N_("Guessed to be startup order, so these calls are not in the diagram."), True),
     "monitoring": Reason("ignored", N_("Concerns a monitoring or admin tool, which is not on the request path.")),

@@ -16,6 +16,9 @@ _CALL_WARNINGS = {
     "guessed_call": N_("The import guessed these calls, which could change the result: {names}."),
     "cyclic_call": N_("The import dropped these calls to avoid a cycle, which could change the result: {names}."),
     "startup_order": N_("The import took these dependencies for startup order and not for calls, which could change the result: {names}."),
+    "several_entries": N_(
+        "The import guessed that clients split their load among these entry points, which could change the result: {names}."
+    ),
 }
 
 

@@ -70,9 +70,9 @@ def test_the_split_of_a_proxy_without_rules_is_a_guess():
     ("labels", "routes", "warned"),
     [
         ({"routers.r.rule": "Host(`a`)"}, [("", "old", 9), ("", "new", 1)], []),
-        ({"routers.n.rule": "Host(`a`) && Header(`x`, `1`)"}, [], ["labels.traefik.http.routers.n.rule"]),
+        ({"routers.n.rule": "Host(`a`) && Header(`x`, `1`)"}, [], ["labels.traefik.http.routers.n.rule", "edge, new"]),
         ({"routers.n.rule": "Host(`a`)"}, [("", "old", 9), ("", "new", 1)], [f"labels.traefik.http.routers.{name}.rule" for name in "nr"]),
-        ({"routers.n.rule": "Path(`/n`)", "routers.n.service": "old"}, [("/", "old", 1), ("/n", "old", 1)], []),
+        ({"routers.n.rule": "Path(`/n`)", "routers.n.service": "old"}, [("/", "old", 1), ("/n", "old", 1)], ["edge, new"]),
     ],
     ids=["replicas", "header", "same rule", "another service"],
 )

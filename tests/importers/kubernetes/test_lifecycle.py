@@ -142,7 +142,7 @@ def test_a_variable_that_limits_concurrency_warns(name):
 )
 def test_an_autoscaler_that_is_not_simulated_has_its_real_reason(web, spec, reason):
     found = cluster(web, workload("app"), autoscaler(**spec))
-    notes = [note for name, note in found.warned.items() if name != "app → web"]  # the only database is guessed to be that of app
+    notes = [note for note in found.warned.values() if not note.startswith("Guessed")]  # of calls and entry points
     assert not any("autoscaling" in part for part in found.parts.values()) and [reason in note for note in notes] == [True]
 
 
