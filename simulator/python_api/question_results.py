@@ -80,10 +80,11 @@ class Answer(Outcome):
 
     @cached_property
     def full_report(self) -> Report:
-        """`report` as it is printed: with a recovery's maps as tables, and without a warning that repeats the calibration."""
+        """`report` as it is printed: with a recovery's maps as tables, and without repeating the calibration or the basis."""
         maps = tabulate_maps(self._content["map"]) if self._content["map"] else ()
         warnings = tuple(warning for warning in self.report.warnings if warning not in self.calibration_text)
-        return replace(self.report, tables=(*self.report.tables, *maps), warnings=warnings)
+        assumptions = tuple(text for text in self.report.assumptions if f"{text}." not in self.report.basis)
+        return replace(self.report, assumptions=assumptions, tables=(*self.report.tables, *maps), warnings=warnings)
 
     @cached_property
     def table(self) -> Table:

@@ -96,3 +96,9 @@ def test_a_wrong_name_is_refused_with_the_right_ones(names, mitigation, field, m
 def test_a_scenario_without_a_diagram_is_refused():
     with pytest.raises(distviz.DistvizError, match=r"only to the diagram of an architecture, .* system is load_balancer"):
         distviz.ask("calm", "capacity")
+
+
+def test_inferred_limits_are_printed_once():
+    answer = distviz.ask(single(30, options={"inferred": ["cores"]}), "down", "api", jobs=1)
+    assert str(answer).count("Limits inferred from queueing") == 1
+    assert all("Limits inferred" in answer.summary["report"][field] for field in ("conditions", "basis"))
