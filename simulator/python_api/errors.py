@@ -18,6 +18,7 @@ _ARGUMENTS = {
     "--rate": "rate_per_s",
 }
 _FLAG = re.compile(rf"(?<!\S)({'|'.join(_ARGUMENTS)})(?![\w-])")
+_IMPORT_HINT = re.compile(r"(?P<kinds> looks like (?P<noun>[\w ]+), not [\w ]+\.) Turn it into a scenario with: distviz import ")
 _HINTS = {
     "upstream": "Pass upstream=NAME.",
     "mapping.time_unit": """Pass mapping={"time_unit": "dmy"} if the day comes first, or "mdy" if the month does.""",
@@ -52,6 +53,9 @@ def user_errors() -> Iterator[None]:
 def _for_python(message: str) -> str:
     """The command line and the browser share these checks, so their messages name flags and uploads."""
     message = re.sub(r"(?<=for example with )warm_up_s=(\S+)\.$", r'options={"warm_up_s": \1}.', message)
+    if found := _IMPORT_HINT.search(message):
+        reader = "read_traces" if found["noun"] == "a trace export" else "read_compose"
+        return f"{message[: found.end('kinds')]} Turn it into a scenario with distviz.{reader}(), and pass that."
     if " is neither built in nor loaded: " in message:
         message += " If it is a custom system, load its folder with load_systems()."
     return _FLAG.sub(lambda found: _ARGUMENTS[found[1]], message).replace(". Upload ", ". Use ")

@@ -62,4 +62,7 @@ def _suggestion(parser: ArgumentParser, message: str) -> str:
     if found := _INVALID_CHOICE.search(message):
         return did_you_mean(found["name"], re.findall(r"[\w-]+", found["choices"]))
     found = _UNKNOWN_FLAG.search(message)
-    return did_you_mean(found["name"], re.findall(r"--[\w-]+", parser.format_usage())) if found else ""
+    flags = re.findall(r"--[\w-]+", parser.format_usage())
+    if found and found["name"] == "--workers" and "--threads" in flags:  # not an alias: a server's workers and threads multiply
+        return "Use --threads N, where N is an instance's workers times the threads of each."
+    return did_you_mean(found["name"], flags) if found else ""

@@ -84,7 +84,7 @@ def test_an_architecture_is_imported_as_in_the_command(read, name, arguments, fl
         (lambda: distviz.read_traces("compose.yaml"), r"looks like a Compose file\. Read it with read_compose"),
         (lambda: distviz.read_compose("traces.json"), "Read it with read_traces"),
         (lambda: distviz.read_compose(__file__), "neither a Compose file nor"),
-        (lambda: distviz.read_traces(ROOT / "LICENSE"), r"not JSON\. Use traces"),
+        (lambda: distviz.read_traces(ROOT / "LICENSE"), "has no spans"),
         (lambda: distviz.check(STALE_READ, "linearisable"), r"Did you mean linearizable\?"),
         (lambda: distviz.check([{"f": "read"}]), "Line 1"),
         (lambda: distviz.check([1, 2]), "history must be a Run, a path, or a list"),

@@ -29,7 +29,8 @@ def parts(arguments):
 @pytest.mark.parametrize("name", ["compose.yaml", "shop.yaml", "otlp.json"])
 def test_the_scenario_file_runs_without_a_database(name):
     report, errors = command(f"import {name} -o out.json")
-    assert "guessed" in report and report.endswith("distviz simulate out.json\n") and not errors
+    assert "guessed" in report and "distviz simulate out.json\n" in report and not errors
+    assert report.endswith("distviz ask out.json\n")
     assert json.loads(command("simulate out.json --json")[0])["stable"]
 
 

@@ -97,3 +97,24 @@ def test_options_that_do_not_apply_are_refused(diagram, compose):
         with pytest.raises(CommandError, match=message) as raised:
             piped("ask", *words)
         assert raised.value.returncode == 2
+
+
+def test_a_wrong_file_or_option_is_explained(traces, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "g.log").write_text("[2027-01-04 20:10:35 +0000] [21961] [INFO] Starting gunicorn 27.0.1\n")
+    (tmp_path / "broken.json").write_text('[{"a": 1} {"b": 2}]')
+    for words, message in [
+        (("trace.txt",), "No such file"),
+        (("g.log",), "has no spans, and is not a scenario.*import-traces.md"),
+        (("broken.json",), "Invalid JSON at line 1"),
+        ((traces, "--rate", "150"), "--set parts.0.arrivals.rate_per_s=150$"),
+        ((traces, "--workers", "2"), "Use --threads N"),
+    ]:
+        with pytest.raises(CommandError, match=message):
+            piped("ask", *words)
+
+
+def test_python_names_its_own_reader_for_a_file_that_needs_an_import(traces, compose):
+    for path, reader in ((traces, "read_traces"), (compose, "read_compose")):
+        with pytest.raises(distviz.DistvizError, match=rf"with distviz\.{reader}\(\)"):
+            distviz.ask(str(path), "capacity")

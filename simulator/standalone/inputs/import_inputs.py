@@ -1,9 +1,11 @@
 """Opens the files, folder or standard input that `import` is given as one upload."""
 
 import os
+import re
 import sys
 import tarfile
 from collections.abc import Iterator
+from contextlib import contextmanager
 from io import BytesIO
 from pathlib import Path
 from tempfile import TemporaryFile
@@ -12,9 +14,13 @@ from typing import BinaryIO
 from simulator.importers import archives, deployments
 from simulator.importers.diagram.common import ImportedScenario
 from simulator.importers.uploads import kind_of_file
+from simulator.scenarios.mistake import Mistake
 from simulator.standalone.inputs.architectures import read_architecture, with_remarks
 from simulator.standalone.inputs.errors import InputError
 from simulator.standalone.inputs.wrong_files import NOUNS, explain_failure, reject_other_kind
+
+_HEAD_BYTES = 4096
+_JSON_START = re.compile(rb"(?:\xef\xbb\xbf)?[\s\[]*(?:[{\]]|\Z)")
 
 
 def imported(
@@ -23,7 +29,7 @@ def imported(
     """The scenario for the named files. Raises InputError, Mistake or OSError."""
     if len(names) == 1:
         reject_other_kind(names[0], "architecture")
-    with _opened(names) as file, explain_failure(names[0], "architecture"):
+    with _opened(names) as file, _explain_plain_text(file, names[0]), explain_failure(names[0], "architecture"):
         filename = "standard input" if names[0] == "-" else Path(os.path.abspath(names[0])).name
         if len(names) > 1:
             filename = Path(os.path.commonpath([os.path.abspath(name) for name in names])).name
@@ -36,9 +42,35 @@ def imported(
             flag = "--threads" if threads else "--pools"
             raise InputError(f"{flag} applies only to traces, and this is {NOUNS[kind]}. Set the limit in the imported scenario.")
         if kind == "traces" and rate is not None:
-            raise InputError("--rate does not apply to traces, which have their own rate. If they are sampled, add --sampling-rate.")
+            raise InputError(
+                "--rate does not apply to traces, which have their own rate. If they are sampled, add --sampling-rate. To change the "
+                f"rate of the first clients, give `ask` or `simulate` --set parts.0.arrivals.rate_per_s={rate:.10g}"
+            )
         _kind, document, remarks = read_architecture(file, filename, cores, sampling_rate, rate, threads, pools)
     return with_remarks(document, remarks)
+
+
+@contextmanager
+def _explain_plain_text(file: BinaryIO, name: str) -> Iterator[None]:
+    """An unrecognised file is read as traces, but an error about its JSON does not help if it is a server's log."""
+    try:
+        yield
+    except Mistake as error:
+        if error.field != "file" or error.status == 415 or not _is_plain_text(file, name):
+            raise
+        raise InputError(
+            f"{name} has no spans, and is not a scenario, a Compose file or a Kubernetes manifest. "
+            'To record traces, see "Record a file" in docs/guides/import-traces.md.'
+        ) from None
+
+
+def _is_plain_text(file: BinaryIO, name: str) -> bool:
+    file.seek(0)
+    head = file.read(_HEAD_BYTES)
+    file.seek(0)
+    if b"\0" in head or _JSON_START.match(head) or archives.is_archive(file):
+        return False
+    return kind_of_file(file, os.path.basename(name)) is None
 
 
 def _opened(names: list[str]) -> BinaryIO:

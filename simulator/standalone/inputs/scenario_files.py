@@ -25,7 +25,7 @@ def installed_systems() -> list[str]:
 
 def check_name(name: str, own_keys: Iterable[str] = ()) -> None:
     """Raise InputError, with the keys that exist, if `name` looks like a key but is neither one nor a file."""
-    if name == "-" or "/" in name or name.endswith(".json") or Path(name).exists():
+    if name == "-" or "/" in name or Path(name).suffix or Path(name).exists():
         return
     keys = sorted({*builtin_files(), *own_keys})
     if name not in keys and name.replace("-", "_") not in (systems := installed_systems()) and not _is_unlisted(name):
