@@ -15,7 +15,7 @@ IGNORED_WITHOUT = N_("{option} has no effect without {settings}.")
 INSTEAD = N_("{warning} Use {other} instead.")
 MORE_ITEMS = N_("{warning} Other items of the list that also ignore it: {count}.")
 
-EXEMPT = ("nemesis.*", "*.min_threads", "*.min_*cores", "*.min_pool_size", "parts.*.m??_speed", "parts.*.reads")
+EXEMPT = ("nemesis.*", "*.min_threads", "*.min_*cores", "*.min_pool_size", "parts.*.m??_speed", "*.traced_processes", "parts.*.reads")
 """A hunt uses the nemesis's options even if its rate is 0. The lower bounds are notes of an import, not settings.
 The workbench sets `reads` on every database, so that a replica serves reads as soon as it is added."""
 

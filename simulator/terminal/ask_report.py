@@ -1,9 +1,13 @@
 """Writes the answer to a question on a terminal, or the questions that a diagram offers."""
 
 from collections.abc import Callable, Sequence
+from typing import cast
 
 from simulator.python_api.question_results import Answer
 from simulator.standalone.what_if.offered import Offer
+from simulator.systems.architecture.options.limit_origins import LimitOrigin
+from simulator.systems.architecture.options.unknown_limits import NAMES
+from simulator.terminal.import_report import describe_limit
 from simulator.terminal.page import Page, Styled, Tone
 from simulator.terminal.report_page import TONES, write_table
 
@@ -16,6 +20,8 @@ def write_answer(page: Page, answer: Answer) -> None:
         page.prose(line, indent=2)
     if answer.calibration:
         page.item(Tone.NOTE if answer.calibration["trusted"] else Tone.WARNING, answer.calibration_text)
+        if known := [limit for limit in cast(list[LimitOrigin], answer.calibration["limits"]) if limit["origin"] == "given"]:
+            page.item(Tone.NOTE, f"Limits per instance: {'; '.join(map(_format_limit, known))}.")
     page.section("Findings")
     for finding in report.findings:
         page.item(TONES[finding.severity], finding.title)
@@ -26,6 +32,11 @@ def write_answer(page: Page, answer: Answer) -> None:
         page.item(Tone.WARNING, warning)
     for table in report.tables:
         write_table(page, table)
+
+
+def _format_limit(limit: LimitOrigin) -> str:
+    name = NAMES[limit["option"]].format(name=limit["name"], target=limit["target"])
+    return f"{name} ({describe_limit(limit)})"
 
 
 def write_offers(page: Page, title: str, offers: Sequence[Offer], format_command: Callable[..., str]) -> None:

@@ -11,7 +11,7 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.trace_calibration import TraceCalibration
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.diagram import Drawn
-from simulator.systems.architecture.options.limit_origins import limit_origins
+from simulator.systems.architecture.options.limit_origins import LimitOrigin, limit_origins
 from simulator.systems.architecture.options.wiring import calls, programs, routes_of
 from simulator.terminal.import_rows import write_import_report
 from simulator.terminal.page import Page
@@ -27,6 +27,7 @@ _GUESSES = {
     "hit_share": "hit rate",
     "call_mb": "memory per call",
     "at_once": "concurrency",
+    "speed": "CPU time",
 }
 _SENTENCE_END = re.compile(r"(?<=\.) (?=[A-Z])")
 
@@ -55,10 +56,19 @@ def _limits(config: Config) -> list[str]:
     """A row for each component that has a limit."""
     cells: dict[str, dict[str, list[str]]] = {part.name: {"threads": [], "cores": [], "pool_size": []} for part in config.parts}
     for limit in limit_origins(config):
-        text = f"unknown, at least {limit['value']:,}" if limit["origin"] == "unknown" else f"{limit['value']:,}, {limit['origin']}"
+        text = describe_limit(limit)
         cells[limit["name"]][limit["option"]].append(f"{limit['target']}: {text}" if limit["target"] else text)
     rows = [(name, *map("; ".join, row.values())) for name, row in cells.items() if any(row.values())]
     return list(_table([("limits per instance", "threads", "cores", "connection pools"), *rows])) if rows else []
+
+
+def describe_limit(limit: LimitOrigin) -> str:
+    """Its value and origin."""
+    if processes := limit.get("processes"):
+        return f"{limit['value'] // processes:,}, given, in each of {processes:,} processes"
+    if instances := limit.get("instances"):
+        return f"{limit['value']:,} of the {limit['value'] * instances:,} given"
+    return f"unknown, at least {limit['value']:,}" if limit["origin"] == "unknown" else f"{limit['value']:,}, {limit['origin']}"
 
 
 def _calibration(calibration: TraceCalibration) -> list[str]:

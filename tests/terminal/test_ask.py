@@ -67,7 +67,7 @@ def test_traces_give_the_answer_of_their_import_with_the_calibration_below_it(tr
     words = ("slower", "api", "--objective", "p99 <= 90 ms", "--seed", "4", "--jobs", "1")
     assert as_json("ask", saved, *words) == answer.summary
     text = flat(piped("ask", traces, *words, *flags, "-o", tmp_path / "cases.csv"))
-    assert text.index(answer.verdict) < text.index(answer.calibration["sentence"]) < text.index("Measured cases")
+    assert text.index(answer.verdict) < text.index(answer.calibration["sentence"]) < text.index("Simulated cases")
     assert (tmp_path / "cases.csv").read_text() == answer.csv() and "edited" not in text
 
 

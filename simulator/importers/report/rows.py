@@ -12,7 +12,12 @@ from simulator.scenarios.mistake import Phrase
 
 Text = TypeVar("Text")
 _PLACES_SHOWN, _WARNED = 3, 10
-_CALL_WARNINGS = {
+_OWN_WARNINGS = {
+    "trace_exceeded_limit": N_("Check the given threads and pools. The traces show more requests at once: {names}."),
+    "trace_fewer_cores": N_("Check the given cores. Spans slow down as if there were only so many: {names}."),
+    "trace_rejected_limit": N_(
+        "These limits were inferred, but are left unknown because they did not reproduce the traced latencies: {names}."
+    ),
     "guessed_call": N_("The import guessed these calls, which could change the result: {names}."),
     "cyclic_call": N_("The import dropped these calls to avoid a cycle, which could change the result: {names}."),
     "startup_order": N_("The import took these dependencies for startup order and not for calls, which could change the result: {names}."),
@@ -47,14 +52,14 @@ def rows_of(entries: Iterable[ImportEntry], render: Callable[[Phrase], Text]) ->
 
 
 def warnings_of(entries: Iterable[ImportEntry]) -> list[Phrase]:
-    """The sentences that belong beside every result: on guessed and dropped calls, and one for all other important entries."""
+    """The sentences that belong beside every result: on guessed and dropped calls and doubtful limits, and one for all other important entries."""
     warning = [entry for entry in entries if _reason(entry).warns]
-    of_calls = [Phrase(_CALL_WARNINGS[entry.reason], names=_places(entry, _WARNED)) for entry in warning if entry.reason in _CALL_WARNINGS]
-    important = [entry for entry in warning if entry.reason not in _CALL_WARNINGS]
+    own = [Phrase(_OWN_WARNINGS[entry.reason], names=_places(entry, _WARNED)) for entry in warning if entry.reason in _OWN_WARNINGS]
+    important = [entry for entry in warning if entry.reason not in _OWN_WARNINGS]
     names = list(dict.fromkeys(map(_name, important)))
     listed = "; ".join(names[:_WARNED]) + (f"; … (+{len(names) - _WARNED})" if len(names) > _WARNED else "")
     sentence = N_("The import ignored or approximated these, which could change the result: {names}. The import report has the reasons.")
-    return [*of_calls, Phrase(sentence, names=listed)] if important else of_calls
+    return [*own, Phrase(sentence, names=listed)] if important else own
 
 
 def explanation(reason: Reason, values: Mapping[str, int | str]) -> Phrase:

@@ -12,6 +12,7 @@ from simulator.importers.traces.reading import Traces
 from simulator.importers.traces.span import Span
 from simulator.importers.traces.traffic import traffic_of
 from simulator.importers.traces.unread import HARMLESS, MAX_NAMES
+from simulator.scenarios.import_report import MAX_ENTRIES
 
 _SAMPLING = {"stated": "trace_sampling", "given": "overridden", "assumed": "trace_few", "unknown": "trace_sampling_unread"}
 """The reason for sampling attributes, by the source of the request rate."""
@@ -21,10 +22,11 @@ _LONGEST_DELAY_MS = 200
 
 
 def import_report(traces: Traces, graph: CallGraph, document: ImportedScenario, sampling_rate: SamplingRate = None) -> list[Json]:
-    """The `import_report` of the scenario that was built from `traces`."""
+    """The `import_report` of the scenario that was built from `traces`. It begins with the entries that the scenario has already."""
     source = traffic_of(graph, parse_sampling_rate(sampling_rate)).source
     found = (*_spans(traces, graph), *_attributes(traces, source), *_links(traces.spans), *_cache_links(document), *_long_delays(document))
-    return [entry.model_dump(mode="json") for entry in condensed(found)]
+    entries = [*document.get("import_report", ()), *(entry.model_dump(mode="json") for entry in condensed(found))]
+    return entries[:MAX_ENTRIES]
 
 
 def _attributes(traces: Traces, source: str) -> Iterator[Finding]:

@@ -17,7 +17,10 @@ def _option(limits: Limits, service: str, name: str, limit: Limit | None, bound:
 
 def thread_options(limits: Limits, service: str, instances: int = 1) -> Json:
     """The threads of a service, or their lower bound."""
-    return _option(limits, service, "threads", limits.threads.get(service), limits.min_threads.get(service), instances)
+    limit = limits.threads.get(service)
+    processes = limits.per_instance(service, limit) // limit.value if limit and limit.is_given and instances == 1 else 1
+    found = _option(limits, service, "threads", limit, limits.min_threads.get(service), instances)
+    return found | {"traced_processes": processes} if processes > 1 else found
 
 
 def pool_options(limits: Limits, link: Link, instances: int) -> Json:

@@ -13,7 +13,7 @@ from simulator.importers.traces.queueing.limits import Limit
 def limit_text(diagram: Diagram) -> Iterator[Sentence]:
     """The keys are those of scenario.json."""
     limits, names, traffic = diagram.model.limits, diagram.targets.components, diagram.traffic
-    named = partial(_name, diagram)
+    named = partial(name_subject, diagram)
     yield from _lists({"instances": [f"{names[name]} ({found.running})" for name, found in limits.instances.items() if found.running > 1]})
     for option in ("threads", "pools"):
         yield from _given_text(diagram, option)
@@ -50,14 +50,21 @@ def limit_text(diagram: Diagram) -> Iterator[Sentence]:
 
 
 def rejection_text(rejected: Diagram, diagram: Diagram) -> Iterator[Sentence]:
-    """The limits that were inferred for `rejected`, and that `diagram` does without."""
+    """See `list_rejected`."""
+    return _lists({f"rejected {option}": names for option, names in list_rejected(rejected, diagram).items()})
+
+
+def list_rejected(rejected: Diagram, diagram: Diagram) -> dict[str, list[str]]:
+    """By option: the limits that were inferred for `rejected`, and that `diagram` does without."""
+    found = {}
     for option in ("threads", "cores", "pools"):
-        before, after = (getattr(found.model.limits, option) for found in (rejected, diagram))
-        dropped = {subject: limit for subject, limit in before.items() if subject not in after}
-        yield from _lists({f"rejected {option}": _inferred(rejected, dropped)})
+        before, after = (getattr(model.limits, option) for model in (rejected.model, diagram.model))
+        found[option] = _inferred(rejected, {subject: limit for subject, limit in before.items() if subject not in after})
+    return found
 
 
-def _name(diagram: Diagram, subject: str | Link) -> str:
+def name_subject(diagram: Diagram, subject: str | Link) -> str:
+    """A component or a link, by its names in the diagram."""
     names = diagram.targets.components
     return names[subject] if isinstance(subject, str) else " → ".join(names[end] for end in subject)
 
@@ -68,7 +75,7 @@ def _per_instance(diagram: Diagram, subject: str | Link, limit: Limit) -> int:
 
 def _inferred(diagram: Diagram, known: Mapping[str, Limit] | Mapping[Link, Limit]) -> list[str]:
     inferred = [(subject, limit) for subject, limit in known.items() if not limit.is_given]
-    return [f"{_name(diagram, subject)} ({_per_instance(diagram, subject, limit):,})" for subject, limit in inferred]
+    return [f"{name_subject(diagram, subject)} ({_per_instance(diagram, subject, limit):,})" for subject, limit in inferred]
 
 
 def _given_text(diagram: Diagram, option: str) -> Iterator[Sentence]:
@@ -76,7 +83,7 @@ def _given_text(diagram: Diagram, option: str) -> Iterator[Sentence]:
     given, totals = [], []
     for subject, limit in getattr(diagram.model.limits, option).items():
         if limit.is_given:
-            name, total = _name(diagram, subject), _per_instance(diagram, subject, limit)
+            name, total = name_subject(diagram, subject), _per_instance(diagram, subject, limit)
             given.append(f"{name} ({limit.value:,})")
             totals += [f"{name} ({total:,})"] * (total != limit.value)
     yield from _lists({f"given {option}": given, "per process": totals})

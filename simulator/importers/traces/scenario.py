@@ -17,6 +17,7 @@ from simulator.importers.diagram.common import (
     name_list,
     rounded,
 )
+from simulator.importers.report.entries import condensed
 from simulator.importers.traces.as_traced import as_traced
 from simulator.importers.traces.components import is_external, is_service
 from simulator.importers.traces.diagram import Diagram
@@ -24,6 +25,7 @@ from simulator.importers.traces.embedded import find_embedded, fold
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.latencies import QUANTILES as QUANTILES  # a released name
 from simulator.importers.traces.latencies import LatencyComparison, calibrated, calibrated_with_queueing, compared, measured_ms
+from simulator.importers.traces.limit_findings import find_doubts
 from simulator.importers.traces.limit_text import limit_text, rejection_text
 from simulator.importers.traces.model import model_of
 from simulator.importers.traces.names import EndpointKey
@@ -155,7 +157,7 @@ def _scenario(source: _Source, by_slowdown: bool, rejected: Diagram | None = Non
     client_specs, called = _clients(diagram)
     components, links = [*client_specs, *diagram.components], diagram.links(called)
     check_diagram(components, links)
-    return {
+    document: CalibratedScenario = {
         "format": FORMAT,
         "system": "architecture",
         "title": localized(_SENTENCES, [("title", {"name": name[:100]})]),
@@ -163,7 +165,10 @@ def _scenario(source: _Source, by_slowdown: bool, rejected: Diagram | None = Non
         "watch_for": _watch_for(graph, list(traffic.rates)),
         "duration_s": _duration_s(graph, diagram, traffic),
         "config": {"parts": components, "links": links},
-    }, diagram
+    }
+    if doubts := condensed(find_doubts(diagram, rejected)):
+        document["import_report"] = [entry.model_dump(mode="json") for entry in doubts]
+    return document, diagram
 
 
 def _clients(diagram: Diagram) -> tuple[list[Json], list[tuple[str, str]]]:

@@ -22,7 +22,7 @@ CELLS_AT_MOST = 1000
 LABEL_AT_MOST = 60
 FEW = 4
 """A whole number that has at most so many values, such as a quality of service, is a choice."""
-LOWER_BOUNDS = ("min_threads", "min_cores", "min_total_cores", "min_pool_size", "min_speed", "max_speed")
+LOWER_BOUNDS = ("min_threads", "min_cores", "min_total_cores", "min_pool_size", "min_speed", "max_speed", "traced_processes")
 """These options of an architecture record what its traces showed, and do not affect a run."""
 
 

@@ -15,6 +15,7 @@ from simulator.scenarios.questions.plan import Question
 from simulator.scenarios.questions.wording import latency, load_text, number, significant
 from simulator.standalone.what_if import doubts as doubt
 from simulator.standalone.what_if.doubts import Doubts
+from simulator.standalone.what_if.limits import limit_name
 from simulator.systems.architecture.config import Config
 
 SEVERITIES = {"good": Severity.OK, "warning": Severity.WARNING, "bad": Severity.FAILURE}
@@ -160,6 +161,8 @@ def settling_note(question: Question, config: Config, doubts: Doubts, answers: A
         return Phrase(doubt.SETTLE_LOAD)
     is_missed = question["key"] in CONDITIONS and all(map(_is_negative, answers.values()))
     is_open = not is_missed and (found.outcome in (doubt.RANGE, doubt.UNKNOWN) or (found.is_certain and bool(found.closing)))
+    if is_open and found.outcome != doubt.PENDING and (names := _with_guessed_speed(question, doubts, answers)):
+        return _speed_note(names, answers)
     if not (doubts.limits and WORSE in answers and found.outcome != doubt.PENDING and (is_open or _one_down_differs(answers))):
         return None
     drawn, lifted = answers[AS_DRAWN], answers[WORSE].get("lifted")
@@ -167,6 +170,23 @@ def settling_note(question: Question, config: Config, doubts: Doubts, answers: A
     limit = doubt.limit_from(lifted["limit"]) if lifted and (differs or _one_down_differs(answers)) else None
     traces = _traces(question, config, answers)
     return doubt.what_settles(_results(answers), limit, lifted["result"] if lifted and differs else None, traces)
+
+
+def _with_guessed_speed(question: Question, doubts: Doubts, answers: Answers) -> list[str]:
+    """The services whose CPU time keeps the answer open, whatever else becomes known."""
+    deciding = _first_to_saturate(answers) if question["key"] == "capacity" else [question["component"]]
+    return [name for name, option in doubts.guesses if option == "speed" and name in deciding]
+
+
+def _speed_note(names: list[str], answers: Answers) -> Phrase:
+    """An unknown limit is worth entering only if the worse variant is clearly better without it."""
+    note = Phrase(N_("Traces do not show all of the CPU time of {names}, so only a load test can settle it."), names=listed(names))
+    lifted = answers[WORSE].get("lifted") if WORSE in answers else None
+    limit = doubt.limit_from(lifted["limit"]) if lifted and not doubt.agree(lifted["result"], answers[WORSE]["result"]) else None
+    if limit is None:
+        return note
+    advice = Phrase(N_("To narrow it, enter {limit} (at least {bound})."), limit=limit_name(limit), bound=f"{limit.value:,}")
+    return Phrase("{text}", text=joined(advice, note))
 
 
 def _traces(question: Question, config: Config, answers: Answers) -> Phrase:
@@ -194,6 +214,8 @@ def notes(doubts: Doubts, answers: Answers, found: Conclusion) -> Iterator[str]:
     answer, margins = answers[AS_DRAWN], answers[AS_DRAWN].get("margins")
     if found.outcome == doubt.PENDING:
         return
+    if found.outcome == doubt.RANGE and answer["result"]["kind"] == "load":
+        yield from _capacity_notes(doubts, answers)
     is_unchecked = doubts.is_unrecorded or doubts.may_be_sampled
     for note in answer["notes"]:
         template = cast(Phrase, note).template
@@ -208,6 +230,17 @@ def notes(doubts: Doubts, answers: Answers, found: Conclusion) -> Iterator[str]:
             Phrase(doubt.WITH_MORE, result=margins["slower"]["text"]),
             Phrase(doubt.WITH_LESS, result=margins["faster"]["text"]),
         )
+
+
+def _capacity_notes(doubts: Doubts, answers: Answers) -> Iterator[str]:
+    """What a range leaves out. With ample cores in place of unknown ones, the diagram's own figure is no estimate."""
+    first = _first_to_saturate(answers)
+    if not any(limit.option == "cores" and limit.name in first for limit in doubts.limits):
+        yield Phrase(N_("The diagram as drawn takes {load}."), load=answers[AS_DRAWN]["result"]["text"])
+    if len(first) > 1:
+        yield Phrase(N_("Cannot tell what saturates first: {names}."), names=_either(first))
+    elif first:
+        yield Phrase(N_("The first to saturate is {name}."), name=first[0])
 
 
 def cases(question: Question, doubts: Doubts, answers: Answers) -> list[Case]:

@@ -135,7 +135,7 @@ def _answer_report(document: ScenarioDocument, question: Question, found: Result
         joined(*answer["assumptions"]),
         tuple(map(capitalised, dict.fromkeys(filter(None, assumed)))),
         tuple(ReportFinding(*kinds[note == settling], Statement("{note}", note=note)) for note in answer["notes"]),
-        (Table("cases", Phrase(N_("Measured cases")), COLUMNS, tuple(_row(case, is_priced) for case in answer["cases"])),),
+        (Table("cases", Phrase(N_("Simulated cases")), COLUMNS, tuple(_row(case, is_priced) for case in answer["cases"])),),
         outcome=concluded.outcome,
     )
 

@@ -30,9 +30,9 @@ function Limits({ limits }) {
   const options = { threads: t("threads"), cores: t("cores"), pool_size: t("pool size") };
   const origins = { given: t("given"), inferred: t("inferred"), unknown: t("unknown") };
   const table = (rows) => html`<table class="table compact trace-limits" aria-label=${t("Limits per instance")}><tbody>
-    ${rows.map(({ option, name, target, value, origin }) => html`<tr>
+    ${rows.map(({ option, name, target, value, origin, processes }) => html`<tr>
       <th scope="row">${target ? `${name} → ${target}` : name} <span class="quiet-text">${options[option]}</span></th>
-      <td class="number">${origin === "unknown" ? "≥ " : ""}${number(value)}</td>
+      <td class="number">${origin === "unknown" ? "≥ " : ""}${processes ? `${number(processes)} × ${number(value / processes)}` : number(value)}</td>
       <td class=${origin === "unknown" ? "is-unknown" : "quiet-text"}>${origins[origin]}</td></tr>`)}</tbody></table>`;
   const more = limits.slice(LIMITS_SHOWN);
   return html`<h3>${t("Limits per instance")}</h3>${table(limits.slice(0, LIMITS_SHOWN))}

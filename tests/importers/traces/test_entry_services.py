@@ -6,6 +6,7 @@ import distviz
 from simulator.importers.traces import calibrated_scenario, call_graph, scenario_of_traces
 from simulator.importers.traces.queueing import slowdowns
 from simulator.scenarios.trace_calibration import TraceCalibration
+from simulator.terminal.import_report import report
 from tests.importers.traces.documents import parts, rate
 from tests.importers.traces.traced_application import Application, Run, find_highest_load
 from tests.importers.traces.traced_system import Setup, System
@@ -80,11 +81,27 @@ def test_given_threads_are_shown_as_given(threads, shown):
     document = imported(WORKERS, 24, 300, threads=threads, cores=1)
     assert parts(document)["web"]["threads"] == 3 and shown in document["text"]["en"]
     assert parts(document)["web"]["guessed"] == ["speed"]
+    assert ("3, given" if threads == 3 else "1, given, in each of 3 processes") in report(document, None)
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize(("real", "given"), [(1, 2), (2, 2)])
+def test_more_given_cores_than_the_spans_show_get_a_warning_and_a_range_that_holds(real, given):
+    application = Application(processes=4, cores=real)
+    answer = ask_capacity(imported(application, 23 * real, threads=4, cores=given))
+    assert any("Check the given cores" in warning for warning in answer.warnings) == (real < given)
+    assert answer.pessimistic.value <= find_highest_load(application, SLO_MS) <= answer.optimistic.value
+
+
+@pytest.mark.proof
+def test_a_range_gives_its_middle_and_its_bottleneck_and_does_not_claim_that_a_limit_would_settle_it():
+    notes = " ".join(finding.title for finding in ask_capacity(imported(WORKERS, 24, 600)).report.findings)
+    assert all(text in notes for text in ("only a load test", "as drawn takes", "first to saturate is web")) and "To settle" not in notes
 
 
 def test_the_one_worker_of_an_event_loop_does_not_limit_its_requests():
     document = imported(Application(threads=100, query_ms=40), 20, 200, threads=1, cores=1)
-    assert parts(document)["web"]["threads"] is None and "Given workers: web (1)" in document["text"]["en"]
+    assert "threads" not in parts(document)["web"] and "Given workers: web (1)" in document["text"]["en"]
 
 
 @pytest.mark.parametrize(("is_single_core", "cores"), [(True, 1), (False, 4)])
@@ -124,6 +141,7 @@ def test_a_limit_that_the_calibration_rejects_is_named(monkeypatch):
     document = calibrated_scenario(call_graph(System(Setup(rate=10, requests=400)).spans), "shop", sampling_rate=1)
     assert "cores" in parts(document)["db"]["guessed"]
     assert "db (1)" in document["text"]["en"].partition("as if there were only so many cores")[2].partition("That model did not")[0]
+    assert [entry["reason"] for entry in document["import_report"]] == ["trace_rejected_limit"]
 
 
 @pytest.mark.proof

@@ -4,13 +4,14 @@ No client span surrounds its server spans. They leave out the wait for a worker,
 request, sending the response and exporting spans. Its CPU time is therefore a guess, whose range the overlap of requests narrows.
 """
 
+from collections.abc import Sequence
 from math import inf
 from typing import NamedTuple
 
 import numpy as np
 
 from simulator.importers.traces.queueing import bounds
-from simulator.importers.traces.queueing.holds import Axis, Holds, kinds
+from simulator.importers.traces.queueing.holds import Axis, Hold, Holds, kinds
 from simulator.importers.traces.queueing.instances import Grouping, Groupings
 from simulator.importers.traces.queueing.limits import Limit, Limits, SpeedRange
 from simulator.importers.traces.queueing.overlap import Overlap
@@ -62,6 +63,19 @@ class EntryService:
         spans = Axis(bursts, cores.grouping).overlap
         return keeps_up(spans.starts, spans.ends, cores.each, 0.5) is not False or fifo_waits(spans, cores.each) is not None
 
+    def find_fewer_cores(self, cores: Cores) -> int | None:
+        """The cores that its requests demonstrably share, if they are fewer than these. Users often give those of the machine."""
+        bursts, host = self._holds.bursts(self._name), self._groupings.host
+        fewest = Cores(bounds.fewest_cores(bursts, host), host)
+        if fewest.total >= cores.total:
+            return None
+        return fewest.total if self._fit(fewest).least >= self._unshared_ns(bursts, fewest) / MIN_ERROR else None
+
+    def _unshared_ns(self, bursts: Sequence[Hold], cores: Cores) -> float:
+        """The self time of a request, less what it would lose to others on these cores."""
+        spans = Axis(bursts, cores.grouping).overlap
+        return float((spans.ends - spans.starts - sharing_waits(spans, cores.each)).sum()) / len(self._requests)
+
     def remove_sharing(self, cores: Cores, retiming: Retiming) -> None:
         """Take the time that requests lose to each other out of their self time."""
         bursts = self._holds.bursts(self._name)
@@ -105,7 +119,8 @@ class EntryService:
                 self._most_ns(own_ns, fitted, cores, limits, may_share=is_slower or not limit.is_given),
             )
             limits.outside_ns[name] = found.likely - self_ns
-        limits.speeds[name] = SpeedRange(min(1 / MIN_ERROR, found.likely / found.most), max(MIN_SPEED_UP, found.likely / found.least))
+        slowest = min(1 / MIN_ERROR, found.likely / found.most) * limits.fewer_cores.get(name, cores.total) / cores.total
+        limits.speeds[name] = SpeedRange(slowest, max(MIN_SPEED_UP, found.likely / found.least))
 
     def _with_waiting(self, self_ns: float, fitted: CpuTime, cores: Cores) -> CpuTime:
         """The CPU time if a part of the self time seems to need no core, unless the order of service explains that."""
@@ -125,7 +140,7 @@ class EntryService:
         if self._is_complete and not given_cores:
             host = self._groupings.host
             cores = Cores(bounds.fewest_cores(bursts, host), host)
-            own_ns -= float(sharing_waits(Axis(bursts, host).overlap, cores.each).sum()) / len(self._requests)
+            own_ns = self._unshared_ns(bursts, cores) + limits.outside_ns.get(name, 0.0)
         most_ns = self._most_ns(own_ns, self._fit(cores), cores, limits, may_share=not given_cores)
         slowest = drawn_ns / drawn_cores / (max(most_ns, MIN_ERROR * own_ns) / cores.total)
         limits.speeds[name] = SpeedRange(min(1 / MIN_ERROR, slowest), MIN_SPEED_UP)

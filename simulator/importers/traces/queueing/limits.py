@@ -52,6 +52,7 @@ class Limits:
     min_total_cores: the lower bound for all instances together, where they may share fewer cores than each has on its own.
     outside_ns: the CPU time of a request that the self time of an entry service leaves out. speeds: how far off the sum may be.
     single_core: the services that cannot use all of their given cores, because each process computes on one.
+    fewer_cores: the services that behave as if they had fewer cores than were given, with that number.
     async_workers: the given threads that are no limit, because they count processes with an event loop.
     held_ns: the time for which a link's connection is held beyond the callee's own.
     guessed_transactions: the links with a given pool whose consecutive queries are taken to keep one connection, without evidence.
@@ -76,6 +77,7 @@ class Limits:
     outside_ns: dict[str, float] = field(default_factory=dict)
     speeds: dict[str, SpeedRange] = field(default_factory=dict)
     single_core: list[str] = field(default_factory=list)
+    fewer_cores: dict[str, int] = field(default_factory=dict)
     async_workers: dict[str, int] = field(default_factory=dict)
     held_ns: dict[Link, float] = field(default_factory=dict)
     guessed_transactions: list[Link] = field(default_factory=list)

@@ -82,6 +82,8 @@ class Machines:
                 continue
             cores = entry.divide(limit.total, limit.grouping or limits.instances[name])
             if not _queues_elsewhere(name, queued):
+                if limit.is_given and (fewer := entry.find_fewer_cores(cores)):
+                    limits.fewer_cores[name] = fewer
                 entry.remove_resuming(cores, retiming)
             if name not in slowed and (name in self.with_given_cores or entry.fits(cores)):
                 entry.remove_sharing(cores, retiming)

@@ -35,6 +35,7 @@ from simulator.systems.architecture.options.traced_limits import (
     lower_bound_option,
     min_cores_option,
     min_total_cores_option,
+    processes_option,
     speed_bound_option,
 )
 
@@ -207,6 +208,7 @@ class ServicePart(Option, title=N_("Service")):
     inferred: list[str] = inferred_option()
     min_threads: int | None = lower_bound_option(N_("Lower bound of threads"), "!threads")
     min_cores: int | None = min_cores_option()
+    traced_processes: int | None = processes_option()
     min_total_cores: int | None = min_total_cores_option()
     min_speed: float | None = speed_bound_option(N_("Lowest speed"))
     max_speed: float | None = speed_bound_option(N_("Highest speed"))

@@ -1,21 +1,24 @@
 """Which limits of a diagram that was imported from traces are given, inferred or unknown."""
 
-from typing import Literal, TypedDict
+from typing import Literal, NotRequired, TypedDict
 
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.options.diagram import ServicePart
 from simulator.systems.architecture.options.unknown_limits import Limit, has_unrecorded_limits, inferred_limits, unknown_limits
 
 Origin = Literal["given", "inferred", "unknown"]
 
 
 class LimitOrigin(TypedDict):
-    """A Limit with its origin."""
+    """A Limit with its origin. The user gave `value` divided by `processes`, or multiplied by `instances`, where there is such a key."""
 
     option: str
     name: str
     target: str
     value: int
     origin: Origin
+    processes: NotRequired[int]
+    instances: NotRequired[int]
 
 
 def limit_origins(config: Config) -> list[LimitOrigin]:
@@ -28,11 +31,19 @@ def limit_origins(config: Config) -> list[LimitOrigin]:
         "given": [limit for limit in _not_guessed(config) if limit not in inferred],
         "unknown": unknown_limits(config),
     }
-    return [
-        LimitOrigin(option=limit.option, name=limit.name, target=limit.target, value=limit.value, origin=origin)
-        for origin, limits in groups.items()
-        for limit in limits
-    ]
+    services = {part.name: part for part in config.parts if part.kind == "service"}
+    return [_with_origin(limit, origin, services.get(limit.name)) for origin, limits in groups.items() for limit in limits]
+
+
+def _with_origin(limit: Limit, origin: Origin, service: ServicePart | None) -> LimitOrigin:
+    found = LimitOrigin(option=limit.option, name=limit.name, target=limit.target, value=limit.value, origin=origin)
+    if origin != "given" or service is None:
+        return found
+    if limit.option == "threads" and service.traced_processes and limit.value % service.traced_processes == 0:
+        found["processes"] = service.traced_processes
+    if limit.option == "cores" and service.instances > 1:
+        found["instances"] = service.instances
+    return found
 
 
 def _not_guessed(config: Config) -> list[Limit]:

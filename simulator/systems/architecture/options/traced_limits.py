@@ -40,6 +40,20 @@ def min_total_cores_option() -> int | None:
     return lower_bound_option(N_("Lower bound of the cores that the instances share"), "guessed")
 
 
+def processes_option() -> int | None:
+    """The option that keeps threads recognisable which were given for each of an instance's processes."""
+    field: int | None = quantity(
+        None,
+        N_("Traced processes"),
+        when="threads",
+        ge=2,
+        le=100_000,
+        only_set=True,
+        about=N_("The worker processes of an instance, if its threads were given for each of them."),
+    )
+    return field
+
+
 def speed_bound_option(title: str) -> float | None:
     """One end of the range of a guessed speed."""
     field: float | None = quantity(

@@ -20,7 +20,7 @@ import { Threats } from "./threats.js";
 
 /** Options that have fields of their own, are edited on the canvas, or only record what an import knew. */
 const DEDICATED_FIELDS = ["name", "source", "target", "routes", "endpoint", "asks", "endpoints", "steps", "instances", "parts", "links", "threats",
-  "pool_size", "pool_timeout_ms", "guessed", "inferred", "min_total_cores", "min_speed", "max_speed", ...Object.values(BOUNDS)];
+  "pool_size", "pool_timeout_ms", "guessed", "inferred", "min_total_cores", "min_speed", "max_speed", "traced_processes", ...Object.values(BOUNDS)];
 
 /** `form`, `path`: from `componentForm`. `node`: the schema of the component. */
 export function ComponentOptions({ editor, form, node, path }) {
