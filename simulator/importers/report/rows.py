@@ -14,7 +14,7 @@ Text = TypeVar("Text")
 _PLACES_SHOWN, _WARNED = 3, 10
 _OWN_WARNINGS = {
     "trace_exceeded_limit": N_("Check the given threads and pools. The traces show more requests at once: {names}."),
-    "trace_fewer_cores": N_("Check the given cores. Spans slow down as if there were only so many: {names}."),
+    "trace_fewer_cores": N_("Check the given cores. Spans slow down as if they were limited to: {names}."),
     "trace_rejected_limit": N_(
         "These limits were inferred, but are left unknown because they did not reproduce the traced latencies: {names}."
     ),

@@ -21,8 +21,8 @@ TRACE_REASONS: dict[str, Reason] = {
         N_("Spans without a parent that are not requests: {count}. During a request, their time counts as the service's own."),
         True,
     ),
-    "trace_exceeded_limit": Reason("approximated", N_("The traces show so many at once, which exceeds the given limit."), True),
-    "trace_fewer_cores": Reason("approximated", N_("Its spans slow down as on so many cores, which are fewer than were given."), True),
+    "trace_exceeded_limit": Reason("approximated", N_("The traces show this number of requests at once, which exceeds the given limit."), True),
+    "trace_fewer_cores": Reason("approximated", N_("Its spans slow down as on this number of cores, which is less than was given."), True),
     "trace_rejected_limit": Reason("ignored", N_("This limit was inferred, but did not reproduce the traced latencies."), True),
     "trace_long_delay": Reason(
         "approximated", N_("The call outlasts the callee's span, so the link has a delay of {delay} ms. That is probably work."), True

@@ -140,7 +140,7 @@ def test_a_limit_that_the_calibration_rejects_is_named(monkeypatch):
     monkeypatch.setattr(slowdowns, "sharing", invent_a_core)
     document = calibrated_scenario(call_graph(System(Setup(rate=10, requests=400)).spans), "shop", sampling_rate=1)
     assert "cores" in parts(document)["db"]["guessed"]
-    assert "db (1)" in document["text"]["en"].partition("as if there were only so many cores")[2].partition("That model did not")[0]
+    assert "db (1)" in document["text"]["en"].partition("as if the cores were limited to")[2].partition("That model did not")[0]
     assert [entry["reason"] for entry in document["import_report"]] == ["trace_rejected_limit"]
 
 

@@ -45,12 +45,12 @@ class EntryService:
         self._name, self._holds, self._groupings = name, holds, groupings
         self._is_complete, self._per_traced_ns = is_complete, per_traced_ns
         self._requests = [hold for hold in holds.threads(name) if hold.visit.is_root]
+        self.is_single_core = all(origin.is_single_core for origin in groupings.process.of)
 
     def divide(self, total: int, instances: Grouping) -> Cores:
         """How the requests share so many cores."""
-        process = self._groupings.process
-        if total >= process.running and all(origin.is_single_core for origin in process.of):
-            return Cores(1, process)
+        if total >= self._groupings.process.running and self.is_single_core:
+            return Cores(1, self._groupings.process)
         if total < instances.running:
             return Cores(total, self._groupings.whole)
         return Cores(total // instances.running, instances)
@@ -86,7 +86,7 @@ class EntryService:
     def remove_resuming(self, cores: Cores, retiming: Retiming) -> None:
         """Take the wait for a core out of its calls to components without spans. A client span ends only once its thread runs again."""
         bursts, calls = self._holds.bursts(self._name), self._holds.untraced_calls(self._name)
-        if not calls:
+        if not (calls and bursts):
             return
         axis = Axis([*self._requests, *bursts, *calls], cores.grouping)
         requests, work, waiting = (Overlap(axis.times(some, 0), axis.times(some, 1)) for some in (self._requests, bursts, calls))

@@ -78,7 +78,7 @@ class Machines:
         for name, entry in self._entries.items():
             if name in self.with_given_cores or self._waits_without_a_core(name, limits):
                 limits.cores[name] = self._usable_cores(name, limits)
-            if not (limit := limits.cores.get(name)):
+            if not ((limit := limits.cores.get(name)) and self._holds.bursts(name)):
                 continue
             cores = entry.divide(limit.total, limit.grouping or limits.instances[name])
             if not _queues_elsewhere(name, queued):
@@ -96,8 +96,8 @@ class Machines:
 
     def _usable_cores(self, name: str, limits: Limits) -> Limit:
         given, instances, threads = self._given.cores[name], limits.instances[name], limits.threads.get(name)
-        cores, processes = self._entries[name].divide(given, instances), self._groupings[name].process
-        if cores.grouping is processes and cores.each == 1 and processes.running < min(given, threads.total if threads else given):
+        processes = self._groupings[name].process
+        if self._entries[name].is_single_core and processes.running < min(given, threads.total if threads else given):
             limits.single_core.append(name)
             return Limit(1, processes, is_given=True, is_shared=True)
         return Limit(given // instances.running, instances, is_given=True, is_shared=True)
@@ -105,6 +105,8 @@ class Machines:
     def estimate_cpu_times(self, limits: Limits, queued: Collection[str | Link]) -> None:
         """Of the entry services."""
         for name, entry in self._entries.items():
+            if not self._holds.bursts(name):  # all of its self time was waiting
+                continue
             if limit := limits.cores.get(name):
                 entry.set_cpu_time(limits, limit, _queues_elsewhere(name, queued))
             else:
