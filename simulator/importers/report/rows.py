@@ -13,6 +13,7 @@ from simulator.scenarios.mistake import Phrase
 Text = TypeVar("Text")
 _PLACES_SHOWN, _WARNED = 3, 10
 _OWN_WARNINGS = {
+    "trace_strays": N_("Spans without a parent were not counted as requests, and their calls are not in the diagram: {names}."),
     "trace_exceeded_limit": N_("Check the given threads and pools. The traces show more requests at once: {names}."),
     "trace_fewer_cores": N_("Check the given cores. Spans slow down as if they were limited to: {names}."),
     "trace_rejected_limit": N_(

@@ -18,10 +18,14 @@ TRACE_REASONS: dict[str, Reason] = {
     ),
     "trace_strays": Reason(
         "ignored",
-        N_("Spans without a parent that are not requests: {count}. During a request, their time counts as the service's own."),
+        N_(
+            "Spans without a parent that are not requests: {count}. Their time counts as the service's own, at least at the pessimistic end."
+        ),
         True,
     ),
-    "trace_exceeded_limit": Reason("approximated", N_("The traces show this number of requests at once, which exceeds the given limit."), True),
+    "trace_exceeded_limit": Reason(
+        "approximated", N_("The traces show this number of requests at once, which exceeds the given limit."), True
+    ),
     "trace_fewer_cores": Reason("approximated", N_("Its spans slow down as on this number of cores, which is less than was given."), True),
     "trace_rejected_limit": Reason("ignored", N_("This limit was inferred, but did not reproduce the traced latencies."), True),
     "trace_long_delay": Reason(

@@ -25,19 +25,19 @@ def as_traced(diagram: Diagram) -> Iterator[list[Json]]:
 
 def _components(diagram: Diagram, admitted: float) -> list[Json]:
     limits, targets = diagram.model.limits, diagram.targets
-    with_outside_step = {targets.of[key] for key in diagram.replay.steps if diagram.outside_steps(key)}
+    outside: dict[tuple[object, object], int] = {targets.of[key]: len(diagram.outside_steps(key)) for key in diagram.replay.steps}
     on_known_cores = {targets.components[name] for name in limits.speeds if name in (*limits.cores, *diagram.cores)}
     parts = []
     for part in diagram.components:
         changes: Json = {}
         if part["kind"] == "service":
             endpoints = cast(list[Json], part["endpoints"])
-            changes["endpoints"] = [_traced(endpoint, (part["name"], endpoint["name"]) in with_outside_step) for endpoint in endpoints]
+            changes["endpoints"] = [_traced(endpoint, outside[part["name"], endpoint["name"]]) for endpoint in endpoints]
         if part["name"] in on_known_cores and "min_threads" in part:
             changes["threads"] = max(1, ceil(admitted * cast(int, part["min_threads"])))
         parts.append(part | changes)
     return parts
 
 
-def _traced(endpoint: Json, has_outside_step: bool) -> Json:
-    return endpoint | {"steps": cast(list[Json], endpoint["steps"])[1:]} if has_outside_step else endpoint
+def _traced(endpoint: Json, outside_steps: int) -> Json:
+    return endpoint | {"steps": cast(list[Json], endpoint["steps"])[outside_steps:]}

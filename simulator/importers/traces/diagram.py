@@ -147,9 +147,11 @@ class Diagram:
         }
 
     def outside_steps(self, key: EndpointKey) -> list[Json]:
-        """The first steps of an endpoint, for the work that its spans leave out."""
-        time = distribution([self._limits.outside_ns.get(key[0], 0.0)])
-        return [{"do": "work", "time": time}] if time and self._graph.endpoints[key].root_requests else []
+        """The first steps of an endpoint, for the time of its worker that its spans leave out."""
+        if not self._graph.endpoints[key].root_requests:
+            return []
+        times_ns = {"work": self._limits.outside_ns.get(key[0], 0.0), "pause": self._limits.blocked_ns.get(key[0], 0.0)}
+        return [{"do": do, "time": time} for do, time_ns in times_ns.items() if (time := distribution([time_ns]))]
 
     def _datastore(self, service: str) -> Json:
         """A database or a cache. Without cache-aside, a cache always hits: the callers' own calls after a miss are in the traces."""

@@ -57,7 +57,7 @@ class CallGraph:
     starts_ns: the start of each request, in ascending order.
     uninstrumented: the components that appear only in their callers' spans.
     visits: the requests to each endpoint, in the order of its samples.
-    strays: (trace, id) of the root spans that were left out, because they are not requests.
+    strays: the root spans that were left out, because they are not requests.
     """
 
     endpoints: dict[EndpointKey, Endpoint]
@@ -67,7 +67,7 @@ class CallGraph:
     starts_ns: Samples = field(default_factory=lambda: np.zeros(0, np.int64))
     uninstrumented: frozenset[str] = frozenset()
     visits: Mapping[EndpointKey, list[Visit]] = field(default_factory=dict, repr=False)
-    strays: frozenset[tuple[str, str]] = field(default=frozenset(), repr=False)
+    strays: tuple[Span, ...] = field(default=(), repr=False)
 
     def links(self) -> dict[tuple[str, str], int]:
         """The number of calls and messages by (caller, callee), excluding calls within a component."""
@@ -102,7 +102,7 @@ def call_graph(spans: Iterable[Span], peers: bool = True) -> CallGraph:
         np.array([root.start_ns for root in roots], np.int64),
         frozenset(visits.kinds),
         visits.of,
-        frozenset((root.span.trace, root.span.id) for root in strays),
+        tuple(root.span for root in every_root if root in strays),
     )
 
 

@@ -48,9 +48,10 @@ def _attributes(traces: Traces, source: str) -> Iterator[Finding]:
 def _spans(traces: Traces, graph: CallGraph) -> Iterator[Finding]:
     ids = Counter((span.trace, span.id) for span in traces.spans)
     failed = [span.service for span in traces.spans if span.failed]
-    kept = [span for span in traces.spans if (span.trace, span.id) not in graph.strays]
+    strays = {(span.trace, span.id) for span in graph.strays}
+    kept = [span for span in traces.spans if (span.trace, span.id) not in strays]
     orphans = [span.service for span in kept if span.parent and (span.trace, span.parent) not in ids]
-    yield from _by_service("parent span", "trace_strays", [span.service for span in traces.spans if (span.trace, span.id) in graph.strays])
+    yield from _by_service("parent span", "trace_strays", [span.service for span in graph.strays])
     yield from _by_service("error status", "trace_errors", failed)
     yield from _by_service("parent span", "trace_orphans", orphans)
     parents = {(span.trace, span.parent) for span in traces.spans}

@@ -12,15 +12,15 @@ def _option(limits: Limits, service: str, name: str, limit: Limit | None, bound:
     """`instances`: the component has so many more than were traced, to stay within the limit on cores."""
     if limit is None:
         return {f"min_{name}": -(-bound // instances)} if bound else {}
-    return {name: -(-limits.per_instance(service, limit) // instances)} | ({} if limit.is_given else {"inferred": [name]})
+    value = -(-limits.per_instance(service, limit) // instances)
+    if not limit.is_given:
+        return {name: value, "inferred": [name]}
+    return {name: value, "traced_processes": value // limit.value} if value >= 2 * limit.value else {name: value}
 
 
 def thread_options(limits: Limits, service: str, instances: int = 1) -> Json:
     """The threads of a service, or their lower bound."""
-    limit = limits.threads.get(service)
-    processes = limits.per_instance(service, limit) // limit.value if limit and limit.is_given and instances == 1 else 1
-    found = _option(limits, service, "threads", limit, limits.min_threads.get(service), instances)
-    return found | {"traced_processes": processes} if processes > 1 else found
+    return _option(limits, service, "threads", limits.threads.get(service), limits.min_threads.get(service), instances)
 
 
 def pool_options(limits: Limits, link: Link, instances: int) -> Json:

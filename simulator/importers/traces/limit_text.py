@@ -34,6 +34,7 @@ def limit_text(diagram: Diagram) -> Iterator[Sentence]:
                 f"{names[name]} ({total:,})" for name, total in limits.min_total_cores.items() if name not in diagram.cores
             ],
             "outside time": [f"{names[name]} ({format_duration(time_ns)})" for name, time_ns in limits.outside_ns.items() if time_ns >= 1],
+            "blocked": [f"{names[name]} ({format_duration(time_ns)})" for name, time_ns in limits.blocked_ns.items()],
             "guessed speed": [_cpu_range(part) for part in diagram.components if "min_speed" in part],
             "rounded cores": [names[name] for name, cores in diagram.cores.items() if cores % limits.instance_count(name)],
             "contradicted": [f"{named(subject)} ({peak:,})" for subject, peak in limits.contradicted.items()],

@@ -139,7 +139,7 @@ def _calibration(graph: CallGraph, document: ImportedScenario, diagram: Diagram)
         parsed = parse(dict(document))
     except Mistake:
         return None
-    if not diagram.model.limits.has_any():
+    if not (diagram.model.limits.has_any() or diagram.model.limits.blocked_ns):
         return calibrated(graph, parsed)
     client_specs = _clients(diagram)[0]
     configs = ({**document["config"], "parts": [*client_specs, *parts]} for parts in as_traced(diagram))

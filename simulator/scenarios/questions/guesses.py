@@ -3,11 +3,13 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from simulator.engine.action import Action
 from simulator.moved import forward
 from simulator.scenarios.questions import edits
 from simulator.scenarios.questions.lower_bounds import at_lower_bounds
 from simulator.scenarios.questions.trials import Trial
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.options.diagram import ServicePart
 from simulator.systems.architecture.options.unknown_limits import Limit
 
 forward(__name__, "simulator.former.questions")
@@ -31,6 +33,8 @@ KINDS = {
 """The options that are varied, and the kind of guess that each is."""
 FACTORS = {"cores": (0.5, 4.0), "instances": (0.5, 4.0), "pool": (0.5, 4.0), "work": (2.0, 0.5), "load": (2.0, 0.5)}
 """By kind, for WORSE and BETTER. A speed has its own range in the diagram."""
+WAITS = (1.15, 1 / 1.15)
+"""The same for the waits of a service whose speed is guessed. If its threads are limited, these decide its capacity as much."""
 
 Guess = tuple[str, str]
 """(component, option)."""
@@ -79,7 +83,7 @@ def varied(
     for name, option in sorted(guesses, key=lambda guess: KINDS[guess[1]] == "work"):  # slow down the final instances
         part = edits.component(config, name)
         if part.kind == "service" and option == "speed":
-            config = edits.faster(config, name, (part.min_speed if variant == WORSE else part.max_speed) or 1.0)
+            config, faults = _with_other_speed(config, faults, part, variant)
             continue
         factor = FACTORS[KINDS[option]][variant - 1]
         if KINDS[option] == "work":
@@ -92,3 +96,14 @@ def varied(
                 low, high = edits.fewest_instances(name, faults), edits.most_instances(config, name)
             config = edits.edited(config, name, **{option: min(high, max(low, int(getattr(part, option) * factor)))})
     return replace(trial, config=config, actions=faults)
+
+
+def _with_other_speed(config: Config, faults: list[Action], service: ServicePart, variant: int) -> tuple[Config, list[Action]]:
+    speed = (service.min_speed if variant == WORSE else service.max_speed) or 1.0
+    if not service.threads:
+        return edits.faster(config, service.name, speed), faults
+    factor = WAITS[variant - 1]
+    callees = [link.target for link in config.links if link.source == service.name]
+    for name in dict.fromkeys([service.name, *callees]):
+        config, faults = edits.slowed(config, faults, name, factor)
+    return edits.faster(config, service.name, speed * factor), faults  # its work has been slowed with its pauses

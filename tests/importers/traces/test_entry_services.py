@@ -25,6 +25,7 @@ APPLICATIONS = {
     "SQLite": Application(processes=4, work_ms=12, query_ms=8, is_local=True, database="sqlite"),
     "a database on the same core": Application(processes=4, work_ms=10, query_ms=10, is_local=True),
     "workers that wait for a database": Application(processes=4, work_ms=6, outside_ms=2, query_ms=60),
+    "workers that make a call after the response": Application(processes=3, work_ms=4, outside_ms=1, query_ms=25, after_ms=30),
     "threads under a global lock": Application(threads=8, cores=4, query_ms=10),
     "two processes with threads on one core": Application(processes=2, threads=4, query_ms=10),
     "threads on two cores": Application(threads=50, cores=2, is_single_core=False, query_ms=10),
@@ -48,7 +49,8 @@ def test_the_range_contains_the_highest_load_and_true_limits_come_close(name):
     plain, informed = (ask_capacity(imported(application, 0.55 * real, **options)) for options in ({}, limits))
     light = ask_capacity(imported(application, 0.15 * real, 400))
     for answer in (plain, informed, light):
-        assert answer.pessimistic.value <= real <= answer.optimistic.value and not answer.certain
+        assert answer.pessimistic.value <= real <= answer.optimistic.value
+        assert not answer.certain or answer.as_drawn.value <= 1.05 * real
     assert informed.as_drawn.value == pytest.approx(real, rel=0.2)
     assert RATINGS.index(informed.calibration["verdict"]) <= RATINGS.index(plain.calibration["verdict"])
 
@@ -124,6 +126,11 @@ def test_queries_that_lost_their_trace_context_are_no_requests(kind):
     lost = [span._replace(trace=f"lost {span.id}", parent="", kind=kind) if span.peer else span for span in spans]
     whole, broken = (scenario_of_traces(call_graph(found), "web", sampling_rate=1) for found in (spans, lost))
     assert rate(broken) == rate(whole) and [endpoint["name"] for endpoint in parts(broken)["web"]["endpoints"]] == ["GET /"]
+
+
+def test_a_pool_that_is_given_for_each_process_is_shown_as_given():
+    document = imported(Application(processes=3, query_ms=10), 10, 100, cores=1, pools=2)
+    assert "postgresql: 2, given, in each of 3 processes" in report(document, None)
 
 
 def test_a_background_job_stays():

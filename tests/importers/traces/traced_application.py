@@ -17,6 +17,7 @@ class Application:
     """Times are in ms. `processes` accept from one socket, each with `threads`, and all share `cores`.
 
     outside_ms: CPU time before and after the span. wait_ms: a wait without a span.
+    after_ms: a call after the response, whose span has no parent.
     database: the system that gets two queries of `query_ms` in total. is_local: they run on the same cores.
     is_single_core: a process computes on one core at a time, and its spans say so.
     """
@@ -27,6 +28,7 @@ class Application:
     work_ms: float = 20
     outside_ms: float = 3
     wait_ms: float = 0
+    after_ms: float = 0
     query_ms: float = 0
     database: str = "postgresql"
     is_local: bool = False
@@ -78,8 +80,13 @@ class Run:
         yield from self.compute(self.draw(application.work_ms / (3 if application.query_ms else 1)), process)
         self.record(trace, trace, process, start)
         yield from self.compute(self.draw(application.outside_ms / 2), process)
-        self.workers.put(process)
         self.latencies_ms.append(self.env.now - arrived)
+        if application.after_ms:
+            sent = self.env.now
+            yield self.env.timeout(self.draw(application.after_ms))
+            self.record(f"{next(self.ids):x}", "1", process, sent, Peer("analytics", "service"))
+            self.spans[-1] = self.spans[-1]._replace(parent="")
+        self.workers.put(process)
 
     def record(self, trace, number, process, start, peer=None):
         origin = Origin(f"worker {process}", self.application.host, "" if peer else "8000", self.application.is_single_core)

@@ -9,6 +9,7 @@
     transactions.py the work during which a request keeps its connection
     inference.py    decides which limits explain the waiting; limits.py is its result
     machines.py     decides the instances of each service, and the cores that they share
+    follow_ups.py   the work of a process between its requests
     entry_services.py  the CPU time of a service whose spans no client span surrounds
     bounds.py       what the traces prove about the other limits
 

@@ -11,6 +11,7 @@ from typing import NamedTuple
 import numpy as np
 
 from simulator.importers.traces.queueing import bounds
+from simulator.importers.traces.queueing.follow_ups import FollowUps, find_follow_ups
 from simulator.importers.traces.queueing.holds import Axis, Hold, Holds, kinds
 from simulator.importers.traces.queueing.instances import Grouping, Groupings
 from simulator.importers.traces.queueing.limits import Limit, Limits, SpeedRange
@@ -45,6 +46,7 @@ class EntryService:
         self._name, self._holds, self._groupings = name, holds, groupings
         self._is_complete, self._per_traced_ns = is_complete, per_traced_ns
         self._requests = [hold for hold in holds.threads(name) if hold.visit.is_root]
+        self.follow_ups = find_follow_ups(self._requests, holds.strays(name), groupings.process) if is_complete else FollowUps()
         self.is_single_core = all(origin.is_single_core for origin in groupings.process.of)
 
     def divide(self, total: int, instances: Grouping) -> Cores:
@@ -169,7 +171,7 @@ class EntryService:
         possible_ns = own_ns + min((MAX_ERROR - 1) * own_ns, self._most_outside_ns(limits))
         if may_share and self._may_compete(cores, limits):
             possible_ns += self._holds.time_in_datastores_ns(self._name) / len(self._requests)
-        return max(own_ns, min(possible_ns, fitted.most, self._saturating_ns(cores)))
+        return max(own_ns, min(min(possible_ns, fitted.most) + self.follow_ups.unexplained_ns, self._saturating_ns(cores)))
 
     def _saturating_ns(self, cores: Cores) -> float:
         """With more CPU time, the cores would not have coped with the traced load."""

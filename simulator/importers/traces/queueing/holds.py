@@ -13,7 +13,7 @@ from simulator.importers.traces.queueing.ceilings import Gaps
 from simulator.importers.traces.queueing.instances import Grouping
 from simulator.importers.traces.queueing.overlap import Counts, Overlap, Times
 from simulator.importers.traces.retiming import Retiming, Slot
-from simulator.importers.traces.span import Origin
+from simulator.importers.traces.span import Origin, Span
 from simulator.importers.traces.visits import Activity, Visit
 
 Link = tuple[str, str]
@@ -169,6 +169,10 @@ class Holds:
     def keys(self, service: str) -> list[EndpointKey]:
         """The endpoints of a component."""
         return list(dict.fromkeys(key for key, _visit in self.visits[service]))
+
+    def strays(self, service: str) -> list[Span]:
+        """Its root spans that are not requests."""
+        return [span for span in self._graph.strays if span.service == service]
 
     def is_entry(self, service: str) -> bool:
         """Whether more of its requests begin a trace than have a caller that waits for them."""

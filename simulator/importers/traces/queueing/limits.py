@@ -51,6 +51,7 @@ class Limits:
     cpu_shares: for an endpoint of a service with inferred cores, the fraction of its self time that needs one.
     min_total_cores: the lower bound for all instances together, where they may share fewer cores than each has on its own.
     outside_ns: the CPU time of a request that the self time of an entry service leaves out. speeds: how far off the sum may be.
+    blocked_ns: the time for which a request keeps its worker after the response.
     single_core: the services that cannot use all of their given cores, because each process computes on one.
     fewer_cores: the services that behave as if they had fewer cores than were given, with that number.
     async_workers: the given threads that are no limit, because they count processes with an event loop.
@@ -75,6 +76,7 @@ class Limits:
     min_total_cores: dict[str, int] = field(default_factory=dict)
     cpu_shares: dict[EndpointKey, float] = field(default_factory=dict)
     outside_ns: dict[str, float] = field(default_factory=dict)
+    blocked_ns: dict[str, float] = field(default_factory=dict)
     speeds: dict[str, SpeedRange] = field(default_factory=dict)
     single_core: list[str] = field(default_factory=list)
     fewer_cores: dict[str, int] = field(default_factory=dict)

@@ -107,6 +107,9 @@ class Machines:
         for name, entry in self._entries.items():
             if not self._holds.bursts(name):  # all of its self time was waiting
                 continue
+            if blocked_ns := entry.follow_ups.blocking_ns:
+                limits.blocked_ns[name] = blocked_ns
+                limits.outside_ns[name] = max(0.0, limits.outside_ns.get(name, 0.0) - blocked_ns)  # a handover includes it
             if limit := limits.cores.get(name):
                 entry.set_cpu_time(limits, limit, _queues_elsewhere(name, queued))
             else:

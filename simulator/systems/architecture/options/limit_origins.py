@@ -3,7 +3,6 @@
 from typing import Literal, NotRequired, TypedDict
 
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.options.diagram import ServicePart
 from simulator.systems.architecture.options.unknown_limits import Limit, has_unrecorded_limits, inferred_limits, unknown_limits
 
 Origin = Literal["given", "inferred", "unknown"]
@@ -31,18 +30,19 @@ def limit_origins(config: Config) -> list[LimitOrigin]:
         "given": [limit for limit in _not_guessed(config) if limit not in inferred],
         "unknown": unknown_limits(config),
     }
-    services = {part.name: part for part in config.parts if part.kind == "service"}
-    return [_with_origin(limit, origin, services.get(limit.name)) for origin, limits in groups.items() for limit in limits]
+    return [_with_origin(config, limit, origin) for origin, limits in groups.items() for limit in limits]
 
 
-def _with_origin(limit: Limit, origin: Origin, service: ServicePart | None) -> LimitOrigin:
+def _with_origin(config: Config, limit: Limit, origin: Origin) -> LimitOrigin:
     found = LimitOrigin(option=limit.option, name=limit.name, target=limit.target, value=limit.value, origin=origin)
+    service = next((part for part in config.parts if part.name == limit.name and part.kind == "service"), None)
     if origin != "given" or service is None:
         return found
-    if limit.option == "threads" and service.traced_processes and limit.value % service.traced_processes == 0:
-        found["processes"] = service.traced_processes
+    owner = next((link for link in config.links if (link.source, link.target) == (limit.name, limit.target)), service)
     if limit.option == "cores" and service.instances > 1:
         found["instances"] = service.instances
+    if limit.option != "cores" and owner.traced_processes and limit.value % owner.traced_processes == 0:
+        found["processes"] = owner.traced_processes
     return found
 
 

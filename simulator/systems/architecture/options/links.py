@@ -4,7 +4,7 @@ from simulator.engine.words import N_
 from simulator.parts.load.options import Delay, NoDelay
 from simulator.parts.options import Option, quantity
 from simulator.systems.architecture.options.policies import CircuitBreaker
-from simulator.systems.architecture.options.traced_limits import inferred_option, lower_bound_option
+from simulator.systems.architecture.options.traced_limits import inferred_option, lower_bound_option, processes_option
 
 GRPC = "gRPC, proposal A6"
 RETRIED = "tries>1 | /parts.*.kind=queue"
@@ -101,4 +101,5 @@ class Link(Option, title=N_("Link")):
         about=N_("Off: an instance opens all connections when it starts. Either way, they stay open."),
     )
     min_pool_size: int | None = lower_bound_option(N_("Lower bound of the pool size"), "!pool_size")
+    traced_processes: int | None = processes_option("pool_size")
     inferred: list[str] = inferred_option()

@@ -40,16 +40,16 @@ def min_total_cores_option() -> int | None:
     return lower_bound_option(N_("Lower bound of the cores that the instances share"), "guessed")
 
 
-def processes_option() -> int | None:
-    """The option that keeps threads recognisable which were given for each of an instance's processes."""
+def processes_option(limit: str) -> int | None:
+    """The option that keeps a `limit` recognisable which was given for each of an instance's processes."""
     field: int | None = quantity(
         None,
         N_("Traced processes"),
-        when="threads",
+        when=limit,
         ge=2,
         le=100_000,
         only_set=True,
-        about=N_("The worker processes of an instance, if its threads were given for each of them."),
+        about=N_("The worker processes of an instance, if the limit was given for each of them."),
     )
     return field
 
