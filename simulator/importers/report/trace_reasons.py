@@ -18,9 +18,7 @@ TRACE_REASONS: dict[str, Reason] = {
     ),
     "trace_strays": Reason(
         "ignored",
-        N_(
-            "Spans without a parent that are not requests: {count}. Their time counts as the service's own, at least at the pessimistic end."
-        ),
+        N_("Spans without a parent that are not requests: {count}. Their time counts as the service's own, at least in the worst case."),
         True,
     ),
     "trace_exceeded_limit": Reason(

@@ -22,7 +22,11 @@ GUESSES = {
     "instances": (N_("the instances of {names}"), N_("half the instances"), N_("4× the instances")),
     "pool": (N_("the pool size of {names}"), N_("half the pool size"), N_("4× the pool size")),
     "work": (N_("the service time of {names}"), N_("twice the service time"), N_("half the service time")),
-    "speed": (N_("the CPU time of {names}, which its spans show only in part"), N_("the longest service time"), N_("the shortest service time")),
+    "speed": (
+        N_("the CPU time of {names}, which its spans show only in part"),
+        N_("the longest service time"),
+        N_("the shortest service time"),
+    ),
     "load": (N_("the load from {names}"), N_("twice the load"), N_("half the load")),
 }
 """By kind: its name, and its change in the WORSE and the BETTER variant."""

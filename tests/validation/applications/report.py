@@ -86,7 +86,7 @@ def format_result(title: str, application: Application, result: Result) -> list[
 
 
 def _format_range(prediction: Prediction) -> str:
-    return f"{prediction.low:,g} to {prediction.high:,g}"
+    return f"{prediction.low:,.0f} to {prediction.high:,.0f}"
 
 
 def _format_runs(application: Application) -> list[str]:
