@@ -53,7 +53,7 @@ def rows_of(entries: Iterable[ImportEntry], render: Callable[[Phrase], Text]) ->
 
 
 def warnings_of(entries: Iterable[ImportEntry]) -> list[Phrase]:
-    """The sentences that belong beside every result: on guessed and dropped calls and doubtful limits, and one for all other important entries."""
+    """The sentences that belong beside every result: those of _OWN_WARNINGS, and one for all other important entries."""
     warning = [entry for entry in entries if _reason(entry).warns]
     own = [Phrase(_OWN_WARNINGS[entry.reason], names=_places(entry, _WARNED)) for entry in warning if entry.reason in _OWN_WARNINGS]
     important = [entry for entry in warning if entry.reason not in _OWN_WARNINGS]
