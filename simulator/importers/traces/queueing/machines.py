@@ -50,7 +50,7 @@ class Machines:
 
     def find_async_workers(self) -> dict[str, int]:
         """The given threads that must count an entry service's processes, because each of these has more requests in progress."""
-        found = {}
+        found: dict[str, int] = {}
         for name, count in self._given.threads.items():
             if name in self._entries and count == (process := self._groupings[name].process).running:
                 is_exceeded = (Axis(self._holds.threads(name), process).overlap.others >= count).mean() > LATE_SPANS
