@@ -43,8 +43,8 @@ def test_queueing_in_response_times_is_not_replayed_as_work():
     assert distviz.simulate(log).metric("latency_ms.mean") == approx(78, rel=0.1)
 
 
-def test_traces_are_rejected_with_the_command_that_reads_them():
-    with pytest.raises(distviz.DistvizError, match=r"trace export.*distviz import"):
+def test_traces_are_rejected_with_the_function_that_reads_them():
+    with pytest.raises(distviz.DistvizError, match=r"trace export.*distviz\.read_traces"):
         distviz.read_log(CASES / "imports/zipkin-as-log.json")
 
 
