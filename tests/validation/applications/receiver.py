@@ -12,8 +12,8 @@ from opentelemetry.proto.trace.v1.trace_pb2 import TracesData
 
 from tests.validation.setups import HOST
 
-LOCAL = ("process.command", "process.executable", "process.owner", "host.id")
-"""Resource attributes that describe the measuring machine. Its host name is replaced."""
+LOCAL = ("process.command", "process.executable", "process.owner", "host.id", "exception.stacktrace")
+"""Attributes that describe the measuring machine. Its host name is replaced."""
 
 
 class _Handler(BaseHTTPRequestHandler):
@@ -57,6 +57,8 @@ def json_lines(bodies: Sequence[bytes], from_ns: int, until_ns: int) -> Iterator
                 for span in scope["spans"]:
                     span |= {key: base64.b64decode(span[key]).hex() for key in ("spanId", "parentSpanId") if key in span}
                     span["traceId"] = f"{traces.setdefault(span['traceId'], len(traces) + 1):032x}"
+                    for event in span.get("events", ()):
+                        event["attributes"] = [*_anonymised(event.get("attributes", []))]
         if any(scope["spans"] for resource in batch["resourceSpans"] for scope in resource["scopeSpans"]):
             yield json.dumps(batch)
 
