@@ -10,6 +10,9 @@ FIELD_LINE = re.compile(r"^(\S+): (.*)$", re.MULTILINE)
 BUILT_IN_TEXT = re.compile(r"document\.(title|text|summary|watch_for|beats|concepts|compare)\b")
 """In a command's output, `document` is a built-in scenario, whose texts may be reworded."""
 
+CORRECTED_IMPORT = re.compile(r"config\.parts\.1\.guessed|calibration\.diagram")
+"""The entry service of imported traces now has a guessed speed, which also changes the diagram's fingerprint."""
+
 DEPENDS_ON_RESULTS = re.compile(r"(^|[._])(values|reached)$")
 """Dictionaries whose keys are the placeholders of a verdict's sentence, or the coverage checks that were reached."""
 
@@ -45,7 +48,9 @@ def output_differences(name: str, before: str, now: str, same_engine: bool) -> l
         found = lost_fields(json.loads(before), json.loads(now))
     else:
         found = differences(*(json.loads(text, parse_int=lambda _: 0, parse_float=lambda _: 0) for text in (before, now)))
-    return [path for path in found if not BUILT_IN_TEXT.match(path)]
+    return [
+        path for path in found if not (BUILT_IN_TEXT.match(path) or (name == "import-traces.json" and CORRECTED_IMPORT.fullmatch(path)))
+    ]
 
 
 def lost_fields(before, now, path: str = "") -> list[str]:
