@@ -51,7 +51,7 @@ def test_the_import_page_sends_cores_and_a_sampling_rate(page, tmp_path):
     page.get_by_label("Sampling rate").fill("10%")
     page.locator("#file").set_input_files(tmp_path / "orders.json")
     page.wait_for_url(re.compile("/scenarios/orders-from-traces-"))
-    expect(page.get_by_text("stand for 100 requests per second").first).to_contain_text("Cores were given for: shop.")
+    expect(page.get_by_text("stand for 100 requests per second").first).to_contain_text("Given cores: shop (")
     page.get_by_role("button", name="Run", exact=True).first.click()
     limits = page.get_by_role("table", name="Limits per instance").first
     expect(limits.get_by_role("row", name="shop threads")).to_contain_text("5given")

@@ -51,9 +51,9 @@ def question_report(document: ScenarioDocument, question: Question, found: Resul
         RecoveryMap(document, question, found).report if question["key"] == plan.RECOVERY else _answer_report(document, question, found)
     )
     warnings = (
-        _calibration_warning(document),
         unrecorded_warning(document),
         guess_range(document, question, found),
+        _calibration_warning(document),
         *warnings_of(document.import_report or ()),
     )
     return report and replace(report, warnings=tuple(filter(None, warnings)))
