@@ -54,11 +54,11 @@ firefox: chromium
 
 # Downloads and builds Python for the browser. Without it the proofs of the interactive site skip, except in CI.
 browser-runtime: tools
-	@$(VENV) -m simulator.standalone.browser_runtime || [ -z "$$CI$$REQUIRE_BROWSER_RUNTIME" ]
+	@$(VENV) -m simulator.browser_engine.runtime || [ -z "$$CI$$REQUIRE_BROWSER_RUNTIME" ]
 
 # Compiles the kernels with Numba too, which takes minutes once. Large runs and experiments are then faster.
 kernels: tools
-	@$(VENV) -c "from simulator.standalone.kernels import compile_kernels; compile_kernels(numba=True)"
+	@$(VENV) -c "from simulator.scenarios.kernels import compile_kernels; compile_kernels(numba=True)"
 
 # Every worker would import these files only to deselect all of their tests.
 NOT_QUICK = $(shell grep -rlE --include='test_*.py' '^pytestmark = .*mark\.(slow|proof|lint)' tests)

@@ -6,7 +6,7 @@ import sys
 
 def preload_kernels() -> None:
     """Import their source, which forked jobs then share, and fill the disk cache. That takes about two seconds the first time."""
-    from simulator.standalone.kernels import compile_kernels, list_kernels
+    from simulator.scenarios.kernels import compile_kernels, list_kernels
 
     if sys.platform != "linux":  # forking is unsafe on macOS, so there the first run compiles its kernel
         return

@@ -41,7 +41,7 @@ def _kept(request: str) -> ComputedRun:
 def _compute(request: str) -> ComputedRun:
     from simulator.scenarios import play
     from simulator.scenarios.document import parse
-    from simulator.standalone.codec import pack  # lazy import: the process that only starts the workers need not load the systems
+    from simulator.stage.codec import pack  # lazy import: the process that only starts the workers need not load the systems
 
     document, journal = json.loads(request)
     scenario = parse(document)

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from simulator.standalone.custom_systems import folder
+from simulator.custom_systems import folder
 
 MANUAL = Path(__file__).resolve().parent.parent / "docs" / "guides"
 

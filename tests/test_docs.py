@@ -324,7 +324,7 @@ def test_every_setting_is_in_the_manual():
     read = re.findall(r'(?:environ\.get|environ|flag|number|words)[(\[]"([A-Z_]+)"', source)
     assert "DISTVIZ_OPEN" in read
     assert set(read) - {"DJANGO_SETTINGS_MODULE"} <= (listed := set(first_column(page("reference/settings.md"))))
-    source += "".join((ROOT / name).read_text(encoding="utf-8") for name in ("Makefile", "simulator/standalone/browser_runtime/cache.py"))
+    source += "".join((ROOT / name).read_text(encoding="utf-8") for name in ("Makefile", "simulator/browser_engine/runtime/cache.py"))
     assert [setting for setting in listed if setting not in source] == []
 
 

@@ -10,7 +10,7 @@ from urllib.parse import urlencode
 import pytest
 
 from simulator.engine.clock import MS, S
-from simulator.standalone import codec
+from simulator.stage import codec
 from simulator.web.socket.frames import HEAD
 from tests.bench.sockets import Client
 from tests.runs.jobs.watching import ended

@@ -88,7 +88,7 @@ def test_the_settings_option_sets_up_django():
 
 @pytest.mark.proof
 def test_import_translates_its_remarks_without_django(tmp_path):
-    from simulator.standalone.inputs.import_inputs import imported
+    from simulator.inputs.import_inputs import imported
 
     file = tmp_path / "compose.yaml"
     file.write_text("services:\n  web: {image: nginx, ports: ['80:80'], depends_on: [app]}\n  app: {image: 'shop:${TAG}'}\n")
@@ -128,7 +128,7 @@ def test_a_folder_works_with_systems_that_load_during_or_after_it(tmp_path):
         """
 import pathlib, sys
 from simulator.engine.system import system_named
-from simulator.standalone.custom_systems import folder
+from simulator.custom_systems import folder
 folder.refresh(pathlib.Path(sys.argv[1]))
 assert [(error.module, "built-in name" in error.message) for error in folder.load_errors()] == [("raft", True)]
 assert "simulator.systems.architecture" not in sys.modules and system_named("paxos") and system_named("raft").title == "Raft"

@@ -17,7 +17,8 @@ pytestmark = pytest.mark.lint
 
 ROOT = Path(__file__).resolve().parent.parent
 CONTRACTS = ROOT / "tests" / "walls.ini"
-FLOORS = ("former", "terminal", "programs", "python_api", "web", "runs", "standalone", "reports", "importers", "scenarios", "maelstrom",
+FLOORS = ("former", "terminal", "programs", "python_api", "web", "runs", "browser_engine", "course", "challenges", "exports", "stage",
+          "answers", "histories", "inputs", "custom_systems", "presentation", "reports", "importers", "scenarios", "maelstrom",
           "systems", "judges", "parts", "engine")
 PURE = ("engine", "parts", "judges", "systems", "maelstrom")
 
@@ -46,7 +47,7 @@ def house(tmp_path):
     write("simulator/systems/paxos/__init__.py", "from simulator.engine import chance\n")
     write("simulator/systems/ring.py", "import numpy\n")
     write("simulator/runs/service.py", "import django\nfrom simulator import scenarios, systems\n")
-    write("simulator/web/views.py", "import django\nfrom simulator.runs import service\nimport simulator.standalone\n")
+    write("simulator/web/views.py", "import django\nfrom simulator.runs import service\nimport simulator.stage\n")
     write("simulator/terminal/management/__init__.py", "")
     write("simulator/terminal/management/bridge.py", "import django\n")
     return write
@@ -78,9 +79,10 @@ def test_a_sound_house_passes(house):
     ("simulator/scenarios/web_like.py", "from django.conf import settings\n", "Below runs"),
     ("simulator/engine/queue.py", "import celery\n", "Below runs"),
     ("simulator/judges/cache.py", "import redis.asyncio\n", "Below runs"),
-    ("simulator/standalone/page.py", "def late():\n    import django.utils.html\n", "Below runs"),
-    ("simulator/standalone/rows.py", "from simulator.runs import service\n", "Imports point down only"),
-    ("simulator/reports/up.py", "import simulator.standalone\n", "Imports point down only"),
+    ("simulator/stage/page.py", "def late():\n    import django.utils.html\n", "Below runs"),
+    ("simulator/stage/rows.py", "from simulator.runs import service\n", "Imports point down only"),
+    ("simulator/stage/up.py", "import simulator.browser_engine\n", "Imports point down only"),
+    ("simulator/reports/up.py", "import simulator.stage\n", "Imports point down only"),
     ("simulator/python_api/errors.py", "from django.core.management import CommandError\n", "Below runs"),
     ("simulator/terminal/simulate.py", "import django\n", "Below runs"),
     ("simulator/terminal/simulate.py", "from simulator.terminal.management import bridge\n", "Only Django uses the bridge"),

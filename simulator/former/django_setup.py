@@ -4,7 +4,7 @@ import sys
 
 from simulator.moved import forward
 
-forward(__name__, "simulator.reports.language", "simulator.standalone.inputs.errors")
+forward(__name__, "simulator.reports.language", "simulator.inputs.errors")
 
 
 def is_set_up() -> bool:

@@ -3,17 +3,17 @@
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Protocol, cast
 
+from simulator.answers.experiments import kinds, latency, metrics
+from simulator.answers.experiments.data import ExperimentData
+from simulator.answers.experiments.results import Json, answer_of, grid_of
 from simulator.former import experiments
 from simulator.moved import forward
+from simulator.presentation.told import said
 from simulator.reports.experiment import headlines
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments.design import LATENCY, design_of
 from simulator.scenarios.experiments.results import Size
 from simulator.scenarios.mistake import Phrase
-from simulator.standalone.experiments import kinds, latency, metrics
-from simulator.standalone.experiments.data import ExperimentData
-from simulator.standalone.experiments.results import Json, answer_of, grid_of
-from simulator.standalone.told import said
 
 COLOURS = ("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#8a6d00", "#56b4e9", "#000000", "#7f7f7f")
 """The palette of the HTML report's plots."""

@@ -16,8 +16,8 @@ from simulator.reports import model, units
 from simulator.reports.columns import P99 as P99_COLUMN
 from simulator.reports.experiment_tables import BRIEF, RESULT
 from simulator.reports.experiment_tables import POOLED as POOLED
-from simulator.standalone.stage import lanes
-from simulator.standalone.stage.data import JsonObject
+from simulator.stage import lanes
+from simulator.stage.data import JsonObject
 
 P99, NOISE, SHOWN_METRICS = P99_COLUMN.key, units.NOISE, len(BRIEF)
 LATENCY_QUANTITIES = tuple(quantities(cast(Summary, {}), Table({})).values())

@@ -4,6 +4,13 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import TypedDict, cast
 
+from simulator.answers.what_if import question, recovery
+from simulator.answers.what_if.question import AGREEMENT as AGREEMENT
+from simulator.answers.what_if.question import range_sentence as range_sentence
+from simulator.answers.what_if.recovery import EFFECTS as EFFECTS
+from simulator.answers.what_if.recovery import Rows
+from simulator.answers.what_if.recovery import row_result as row_result
+from simulator.answers.what_if.recovery import titles as titles
 from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.words import N_
@@ -16,13 +23,6 @@ from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.questions.answers import Tone
 from simulator.scenarios.questions.recovery_setup import Setup
 from simulator.scenarios.questions.trials import Trial, situation
-from simulator.standalone.what_if import question, recovery
-from simulator.standalone.what_if.question import AGREEMENT as AGREEMENT
-from simulator.standalone.what_if.question import range_sentence as range_sentence
-from simulator.standalone.what_if.recovery import EFFECTS as EFFECTS
-from simulator.standalone.what_if.recovery import Rows
-from simulator.standalone.what_if.recovery import row_result as row_result
-from simulator.standalone.what_if.recovery import titles as titles
 from simulator.systems.architecture.config import Config
 
 DESCRIBED = ("crash", "pause", "slower", "zone_fails", "isolate", "partition", "cut", "delay_link", "lose", "deploy")

@@ -2,7 +2,10 @@
 
 from dataclasses import replace
 
+from simulator.answers.advice import simulation_advice
+from simulator.answers.advice.warnings import as_phrase
 from simulator.engine.action import Action
+from simulator.inputs.simulation_inputs import LOAD_BALANCER, Inputs
 from simulator.runs.experiments.questions import KIND, next_tasks
 from simulator.runs.models import Experiment, ExperimentCell, Run
 from simulator.runs.privacy.private_sources import recording_keys
@@ -11,11 +14,8 @@ from simulator.runs.runs.sharing import summary_for
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import Playing
 from simulator.scenarios.recordings.prediction import Prediction, predict
-from simulator.standalone.advice import simulation_advice
-from simulator.standalone.advice.warnings import as_phrase
-from simulator.standalone.inputs.simulation_inputs import LOAD_BALANCER, Inputs
-from simulator.standalone.stage.data import JsonObject
-from simulator.standalone.stage.summary import stage_summary
+from simulator.stage.data import JsonObject
+from simulator.stage.summary import stage_summary
 
 SYSTEM = LOAD_BALANCER
 

@@ -3,12 +3,12 @@
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from simulator.answers.advice.simulation_advice import Advice
 from simulator.engine.action import Action
+from simulator.inputs.simulation_inputs import Inputs
 from simulator.reports.result import Result
 from simulator.reports.run import run_report
 from simulator.scenarios.document import ScenarioDocument
-from simulator.standalone.advice.simulation_advice import Advice
-from simulator.standalone.inputs.simulation_inputs import Inputs
 from simulator.terminal.screen import Screen
 from simulator.terminal.simulate_report import Finished, report_text
 from simulator.terminal.simulation_text import Summary

@@ -2,7 +2,7 @@
 
 import time
 
-from simulator.standalone.kernels import compile_kernels
+from simulator.scenarios.kernels import compile_kernels
 
 
 def warm() -> float:

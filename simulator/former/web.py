@@ -2,18 +2,18 @@
 
 from collections.abc import Mapping, Sequence
 
+from simulator.answers.experiment_report import labels
 from simulator.engine.system import find_system
+from simulator.presentation.told import said
 from simulator.reports import hunt, units
 from simulator.reports.experiment_tables import MAX_PAIRS
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Run
 from simulator.scenarios.experiments import results
-from simulator.standalone.experiment_report import labels
-from simulator.standalone.stage.data import JsonObject
-from simulator.standalone.stage.page_data import SETUP as SETUP
-from simulator.standalone.stage.page_data import UNSEEN as UNSEEN
-from simulator.standalone.stage.page_data import beats, description
-from simulator.standalone.told import said
+from simulator.stage.data import JsonObject
+from simulator.stage.page_data import SETUP as SETUP
+from simulator.stage.page_data import UNSEEN as UNSEEN
+from simulator.stage.page_data import beats, description
 from simulator.web.experiments.metric_serializers import typed
 from simulator.web.my_work.pages import ROWS_A_PAGE, my_work
 from simulator.web.shown import Visitor

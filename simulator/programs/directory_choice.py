@@ -8,12 +8,12 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import NamedTuple, Protocol
 
+from simulator.inputs.recorded_run import RecordedRun
 from simulator.judges.consistency.verdict import YES
 from simulator.programs.command import Command
 from simulator.programs.directories import misses_a_local_file
 from simulator.programs.local_files import FileUse, LocalFile
 from simulator.reports.program import verdict_of
-from simulator.standalone.inputs.recorded_run import RecordedRun
 
 STARTUP_FAILURES = ("exited", "signalled", "closed_stdout", "not_started", "not_json", "bad_setup_reply")
 """How a program ends that misses a file. Some build tools print their errors on standard output."""

@@ -5,13 +5,13 @@ from dataclasses import dataclass
 from typing import cast
 
 from simulator.engine.runtime.garbage import rare_collections
+from simulator.inputs.recorded_run import RecordedRun
+from simulator.inputs.simulation_inputs import Inputs
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.scenarios import play
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone.inputs.recorded_run import RecordedRun
-from simulator.standalone.inputs.simulation_inputs import Inputs
-from simulator.standalone.stage.data import JsonObject
-from simulator.standalone.stage.lanes import Lane, play_lane, stage_file
+from simulator.stage.data import JsonObject
+from simulator.stage.lanes import Lane, play_lane, stage_file
 
 
 @dataclass(frozen=True)

@@ -11,6 +11,7 @@ from typing import Protocol, cast
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MAX_NS, MS, S
 from simulator.engine.simulation import plan
+from simulator.inputs.recorded_run import RecordedRun
 from simulator.maelstrom.client import TIMEOUT
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.outputs import Problem
@@ -30,7 +31,6 @@ from simulator.programs.recorder import Recorder
 from simulator.programs.repeatability import Steps, first_difference
 from simulator.python_api.cores import usable_cores
 from simulator.python_api.forked_workers import ForkedWorkers
-from simulator.standalone.inputs.recorded_run import RecordedRun
 
 REPORT_NS = 50 * MS
 SHORT_CONTROL_S = 1.0

@@ -7,6 +7,7 @@ from contextlib import suppress
 from datetime import datetime
 from pathlib import Path
 
+from simulator.inputs.recorded_run import RecordedRun
 from simulator.maelstrom.entries import RecordingError
 from simulator.maelstrom.outputs import Log
 from simulator.maelstrom.recording import FORMAT, ProgramRecording
@@ -16,7 +17,6 @@ from simulator.programs.jepsen_files.layout import flat
 from simulator.programs.jepsen_files.results import CLOSING_LINES, results_edn
 from simulator.programs.replay import Replayed
 from simulator.reports.program import verdict_of
-from simulator.standalone.inputs.recorded_run import RecordedRun
 
 RUN, PAGE, RESULTS, HISTORY, LOGS, LATEST = "run.json", "run.html", "results.json", "history.edn", "node-logs", "latest"
 RESULTS_EDN, HISTORY_TEXT, JEPSEN_LOG, CURRENT = "results.edn", "history.txt", "jepsen.log", "current"

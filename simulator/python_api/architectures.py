@@ -6,12 +6,12 @@ from numbers import Real
 from typing import TypeAlias
 
 from simulator.importers.detection import kind_of_file
+from simulator.inputs.import_inputs import imported
+from simulator.inputs.wrong_files import NOUNS, reject_other_kind
 from simulator.python_api.arguments import File, file_name, require_type
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.scenarios import Scenario, load_scenario
-from simulator.standalone.inputs.import_inputs import imported
-from simulator.standalone.inputs.wrong_files import NOUNS, reject_other_kind
-from simulator.standalone.kernels import compile_on_demand
+from simulator.scenarios.kernels import compile_on_demand
 
 Cores: TypeAlias = float | Mapping[str, float] | None
 """The cores of every service whose file states none, or cores by service."""

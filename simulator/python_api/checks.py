@@ -8,6 +8,8 @@ from math import isnan
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeAlias, cast
 
+from simulator.histories import files, verdicts
+from simulator.histories.uploads import Hints, UploadedHistory, histories
 from simulator.judges.consistency.history import of_rows
 from simulator.judges.consistency.objects.kind import KINDS, recognised
 from simulator.judges.consistency.verdict import MODELS, NO, UNKNOWN, YES
@@ -21,8 +23,6 @@ from simulator.python_api.runs import Run
 from simulator.python_api.tables import Table
 from simulator.reports.history import histories_report
 from simulator.reports.model import Report
-from simulator.standalone.histories import files, verdicts
-from simulator.standalone.histories.uploads import Hints, UploadedHistory, histories
 
 if TYPE_CHECKING:
     from types import EllipsisType

@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+from simulator.inputs.errors import InputError
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone.inputs.errors import InputError
 
 _ARGUMENTS = {
     "--set": "options",

@@ -11,7 +11,7 @@ def expanded_axis(document: ScenarioDocument, path: str, values: Sequence[object
         return path, list(values)
     if path == "servers":
         return _servers(document, values)
-    from simulator.standalone.inputs.proxy_terms import strategy_for
+    from simulator.inputs.proxy_terms import strategy_for
     from simulator.systems.load_balancer.strategies import strategies
 
     names = [value for value in values if isinstance(value, str)]
@@ -22,7 +22,7 @@ def expanded_axis(document: ScenarioDocument, path: str, values: Sequence[object
 
 def _servers(document: ScenarioDocument, values: Sequence[object]) -> tuple[str, list[object]]:
     """With a single server group, the axis is its count, so that a chart can draw a line along it."""
-    from simulator.standalone.inputs.proxy_terms import resized
+    from simulator.inputs.proxy_terms import resized
 
     pools = [value if isinstance(value, list) else resized(document, str(value)).config["servers"] for value in values]
     if len(document.config["servers"]) == 1 and not any(isinstance(value, list) for value in values):

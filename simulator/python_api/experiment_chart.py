@@ -5,13 +5,13 @@ from collections.abc import Sequence
 from html import escape
 from typing import NamedTuple, NotRequired, TypedDict, cast
 
+from simulator.answers.experiment_report.plots import HIGH, LEFT, MARKS, WIDE, Scale, colours_of, plot_elements
+from simulator.answers.experiment_report.report import x_axis
+from simulator.presentation.series_colours import printed_colours, strategy_at
 from simulator.python_api.experiment_summary import Summary, place
 from simulator.python_api.experiment_tables import Quantity, sized_title
 from simulator.python_api.tables import Table, printable
 from simulator.reports import units
-from simulator.standalone.experiment_report.plots import HIGH, LEFT, MARKS, WIDE, Scale, colours_of, plot_elements
-from simulator.standalone.experiment_report.report import x_axis
-from simulator.standalone.series_colours import printed_colours, strategy_at
 
 MAX_LINES, MAX_BARS = len(MARKS), 40
 LOG_RATIO = 30

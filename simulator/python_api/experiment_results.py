@@ -10,6 +10,8 @@ from html import escape
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
+from simulator.answers.experiments import tables
+from simulator.answers.experiments.results import grid_of
 from simulator.python_api import display, experiment_tables
 from simulator.python_api.arguments import as_int, file_name
 from simulator.python_api.errors import DistvizError, user_errors
@@ -22,8 +24,6 @@ from simulator.reports.experiment import experiment_report
 from simulator.reports.model import Report
 from simulator.scenarios.experiments.plan import cell_document
 from simulator.scenarios.experiments.results import WorstSeed
-from simulator.standalone.experiments import tables
-from simulator.standalone.experiments.results import grid_of
 
 if TYPE_CHECKING:
     from simulator.python_api.experiment_chart import Drawing
@@ -113,7 +113,7 @@ class Experiment:
 
     def html(self) -> str:
         """The report as one HTML page that works offline."""
-        from simulator.standalone.experiment_report import report
+        from simulator.answers.experiment_report import report
 
         system = self.scenario.document.facts
         limits = {"modelled": system.modelled, "left_out": system.left_out}
@@ -134,7 +134,7 @@ class Experiment:
         file.write_text(write(), encoding="utf-8", newline="")
 
     def _csv(self) -> str:
-        from simulator.standalone.spreadsheet import cell
+        from simulator.presentation.spreadsheet import cell
 
         text = io.StringIO()
         csv.writer(text).writerows(map(cell, row) for row in [self.cells.columns, *(row.values() for row in self.cells)])

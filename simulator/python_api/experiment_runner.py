@@ -11,6 +11,8 @@ from uuid import UUID, uuid4
 
 from pydantic import JsonValue
 
+from simulator.answers.experiments.data import Record
+from simulator.answers.experiments.slots import SlotResults, apply_pilots, planned_warm_up_ns, probes
 from simulator.engine.runtime import compiled
 from simulator.python_api.pool import Pool, Progress
 from simulator.python_api.shared_work import SharedWork
@@ -18,10 +20,8 @@ from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments import sizing
 from simulator.scenarios.experiments.plan import cell_document, cells, needs_pilot
 from simulator.scenarios.experiments.results import Plan
+from simulator.scenarios.kernels import compile_on_demand
 from simulator.scenarios.recordings.recording import Recording
-from simulator.standalone.experiments.data import Record
-from simulator.standalone.experiments.slots import SlotResults, apply_pilots, planned_warm_up_ns, probes
-from simulator.standalone.kernels import compile_on_demand
 
 TASK_S = 0.1
 """The CPU time of one task: far above the cost of sending it, and short enough that the cores finish together."""

@@ -6,6 +6,8 @@ from typing import NotRequired, TypedDict, cast
 
 from pydantic import JsonValue
 
+from simulator.answers.advice.warnings import grid_warnings
+from simulator.answers.experiments import results
 from simulator.moved import forward
 from simulator.python_api.experiment_runner import LocalExperiment
 from simulator.python_api.notebook_systems import engine_version
@@ -14,8 +16,6 @@ from simulator.scenarios.experiments.preparation import requested_fields
 from simulator.scenarios.experiments.results import LatencyPoint, LoadLimit, Metric, MetricPoint, Size, SizingTarget
 from simulator.scenarios.experiments.results import Probe as Probe  # a released name
 from simulator.scenarios.recordings.recording import Recording
-from simulator.standalone.advice.warnings import grid_warnings
-from simulator.standalone.experiments import results
 
 forward(__name__, "simulator.former.python_api")
 

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from statistics import fmean
 from typing import cast
 
+from simulator.answers.experiment_report.labels import shown_in
 from simulator.moved import forward
 from simulator.python_api.experiment_summary import Summary
 from simulator.python_api.tables import Table
@@ -12,7 +13,6 @@ from simulator.reports import model
 from simulator.reports.experiment_standings import FAILED_OR_LATE
 from simulator.reports.experiment_tables import BRIEF, FURTHER_ESTIMATES, MAIN_ESTIMATES, brief
 from simulator.scenarios.experiments.results import LatencyPoint, MetricPoint, PairedDifference, Position
-from simulator.standalone.experiment_report.labels import shown_in
 
 forward(__name__, "simulator.former.python_api")
 

@@ -7,6 +7,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 from typing import TypeAlias, cast
 
+from simulator.answers.experiments.kinds import kind_of
 from simulator.python_api.arguments import ActionLike, Options, as_json, check_progress, check_token
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.experiment_axes import expanded_axis
@@ -22,7 +23,6 @@ from simulator.scenarios.experiments.preparation import prepare_plan
 from simulator.scenarios.experiments.results import Axis, AxisOption, Plan
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.spelling import did_you_mean
-from simulator.standalone.experiments.kinds import kind_of
 
 __all__ = ["Experiment", "experiment"]
 

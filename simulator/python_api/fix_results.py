@@ -6,6 +6,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 
+from simulator.answers.fix import exports
+from simulator.inputs.simulation_inputs import Inputs
 from simulator.python_api import display
 from simulator.python_api.arguments import require_choice, require_type
 from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
@@ -16,8 +18,6 @@ from simulator.python_api.stress_results import tabulate_numbers, tabulate_texts
 from simulator.python_api.tables import Table
 from simulator.reports.fix.model import Change, Fix
 from simulator.scenarios.document import parse
-from simulator.standalone.fix import exports
-from simulator.standalone.inputs.simulation_inputs import Inputs
 
 STOPPED = "The search was stopped, so no fix is confirmed."
 FRAME_PX, FIX_PX = 480, 420
@@ -90,7 +90,7 @@ class FixSearch:
 
         proxy_config: the file that the scenario was made from, if it was not loaded with it.
         """
-        from simulator.standalone.fix import patch
+        from simulator.answers.fix import patch
 
         require_type("proxy_config", proxy_config, ProxyConfig | None, "the result of read_proxy_config()")
         if not self.is_confirmed:

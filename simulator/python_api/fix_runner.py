@@ -8,6 +8,8 @@ from typing import NamedTuple, cast
 
 from pydantic import JsonValue
 
+from simulator.answers.fix import steps
+from simulator.answers.fix.subjects import Inputs
 from simulator.engine.runtime import compiled
 from simulator.python_api.pool import Pool, Progress
 from simulator.python_api.shared_work import SharedWork
@@ -15,9 +17,7 @@ from simulator.reports.fix.model import FixResult
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.evidence import Losses
 from simulator.scenarios.fix.tasks import SETUP, Plan, Task
-from simulator.standalone.fix import steps
-from simulator.standalone.fix.subjects import Inputs
-from simulator.standalone.kernels import compile_on_demand
+from simulator.scenarios.kernels import compile_on_demand
 
 PROGRESS_STEPS = 1000
 

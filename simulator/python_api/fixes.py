@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 
+from simulator.answers.fix import steps
 from simulator.python_api.arguments import ActionLike, Options, check_progress, check_token
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.fix_results import FixSearch
@@ -12,7 +13,6 @@ from simulator.python_api.scenarios import Scenario, Source, load_scenario, vari
 from simulator.python_api.suite_requests import add_params, build_request, find_recordings, list_items
 from simulator.reports.fix.model import FixResult
 from simulator.scenarios.document import parse
-from simulator.standalone.fix import steps
 
 
 def fix(

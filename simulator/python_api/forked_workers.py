@@ -15,8 +15,8 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext, supp
 from contextvars import ContextVar
 from typing import TYPE_CHECKING, NamedTuple, TypeVarTuple
 
+from simulator.custom_systems import folder
 from simulator.engine.runtime import compiled
-from simulator.standalone.custom_systems import folder
 
 if TYPE_CHECKING:
     from multiprocessing.connection import Connection
@@ -140,7 +140,7 @@ def _serve(connection: "Connection", parent: int, is_first: bool) -> None:
     if not is_first:
         compiled.mute_notice()  # one notice is enough
     if folder.current():
-        from simulator.standalone.custom_systems import stalls
+        from simulator.custom_systems import stalls
 
         stalls.watch(stalls.watched())  # a fork does not inherit timers
     while True:

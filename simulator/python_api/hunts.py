@@ -21,7 +21,7 @@ from simulator.reports.model import Severity
 from simulator.scenarios.hunts import minimization, search
 from simulator.scenarios.hunts.rejection import check_model
 from simulator.scenarios.hunts.unchecked import unchecked_seeds
-from simulator.standalone.kernels import compile_on_demand
+from simulator.scenarios.kernels import compile_on_demand
 
 __all__ = ["Hunt", "hunt", "search_seeds"]
 

@@ -8,12 +8,12 @@ from contextlib import contextmanager
 from hashlib import sha256
 from types import CodeType, FunctionType
 
+from simulator.custom_systems import folder
 from simulator.engine import ENGINE_VERSION
 from simulator.engine.custom.script_systems import BUILT_IN, Definition, definitions
 from simulator.engine.system import System, find_system
 from simulator.parts.plugins import SYSTEMS, plugins
 from simulator.python_api.errors import DistvizError
-from simulator.standalone.custom_systems import folder
 
 PLAIN = (type(None), bool, int, float, str, bytes)
 

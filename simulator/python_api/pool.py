@@ -195,8 +195,8 @@ def _start(workers: int) -> "ProcessPoolExecutor":
     from loky import ProcessPoolExecutor
     from loky.backend import resource_tracker as loky_tracker
 
+    from simulator.custom_systems import folder, stalls
     from simulator.python_api.notebook_systems import export_systems
-    from simulator.standalone.custom_systems import folder, stalls
 
     for tracker in (resource_tracker, loky_tracker):  # starting one unblocks SIGINT in this thread
         tracker.ensure_running()
@@ -210,8 +210,8 @@ def _prepare_worker(parent: int, path: Path | None, stamp: str | None, systems: 
     """Give a worker the caller's custom systems."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     threading.Thread(target=exit_with, args=(parent,), daemon=True).start()
+    from simulator.custom_systems import folder, stalls
     from simulator.python_api.notebook_systems import import_systems
-    from simulator.standalone.custom_systems import folder, stalls
 
     if path is not None:
         folder.refresh(path)

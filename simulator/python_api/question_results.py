@@ -9,6 +9,11 @@ from typing import NamedTuple, cast
 
 from pydantic import TypeAdapter
 
+from simulator.answers.advice.imported import calibration_of
+from simulator.answers.what_if.doubts import UNCERTAIN
+from simulator.answers.what_if.question_json import QuestionJson, list_rows
+from simulator.answers.what_if.question_tables import tabulate_maps
+from simulator.exports.tables import as_csv
 from simulator.python_api import display
 from simulator.python_api.outcome import Outcome
 from simulator.python_api.scenarios import Scenario
@@ -16,11 +21,6 @@ from simulator.python_api.tables import Table
 from simulator.reports.model import Report, Severity
 from simulator.scenarios.document import bare, parse
 from simulator.scenarios.questions.answers import Change
-from simulator.standalone.advice.imported import calibration_of
-from simulator.standalone.exports.tables import as_csv
-from simulator.standalone.what_if.doubts import UNCERTAIN
-from simulator.standalone.what_if.question_json import QuestionJson, list_rows
-from simulator.standalone.what_if.question_tables import tabulate_maps
 
 EDITED = "The diagram has been edited since it was calibrated."
 

@@ -5,17 +5,17 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple, cast
 
+from simulator.answers.stress.subjects import Inputs
+from simulator.answers.what_if.stages import restore_result, run_stages, store_result
 from simulator.engine.runtime import compiled
 from simulator.python_api.pool import Pool, Progress
 from simulator.python_api.shared_work import SharedWork
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.kernels import compile_on_demand
 from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.recovery_setup import Setup
 from simulator.scenarios.questions.trials import Lab
-from simulator.standalone.kernels import compile_on_demand
-from simulator.standalone.stress.subjects import Inputs
-from simulator.standalone.what_if.stages import restore_result, run_stages, store_result
 
 
 class _Work(NamedTuple):

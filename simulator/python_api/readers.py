@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING
 
+from simulator.inputs import simulation_inputs
 from simulator.python_api.arguments import File, as_int, as_json, file_name, require_type
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.tables import Table
-from simulator.standalone.inputs import simulation_inputs
-from simulator.standalone.kernels import compile_on_demand
+from simulator.scenarios.kernels import compile_on_demand
 
 if TYPE_CHECKING:
     from simulator.importers.proxies import ProxySetup
@@ -69,7 +69,7 @@ class Log:
     @property
     def warnings(self) -> list[str]:
         """Reasons to distrust a replay, rejected rows included."""
-        from simulator.standalone.advice.simulation_advice import log_warnings
+        from simulator.answers.advice.simulation_advice import log_warnings
 
         return list(dict.fromkeys(log_warnings(self.recording)))
 

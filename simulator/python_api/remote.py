@@ -10,6 +10,7 @@ from functools import partial
 from typing import NamedTuple, NotRequired, TypedDict, cast
 from uuid import UUID, uuid4
 
+from simulator.answers.experiments.tables import CELL_FIELDS
 from simulator.engine import ENGINE_VERSION
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.experiment_runner import LocalCell, LocalExperiment
@@ -20,7 +21,6 @@ from simulator.python_api.remote_recordings import upload_recordings
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments.preparation import requested_fields
 from simulator.scenarios.recordings.recording import Recording
-from simulator.standalone.experiments.tables import CELL_FIELDS
 
 FIRST_POLL_S, LAST_POLL_S = 0.1, 1.0
 UNATTENDED_POLLS = 15

@@ -8,6 +8,7 @@ from urllib.parse import urlencode
 
 from pydantic import JsonValue, TypeAdapter
 
+from simulator.answers.fix.subjects import Inputs
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.fix_runner import PROGRESS_STEPS, Searched, Watchers
 from simulator.python_api.remote import Job, JobKind, run_job
@@ -15,7 +16,6 @@ from simulator.python_api.remote_client import Client, ServerError
 from simulator.python_api.remote_recordings import add_log_warnings, upload_recordings
 from simulator.reports.fix.model import FORMAT, FixResult
 from simulator.scenarios.document import ScenarioDocument
-from simulator.standalone.fix.subjects import Inputs
 
 SEARCH = JobKind("search", "/api/fixes/", "experiment", ("total", "fix"))
 _RESULT = TypeAdapter(FixResult)

@@ -8,14 +8,14 @@ import numpy as np
 import orjson
 
 from simulator.engine import ENGINE_VERSION
+from simulator.inputs.documents import FORMAT
+from simulator.inputs.exported_columns import exported_failures
+from simulator.inputs.exported_fit import exported_fit
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.remote_client import Client
 from simulator.reports.model import Report
 from simulator.scenarios.document import ScenarioDocument, bare
 from simulator.scenarios.recordings.recording import REPLAYED, Recording
-from simulator.standalone.inputs.documents import FORMAT
-from simulator.standalone.inputs.exported_columns import exported_failures
-from simulator.standalone.inputs.exported_fit import exported_fit
 
 CARRIER_S = 1
 """The duration of the run that carries the recordings."""
@@ -45,7 +45,7 @@ def upload_recordings(client: Client, document: ScenarioDocument, recordings: Ma
 
 def add_log_warnings(report: Report, recordings: Mapping[str, Recording]) -> Report:
     """A server's report with the warnings from reading the logs, which an upload does not carry."""
-    from simulator.standalone.advice.simulation_advice import log_warnings
+    from simulator.answers.advice.simulation_advice import log_warnings
 
     unquoted = (replace(recording, refused=[]) for recording in recordings.values())  # as in a local report
     read = (str(warning) for recording in unquoted for warning in log_warnings(recording))

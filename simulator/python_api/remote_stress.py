@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from pydantic import TypeAdapter
 
+from simulator.answers.stress.subjects import Inputs
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.pool import Progress
 from simulator.python_api.remote import JobKind, run_job
@@ -13,7 +14,6 @@ from simulator.python_api.remote_client import Client, ServerError
 from simulator.python_api.remote_recordings import add_log_warnings, upload_recordings
 from simulator.reports.stress.model import FORMAT, StressResult
 from simulator.scenarios.document import ScenarioDocument
-from simulator.standalone.stress.subjects import Inputs
 
 STRESS_TEST = JobKind("stress test", "/api/stress-tests/", "experiment", ("total", "stress"))
 

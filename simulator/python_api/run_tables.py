@@ -5,10 +5,10 @@ from math import isnan
 
 from simulator.engine.chronicle import Chronicle
 from simulator.engine.system import System
+from simulator.presentation.told import told
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.tables import Table
 from simulator.scenarios.play import Playing
-from simulator.standalone.told import told
 
 Reader = Callable[[Playing], Table]
 OPERATION_COLUMNS = ("id", "client", "f", "key", "value", "result", "outcome", "invoked_ns", "completed_ns")
@@ -32,7 +32,7 @@ def explanation(playing: Playing, facts: System, invariant: str) -> Table:
             raise DistvizError(f"The violation is too late in the run: only the first {MAX_EXPLAINED_EVENTS:,} events can be explained.")
         return False
 
-    from simulator.standalone.stage.program_causality import causality_of
+    from simulator.stage.program_causality import causality_of
 
     story = playing.story(check_length)
     breach = next(row for row in story.breaches if row["property"] == invariant)

@@ -7,8 +7,11 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Self, cast
 
+from simulator.answers.advice.simulation_advice import advice_for
 from simulator.engine.measure import compared
 from simulator.engine.metrics.timeline import Timeline
+from simulator.inputs.simulation_inputs import log_summary
+from simulator.presentation.told import told
 from simulator.python_api import display, run_tables
 from simulator.python_api.arguments import ActionLike, Options, check_progress, require_choice, require_type
 from simulator.python_api.errors import DistvizError, user_errors
@@ -19,10 +22,7 @@ from simulator.reports.model import Report, Severity
 from simulator.reports.result import Result
 from simulator.reports.run import corrected_sentences, run_report
 from simulator.scenarios import play
-from simulator.standalone.advice.simulation_advice import advice_for
-from simulator.standalone.inputs.simulation_inputs import log_summary
-from simulator.standalone.kernels import compile_on_demand
-from simulator.standalone.told import told
+from simulator.scenarios.kernels import compile_on_demand
 
 if TYPE_CHECKING:
     from simulator.python_api.pool import Progress
@@ -110,8 +110,8 @@ class Run(Outcome):
     @cached_property
     def causes(self) -> "Causes":
         """The faults and mechanisms that caused the run's problem. The first use simulates the alternatives."""
+        from simulator.answers.causes import find_causes
         from simulator.reports.causes import has_problem
-        from simulator.standalone.causes import find_causes
 
         facts = self.scenario.document.facts
         if facts.kernel == "actors" and facts.check_nodes and not facts.compiled and has_problem(self.result):

@@ -8,8 +8,12 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeAlias
 
+from simulator.custom_systems import folder
+from simulator.custom_systems.keys import custom_scenario
 from simulator.engine.action import Action
 from simulator.engine.system import find_system, system_keys, system_named
+from simulator.inputs import documents, simulation_inputs
+from simulator.inputs.simulation_inputs import Inputs
 from simulator.python_api.arguments import ActionLike, Options, action_document, as_json, as_pairs, file_name, require_choice, require_type
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.notebook_systems import system_key
@@ -22,10 +26,6 @@ from simulator.scenarios.files import builtin_files
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.program_replay import refuse_program
 from simulator.scenarios.spelling import did_you_mean
-from simulator.standalone.custom_systems import folder
-from simulator.standalone.custom_systems.keys import custom_scenario
-from simulator.standalone.inputs import documents, simulation_inputs
-from simulator.standalone.inputs.simulation_inputs import Inputs
 
 if TYPE_CHECKING:
     from simulator.scenarios.recordings.recording import Recording

@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING
 
 from simulator.moved import forward
 from simulator.python_api.errors import DistvizError, user_errors
-from simulator.standalone.stage.lanes import MAX_TRACE_BYTES, stage_file
-from simulator.standalone.stage.lanes import play_lane as play_inputs  # `play_lane` was released here with other arguments
+from simulator.stage.lanes import MAX_TRACE_BYTES, stage_file
+from simulator.stage.lanes import play_lane as play_inputs  # `play_lane` was released here with other arguments
 
 if TYPE_CHECKING:
     from simulator.python_api.scenarios import Scenario
@@ -68,9 +68,9 @@ def stage_html(
 
 def engine_for(scenario: "Scenario") -> dict[str, bytes]:
     """The engine for an interactive file, which is downloaded once. Raises DistvizError if that fails, or if it cannot run `scenario`."""
-    from simulator.standalone.browser_runtime.bundle import engine_files
-    from simulator.standalone.browser_runtime.errors import RuntimeUnavailableError
-    from simulator.standalone.stage import interactive_file
+    from simulator.browser_engine import interactive_file
+    from simulator.browser_engine.runtime.bundle import engine_files
+    from simulator.browser_engine.runtime.errors import RuntimeUnavailableError
 
     with user_errors():
         interactive_file.check(scenario.inputs)

@@ -6,13 +6,13 @@ from typing import NamedTuple, cast
 
 from pydantic import JsonValue
 
+from simulator.answers.stress.subjects import Inputs, list_next_tasks, perform_task
 from simulator.engine.runtime import compiled
 from simulator.python_api.pool import Pool, Progress
 from simulator.python_api.shared_work import SharedWork
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.kernels import compile_on_demand
 from simulator.scenarios.stress.tasks import SETUP, Plan, Results, Task
-from simulator.standalone.kernels import compile_on_demand
-from simulator.standalone.stress.subjects import Inputs, list_next_tasks, perform_task
 
 
 class _Work(NamedTuple):

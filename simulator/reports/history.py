@@ -98,7 +98,7 @@ class Anomaly(TypedDict):
 
 
 class Judged(TypedDict):
-    """What the checkers found; see standalone/histories/verdicts.py. anomalies: operation IDs by a key of ANOMALIES."""
+    """What the checkers found; see histories/verdicts.py. anomalies: operation IDs by a key of ANOMALIES."""
 
     verdict: str
     verdicts: list[ModelRow]

@@ -11,14 +11,14 @@ from simulator.runs.challenges.secret import attempt_of, hides_bug
 from simulator.runs.challenges.repository import change_challenge, delete_challenge, export_challenge, save_challenge
 from simulator.runs.challenges.attempts import start_attempt, check_run, option_of, solved
 from simulator.scenarios.stories import inherited_texts
-from simulator.standalone.codec import version as version_of_segment
-from simulator.standalone.codec import written_out
+from simulator.stage.codec import version as version_of_segment
+from simulator.stage.codec import written_out
 from simulator.runs.privacy.confirmations import needs_consent, deletion_warning, account_deletion_warnings, sharing_warning
 from simulator.runs.privacy.redaction import redact, redacted_document, hidden_from, hidden_names, known_scenario
 from simulator.runs.experiments.creation import cancel_experiment, create_experiment, proposed_experiment, run_cell
 from simulator.runs.experiments.exports import export_cells, export_parquet, export_replications, export_results, like_replications, replication_rows
 from simulator.runs.experiments.presentation import cell_json, experiment_entry, experiment_json
-from simulator.standalone.histories.uploads import Hints, parse_value
+from simulator.histories.uploads import Hints, parse_value
 from simulator.runs.histories.verdicts import judge_file, judge_text, verdicts
 from simulator.runs.hunts.creation import cancel_hunt, create_hunt, hunt_json, proposed_hunt
 from simulator.runs.owners.ownership import adopt
@@ -30,15 +30,15 @@ from simulator.runs.owners.retention import last_days, set_kept
 from simulator.runs.runs.bundle import bundle_of
 from simulator.runs.runs.creation import branch_comparison, cancel, change_lanes, create_comparison, create_run
 from simulator.runs.runs.explanation import explained
-from simulator.standalone.stage.explanation import in_words
+from simulator.stage.explanation import in_words
 from simulator.runs.runs.exports import (
     document_parts, engine_of_export, export_document, export_history, export_messages, export_requests, export_series, export_text,
     import_document,
 )
 from simulator.runs.runs.presentation import run_json, segment_payload, status_key
-from simulator.standalone.stage.run_json import summary
+from simulator.stage.run_json import summary
 from simulator.runs.shelf import change_scenario, delete, load_builtin, parsed, parsed_scenario, save_scenario, set_visibility
-from simulator.standalone.systems import system, systems
+from simulator.stage.systems import system, systems
 
 __all__ = [
     "Forbidden", "Mistake", "Hints", "adopt", "identical_submissions", "start_attempt", "branch", "branch_comparison", "cancel", "cancel_experiment",

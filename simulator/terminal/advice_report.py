@@ -3,17 +3,17 @@
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, TypedDict, cast
 
+from simulator.answers.advice.simulation_advice import Advice
 from simulator.reports.units import UNKNOWN, duration, number, quantity, titled
 from simulator.scenarios.mistake import counted
-from simulator.standalone.advice.simulation_advice import Advice
 from simulator.terminal.import_rows import status_cell, write_import_report
 from simulator.terminal.page import Figure, Page, Styled, Tone
 
 if TYPE_CHECKING:  # only a load balancer's advice loads the importers
+    from simulator.answers.experiment_report.calibration import Entry
     from simulator.importers.proxies.changes import ChangesJson
     from simulator.importers.proxies.report import Report, Row
     from simulator.importers.report.rows import Row as ImportRow
-    from simulator.standalone.experiment_report.calibration import Entry
 
 Latencies = Mapping[str, float | None]
 _LATENCIES = {"p50_ms": "p50", "p90_ms": "p90", "p99_ms": "p99", "mean_ms": "Mean"}

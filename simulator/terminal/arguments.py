@@ -52,7 +52,7 @@ def use_systems(path: Path | None, stderr: Output) -> None:
             f"{path} is a file: pass its folder, with --systems {path.parent}" if path.exists() else f"the folder {path} does not exist"
         )
     import_module("simulator.systems")  # first, so that the folder cannot take the name of a built-in one
-    from simulator.standalone.custom_systems import folder
+    from simulator.custom_systems import folder
 
     folder.refresh(path)
     for error in folder.load_errors():

@@ -3,12 +3,12 @@
 from collections.abc import Mapping
 from pathlib import Path
 
+from simulator.custom_systems.keys import custom_scenario
+from simulator.inputs.simulation_inputs import Inputs, Options, combined, named_inputs, read_log
+from simulator.inputs.wrong_files import find_kind, is_architecture
 from simulator.python_api.scenarios import Scenario
 from simulator.scenarios.document import parse
 from simulator.scenarios.files import builtin_files
-from simulator.standalone.custom_systems.keys import custom_scenario
-from simulator.standalone.inputs.simulation_inputs import Inputs, Options, combined, named_inputs, read_log
-from simulator.standalone.inputs.wrong_files import find_kind, is_architecture
 from simulator.terminal.command import CommandError
 from simulator.terminal.import_options import IMPORT_FLAGS, import_files
 from simulator.terminal.process import flags

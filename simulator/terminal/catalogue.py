@@ -5,10 +5,10 @@ from collections.abc import Iterator, Sequence
 from math import inf
 from typing import TYPE_CHECKING, Required, TypedDict, cast
 
+from simulator.custom_systems import folder
 from simulator.engine.system import System, find_system, registered, system_keys
 from simulator.scenarios.files import BUILTIN, builtin_files
 from simulator.scenarios.spelling import did_you_mean
-from simulator.standalone.custom_systems import folder
 from simulator.terminal.command import CommandError
 
 if TYPE_CHECKING:
@@ -130,8 +130,8 @@ def options(document: "ScenarioDocument") -> Iterator[Row]:
 
 def document_named(name: str) -> "ScenarioDocument":
     """The scenario `name`, or the defaults of the system `name`."""
+    from simulator.inputs.simulation_inputs import named_inputs
     from simulator.scenarios.document import FORMAT, parse
-    from simulator.standalone.inputs.simulation_inputs import named_inputs
 
     if name not in (keys := [*builtin_files(), *folder.scenarios()]) and name.replace("-", "_") in system_keys():
         return parse({"format": FORMAT, "system": name.replace("-", "_")})

@@ -8,8 +8,8 @@ from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager, nullcontext
 from typing import TextIO
 
+from simulator.inputs.errors import InputError
 from simulator.scenarios.spelling import did_you_mean
-from simulator.standalone.inputs.errors import InputError
 from simulator.terminal.parser import EpilogFormatter, add_standard_options, parser_class
 from simulator.terminal.process import command_line, flags, quiet_exit
 from simulator.terminal.progress import Progress
@@ -127,7 +127,7 @@ class TerminalCommand:
         """A block in which a stall in custom code is reported. It takes over a signal, so not inside another program."""
         if not (self.options.get("systems") and self._called_from_command_line):
             return nullcontext()
-        from simulator.standalone.custom_systems.stalls import watching
+        from simulator.custom_systems.stalls import watching
 
         return watching()
 

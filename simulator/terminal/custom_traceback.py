@@ -2,8 +2,8 @@
 
 from traceback import extract_tb, format_list
 
-from simulator.standalone.custom_systems import folder
-from simulator.standalone.custom_systems.files import is_inside
+from simulator.custom_systems import folder
+from simulator.custom_systems.files import is_inside
 
 
 def custom_traceback(error: BaseException) -> list[str]:

@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+from simulator.inputs.errors import InputError
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone.inputs.errors import InputError
 from simulator.terminal.command import CommandError, TerminalCommand
 
 ANSWERS = {
@@ -52,8 +52,8 @@ def reported_errors(command: TerminalCommand) -> Iterator[None]:
     except (InputError, BrokenPipeError):
         raise
     except Exception as error:
+        from simulator.custom_systems import folder
         from simulator.engine.runtime.failure import place_of  # these are imported late, for a quicker start
-        from simulator.standalone.custom_systems import folder
 
         if message := _sentence(error):
             raise CommandError(message) from None
@@ -64,10 +64,10 @@ def reported_errors(command: TerminalCommand) -> Iterator[None]:
 
 def _sentence(error: Exception) -> str | None:
     """The message for an error that invalid input caused."""
+    from simulator.custom_systems import folder
     from simulator.engine.custom.checked_node import NodeError
     from simulator.engine.runtime.compiled import BackendError
     from simulator.python_api.errors import DistvizError
-    from simulator.standalone.custom_systems import folder
 
     if isinstance(error, Mistake):
         return f"{error.sentence} {ANSWERS.get(error.field, '')}".strip()

@@ -11,7 +11,7 @@ from simulator.terminal.arguments import output_path
 from simulator.terminal.command import CommandError
 
 if TYPE_CHECKING:
-    from simulator.standalone.inputs.simulation_inputs import Inputs
+    from simulator.inputs.simulation_inputs import Inputs
 
 SUFFIXES = (".json", ".html")
 _INPUTS = ("scenario", "proxy_config", "recording")

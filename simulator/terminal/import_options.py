@@ -45,7 +45,7 @@ def add_import_options(parser: _ActionsContainer) -> None:
 
 def import_files(names: list[str], options: Mapping[str, object]) -> "ImportedScenario":
     """The scenario for the named files. Traces are calibrated by simulating, so kernels must be allowed to compile."""
-    from simulator.standalone.inputs.import_inputs import imported  # not for --help: it loads every system
+    from simulator.inputs.import_inputs import imported  # not for --help: it loads every system
 
     cores, threads, pools = (",".join(texts(options, name)) or None for name in ("cores", "threads", "pools"))
     try:

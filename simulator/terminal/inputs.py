@@ -3,10 +3,10 @@
 from collections.abc import Mapping
 from dataclasses import replace
 
+from simulator.inputs.simulation_inputs import Options, combined, read_inputs
 from simulator.python_api.scenarios import Scenario
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.program_replay import refuse_program
-from simulator.standalone.inputs.simulation_inputs import Options, combined, read_inputs
 from simulator.terminal.process import INPUT_OPTIONS
 
 

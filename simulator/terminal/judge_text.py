@@ -5,7 +5,7 @@ import json
 from simulator.judges.consistency.objects.kind import KINDS
 from simulator.reports.history import ANOMALIES, anomaly_counts, operation_step
 from simulator.scenarios.mistake import counted
-from simulator.standalone.histories.uploads import UploadedHistory
+from simulator.histories.uploads import UploadedHistory
 
 
 def hints(answer: dict):

@@ -62,7 +62,7 @@ def _named(document: ScenarioDocument, word: str) -> Options:
 def _option(document: ScenarioDocument, key: str, text: str) -> Options:
     """For a load balancer, `strategy` may be a name and `servers` a number, as with --servers."""
     if document.system == "load_balancer" and key == "servers" and not text.startswith("["):
-        from simulator.standalone.inputs.proxy_terms import resized
+        from simulator.inputs.proxy_terms import resized
 
         return {key: resized(document, text).config[key]}
     is_name = document.system == "load_balancer" and key == "strategy" and not text.startswith("{")

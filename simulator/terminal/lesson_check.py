@@ -8,16 +8,16 @@ from itertools import groupby
 from math import prod
 from pathlib import Path
 
+from simulator.course import library
+from simulator.course.build import Simulate, build_step, scopes_of
+from simulator.course.document import Lesson, Step
+from simulator.course.errors import LessonError, Place
+from simulator.course.parser import read_lesson
+from simulator.course.prose import ProseRenderer
+from simulator.course.run_data import RunData
+from simulator.course.scope import Scope
+from simulator.scenarios.kernels import compile_on_demand
 from simulator.scenarios.mistake import counted
-from simulator.standalone.kernels import compile_on_demand
-from simulator.standalone.lessons import library
-from simulator.standalone.lessons.build import Simulate, build_step, scopes_of
-from simulator.standalone.lessons.document import Lesson, Step
-from simulator.standalone.lessons.errors import LessonError, Place
-from simulator.standalone.lessons.parser import read_lesson
-from simulator.standalone.lessons.prose import ProseRenderer
-from simulator.standalone.lessons.run_data import RunData
-from simulator.standalone.lessons.scope import Scope
 from simulator.terminal.lesson_files import served_with
 from simulator.terminal.progress import Progress
 

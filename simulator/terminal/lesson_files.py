@@ -2,10 +2,10 @@
 
 from pathlib import Path
 
+from simulator.course import library
+from simulator.course.parser import LANGUAGES
 from simulator.scenarios.course.library import chapters
 from simulator.scenarios.spelling import did_you_mean
-from simulator.standalone.lessons import library
-from simulator.standalone.lessons.parser import LANGUAGES
 from simulator.terminal.command import CommandError
 
 

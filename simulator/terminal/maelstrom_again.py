@@ -2,10 +2,10 @@
 
 from dataclasses import replace
 
+from simulator.inputs.program_flags import DETERMINISTIC_JITTER_MS
+from simulator.inputs.recorded_run import RecordedRun
 from simulator.programs.command import Command
 from simulator.programs.runner import Trial, same_faults
-from simulator.standalone.inputs.program_flags import DETERMINISTIC_JITTER_MS
-from simulator.standalone.inputs.recorded_run import RecordedRun
 
 SHOWN_DIGITS = 12
 

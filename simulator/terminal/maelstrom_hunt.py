@@ -6,6 +6,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
+from simulator.inputs.recorded_run import RecordedRun, scenario_of
 from simulator.maelstrom.phases import longest_ns
 from simulator.maelstrom.results import HIDDEN_FILES, SHARED_DIRECTORY
 from simulator.programs.command import ProgramError
@@ -19,7 +20,6 @@ from simulator.reports.program import HIDDEN_RACES, program_hunt_report, with_sh
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.hunts.search import check_seeds
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone.inputs.recorded_run import RecordedRun, scenario_of
 from simulator.terminal import maelstrom_options as flags
 from simulator.terminal.maelstrom_report import EXIT_CODES, VALID, HuntAddition
 from simulator.terminal.page import Page

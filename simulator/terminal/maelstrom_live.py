@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, cast
 
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.words import N_
+from simulator.inputs.recorded_run import RecordedRun
 from simulator.programs import store
 from simulator.programs.command import Command as Program
 from simulator.programs.command import ProgramError
@@ -18,7 +19,6 @@ from simulator.programs.replay import Replayed, replay
 from simulator.programs.runner import Observer, Trial, run_test, same_faults, with_directory_chosen
 from simulator.python_api.errors import DistvizError
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.standalone.inputs.recorded_run import RecordedRun
 from simulator.terminal.maelstrom_report import HuntAddition, results_document
 
 if TYPE_CHECKING:

@@ -10,15 +10,15 @@ from math import prod
 from pathlib import Path
 from typing import cast
 
+from simulator.inputs import program_flags
+from simulator.inputs.errors import InputError
+from simulator.inputs.program_flags import TEST_DEFAULTS as TEST_DEFAULTS
+from simulator.inputs.program_flags import add_test as add_test
 from simulator.maelstrom.config import Config
 from simulator.moved import forward
 from simulator.programs.command import DEFAULT_MEMORY_MB, Command, ProgramError, find_command, is_module
 from simulator.programs.wasi.commands import go_command, module_command
 from simulator.programs.wasi.go_settings import read_build_settings
-from simulator.standalone.inputs import program_flags
-from simulator.standalone.inputs.errors import InputError
-from simulator.standalone.inputs.program_flags import TEST_DEFAULTS as TEST_DEFAULTS
-from simulator.standalone.inputs.program_flags import add_test as add_test
 
 forward(__name__, program_flags.__name__)
 

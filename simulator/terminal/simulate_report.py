@@ -10,11 +10,11 @@ from simulator.terminal.screen import Screen
 from simulator.terminal.simulation_text import Summary
 
 if TYPE_CHECKING:
+    from simulator.answers.advice.simulation_advice import Advice
+    from simulator.inputs.simulation_inputs import Inputs
     from simulator.reports.causes import Causes
     from simulator.reports.model import Report
     from simulator.reports.result import Result
-    from simulator.standalone.advice.simulation_advice import Advice
-    from simulator.standalone.inputs.simulation_inputs import Inputs
 
 forward(__name__, "simulator.former.terminal")
 
@@ -32,11 +32,11 @@ class Finished(NamedTuple):
 
 def run(inputs: "Inputs", progress: Progress) -> Finished:
     """Run the scenario to its end."""
+    from simulator.answers.advice.simulation_advice import advice_for
+    from simulator.inputs.simulation_inputs import log_summary
     from simulator.reports.result import Result
     from simulator.reports.run import corrected_sentences, run_report
     from simulator.scenarios import play
-    from simulator.standalone.advice.simulation_advice import advice_for
-    from simulator.standalone.inputs.simulation_inputs import log_summary
 
     playing = play.prepare(inputs.document, inputs.seed, inputs.journal, inputs.replayed)
     update = progress.step("Simulating")
@@ -51,7 +51,7 @@ def run(inputs: "Inputs", progress: Progress) -> Finished:
 
 def run_alternatives(finished: Finished, progress: Progress) -> "Causes":
     """The causes of the run's problem."""
-    from simulator.standalone.causes import find_causes
+    from simulator.answers.causes import find_causes
 
     assert finished.result
     progress.step("Simulating alternatives")
@@ -67,8 +67,8 @@ def report_text(screen: Screen, options: Mapping[str, object], finished: Finishe
     inputs, summary, page = finished.inputs, finished.summary, Page(screen)
     commands = [*_next(options, inputs, bool(summary.get("breaches"))), *_suggest_fix(options, finished)]
     if inputs.programs:
+        from simulator.inputs.recorded_run import RecordedRun
         from simulator.programs.replay import Replayed
-        from simulator.standalone.inputs.recorded_run import RecordedRun
         from simulator.terminal.maelstrom_report import write_test_report
 
         recorded = RecordedRun(next(iter(inputs.programs.values())))
@@ -107,7 +107,7 @@ def _next(options: Mapping[str, object], inputs: "Inputs", violated: bool) -> It
 def _suggest_fix(options: Mapping[str, object], finished: Finished) -> Iterator[tuple[str, str]]:
     if not finished.report.severity.is_problem:
         return
-    from simulator.standalone.fix.subjects import SUBJECTS
+    from simulator.answers.fix.subjects import SUBJECTS
 
     if finished.inputs.document.system in SUBJECTS:
         scenario = [str(options["scenario"])] * bool(options["scenario"])

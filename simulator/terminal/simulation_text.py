@@ -5,9 +5,9 @@ from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, cast
 
 if TYPE_CHECKING:
+    from simulator.answers.advice.simulation_advice import Advice
+    from simulator.inputs.simulation_inputs import Inputs
     from simulator.reports.model import Report
-    from simulator.standalone.advice.simulation_advice import Advice
-    from simulator.standalone.inputs.simulation_inputs import Inputs
 
 Summary = dict[str, object]
 

@@ -2,7 +2,7 @@
 
 from django.http import HttpRequest
 
-from simulator.standalone.stage.page_data import STRANGER
+from simulator.stage.page_data import STRANGER
 from simulator.web.load_errors import current_errors
 from simulator.web.who import who_of
 

@@ -14,9 +14,9 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop as N_
 
+from simulator.custom_systems import folder
 from simulator.runs import Phrase
 from simulator.runs.shelf import load_own
-from simulator.standalone.custom_systems import folder
 from simulator.web.errors import answer
 
 

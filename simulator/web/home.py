@@ -8,14 +8,14 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from pydantic import BaseModel
 
+from simulator.presentation.words import in_language
 from simulator.runs import Mistake
 from simulator.runs.access import Who
 from simulator.runs.gallery import catalogue, demonstration, home_choice, search_index
 from simulator.runs.gallery.catalogue import Line
 from simulator.runs.gallery.demonstration import home
 from simulator.runs.gallery.home_choice import Choice
-from simulator.standalone.system_headings import list_headings
-from simulator.standalone.words import in_language
+from simulator.stage.system_headings import list_headings
 from simulator.web.catalogue import System, by_system, listed, own
 from simulator.web.custom_systems import page_data as own_folder
 from simulator.web.page import page

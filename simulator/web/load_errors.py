@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext as _
 
-from simulator.standalone.custom_systems import folder
+from simulator.custom_systems import folder
 
 
 def current_errors() -> list[dict[str, object]]:

@@ -12,8 +12,8 @@ from simulator.runs.access import Who
 from simulator.runs.gallery.home_choice import system_rank
 from simulator.runs.models import Scenario
 from simulator.runs.owners.owned import Visibility
-from simulator.standalone.stage.data import JsonObject
-from simulator.standalone.systems import first_config
+from simulator.stage.data import JsonObject
+from simulator.stage.systems import first_config
 from simulator.web import shown
 from simulator.web.page import page
 

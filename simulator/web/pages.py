@@ -18,7 +18,7 @@ scenario.html       GET /scenarios/<key>/        the set-up form; the script pos
     system      SYSTEM
     page_data   {"who", "socket", "scenario": CARD + "document" (whole, see scenarios/document.py),
                  "system": SYSTEM, "recordings": [RECORDING, ...], "edited", "edited_lanes": with ?run=<uuid> or
-                 ?comparison=<uuid>, see standalone/stage/run_setup.py | null, "inherited": see scenarios/stories.py,
+                 ?comparison=<uuid>, see stage/run_setup.py | null, "inherited": see scenarios/stories.py,
                  "urls": {"runs": "/api/runs/", "scenarios": "/api/scenarios/"}}
     POST: starts the scenario as it is, redirects to its stage; a script that shows the stage in place gets it at once,
           under the address in Content-Location. Fields: seed (optional).
@@ -33,7 +33,7 @@ stage.html          GET /runs/<uuid>/?t=4.21     one lane        (also without t
                  "system": SYSTEM, "system_module": its own module in the browser (see system_modules.py) | null,
                  "t_ns": int | null, "scenario": CARD | null, "beats": [BEAT, ...], "first": [SEGMENT | null, ...] (by lane),
                  "configure_url": see runs/configure.py | null, "trial": what a comparison begins with, see runs/comparison_lanes.py | null,
-                 "challenge": what the run was begun for, see challenges/presentation.py | null, "concepts": see standalone/stage/concept_links.py,
+                 "challenge": what the run was begun for, see challenges/presentation.py | null, "concepts": see stage/concept_links.py,
                  and for a built-in scenario "story_of", "next" and "concept": see course/next_step.py}
 
 compare_new.html    GET /compare/new/?scenario=<key>, ?system=<key> or ?recording=<key> (then page_data.document is given)   the script posts to /api/comparisons/
@@ -88,7 +88,7 @@ Shapes (texts already in the page's language):
     SEGMENT     {"number", "payload": as REST gives it, in base64}
     SYSTEM      {"key", "title", "summary", "schema" (JSON Schema of Config), "actions": [SPEC], "roles", "sources",
                  "modelled", "left_out", "url", and of a protocol "kernel": "actors", "messages", "timers", "properties",
-                 "twins", "hue", "times", "joins", "points", "gauges", "unjudged", "refuses" (standalone/systems.py)}
+                 "twins", "hue", "times", "joins", "points", "gauges", "unjudged", "refuses" (stage/systems.py)}
     SPEC        {"kind", "title", "role", "states", "otherwise", "params": [{"name", "title", "default", "minimum",
                  "maximum", "unit", "integer", "choices", "pattern"}], "shortcut", "done"}
 """
@@ -101,14 +101,14 @@ from django.utils.translation import gettext as _
 
 from simulator.moved import forward
 from simulator.runs import Mistake, access, service
-from simulator.standalone.stage.concept_links import with_concepts
-from simulator.standalone.stage.page_data import description, stage_data
-from simulator.standalone.stage.proposed_lanes import LANES_AT_MOST
-from simulator.standalone.stage.system_modules import system_file
+from simulator.stage.concept_links import with_concepts
+from simulator.stage.page_data import description, stage_data
+from simulator.stage.proposed_lanes import LANES_AT_MOST
+from simulator.stage.system_modules import system_file
 from simulator.runs.models import Comparison, Recording, Scenario
 from simulator.runs.my_work.listing import mark_opened
-from simulator.standalone.systems import strategy_titles
-from simulator.standalone.told import in_language, told_each
+from simulator.stage.systems import strategy_titles
+from simulator.presentation.told import in_language, told_each
 from simulator.web import home, lookup, custom_systems, shown
 from simulator.web.catalogue import choices
 from simulator.web.challenges.presentation import attempt_json

@@ -10,17 +10,17 @@ from django.utils.translation import get_language
 
 from simulator.moved import forward
 from simulator.runs import Mistake, access, service
-from simulator.standalone import told
-from simulator.standalone.advice.changes import comparison_changes
-from simulator.standalone.advice.warnings import scenario_notes
+from simulator.presentation import told
+from simulator.answers.advice.changes import comparison_changes
+from simulator.answers.advice.warnings import scenario_notes
 from simulator.runs.models import Comparison, Recording, Run, Scenario
 from simulator.runs.recordings.uploads import NO_SETUP, LogSetup
-from simulator.standalone.systems import chosen_of, nodes_of
+from simulator.stage.systems import chosen_of, nodes_of
 from simulator.runs.runs import timelines
 from simulator.runs.runs.presentation import ownership
-from simulator.standalone.stage.page_data import Viewer
-from simulator.standalone.stage.run_json import comparison_json, system_json
-from simulator.standalone.words import translated
+from simulator.stage.page_data import Viewer
+from simulator.stage.run_json import comparison_json, system_json
+from simulator.presentation.words import translated
 
 forward(__name__, "simulator.former.web")
 

@@ -5,7 +5,7 @@ import time
 from collections.abc import Iterable
 from pathlib import Path
 
-from simulator.standalone.kernels import compile_kernels
+from simulator.scenarios.kernels import compile_kernels
 from tests.runs.jobs.watching import FINAL, Peaks, response, small_run_finishes
 from tests.stack import Stack, Visitor, forget_peak, wait_until
 

@@ -11,7 +11,7 @@ import time
 from simulator.scenarios import play
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.library import builtin
-from simulator.standalone.codec import pack
+from simulator.stage.codec import pack
 
 
 def run(mode: str, document: ScenarioDocument) -> int:

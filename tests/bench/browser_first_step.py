@@ -12,7 +12,7 @@ from pathlib import Path
 
 import psutil
 
-from simulator.standalone.lessons import library
+from simulator.course import library
 from tests.bench._browser import _page
 from tests.bench._meter import Yardstick, cpu_s
 from tests.stack import Stack, wait_until

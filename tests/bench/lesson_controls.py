@@ -44,8 +44,8 @@ def _measure() -> None:
     import django
 
     django.setup()
+    from simulator.course import library
     from simulator.runs.course import lesson_cache
-    from simulator.standalone.lessons import library
     from simulator.web.course.links import SiteLinks
     from tests.bench._browser import static_page
     from tests.lessons.exported import exported
@@ -72,7 +72,7 @@ def _measure() -> None:
 
 def _simulation_ms(scenario: dict[str, object]) -> float:
     """A lower bound for a run on demand: warm, and without the request, the scenes and the paint."""
-    from simulator.standalone.lessons.run_data import RunData
+    from simulator.course.run_data import RunData
 
     text = json.dumps(scenario)
     RunData(text)

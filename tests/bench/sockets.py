@@ -79,7 +79,7 @@ def _line(name: str, told: dict) -> str:
 
 def _payloads() -> list[bytes]:
     """The Segments of the document, packed."""
-    from simulator.standalone import codec
+    from simulator.stage import codec
     from simulator.scenarios.document import parse
     from simulator.scenarios.play import prepare
 

@@ -12,7 +12,7 @@ from simulator.engine.protocol import Protocol
 from simulator.engine.simulation import Plan, record
 from simulator.engine.tracing import gauge_log
 from simulator.scenarios import library, play
-from simulator.standalone.codec import pack
+from simulator.stage.codec import pack
 from tests.engine.test_actors import ROUGH
 from tests.tools.toys import TOY, start
 

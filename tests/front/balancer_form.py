@@ -1,7 +1,7 @@
 """The load balancer as the form receives it."""
 
-from simulator.standalone.systems import systems, with_validation
-from simulator.standalone.words import translated
+from simulator.presentation.words import translated
+from simulator.stage.systems import systems, with_validation
 
 
 def load_balancer() -> dict:

@@ -1,6 +1,6 @@
 """Small load balancer scenarios, and the requests and latencies in their traces."""
 
-from simulator.standalone.codec import unpack
+from simulator.stage.codec import unpack
 
 
 def document(seconds, rate_per_s, mean_ms, servers, **config):

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from simulator.scenarios import library
 from simulator.scenarios.document import parse
-from simulator.standalone.systems import nodes_of, systems
+from simulator.stage.systems import nodes_of, systems
 from tests.front import pages
 from tests.front.site import Answer, told
 

@@ -5,7 +5,7 @@ import uuid
 
 from simulator.engine.action import Action
 from simulator.reports.result import Result
-from simulator.standalone.systems import nodes_of, systems
+from simulator.stage.systems import nodes_of, systems
 from simulator.scenarios import library, play
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake

@@ -8,7 +8,7 @@ from functools import cache
 from simulator.reports.causes import Causes
 from simulator.reports.comparison import comparison_report
 from simulator.reports.run import run_report
-from simulator.standalone.stage.system_modules import system_file
+from simulator.stage.system_modules import system_file
 from tests.front.pages import WHO, module_of, system
 from tests.front.site import Answer, told
 from tests.front.synthetic import S, Traffic

@@ -6,7 +6,7 @@ from collections import Counter
 from functools import lru_cache
 from math import isnan
 
-from simulator.standalone.codec import unpack
+from simulator.stage.codec import unpack
 
 RUNNING = ("up", "paused")
 THERE = (*RUNNING, "down")

@@ -2,8 +2,8 @@
 
 from itertools import combinations
 
-from simulator.standalone.lessons import picture_options as options
-from simulator.standalone.lessons.scenes import REQUEST_TIMES, Scene
+from simulator.course import picture_options as options
+from simulator.course.scenes import REQUEST_TIMES, Scene
 
 TIME = {"from_ms": 0, "until_ms": 1000}
 TURN_MS = 600

@@ -8,7 +8,7 @@ from django.conf import settings
 from simulator.scenarios.document import parse
 from simulator.systems.load_balancer.actions import ACTIONS
 from simulator.systems.load_balancer.config import Config
-from simulator.standalone.stage.system_modules import system_entry
+from simulator.stage.system_modules import system_entry
 from simulator.web.templatetags.modules import system_parts, thumbnails
 
 GONE = '<!doctype html><html lang="en"><title>There</title><link rel="icon" href="/static/distviz/favicon.svg"><body>there</body></html>'

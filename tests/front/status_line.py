@@ -12,8 +12,8 @@ from simulator.engine.action import Action
 from simulator.reports.result import Result
 from simulator.scenarios import library, play
 from simulator.scenarios.document import parse
-from simulator.standalone.codec import unpack
-from simulator.standalone.systems import systems
+from simulator.stage.codec import unpack
+from simulator.stage.systems import systems
 from tests.computed_runs import computed
 from tests.front.pages import module_of
 from tests.front.site import ADAPTERS, Answer

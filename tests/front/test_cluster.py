@@ -7,8 +7,8 @@ from functools import cache
 
 import pytest
 
-from simulator.standalone.codec import pack
-from simulator.standalone.systems import systems
+from simulator.stage.codec import pack
+from simulator.stage.systems import systems
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from tests.front.fake_cluster import FakeCluster

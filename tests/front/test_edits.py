@@ -6,7 +6,7 @@ import pytest
 
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
-from simulator.standalone.codec import pack
+from simulator.stage.codec import pack
 
 RUNS = {"raft": {"snapshot_after": 20, "think_ms": 20.0, "write_share": 1.0}, "two_phase_commit": {}}
 FOLDED = """async (payloads) => {

@@ -11,7 +11,7 @@ import pytest
 from playwright.sync_api import expect
 
 from simulator.scenarios import library
-from simulator.standalone.codec import unpack
+from simulator.stage.codec import unpack
 from tests.front.balancer_requests import document, latencies_of, percentile, requests_of
 from tests.front.fake_cluster import FakeCluster
 from tests.front.fan_probe import SIZES, probe  # noqa: F401 (a fixture)

@@ -10,12 +10,12 @@ from typing import cast, get_args
 import pytest
 from playwright.sync_api import Page
 
-from simulator.standalone.lessons import library
-from simulator.standalone.lessons.build import build_lesson
-from simulator.standalone.lessons.document import Tone
-from simulator.standalone.lessons.run_data import RunData
-from simulator.standalone.lessons.scenes import KINDS, Scene
-from simulator.standalone.series_colours import series_colours
+from simulator.course import library
+from simulator.course.build import build_lesson
+from simulator.course.document import Tone
+from simulator.course.run_data import RunData
+from simulator.course.scenes import KINDS, Scene
+from simulator.presentation.series_colours import series_colours
 from tests.front.lesson_scenes import TIME, TURN_MS, node, scenes
 from tests.front.site import ROOT
 

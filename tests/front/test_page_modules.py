@@ -13,8 +13,8 @@ from playwright.sync_api import expect
 
 from distviz.static import HashedStorage
 from simulator.scenarios import library
-from simulator.standalone.stage.browser_modules import with_imports
-from simulator.standalone.stage.system_modules import STAGES, system_entry
+from simulator.stage.browser_modules import with_imports
+from simulator.stage.system_modules import STAGES, system_entry
 from tests.front import pages
 from tests.front.fake_cluster import FakeCluster
 from tests.front.site import ROOT

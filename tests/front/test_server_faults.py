@@ -6,7 +6,7 @@ import pytest
 
 from simulator.engine.action import Action
 from simulator.parts.balancing.outcomes import CONNECT_TIMEOUT, ERROR, OK, TIMED_OUT
-from simulator.standalone.codec import unpack
+from simulator.stage.codec import unpack
 from tests.front.balancer_requests import document, requests_of
 from tests.front.fan_probe import SIZES, probe  # noqa: F401 (a fixture)
 from tests.front.status_line import S, lines, load, recorded

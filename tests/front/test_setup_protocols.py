@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from simulator.standalone.systems import nodes_of, systems
+from simulator.stage.systems import nodes_of, systems
 from simulator.scenarios import library
 from tests.front import pages
 from tests.front.site import Answer, told

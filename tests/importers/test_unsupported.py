@@ -7,12 +7,12 @@ import pytest
 from simulator.importers import proxies
 from simulator.importers.detection import is_proxy_config, kind_of_file, supported_kind
 from simulator.importers.unsupported import KINDS
+from simulator.inputs import simulation_inputs
+from simulator.inputs.architectures import read_architecture
+from simulator.inputs.errors import InputError
+from simulator.inputs.import_inputs import imported
 from simulator.runs.recordings.uploads import _other_kind
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone.inputs import simulation_inputs
-from simulator.standalone.inputs.architectures import read_architecture
-from simulator.standalone.inputs.errors import InputError
-from simulator.standalone.inputs.import_inputs import imported
 from tests.importers.proxies.go_samples import FILES
 from tests.importers.proxies.reading import SAMPLES
 

@@ -2,7 +2,7 @@
 
 import json
 
-from simulator.standalone.browser.entry import Connection
+from simulator.browser_engine.entry import Connection
 
 
 class Worker:

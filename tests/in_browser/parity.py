@@ -8,13 +8,13 @@ from math import isclose, isnan
 
 import numpy as np
 
+from simulator.browser_engine.entry import Connection
 from simulator.engine.action import Action
 from simulator.engine.rows import DELIVERED
 from simulator.reports.language import LANGUAGES
 from simulator.scenarios.document import ScenarioDocument
-from simulator.standalone import codec
-from simulator.standalone.browser.entry import Connection
-from simulator.standalone.stage.summary import has_history
+from simulator.stage import codec
+from simulator.stage.summary import has_history
 from tests.builtin import builtin
 from tests.in_browser.pyodide import Worker
 from tests.in_browser.varied_actions import varied_actions

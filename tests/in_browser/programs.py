@@ -4,12 +4,12 @@ import json
 import zlib
 from base64 import urlsafe_b64encode
 
+from simulator.inputs.recorded_run import RecordedRun
 from simulator.maelstrom.recording import ProgramRecording
 from simulator.programs.in_process import entry
 from simulator.programs.replay import replay
 from simulator.scenarios.exercises.library import exercises
 from simulator.scenarios.exercises.starter_kit import kit_files
-from simulator.standalone.inputs.recorded_run import RecordedRun
 from simulator.terminal.maelstrom_report import report_of
 
 KIT = kit_files("python")

@@ -12,13 +12,13 @@ from typing import Self
 
 import pytest
 
-from simulator.standalone.browser_runtime import archives, downloads
-from simulator.standalone.browser_runtime.bundle import MANIFEST, engine_files
-from simulator.standalone.browser_runtime.errors import RuntimeUnavailableError
-from simulator.standalone.browser_runtime.interpreter import SITE_PACKAGES
-from simulator.standalone.browser_runtime.node import NodeWorker, find_node
+from simulator.browser_engine.runtime import archives, downloads
+from simulator.browser_engine.runtime.bundle import MANIFEST, engine_files
+from simulator.browser_engine.runtime.errors import RuntimeUnavailableError
+from simulator.browser_engine.runtime.interpreter import SITE_PACKAGES
+from simulator.browser_engine.runtime.node import NodeWorker, find_node
 
-ENTRY = "simulator.standalone.browser.entry"
+ENTRY = "simulator.browser_engine.entry"
 LATE_TIER_UP = 'process.getBuiltinModule?.("v8").setFlagsFromString("--wasm-tiering-budget=500000000");'
 """V8 then optimises only the hottest WebAssembly functions. By default, that takes almost half of a short test's CPU time."""
 SCRIPT_ENTRY = """

@@ -10,12 +10,12 @@ from pathlib import Path
 import polib
 import pytest
 
+from simulator.browser_engine.runtime import archives, bytecode, cache, contents, third_party
+from simulator.browser_engine.runtime.bundle import MANIFEST, cached_engine_files, files_for
+from simulator.browser_engine.runtime.errors import RuntimeUnavailableError
+from simulator.browser_engine.runtime.interpreter import SITE_PACKAGES, STANDARD_LIBRARY
+from simulator.browser_engine.runtime.pins import PINS
 from simulator.engine.system import system_keys
-from simulator.standalone.browser_runtime import archives, bytecode, cache, contents, third_party
-from simulator.standalone.browser_runtime.bundle import MANIFEST, cached_engine_files, files_for
-from simulator.standalone.browser_runtime.errors import RuntimeUnavailableError
-from simulator.standalone.browser_runtime.interpreter import SITE_PACKAGES, STANDARD_LIBRARY
-from simulator.standalone.browser_runtime.pins import PINS
 from tests.in_browser.pyodide import Python, Worker, bundle
 
 pytestmark = pytest.mark.proof
@@ -30,7 +30,7 @@ for name in {names}:
 """
 TRANSLATE_STRESS_TEXT = """
 from simulator.reports.language import translator
-from simulator.standalone.what_if.doubts import SETTLE_LOAD
+from simulator.answers.what_if.doubts import SETTLE_LOAD
 print(translator("zh-hans")(SETTLE_LOAD))
 """
 """This text is only in the catalogue that comes with the stress test."""
@@ -68,7 +68,7 @@ def test_the_download_is_at_most_9_mb_for_a_protocol_and_14_mb_with_numpy():
 def test_the_shipped_files_can_be_imported_name_no_local_path_and_have_their_licences(shipped):
     paths = [path for path in shipped if re.search(r"\.pyc?$", path) and not re.search("__pycache__|__main__|/exercises/kit/", path)]
     names = [re.sub(rf"^({SITE_PACKAGES}|{STANDARD_LIBRARY})/|(/__init__)?\.pyc?$", "", path).replace("/", ".") for path in paths]
-    assert {"argparse", "numpy.random", "simulator.standalone.browser.entry", "simulator.systems.raft.server"} <= set(names)
+    assert {"argparse", "numpy.random", "simulator.browser_engine.entry", "simulator.systems.raft.server"} <= set(names)
     with Python() as python:
         assert python.run(IMPORT_ALL.format(names=sorted(names))) == ""
         assert re.search("[一-鿿]", python.run(TRANSLATE_STRESS_TEXT))

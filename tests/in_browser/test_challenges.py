@@ -6,13 +6,13 @@ from base64 import urlsafe_b64encode
 
 import pytest
 
+from simulator.browser_engine.attempts import attempt_link
+from simulator.browser_engine.links import decoded
 from simulator.runs import Mistake, service
 from simulator.runs.challenges.linked import open_attempt
 from simulator.runs.models import Challenge
 from simulator.scenarios.challenges.document import Attempt
 from simulator.scenarios.challenges.library import builtin_challenge
-from simulator.standalone.browser.attempts import attempt_link
-from simulator.standalone.browser.links import decoded
 from tests.in_browser.attempts import FILES, attempted, verdict
 from tests.in_browser.native import Worker
 from tests.in_browser.server import after_actions, server_fixture  # noqa: F401

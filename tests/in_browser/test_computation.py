@@ -2,11 +2,11 @@
 
 import pytest
 
+from simulator.browser_engine import budget, computation
 from simulator.engine.clock import S
+from simulator.inputs.simulation_inputs import Inputs
 from simulator.scenarios.challenges.library import challenges
 from simulator.scenarios.library import builtin
-from simulator.standalone.browser import budget, computation
-from simulator.standalone.inputs.simulation_inputs import Inputs
 from tests.in_browser.native import Worker
 
 pytestmark = pytest.mark.slow

@@ -9,10 +9,10 @@ import yaml
 from django.core.management import CommandError, call_command
 from django.utils import translation
 
+from simulator.browser_engine.runtime.errors import RuntimeUnavailableError
 from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.gallery import catalogue, search_index
-from simulator.standalone.browser_runtime.errors import RuntimeUnavailableError
 from simulator.web.course import site
 
 WORKFLOW = Path(__file__).parents[2] / ".github/workflows/pages.yml"

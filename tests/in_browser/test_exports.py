@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from simulator.standalone.browser import export_routes
-from simulator.standalone.exports import tables
+from simulator.browser_engine import export_routes
+from simulator.exports import tables
 from tests.in_browser.exports import CASES, file_of, run_on
 from tests.in_browser.native import Worker
 from tests.in_browser.server import after_actions, server_fixture  # noqa: F401

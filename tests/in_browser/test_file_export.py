@@ -8,6 +8,10 @@ import pytest
 from django.core.management import CommandError, call_command
 
 import distviz
+from simulator.browser_engine import interactive_file
+from simulator.browser_engine.links import parsed
+from simulator.browser_engine.runtime import bundle, cache, downloads
+from simulator.inputs.simulation_inputs import Inputs
 from simulator.parts.balancing import strategies
 from simulator.runs import service
 from simulator.runs.models import Run
@@ -15,10 +19,6 @@ from simulator.runs.runs import worker
 from simulator.scenarios import play
 from simulator.scenarios.library import builtin_scenario
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone.browser.links import parsed
-from simulator.standalone.browser_runtime import bundle, cache, downloads
-from simulator.standalone.inputs.simulation_inputs import Inputs
-from simulator.standalone.stage import interactive_file
 from tests.in_browser.native import Worker
 from tests.web.conftest import client_of, no_broker, visitor, who_of  # noqa: F401  (fixtures)
 from tests.web.graded_challenges import stored

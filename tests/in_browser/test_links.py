@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 
+from simulator.browser_engine import links
+from simulator.browser_engine.changes import applied, changes_between
 from simulator.engine import ENGINE_VERSION
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone.browser import links
-from simulator.standalone.browser.changes import applied, changes_between
 from tests.in_browser.native import Worker
 
 pytestmark = pytest.mark.slow

@@ -7,8 +7,8 @@ import sys
 import pytest
 from django.utils import translation
 
+from simulator.browser_engine.runtime.contents import NUMPY_SYSTEMS
 from simulator.reports.language import catalogue
-from simulator.standalone.browser_runtime.contents import NUMPY_SYSTEMS
 from tests.builtin import ROOT, builtin
 from tests.in_browser.parity import SMALL, visit_builtin
 
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.slow
 REPLAY = """
 import json, sys
 sys.modules.update(dict.fromkeys(["numpy", "orjson", "numba", "llvmlite", "django", "rich", "yaml"]))
-from simulator.standalone.browser import entry
+from simulator.browser_engine import entry
 entry.connect(lambda text, content: print(json.dumps([json.loads(text), content and content.hex()])))
 for message in json.load(sys.stdin):
     entry.receive(json.dumps(message))

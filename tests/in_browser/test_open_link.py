@@ -6,11 +6,11 @@ import pytest
 from django.core.cache import cache
 from django.test import Client
 
+from simulator.browser_engine import links
 from simulator.runs import access
 from simulator.runs.challenges import repository
 from simulator.runs.models import Comparison, Run
 from simulator.runs.runs import worker
-from simulator.standalone.browser import links
 from tests.builtin_rows import load_builtin
 from tests.in_browser.example_links import LANES, link_with
 from tests.in_browser.native import Worker

@@ -5,11 +5,11 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+from simulator.browser_engine.links import builtin, decoded, link_to
+from simulator.inputs.documents import checked_journal
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.home import home
 from simulator.scenarios.play import prepare
-from simulator.standalone.browser.links import builtin, decoded, link_to
-from simulator.standalone.inputs.documents import checked_journal
 from simulator.web.course.site import Site
 from tests.in_browser.pyodide import require_runtime
 from tests.in_browser.stage import act, linked_id

@@ -7,8 +7,8 @@ from math import nextafter
 import numpy as np
 import pytest
 
+from simulator.browser_engine.runtime.contents import NUMPY_SYSTEMS
 from simulator.scenarios.document import ScenarioDocument, parse, with_config
-from simulator.standalone.browser_runtime.contents import NUMPY_SYSTEMS
 from simulator.systems.architecture.tracing import segment_writer
 from tests.builtin import builtin, strategies, systems
 from tests.in_browser.parity import SMALL, Conversation, differences, is_rounding, mismatches, replayed, visit, visit_builtin

@@ -6,12 +6,12 @@ import sys
 
 import pytest
 
+from simulator.inputs.program_flags import deterministic_config
 from simulator.maelstrom.recording import ProgramRecording
 from simulator.programs.command import Command
 from simulator.programs.in_process import entry
 from simulator.programs.runner import Trial, run_test
 from simulator.scenarios.exercises.library import exercises
-from simulator.standalone.inputs.program_flags import deterministic_config
 from tests.in_browser.programs import KIT, echo_with, flags_of, in_process, results
 from tests.in_browser.pyodide import Worker
 

@@ -6,11 +6,11 @@ from dataclasses import replace
 
 import pytest
 
+from simulator.browser_engine import program_routes
 from simulator.maelstrom.recording import FIXED
 from simulator.programs import store
 from simulator.runs.course.exercise_content import editor_data
 from simulator.scenarios.exercises.library import exercises
-from simulator.standalone.browser import program_routes
 from tests.in_browser.native import Worker
 from tests.in_browser.programs import KIT, echo_with, flags_of, in_process, results
 

@@ -2,12 +2,12 @@
 
 import pytest
 
+from simulator.browser_engine import budget, computation
 from simulator.engine.action import Action
 from simulator.scenarios import play
 from simulator.scenarios.document import with_config
 from simulator.scenarios.library import builtin_scenario
-from simulator.standalone import codec
-from simulator.standalone.browser import budget, computation
+from simulator.stage import codec
 from tests.in_browser.native import Worker
 
 pytestmark = pytest.mark.slow

@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 import distviz
-from simulator.standalone.browser.links import decoded
+from simulator.browser_engine.links import decoded
 from tests.conftest import PATIENCE_MS
 from tests.in_browser import firefox
 from tests.in_browser.native import Worker

@@ -7,9 +7,9 @@ from urllib.parse import urlsplit
 
 import pytest
 
+from simulator.course.library import lesson_keys
 from simulator.runs.course import content
 from simulator.scenarios.library import builtin
-from simulator.standalone.lessons.library import lesson_keys
 
 pytestmark = pytest.mark.proof
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from simulator.standalone.browser.links import decoded
+from simulator.browser_engine.links import decoded
 from tests.browser.conftest import run_id, wait_until_done
 from tests.conftest import PATIENCE_MS
 from tests.front.canvas import add, connect, part

@@ -9,10 +9,10 @@ import pytest
 from playwright.sync_api import expect
 
 import distviz
-from simulator.standalone.browser.links import decoded
-from simulator.standalone.browser.stress.links import encode_id, locate_page
-from simulator.standalone.browser.stress.sources import read_body
-from simulator.standalone.stress.pool import describe_pool
+from simulator.answers.stress.pool import describe_pool
+from simulator.browser_engine.links import decoded
+from simulator.browser_engine.stress.links import encode_id, locate_page
+from simulator.browser_engine.stress.sources import read_body
 from tests.in_browser.stage import linked_id
 
 pytestmark = pytest.mark.proof

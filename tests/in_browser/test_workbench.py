@@ -6,7 +6,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from simulator.standalone.browser.links import decoded
+from simulator.browser_engine.links import decoded
 from tests.front.canvas import add, connect, drag, middle, part
 from tests.in_browser.native import Worker
 from tests.in_browser.pyodide import require_runtime

@@ -2,8 +2,8 @@
 
 import pytest
 
+from simulator.browser_engine.links import decoded
 from simulator.scenarios import play
-from simulator.standalone.browser.links import decoded
 from tests.in_browser.native import Worker
 
 pytestmark = pytest.mark.slow

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
+from simulator.histories.verdicts import judgement
 from simulator.judges.consistency.reading import Read
-from simulator.standalone.histories.verdicts import judgement
 from tests.judges.consistency import objects, stores
 from tests.judges.delivery import kafka, logs
 from tests.judges.transactions import stores as databases

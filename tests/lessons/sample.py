@@ -2,9 +2,9 @@
 
 from functools import cache
 
-from simulator.standalone.lessons.build import build_lesson
-from simulator.standalone.lessons.parser import parse_lesson
-from simulator.standalone.lessons.run_data import RunData
+from simulator.course.build import build_lesson
+from simulator.course.parser import parse_lesson
+from simulator.course.run_data import RunData
 
 FILE = "basics.en.md"
 TEXT = """\

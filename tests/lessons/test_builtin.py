@@ -8,15 +8,15 @@ from functools import cache
 
 import pytest
 
+from simulator.course.build import build_lesson
+from simulator.course.claims import plain_texts
+from simulator.course.library import builtin_file
+from simulator.course.parser import LANGUAGES, read_lesson
+from simulator.course.run_data import RunData
+from simulator.course.scope import PLACEHOLDER
 from simulator.scenarios.course.library import chapters
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
-from simulator.standalone.lessons.build import build_lesson
-from simulator.standalone.lessons.claims import plain_texts
-from simulator.standalone.lessons.library import builtin_file
-from simulator.standalone.lessons.parser import LANGUAGES, read_lesson
-from simulator.standalone.lessons.run_data import RunData
-from simulator.standalone.lessons.scope import PLACEHOLDER
 from tests.vocabulary import dialect_in
 
 pytestmark = pytest.mark.slow

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from simulator.standalone.lessons import library
+from simulator.course import library
 from simulator.terminal.commands.lesson import Command
 from tests.lessons.fixture import CHAPTER, CHINESE, TEXT, write_lesson
 

@@ -4,9 +4,9 @@ import pickle
 
 import pytest
 
-from simulator.standalone.lessons.build import build_lesson
-from simulator.standalone.lessons.errors import LessonError
-from simulator.standalone.lessons.parser import parse_lesson
+from simulator.course.build import build_lesson
+from simulator.course.errors import LessonError
+from simulator.course.parser import parse_lesson
 from tests.lessons.fixture import CHAPTER, TEXT
 
 

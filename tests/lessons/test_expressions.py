@@ -2,8 +2,8 @@
 
 import pytest
 
+from simulator.course.expressions import Evaluator
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone.lessons.expressions import Evaluator
 
 NAMES = {"rows": [{"items": 3, "tag": {"by": "a"}}, {"items": 1, "tag": None}]}
 

@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
-from simulator.standalone.lessons.errors import LessonError
-from simulator.standalone.lessons.library import builtin_file, lesson_keys
-from simulator.standalone.lessons.parser import MAX_BYTES, parse_lesson, read_lesson
-from simulator.standalone.lessons.prose import with_links
+from simulator.course.errors import LessonError
+from simulator.course.library import builtin_file, lesson_keys
+from simulator.course.parser import MAX_BYTES, parse_lesson, read_lesson
+from simulator.course.prose import with_links
 from tests.lessons.sample import FILE, TEXT, built, edited
 
 pytestmark = pytest.mark.slow

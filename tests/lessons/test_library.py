@@ -6,9 +6,9 @@ from unittest.mock import Mock
 
 import pytest
 
+from simulator.course import library
+from simulator.course.errors import LessonError
 from simulator.scenarios.course.library import chapters
-from simulator.standalone.lessons import library
-from simulator.standalone.lessons.errors import LessonError
 from tests.lessons.fixture import CHAPTER, CHINESE, TEXT, write_lesson
 
 

@@ -6,10 +6,10 @@ from unittest.mock import Mock
 
 import pytest
 
+from simulator.course import library
 from simulator.runs import Mistake
 from simulator.runs.course import lesson_cache, lesson_prefetch
 from simulator.runs.jobs import web_jobs
-from simulator.standalone.lessons import library
 from tests.lessons.counted_builds import STEPS
 from tests.lessons.counted_builds import builds as builds
 from tests.lessons.fixture import CHAPTER, write_lesson

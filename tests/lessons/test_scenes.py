@@ -4,10 +4,10 @@ import json
 
 import pytest
 
+from simulator.course import run_data
 from simulator.scenarios.library import builtin_scenario
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import prepare
-from simulator.standalone.lessons import run_data
 from tests.lessons.sample import RUNS, built, edited
 
 FORMAT = {"format": "distviz-scenario/1"}

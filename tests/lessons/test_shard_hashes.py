@@ -4,8 +4,8 @@ import json
 
 import pytest
 
+from simulator.course.run_data import RunData
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone.lessons.run_data import RunData
 
 SCENARIO = {"format": "distviz-scenario/1", "system": "sharded_files", "seed": 1, "duration_s": 1.1}
 SHARDS = 40

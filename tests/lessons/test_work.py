@@ -4,12 +4,12 @@ from unittest.mock import Mock
 
 import pytest
 
+from simulator.course import work
+from simulator.course.build import build_lesson
+from simulator.course.errors import LessonError
+from simulator.course.expressions import Evaluator
+from simulator.course.parser import parse_lesson
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone.lessons import work
-from simulator.standalone.lessons.build import build_lesson
-from simulator.standalone.lessons.errors import LessonError
-from simulator.standalone.lessons.expressions import Evaluator
-from simulator.standalone.lessons.parser import parse_lesson
 from tests.lessons.fixture import CHAPTER, TEXT
 
 pytestmark = pytest.mark.slow

@@ -11,7 +11,7 @@ from http.client import HTTPConnection, HTTPResponse
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from simulator.standalone import codec
+from simulator.stage import codec
 
 ROOT = Path(__file__).resolve().parents[2]
 TIMEOUT_S = 120

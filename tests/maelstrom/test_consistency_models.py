@@ -4,6 +4,7 @@ from collections import Counter
 
 import pytest
 
+from simulator.histories.isolation import anomaly_row
 from simulator.judges.transactions.judging import STEPS
 from simulator.judges.transactions.model_checks import judge_models, violations
 from simulator.judges.transactions.models import FURTHER_MODELS
@@ -11,7 +12,6 @@ from simulator.judges.transactions.transaction import transactions
 from simulator.maelstrom.workloads.consistency_models import TITLES
 from simulator.maelstrom.workloads.histories import history_of
 from simulator.scenarios.mistake import restored
-from simulator.standalone.histories.isolation import anomaly_row
 from tests.judges.transactions import oracle, stores
 from tests.judges.transactions.levels import STORES, YES
 from tests.maelstrom.workload_driver import answers, records, workload

@@ -18,7 +18,7 @@ from simulator.programs.live.messages import Progressed, Request
 from simulator.programs.live.viewer_link import Forwarder
 from simulator.programs.replay import replay
 from simulator.programs.runner import run_test
-from simulator.standalone import codec
+from simulator.stage import codec
 from tests.maelstrom.hosting import ECHO, GOSSIP, THREE, program, trial
 from tests.maelstrom.opened import TIMEOUT_S, opened
 

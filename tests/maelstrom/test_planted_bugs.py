@@ -4,7 +4,7 @@ import pytest
 
 from simulator.programs.replay import replay
 from simulator.programs.runner import Trial, run_test
-from simulator.standalone.stage.data import JsonObject
+from simulator.stage.data import JsonObject
 from tests.maelstrom.planted.catalogue import ADAPTER_FOLDER, BUGS, PlantedBug
 from tests.maelstrom.planted.witnesses import WITNESSES
 

@@ -8,13 +8,13 @@ import pytest
 from django.core.management import CommandError, call_command
 
 import distviz
+from simulator.histories.program_verdicts import program_flags, program_verdicts
+from simulator.histories.verdicts import verdicts_on
 from simulator.judges.consistency.history import of_rows
 from simulator.maelstrom.definition import NO_PROGRAM
 from simulator.maelstrom.recording import FIXED
 from simulator.scenarios import play
 from simulator.scenarios.program_replay import NOT_INCLUDED
-from simulator.standalone.histories.program_verdicts import program_flags, program_verdicts
-from simulator.standalone.histories.verdicts import verdicts_on
 from tests.maelstrom.recorded_runs import VERDICTS, exported, forged, path_of
 from tests.web.html_files import content_of
 

@@ -16,7 +16,7 @@ from simulator.parts.jit.wasm import compiler
 from simulator.parts.jit.wasm.encoding import PYODIDE, WASMTIME
 from simulator.parts.jit.wasm.values import UnsupportedError
 from simulator.parts.jit.wasm.wasmtime_host import Instance, compile_module
-from simulator.standalone.kernels import list_kernels
+from simulator.scenarios.kernels import list_kernels
 
 pytestmark = pytest.mark.slow
 

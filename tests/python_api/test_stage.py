@@ -16,9 +16,9 @@ from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Run
 from simulator.runs.runs import worker
-from simulator.standalone.stage.data import ComparisonData, RunData
-from simulator.standalone.stage.lanes import play_lane
-from simulator.standalone.stage.run_json import run_json
+from simulator.stage.data import ComparisonData, RunData
+from simulator.stage.lanes import play_lane
+from simulator.stage.run_json import run_json
 from simulator.web.sharing import html_file
 from tests.own_folder import opened
 from tests.python_api.cells import BUGGY, RING, cell  # noqa: F401  (a fixture)

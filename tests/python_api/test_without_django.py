@@ -19,12 +19,12 @@ sys.meta_path.insert(0, Refusing())
 STAGE = """
 from simulator.reports.language import override
 from simulator.scenarios.document import bare, parse
-from simulator.standalone import codec
-from simulator.standalone.inputs.documents import checked_journal
-from simulator.standalone.inputs.simulation_inputs import Inputs, named_inputs
-from simulator.standalone.stage.explanation import in_words
-from simulator.standalone.stage.lanes import play_lane, stage_file
-from simulator.standalone.stage.page_data import read_only_data
+from simulator.stage import codec
+from simulator.inputs.documents import checked_journal
+from simulator.inputs.simulation_inputs import Inputs, named_inputs
+from simulator.stage.explanation import in_words
+from simulator.stage.lanes import play_lane, stage_file
+from simulator.stage.page_data import read_only_data
 
 key, target = sys.argv[1:]
 document = parse(bare(named_inputs(key).document.document()) | {"warm_up_s": 0, "actions": [], "duration_s": 2})

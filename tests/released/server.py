@@ -21,8 +21,8 @@ from django.test import Client, override_settings
 
 from distviz import settings as product_settings
 from distviz.celery import app
+from simulator.custom_systems import folder
 from simulator.engine import ENGINE_VERSION
-from simulator.standalone.custom_systems import folder
 from tests.own_folder import opened
 from tests.released.release import LOCAL, VISITOR, Release
 

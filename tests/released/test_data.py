@@ -11,7 +11,7 @@ import pytest
 from simulator.engine.system import registered
 from simulator.runs.gallery import home_choice
 from simulator.runs.models import Run
-from simulator.standalone.stage.run_reports import TIMELINE
+from simulator.stage.run_reports import TIMELINE
 from tests.released.asking import PAGES, answer, download, operations, pages
 from tests.released.compare import differences
 from tests.released.conftest import copies

@@ -11,7 +11,7 @@ from simulator.runs.models import Run, Scenario
 from simulator.runs.runs import playback
 from simulator.runs.shelf import change_scenario
 from simulator.scenarios.document import parse
-from simulator.standalone import codec
+from simulator.stage import codec
 from tests.released.asking import post, upload
 from tests.released.compare import differences
 from tests.released.conftest import WITH_ONE_ARCHIVE, copies

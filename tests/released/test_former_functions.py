@@ -9,13 +9,13 @@ from django.core.management import CommandError
 
 import distviz
 from simulator.engine.action import Action
+from simulator.presentation.told import ADVICE
 from simulator.python_api.scenarios import load_scenario
 from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from simulator.scenarios.questions.answers import Result
-from simulator.standalone.told import ADVICE
 from simulator.terminal.progress import Progress
 from simulator.terminal.screen import Screen
 from tests.runs.conftest import who  # noqa: F401 (a fixture)

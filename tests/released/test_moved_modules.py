@@ -26,6 +26,24 @@ def test_a_module_of_a_moved_package_is_not_loaded_twice():
         import_module("simulator.scenarios.traces.no_such_module")
 
 
+@pytest.mark.parametrize(
+    ("former", "current"),
+    [
+        ("told", "presentation.told"),
+        ("lessons.parser", "course.parser"),
+        ("browser.links", "browser_engine.links"),
+        ("browser_runtime.pins", "browser_engine.runtime.pins"),
+        ("experiments.slots", "answers.experiments.slots"),
+        ("stage.lanes", "stage.lanes"),
+        ("stage.static_files", "presentation.static_files"),
+    ],
+)
+def test_the_modules_of_a_split_package_are_found(former, current):
+    package, _dot, name = f"simulator.standalone.{former}".rpartition(".")
+    assert import_module(f"{package}.{name}") is import_module(f"simulator.{current}")
+    assert getattr(import_module(package), name) is import_module(f"simulator.{current}")
+
+
 def test_packages_keep_their_former_functions():
     import_module("simulator.scenarios.recordings.preview")  # a module and a function have this name
     from simulator.scenarios.recordings import Recording, preview, read

@@ -12,7 +12,7 @@ from django.utils import translation
 
 from simulator.scenarios import library
 from simulator.scenarios.document import parse
-from simulator.standalone.stage.reworded import reworded_sentences
+from simulator.stage.reworded import reworded_sentences
 from tests.released.conftest import WITH_ONE_ARCHIVE, copies
 from tests.released.release import HERE
 from tests.test_texts import SAME_IN_CHINESE

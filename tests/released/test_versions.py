@@ -7,7 +7,7 @@ from packaging.version import Version
 
 import distviz
 from distviz import settings
-from simulator.standalone import codec
+from simulator.stage import codec
 from simulator.web.socket import frames
 from tests.released.conftest import copies
 from tests.released.release import HERE, RELEASES

@@ -10,7 +10,7 @@ from simulator.runs import service
 from simulator.runs.models import Run
 from simulator.runs.runs import worker
 from simulator.scenarios.library import builtin_files, builtin_scenario
-from simulator.standalone.stage.run_reports import TIMELINE
+from simulator.stage.run_reports import TIMELINE
 from tests.reports.interfaces import assert_shown, check_piped_output, check_python_and_terminal, export_run, store_run
 from tests.reports.random_branches import random_journal
 from tests.scenarios.tiers import ONE_PER_SYSTEM

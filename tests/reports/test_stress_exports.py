@@ -7,9 +7,9 @@ from html.parser import HTMLParser
 
 import pytest
 
+from simulator.answers.stress.exports import as_csv, as_html
+from simulator.presentation import spreadsheet
 from simulator.reports.stress.model import StressCell
-from simulator.standalone import spreadsheet
-from simulator.standalone.stress.exports import as_csv, as_html
 from tests.reports.stress_tables import build_result
 
 

@@ -9,7 +9,7 @@ from simulator.runs.models import Run
 from simulator.runs.runs import worker
 from simulator.runs.scheduling import task_queue
 from simulator.scenarios.document import parse
-from simulator.standalone import codec
+from simulator.stage import codec
 from tests.runs.conftest import DOCUMENT as LONG
 from tests.runs.playing import Playing
 

@@ -11,7 +11,7 @@ from simulator.scenarios.action_validation import cast_counts, check_actions
 from simulator.scenarios.document import FORMAT, parse, with_config
 from simulator.scenarios.play import prepare
 from simulator.scenarios.size import expected_work
-from simulator.standalone.systems import nodes_of, systems
+from simulator.stage.systems import nodes_of, systems
 from tests.builtin import builtin
 from tests.extremes import SYSTEMS, drawn, one_at_a_time
 from tests.extremes.diagrams import call, chain, clients, fan_out

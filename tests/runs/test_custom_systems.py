@@ -4,6 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
+from simulator.custom_systems import folder, limits
 from simulator.engine.system import registered
 from simulator.parts.balancing.strategies import strategies
 from simulator.runs import Mistake, service
@@ -14,8 +15,7 @@ from simulator.runs.scheduling import leased_work
 from simulator.runs.scheduling.leased_work import WorkCancelled
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
-from simulator.standalone.custom_systems import folder, limits
-from simulator.standalone.systems import strategy_titles
+from simulator.stage.systems import strategy_titles
 from tests.own_folder import example, opened
 from tests.runs.conftest import DOCUMENT
 

@@ -9,13 +9,13 @@ import pytest
 from django.core.management import call_command
 
 from simulator.importers import logs
+from simulator.inputs.exported_fit import exported_fit
 from simulator.runs import Mistake, service
 from simulator.runs.models import Recording
 from simulator.runs.recordings.storage import inputs_of, keep, recording_from
 from simulator.runs.runs.exports import recordings_in
 from simulator.scenarios.document import parse
 from simulator.scenarios.recordings.prediction import predict
-from simulator.standalone.inputs.exported_fit import exported_fit
 from simulator.web.runs.document_export import pieces
 from tests.importers.logs.proxy_logs import Setup, haproxy_log, serve, traffic
 

@@ -8,7 +8,7 @@ from collections import Counter
 import pytest
 
 from simulator.runs import service
-from simulator.standalone import codec
+from simulator.stage import codec
 from simulator.runs.models import Segment
 from simulator.runs.runs import worker as run_worker
 from tests.runs.conftest import CRASH, DOCUMENT

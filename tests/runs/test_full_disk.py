@@ -12,6 +12,7 @@ from django.db import OperationalError, connection, transaction
 
 from distviz import environment
 from distviz.house import write_pids
+from simulator.presentation.told import told
 from simulator.runs import Mistake, service
 from simulator.runs.disk import failures, recent, reserve, space, upkeep
 from simulator.runs.disk.reserve import MB
@@ -20,7 +21,6 @@ from simulator.runs.hunts.worker import pursue
 from simulator.runs.models import Run, Segment, State
 from simulator.runs.runs import worker
 from simulator.runs.scheduling import leased_work
-from simulator.standalone.told import told
 from tests.runs.conftest import DOCUMENT, PROTOCOL
 from tests.runs.simulated_disk import RESERVE, leave, small_disk  # noqa: F401
 

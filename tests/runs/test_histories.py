@@ -11,10 +11,10 @@ import zipfile
 import pytest
 from django.core.management import CommandError, call_command
 
+from simulator.histories import files
+from simulator.histories.files import Text, texts
+from simulator.histories.uploads import Hints, histories
 from simulator.runs import Mistake
-from simulator.standalone.histories import files
-from simulator.standalone.histories.files import Text, texts
-from simulator.standalone.histories.uploads import Hints, histories
 
 TOLD = "0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n"
 EDN = "{:type :invoke, :process 0, :f :write, :value 1}\n{:type :ok, :process 0, :f :write, :value 1}\n"

@@ -13,7 +13,7 @@ from uuid import UUID
 
 import pytest
 
-from simulator.standalone import codec
+from simulator.stage import codec
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from simulator.scenarios.hunts import search as hunt

@@ -10,8 +10,8 @@ from distviz.house import Refused, free_port
 from simulator.engine.system import registered
 from simulator.scenarios import library
 from simulator.scenarios.challenges.library import challenges, read_heading
-from simulator.standalone.kernels import list_kernels
-from simulator.standalone.system_headings import list_headings
+from simulator.scenarios.kernels import list_kernels
+from simulator.stage.system_headings import list_headings
 from tests.fresh_process import command, python
 
 WORKER = """
@@ -37,7 +37,7 @@ WEB = """
 import sys, distviz.asgi
 from django.test import Client
 from simulator.scenarios import library
-from simulator.standalone import systems
+from simulator.stage import systems
 client = Client(HTTP_HOST="localhost")
 assert client.get("/").status_code == 200
 assert systems.systems.cache_info().misses == 0

@@ -4,7 +4,7 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from simulator.runs.course import lesson_cache
-from simulator.standalone import kernels
+from simulator.scenarios import kernels
 
 
 @pytest.fixture

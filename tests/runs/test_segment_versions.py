@@ -11,7 +11,7 @@ from simulator.engine.simulation import Segment
 from simulator.runs import Mistake
 from simulator.scenarios import library, play
 from simulator.scenarios.document import parse
-from simulator.standalone import codec
+from simulator.stage import codec
 from tests.computed_runs import computed
 
 SCENARIOS = ("raft-membership", "commit-crash-all-voted-yes", "store-sequential", "store-write-skew")

@@ -8,7 +8,7 @@ import random
 import pytest
 from django.core.management import CommandError, call_command
 
-from simulator.standalone.inputs.simulation_inputs import Options, read_inputs
+from simulator.inputs.simulation_inputs import Options, read_inputs
 
 UPSTREAM = "events {}\nhttp {\nupstream shop {\n%s}\nserver { location / { proxy_pass http://shop; } }\n}\n"
 

@@ -7,7 +7,7 @@ import sys
 import pytest
 from django.core.management import CommandError, call_command
 
-from simulator.standalone.inputs.simulation_inputs import Options, read_inputs
+from simulator.inputs.simulation_inputs import Options, read_inputs
 from tests.runs.proxy_inputs import FILES, NGINX, REQUESTS, SCENARIO
 from tests.validation import store
 from tests.validation.cases import SETUPS

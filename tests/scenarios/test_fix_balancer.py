@@ -5,6 +5,7 @@ import copy
 import numpy as np
 import pytest
 
+from simulator.answers.fix import balancer, steps
 from simulator.engine.clock import MS
 from simulator.importers.proxies.read_back import read_back
 from simulator.scenarios.document import parse, with_config
@@ -13,7 +14,6 @@ from simulator.scenarios.fix.conclusion import conclude
 from simulator.scenarios.fix.tasks import CONCLUSION, SETUP
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.recording import Recording
-from simulator.standalone.fix import balancer, steps
 from simulator.systems.load_balancer.remedies import list_remedies
 from simulator.systems.load_balancer.remedies.base import Scale
 from simulator.systems.load_balancer.remedies.retries import repeats_more

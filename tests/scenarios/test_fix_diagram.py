@@ -7,6 +7,7 @@ from typing import NamedTuple
 import numpy as np
 import pytest
 
+from simulator.answers.fix import diagram
 from simulator.scenarios import library
 from simulator.scenarios.document import ScenarioDocument, bare, parse
 from simulator.scenarios.fix.request import read_request
@@ -14,7 +15,6 @@ from simulator.scenarios.fix.tasks import Plan, Setup, Task
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.stress.tasks import Limits
-from simulator.standalone.fix import diagram
 from tests.bench.fix_diagrams import search_fix
 from tests.quick import outcome
 from tests.scenarios.stressed_diagrams import stress

@@ -2,8 +2,8 @@
 
 import pytest
 
+from simulator.answers.fix import balancer
 from simulator.scenarios.document import with_config
-from simulator.standalone.fix import balancer
 from tests.scenarios.fix_searches import imported, set_up
 
 pytestmark = pytest.mark.slow

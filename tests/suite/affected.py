@@ -11,6 +11,7 @@ from tests.suite.importers import Importers
 
 EVERYTHING = "*"
 CONSENSUS = "raft|paxos|multi_paxos"
+SHARED_BY_INTERFACES = "answers|challenges|custom_systems|exports|histories|inputs|presentation|stage"
 SYSTEM = r"systems/\1/ @\1"
 
 RULES = (
@@ -18,7 +19,7 @@ RULES = (
     (r"simulator/systems/(load_balancer|architecture)/", SYSTEM, "systems/test_ course in_browser/test_wasm samplers validation"),
     (r"simulator/systems/(\w+)/", SYSTEM, "systems/test_ course"),
     (r"simulator/scenarios/builtin/(\w+)/", r"@\1", r"systems/\1/ scenarios course"),
-    (r"simulator/(scenarios/course|standalone)/lessons/", "lessons", "front/test_lesson"),
+    (r"simulator/(scenarios/course/lessons|course)/", "lessons", "front/test_lesson"),
     (r"simulator/scenarios/course/", "course", "web browser/test_course"),
     (r"simulator/scenarios/exercises/", "maelstrom", "course browser/test_course"),
     (r"simulator/scenarios/stress/", "scenarios validation/stress", "runs web python_api terminal released"),
@@ -30,9 +31,9 @@ RULES = (
     (r"simulator/(maelstrom|programs)/", "maelstrom", "released in_browser browser"),
     (r"simulator/(python_api|terminal)/", r"\1", "released test_startup"),
     (r"simulator/reports/", "reports python_api terminal released", "runs web maelstrom test_startup"),
-    (r"simulator/standalone/browser(_runtime)?/", "in_browser", ""),
+    (r"simulator/browser_engine/", "in_browser", ""),
     (r"simulator/web/site/|static/distviz/(site|engine|programs)/", "in_browser", "web"),
-    (r"simulator/standalone/", "runs python_api terminal released", "web maelstrom in_browser test_startup"),
+    (rf"simulator/({SHARED_BY_INTERFACES})/", "runs python_api terminal released", "web maelstrom in_browser test_startup"),
     (r"simulator/runs/", "runs released", "web terminal python_api"),
     (r"simulator/web/", "web released", "browser in_browser"),
     (r"static/distviz/systems/(\w+)/", r"front@\1 browser@\1", "front browser"),

@@ -4,7 +4,7 @@ import pytest
 
 from simulator.engine.clock import S
 from simulator.engine.plain import plain
-from simulator.standalone.systems import systems
+from simulator.stage.systems import systems
 from tests.systems.systems import ACTORS, configs, start
 
 pytestmark = pytest.mark.slow

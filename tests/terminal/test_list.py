@@ -6,8 +6,8 @@ import pytest
 from django.core.management import CommandError
 
 from simulator.engine.system import registered
+from simulator.inputs.overrides import overridden
 from simulator.scenarios.library import builtin
-from simulator.standalone.inputs.overrides import overridden
 from simulator.systems.load_balancer.strategies import strategies
 from tests.terminal.screens import as_json, piped, row, shown
 

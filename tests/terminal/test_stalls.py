@@ -15,7 +15,7 @@ RING = (
     example("add-a-system.md")
     + """
 import resource
-from simulator.standalone.custom_systems import stalls
+from simulator.custom_systems import stalls
 stalls.WARN_AFTER_S = 0.4
 resource.setrlimit(resource.RLIMIT_CPU, (30, 30))  # without a warning the test fails instead of hanging
 """

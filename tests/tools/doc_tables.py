@@ -16,9 +16,9 @@ from simulator.engine import faults
 from simulator.engine.system import registered
 from simulator.parts.balancing import strategies as balancing
 from simulator.parts.options import ActorConfig
+from simulator.presentation.words import after_number
 from simulator.scenarios.concepts import concepts
-from simulator.standalone.systems import systems
-from simulator.standalone.words import after_number
+from simulator.stage.systems import systems
 from simulator.web import sheet
 from tests import builtin
 from tests.tools import reference_tables, which_strategy

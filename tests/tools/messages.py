@@ -11,7 +11,7 @@ from pathlib import Path
 import polib
 
 import simulator.systems  # noqa: F401  (its import registers the systems)
-from simulator.standalone.systems import systems
+from simulator.stage.systems import systems
 from tests import builtin
 from tests.tools import former_texts
 from tests.tools.texts_js import js_texts

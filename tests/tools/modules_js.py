@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 from pathlib import Path
 
-from simulator.standalone.stage.browser_modules import DYNAMIC_IMPORT, IMPORT, without_comments
+from simulator.stage.browser_modules import DYNAMIC_IMPORT, IMPORT, without_comments
 
 SCREENS = (
     "stage", "spacetime", "inspector", "history", "experiment", "hunt", "setup", "authoring", "results", "gallery", "my_work", "home", "player", "recordings", "story",

@@ -7,12 +7,12 @@ from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
 
+from simulator.inputs.overrides import overridden
+from simulator.inputs.proxy_terms import resized
+from simulator.inputs.simulation_inputs import Inputs, Options, read_inputs
 from simulator.scenarios import play
 from simulator.scenarios.document import FORMAT, ScenarioDocument
 from simulator.scenarios.recordings.prediction import predict
-from simulator.standalone.inputs.overrides import overridden
-from simulator.standalone.inputs.proxy_terms import resized
-from simulator.standalone.inputs.simulation_inputs import Inputs, Options, read_inputs
 from tests.validation import store
 from tests.validation.cases import Family
 from tests.validation.rig.proxy import DRAIN_S

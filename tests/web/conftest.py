@@ -12,7 +12,7 @@ from django.utils import translation
 
 from simulator.engine import simulation as engine
 from simulator.runs import service
-from simulator.standalone import codec
+from simulator.stage import codec
 from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who
 from simulator.runs.models import Recording, Run, Segment, State

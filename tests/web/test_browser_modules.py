@@ -8,7 +8,7 @@ from django.templatetags.static import static
 
 from simulator.runs.models import State
 from simulator.scenarios.library import builtin
-from simulator.standalone.stage.browser_modules import with_imports
+from simulator.stage.browser_modules import with_imports
 from tests.tools.modules_js import loaded, opened
 from tests.web.conftest import who_of
 

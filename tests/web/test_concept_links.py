@@ -9,7 +9,7 @@ from simulator.runs.challenges import repository
 from simulator.runs.models import Challenge, Run, Scenario
 from simulator.scenarios.concepts import concepts
 from simulator.scenarios.course import library
-from simulator.standalone.stage.concept_links import with_concepts
+from simulator.stage.concept_links import with_concepts
 from simulator.web.sharing import display
 from tests.builtin_rows import load_builtin
 from tests.front.site import ROOT

@@ -7,6 +7,7 @@ from html import unescape
 
 import pytest
 
+from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.runs import Mistake
 from simulator.runs.course import live
 from simulator.runs.models import Comparison, Run
@@ -15,8 +16,7 @@ from simulator.scenarios.content import in_language
 from simulator.scenarios.course import library
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
-from simulator.standalone import codec
-from simulator.standalone.single_flight import SingleFlight
+from simulator.stage import codec
 from tests.builtin_rows import load_builtin
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]

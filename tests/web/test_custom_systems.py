@@ -7,10 +7,10 @@ import sys
 import pytest
 from django.test import Client
 
+from simulator.custom_systems import folder
 from simulator.runs import service
 from simulator.runs.models import Scenario, State
 from simulator.runs.runs.worker import execute
-from simulator.standalone.custom_systems import folder
 from tests.own_folder import example, opened
 from tests.web.conftest import DOCUMENT, who_of
 

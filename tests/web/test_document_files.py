@@ -9,10 +9,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from rest_framework.exceptions import ParseError
 
+from simulator.exports import run_document
 from simulator.importers import logs
 from simulator.runs import Mistake, service
 from simulator.runs.recordings import storage
-from simulator.standalone.exports import run_document
 from simulator.web.api import parsers
 from simulator.web.runs import document_export, document_import
 from tests.web.conftest import store, who_of

@@ -10,8 +10,7 @@ from simulator.runs import service
 from simulator.runs.models import Run, State
 from simulator.runs.runs import worker
 from simulator.scenarios.library import builtin
-from simulator.standalone import codec
-from simulator.standalone.stage import bundle
+from simulator.stage import bundle, codec
 from simulator.web.sharing import html_file
 from tests.builtin import builtin as built_in
 from tests.scenarios.tiers import ONE_PER_SYSTEM, mark_rows

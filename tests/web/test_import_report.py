@@ -8,7 +8,7 @@ from django.core.management import call_command
 
 import distviz
 from simulator.runs.models import Run
-from simulator.standalone.stage.run_json import run_json
+from simulator.stage.run_json import run_json
 from tests.importers.kubernetes.written import SHOP, manifest
 from tests.scenarios.questions import report, single
 from tests.web.architecture_uploads import upload

@@ -10,7 +10,7 @@ from simulator.judges.telling import jepsen
 from simulator.runs import access, service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.histories import verdicts
-from simulator.standalone.stage.summary import has_history
+from simulator.stage.summary import has_history
 from simulator.runs.models import Run, State
 from simulator.runs.runs import worker as run_worker
 from simulator.web.bodies import JSON_BYTES, JUDGED_BYTES

@@ -9,13 +9,13 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
+from simulator.presentation.series_colours import series_colours
 from simulator.runs import service
 from simulator.runs.challenges import repository
 from simulator.runs.models import Challenge, Comparison, Experiment, Recording, Run, Scenario, WorkItem
 from simulator.runs.my_work import changes
 from simulator.runs.runs.worker import execute
 from simulator.runs.scheduling import task_queue
-from simulator.standalone.series_colours import series_colours
 from simulator.web.my_work import entries
 from tests.runs.challenge_actions import SOLVES
 from tests.web.conftest import DOCUMENT, who_of

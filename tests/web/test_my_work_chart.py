@@ -4,9 +4,9 @@ from html import unescape
 
 import pytest
 
+from simulator.presentation.series_colours import series_colours
 from simulator.runs import service
 from simulator.runs.my_work import chart
-from simulator.standalone.series_colours import series_colours
 from simulator.web.my_work import entries
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.my_work import expanded, rows

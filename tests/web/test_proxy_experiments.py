@@ -4,10 +4,10 @@ import re
 
 import pytest
 
+from simulator.answers.advice.changes import comparison_changes
 from simulator.reports.units import estimate
 from simulator.runs import service
 from simulator.scenarios.document import bare
-from simulator.standalone.advice.changes import comparison_changes
 from simulator.web.runs import comparison_lanes
 from tests.web.conftest import who_of
 from tests.web.proxy_files import ENVOY, HAPROXY, NGINX

@@ -12,7 +12,7 @@ from simulator.runs.models import Run, Segment, State
 from simulator.runs.runs import stream_queries
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
-from simulator.standalone import codec
+from simulator.stage import codec
 from simulator.web.socket import shared_state
 from tests.web.browser import PATIENCE_S, Browser, opened, story
 from tests.web.conftest import who_of

@@ -9,11 +9,11 @@ from urllib.parse import urlsplit
 import pytest
 from django.core.management import CommandError, call_command
 
+from simulator.course.library import lesson_keys
 from simulator.runs.course import content, live
 from simulator.scenarios.concepts import concepts
 from simulator.scenarios.course import library
 from simulator.scenarios.library import builtin
-from simulator.standalone.lessons.library import lesson_keys
 from simulator.web.course.site import DRAFT, Site
 
 CONCEPT, SCENARIO = "leader-election", "paxos-one-proposer"

@@ -6,8 +6,8 @@ import re
 import pytest
 from django.core.management import CommandError, call_command
 
+from simulator.course import library
 from simulator.runs.course import lesson_cache
-from simulator.standalone.lessons import library
 from simulator.web.course.site import Site
 from tests.lessons.fixture import CHAPTER, CHINESE, TEXT, write_lesson
 

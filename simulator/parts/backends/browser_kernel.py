@@ -1,4 +1,4 @@
-"""Loads a kernel under Pyodide, from the modules that standalone/browser_runtime/kernel_files.py has put into the site."""
+"""Loads a kernel under Pyodide, from the modules that browser_engine/runtime/kernel_files.py has put into the site."""
 
 from collections.abc import Sequence
 from functools import cache

@@ -13,6 +13,7 @@ from time import monotonic
 
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import S
+from simulator.inputs.program_flags import deterministic_config
 from simulator.maelstrom.config import Config
 from simulator.programs.command import Command
 from simulator.programs.host import Logging
@@ -20,7 +21,6 @@ from simulator.programs.in_process.host import InProcessHost
 from simulator.programs.in_process.node import Program
 from simulator.programs.runner import Trial, run_hosted
 from simulator.programs.stderr_lines import LINE_LENGTH
-from simulator.standalone.inputs.program_flags import deterministic_config
 
 NAME = "node.py"
 MAX_LINES = 200

@@ -5,6 +5,7 @@ from collections.abc import Callable, Sequence
 from typing import cast
 
 from simulator.engine.clock import MS
+from simulator.histories.program_verdicts import history_of_rows
 from simulator.judges.consistency.history import Operation
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES
 from simulator.judges.telling.jepsen import edn
@@ -14,7 +15,6 @@ from simulator.maelstrom.workloads.set_full import Timeline, analyse, quantiles
 from simulator.programs.jepsen_files.layout import Map, Raw, keyword
 from simulator.programs.replay import Replayed
 from simulator.reports.program import Check, checks_of
-from simulator.standalone.histories.program_verdicts import history_of_rows
 
 VALID: dict[str, object] = {YES: True, NO: False, UNKNOWN: keyword("unknown")}
 MAX_STALE, MAX_DUPLICATED = 8, 48

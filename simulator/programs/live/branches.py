@@ -7,6 +7,7 @@ from itertools import zip_longest
 from simulator.engine.action import Action
 from simulator.engine.clock import MAX_NS
 from simulator.engine.simulation import plan
+from simulator.inputs.recorded_run import RecordedRun
 from simulator.maelstrom.messages import Message
 from simulator.maelstrom.outputs import Log, Output, Provenance, State
 from simulator.maelstrom.recording import Replay
@@ -14,7 +15,6 @@ from simulator.maelstrom.simulation import MaelstromRun
 from simulator.maelstrom.system import SYSTEM
 from simulator.programs.command import Command
 from simulator.programs.runner import Trial
-from simulator.standalone.inputs.recorded_run import RecordedRun
 
 Step = tuple[int, int, int]
 """The time of an input, its node, and a hash of the messages and timers that it caused."""

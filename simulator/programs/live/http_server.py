@@ -28,7 +28,7 @@ from simulator.programs.live.messages import Verb
 from simulator.programs.live.session import Session
 from simulator.reports.language import ENGLISH, LANGUAGES, gettext, override
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.standalone.stage import html_file
+from simulator.stage import html_file
 
 ENTRY, STYLE = "distviz/live/opened_test.js", "distviz/live/live.css"
 MAX_BODY_BYTES = 16_384

@@ -8,7 +8,7 @@ from typing import Generic, Literal, TypeVar
 
 from simulator.engine.action import Action
 from simulator.maelstrom.config import Config
-from simulator.standalone.stage.lanes import Lane
+from simulator.stage.lanes import Lane
 
 LENGTH_BYTES = 8
 CHUNK = 1 << 18

@@ -25,7 +25,7 @@ from simulator.programs.live.messages import (
 from simulator.programs.live.shown_test import ShownTest
 from simulator.python_api.stage import MAX_TRACE_BYTES
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone import codec
+from simulator.stage import codec
 
 NICENESS = 5
 """Of the thread that follows a test, or where priorities are not per thread, of the process."""

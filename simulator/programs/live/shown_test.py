@@ -12,6 +12,8 @@ from simulator.engine.causality import Causality
 from simulator.engine.clock import S
 from simulator.engine.simulation import Plan
 from simulator.engine.words import N_
+from simulator.histories.translation import translated_verdicts
+from simulator.inputs.recorded_run import scenario_of
 from simulator.maelstrom.faults import ACTIONS
 from simulator.maelstrom.phases import longest_ns
 from simulator.maelstrom.workloads import workload_class
@@ -19,12 +21,10 @@ from simulator.programs.live.messages import Began, Finished, Progressed
 from simulator.scenarios import play
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone.histories.translation import translated_verdicts
-from simulator.standalone.inputs.recorded_run import scenario_of
-from simulator.standalone.stage.data import JsonObject, RunData
-from simulator.standalone.stage.explanation import explanation, in_words
-from simulator.standalone.stage.lanes import Lane, stage_file
-from simulator.standalone.stage.page_data import read_only_data
+from simulator.stage.data import JsonObject, RunData
+from simulator.stage.explanation import explanation, in_words
+from simulator.stage.lanes import Lane, stage_file
+from simulator.stage.page_data import read_only_data
 
 GROWTH_NS = 2 * S
 SINGLE_MESSAGE = N_("In real time, a single message has arrived before a click can reach it. Act on its link instead.")

@@ -7,11 +7,11 @@ from math import ceil
 from typing import Literal, NamedTuple, TypeAlias, cast
 
 from simulator.engine.clock import MAX_NS, S
+from simulator.inputs.recorded_run import RecordedRun
 from simulator.maelstrom.config import MAX_CLIENTS, Config, Targets
 from simulator.programs.replay import replay
 from simulator.programs.search.draws import Draws
 from simulator.programs.search.traffic import has_leader
-from simulator.standalone.inputs.recorded_run import RecordedRun
 
 Style: TypeAlias = Literal["burst", "mixed", "timeouts", "outage", "failover"]
 

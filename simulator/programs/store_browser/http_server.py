@@ -13,6 +13,7 @@ from shutil import copyfileobj
 from threading import Lock
 from urllib.parse import parse_qsl, unquote
 
+from simulator.presentation import static_files
 from simulator.programs.command import ProgramError
 from simulator.programs.live.http_server import HEADERS, HTML
 from simulator.programs.replay import replay
@@ -23,7 +24,6 @@ from simulator.python_api.errors import DistvizError
 from simulator.reports.language import ENGLISH, LANGUAGES, override
 from simulator.reports.language import gettext as _
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone.stage import static_files
 
 LOOPBACK = re.compile(r"(127\.0\.0\.1|localhost|\[::1\])(:\d+)?", re.ASCII | re.IGNORECASE)
 """The host's name keeps out DNS rebinding. A forwarded port may have any number."""

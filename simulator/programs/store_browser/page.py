@@ -6,11 +6,11 @@ from pathlib import Path
 from urllib.parse import quote
 
 from simulator.engine.words import N_
+from simulator.presentation.markup import SafeString, format_html, format_html_join, mark_safe
 from simulator.programs.store import HISTORY, LOGS, PAGE, RESULTS, RESULTS_EDN, RUN
 from simulator.programs.store_browser.listing import SavedTest, saved_folders, saved_test, started
 from simulator.reports.language import get_language
 from simulator.reports.language import gettext as _
-from simulator.standalone.markup import SafeString, format_html, format_html_join, mark_safe
 
 TESTS_PER_PAGE, MAX_LOGS_SHOWN = 100, 6
 ASSETS = {

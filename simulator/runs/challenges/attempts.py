@@ -2,6 +2,7 @@
 
 from django.db.models import F, Sum
 
+from simulator.challenges.types import VerdictJson
 from simulator.runs import Mistake
 from simulator.runs.access import Who, mine
 from simulator.runs.challenges.evidence import evidence_of
@@ -14,7 +15,6 @@ from simulator.runs.runs.creation import create_run
 from simulator.scenarios.challenges.document import ChallengeDocument
 from simulator.scenarios.challenges.grading import OTHER_CHALLENGE, Grade, grade_run, require_listed_answer
 from simulator.scenarios.challenges.options import value_at
-from simulator.standalone.challenges.types import VerdictJson
 
 
 def start_attempt(challenge: Challenge, who: Who, options: dict[str, object] | None = None, assignment: Assignment | None = None) -> Run:

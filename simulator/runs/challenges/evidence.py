@@ -8,7 +8,7 @@ from simulator.runs.runs.presentation import operations, segment_payload
 from simulator.scenarios.challenges.evidence import Evidence, Sample, sampled
 from simulator.scenarios.challenges.grading import UNFINISHED
 from simulator.scenarios.document import parse
-from simulator.standalone import codec
+from simulator.stage import codec
 
 
 def evidence_of(run: Run, answer: str = "") -> Evidence:

@@ -5,6 +5,7 @@ from functools import partial
 
 from django.db import transaction
 
+from simulator.challenges.hidden_bug import without_rule
 from simulator.runs.access import Who
 from simulator.runs.challenges import drafts
 from simulator.runs.challenges.secret import hides_bug, secret_of
@@ -14,7 +15,6 @@ from simulator.runs.privacy.redaction import needs_known_bug
 from simulator.runs.runs import creation, explanation
 from simulator.scenarios.document import parse
 from simulator.scenarios.program_replay import refuse_program
-from simulator.standalone.challenges.hidden_bug import without_rule
 
 
 def branch(run: Run, at_ns: int, action: dict[str, object], who: Who) -> Run:

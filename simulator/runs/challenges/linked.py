@@ -1,13 +1,13 @@
 """Opens a challenge's link from an interactive site as an attempt on this server."""
 
+from simulator.browser_engine.links import Link
+from simulator.custom_systems.folder import engine_of
 from simulator.engine.words import N_
 from simulator.runs import Mistake
 from simulator.runs.access import Who, mine
 from simulator.runs.challenges.attempts import start_attempt
 from simulator.runs.challenges.repository import parsed
 from simulator.runs.models import UNFINISHED, Challenge, Run, State, Try
-from simulator.standalone.browser.links import Link
-from simulator.standalone.custom_systems.folder import engine_of
 
 
 def open_attempt(link: Link, who: Who) -> Run:

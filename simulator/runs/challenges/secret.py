@@ -2,10 +2,10 @@
 
 from dataclasses import dataclass
 
+from simulator.challenges.hidden_bug import asks_for_bug
 from simulator.runs.access import Who, can_change
 from simulator.runs.models import Assignment, Challenge, Run, Try
 from simulator.runs.owners.owner_keys import same_owner
-from simulator.standalone.challenges.hidden_bug import asks_for_bug
 
 MAX_BRANCHES = 20
 """The maximum number of ancestors searched for a run's challenge."""

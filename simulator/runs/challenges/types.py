@@ -2,10 +2,10 @@
 
 from typing import TypedDict
 
+from simulator.challenges.types import AnswerJson, ChoiceJson
 from simulator.moved import forward
-from simulator.standalone.challenges.types import AnswerJson, ChoiceJson
 
-forward(__name__, "simulator.standalone.challenges.types")
+forward(__name__, "simulator.challenges.types")
 
 
 class DraftGoal(TypedDict):

@@ -18,18 +18,18 @@ from uuid import uuid4
 
 from django.conf import settings
 
+from simulator.answers.experiments.single_flight import SingleFlight
+from simulator.course import library
+from simulator.course.build import Simulate, build_introduction, build_step
+from simulator.course.built import BuiltLesson, BuiltStep
+from simulator.course.document import Lesson, Step
+from simulator.course.errors import LessonError
+from simulator.course.run_data import RunData
+from simulator.custom_systems import folder
+from simulator.presentation.printable import printable
 from simulator.runs.jobs import web_jobs
 from simulator.runs.runs.identity import PROGRAM, program
 from simulator.scenarios.course.library import chapters
-from simulator.standalone.custom_systems import folder
-from simulator.standalone.lessons import library
-from simulator.standalone.lessons.build import Simulate, build_introduction, build_step
-from simulator.standalone.lessons.built import BuiltLesson, BuiltStep
-from simulator.standalone.lessons.document import Lesson, Step
-from simulator.standalone.lessons.errors import LessonError
-from simulator.standalone.lessons.run_data import RunData
-from simulator.standalone.printable import printable
-from simulator.standalone.single_flight import SingleFlight
 
 log = logging.getLogger(__name__)
 

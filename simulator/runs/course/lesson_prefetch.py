@@ -12,15 +12,15 @@ from threading import Condition, Lock, Thread
 
 from django.conf import settings
 
+from simulator.course import library
+from simulator.course.document import Lesson
+from simulator.course.errors import LessonError
+from simulator.presentation.printable import printable
 from simulator.runs import Mistake
 from simulator.runs.course import lesson_cache
 from simulator.runs.jobs import web_jobs
 from simulator.runs.jobs.pool import ProcessPool
 from simulator.runs.jobs.process import JobProcess
-from simulator.standalone.lessons import library
-from simulator.standalone.lessons.document import Lesson
-from simulator.standalone.lessons.errors import LessonError
-from simulator.standalone.printable import printable
 
 log = logging.getLogger(__name__)
 

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 
 from django.utils.translation import get_language
 
-from simulator.standalone.lessons import library
-from simulator.standalone.lessons.document import Step
+from simulator.course import library
+from simulator.course.document import Step
 
 DONE = "_done"
 """The choice that finishes a step without a prediction. No question can have a choice with this key."""

@@ -6,20 +6,20 @@ They need no database, worker or session, so anyone can watch them.
 from dataclasses import dataclass
 from itertools import islice
 
+from simulator.answers.experiments.single_flight import SingleFlight
+from simulator.inputs.simulation_inputs import Inputs
 from simulator.runs.jobs import web_jobs
 from simulator.runs.runs.identity import program
 from simulator.scenarios.content import in_language
 from simulator.scenarios.course import library
 from simulator.scenarios.document import ScenarioDocument, parse, with_config
 from simulator.scenarios.library import builtin_named
-from simulator.standalone import codec
-from simulator.standalone.inputs.simulation_inputs import Inputs
-from simulator.standalone.single_flight import SingleFlight
-from simulator.standalone.stage.bundle import bundle_payloads
-from simulator.standalone.stage.data import EPOCH as EPOCH  # a released name
-from simulator.standalone.stage.data import RunData, fixed_id, prepare
-from simulator.standalone.stage.lanes import play_lane
-from simulator.standalone.stage.page_data import beat_times_ns
+from simulator.stage import codec
+from simulator.stage.bundle import bundle_payloads
+from simulator.stage.data import EPOCH as EPOCH  # a released name
+from simulator.stage.data import RunData, fixed_id, prepare
+from simulator.stage.lanes import play_lane
+from simulator.stage.page_data import beat_times_ns
 
 PICTURE_BYTES = 300_000
 STAGE_BYTES = 600_000

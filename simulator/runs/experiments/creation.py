@@ -17,12 +17,12 @@ from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.runs.announce import announce
 from simulator.runs.disk.space import needs_space
 from simulator.runs.experiments import questions, repeats, speed, stages
-from simulator.standalone.experiments.kinds import kind_of
+from simulator.answers.experiments.kinds import kind_of
 from simulator.runs.deduplication.idempotency import Attempt
 from simulator.runs.jobs import web_jobs
 from simulator.runs.scheduling.leased_work import lease
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, ExperimentCell, Run, Scenario, State
-from simulator.standalone.custom_systems.folder import engine_of, check_loadable
+from simulator.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.recordings.storage import inputs_for
 from simulator.runs.runs.creation import create_run

@@ -5,6 +5,7 @@ from typing import cast
 
 from pydantic import JsonValue
 
+from simulator.answers.fix import steps
 from simulator.engine.runtime.compiled import expect_runs
 from simulator.engine.words import N_
 from simulator.runs import Phrase
@@ -15,7 +16,6 @@ from simulator.runs.scheduling.task_queue import CHAINS
 from simulator.scenarios.fix.conclusion import conclude
 from simulator.scenarios.fix.tasks import CONCLUSION, SETUP, Plan, Task, read_task
 from simulator.scenarios.stress.tasks import Performed
-from simulator.standalone.fix import steps
 
 KIND = "fix"
 

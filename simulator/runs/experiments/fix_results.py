@@ -4,6 +4,9 @@ from dataclasses import replace
 
 from pydantic import JsonValue
 
+from simulator.answers.fix import steps
+from simulator.answers.fix.patch import write_patch
+from simulator.answers.stress.subjects import describe_stress
 from simulator.engine.words import N_
 from simulator.reports.fix.model import Fix, FixResult
 from simulator.reports.language import get_language, gettext
@@ -19,9 +22,6 @@ from simulator.runs.recordings.proxy_config import ProxyFile
 from simulator.scenarios.content import MAX_TITLE
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.fix.tasks import Plan, Results
-from simulator.standalone.fix import steps
-from simulator.standalone.fix.patch import write_patch
-from simulator.standalone.stress.subjects import describe_stress
 
 SUFFIX_LENGTH = 20
 """Room in a title for the words that mark a fix, in any language."""

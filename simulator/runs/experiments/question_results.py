@@ -7,7 +7,14 @@ from typing import cast
 
 from pydantic import JsonValue
 
+from simulator.answers.what_if import recovery
+from simulator.answers.what_if.question import TONES as TONES
+from simulator.answers.what_if.question import Results as Results
+from simulator.answers.what_if.question import final_answer, rows
+from simulator.answers.what_if.question_json import SETUP_FIELDS as SETUP_FIELDS
+from simulator.answers.what_if.question_json import QuestionJson, describe_question, list_rows
 from simulator.engine.words import N_
+from simulator.presentation.told import said
 from simulator.runs import Mistake
 from simulator.runs.access import Who
 from simulator.runs.experiments.presentation import experiment_entry
@@ -21,13 +28,6 @@ from simulator.scenarios.questions.answers import Answer
 from simulator.scenarios.questions.plan import Task
 from simulator.scenarios.questions.recovery_setup import Setup, cell_trial, lasting_of
 from simulator.scenarios.questions.trials import Trial, situation, trial_document
-from simulator.standalone.told import said
-from simulator.standalone.what_if import recovery
-from simulator.standalone.what_if.question import TONES as TONES
-from simulator.standalone.what_if.question import Results as Results
-from simulator.standalone.what_if.question import final_answer, rows
-from simulator.standalone.what_if.question_json import SETUP_FIELDS as SETUP_FIELDS
-from simulator.standalone.what_if.question_json import QuestionJson, describe_question, list_rows
 from simulator.systems.architecture.config import Config
 
 ENTRY_FIELDS = ("id", "state", "title", "done", "total", "compiled", "unattended", "events", "seconds", "error", "visibility", "mine")

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from typing import cast
 
+from simulator.answers.what_if.stages import list_next_tasks, restore_result, store_result
 from simulator.moved import forward
 from simulator.runs import Phrase
 from simulator.runs.models import Experiment, ExperimentCell
@@ -12,9 +13,8 @@ from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.recovery_setup import Setup
 from simulator.scenarios.questions.trials import Lab
-from simulator.standalone.what_if.stages import list_next_tasks, restore_result, store_result
 
-forward(__name__, "simulator.former.runs", "simulator.standalone.what_if.stages")
+forward(__name__, "simulator.former.runs", "simulator.answers.what_if.stages")
 
 KIND = "question"
 

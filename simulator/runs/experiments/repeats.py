@@ -12,6 +12,7 @@ from pydantic import JsonValue
 from simulator.engine.action import Action
 from simulator.engine.metrics.timeline import Timeline
 from simulator.engine.words import N_
+from simulator.presentation.told import ADVICE, in_language, said
 from simulator.reports.lanes import Lanes
 from simulator.reports.language import LANGUAGES, override
 from simulator.reports.model import Column
@@ -27,10 +28,9 @@ from simulator.runs.runs import timelines
 from simulator.scenarios import play
 from simulator.scenarios.document import MAX_SEED, parse
 from simulator.scenarios.program_replay import refuse_program
-from simulator.standalone.stage.lane_titles import lane_title
-from simulator.standalone.stage.run_json import CHANGE
-from simulator.standalone.stage.run_reports import TIMELINE
-from simulator.standalone.told import ADVICE, in_language, said
+from simulator.stage.lane_titles import lane_title
+from simulator.stage.run_json import CHANGE
+from simulator.stage.run_reports import TIMELINE
 
 KIND, SEEDS = "repeats", 10
 UNUSED = (ADVICE, CHANGE, "servers", "flags", "output")

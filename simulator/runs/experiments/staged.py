@@ -8,12 +8,12 @@ from uuid import UUID
 
 from pydantic import JsonValue
 
+from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.runs.models import Experiment
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.fix.request import SHARED
 from simulator.scenarios.stress.request import read_request
 from simulator.scenarios.stress.tasks import Performed
-from simulator.standalone.single_flight import SingleFlight
 
 Json = Mapping[str, object]
 

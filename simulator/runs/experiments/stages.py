@@ -7,7 +7,7 @@ has one, or two if it is a recovery map. Repeats have one.
 from django.utils import timezone
 
 from simulator.runs.experiments.task_kinds import task_kind
-from simulator.standalone.experiments.slots import apply_pilots, planned_warm_up_ns, probes
+from simulator.answers.experiments.slots import apply_pilots, planned_warm_up_ns, probes
 from simulator.runs.models import Experiment, ExperimentCell, State
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments.plan import cells, needs_pilot, slot as replication

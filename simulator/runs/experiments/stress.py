@@ -5,6 +5,7 @@ from typing import cast
 
 from pydantic import JsonValue
 
+from simulator.answers.stress.subjects import list_next_tasks, perform_task
 from simulator.engine.runtime.compiled import expect_runs
 from simulator.engine.words import N_
 from simulator.runs import Phrase
@@ -13,7 +14,6 @@ from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.scheduling.task_queue import CHAINS
 from simulator.scenarios.stress.tasks import SETUP, Plan, Task
-from simulator.standalone.stress.subjects import list_next_tasks, perform_task
 
 KIND = "stress"
 

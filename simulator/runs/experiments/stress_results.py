@@ -2,6 +2,8 @@
 
 from typing import NamedTuple
 
+from simulator.answers.stress.colours import choose_colours
+from simulator.answers.stress.subjects import describe_stress, watch_cell
 from simulator.reports.stress.model import StressResult
 from simulator.runs.access import Who
 from simulator.runs.experiments.stress import get_plan, read_results
@@ -10,8 +12,6 @@ from simulator.runs.privacy.redaction import known_scenario, redact, redacted_do
 from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.scenarios.document import parse
 from simulator.scenarios.stress.tasks import Watched
-from simulator.standalone.stress.colours import choose_colours
-from simulator.standalone.stress.subjects import describe_stress, watch_cell
 
 
 class Opened(NamedTuple):

@@ -23,7 +23,7 @@ from simulator.runs.scheduling import leased_work, long_steps, task_queue
 from simulator.runs.announce import announce
 from simulator.runs.experiments import stages
 from simulator.runs.experiments.task_kinds import task_kind
-from simulator.standalone.experiments.slots import SlotResults
+from simulator.answers.experiments.slots import SlotResults
 from simulator.runs.scheduling.leased_work import ATTEMPTS_AT_MOST, LeaseHeartbeat, Limit, chunk_size, lease, take_step, still_active
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentCell, ExperimentChunk, State
 from simulator.runs.recordings.storage import inputs_of

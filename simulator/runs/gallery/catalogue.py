@@ -6,12 +6,12 @@ from dataclasses import dataclass
 
 from django.db.models.fields.json import KT
 
+from simulator.presentation.told import in_language
 from simulator.runs.access import Who, visible
 from simulator.runs.models import Recording, Scenario
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.privacy.redaction import redact
 from simulator.scenarios.library import builtin
-from simulator.standalone.told import in_language
 
 SENTENCE = re.compile(r".*?(?:[.!?](?=\s|$)|[。！？])", re.DOTALL)
 LONGEST = 140

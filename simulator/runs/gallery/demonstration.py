@@ -7,6 +7,7 @@ from dataclasses import replace
 import numpy as np
 from django.utils.translation import get_language
 
+from simulator.browser_engine.links import link_to
 from simulator.engine import ENGINE_VERSION
 from simulator.engine.clock import ns_from_s
 from simulator.engine.simulation import Segment
@@ -19,8 +20,7 @@ from simulator.scenarios.document import Lane, ScenarioDocument, parse, with_con
 from simulator.scenarios.home import home
 from simulator.scenarios.library import builtin_named
 from simulator.scenarios.play import prepare
-from simulator.standalone import codec
-from simulator.standalone.browser.links import link_to
+from simulator.stage import codec
 
 REQUESTS = 4
 """Keep one request in this many, which is enough for a small picture."""

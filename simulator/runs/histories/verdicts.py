@@ -3,19 +3,19 @@
 from collections.abc import Sequence
 from uuid import UUID
 
+from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.engine.words import N_
+from simulator.histories.files import texts
+from simulator.histories.uploads import NO_HINTS, Hints, UploadedHistory, histories
+from simulator.histories.verdicts import checked, histories_in, require_history, verdicts_of
 from simulator.judges.consistency.history import History, of_rows
 from simulator.moved import forward
 from simulator.runs import Mistake, Phrase
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
 from simulator.runs.runs.presentation import operations
-from simulator.standalone.histories.files import texts
-from simulator.standalone.histories.uploads import NO_HINTS, Hints, UploadedHistory, histories
-from simulator.standalone.histories.verdicts import checked, histories_in, require_history, verdicts_of
-from simulator.standalone.single_flight import SingleFlight
 
-forward(__name__, "simulator.standalone.histories.verdicts")
+forward(__name__, "simulator.histories.verdicts")
 
 JsonObject = dict[str, object]
 

@@ -16,12 +16,12 @@ from simulator.runs.access import Who, can_change, needs_change, needs_create
 from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.runs.announce import announce
 from simulator.runs.disk.space import needs_space
-from simulator.standalone.histories.verdicts import TITLES
+from simulator.histories.verdicts import TITLES
 from simulator.runs.scheduling.leased_work import lease
 from simulator.runs.models import UNFINISHED, Hunt, Scenario, State
-from simulator.standalone.custom_systems.folder import engine_of, check_loadable
+from simulator.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.owners.owned import Visibility
-from simulator.standalone.told import in_language, said, told
+from simulator.presentation.told import in_language, said, told
 from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.hunts import search as hunting

@@ -17,6 +17,7 @@ from django.conf import settings
 from django.db import Error as DatabaseError
 from django.db import connections
 
+from simulator.custom_systems import folder
 from simulator.runs.jobs import child, limits
 from simulator.runs.jobs.child import Job
 from simulator.runs.jobs.notes import Lease, OnLimit, SlotWanted, Unsaved
@@ -24,7 +25,6 @@ from simulator.runs.jobs.process import Died, JobProcess, OutOfMemory, OutOfTime
 from simulator.runs.jobs.slots import SHORT_S, Slot
 from simulator.runs.scheduling import task_queue
 from simulator.runs.scheduling.leased_work import WorkCancelled, lease
-from simulator.standalone.custom_systems import folder
 
 RENEW_S = 0.5
 """How often the lease is renewed, which is also how a cancellation is noticed."""

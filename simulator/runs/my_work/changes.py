@@ -11,6 +11,7 @@ from django.db.models import Count, Q, QuerySet
 from django.utils import timezone
 
 from simulator.engine.words import N_
+from simulator.presentation.told import said
 from simulator.runs import Phrase
 from simulator.runs.access import Who, mine, needs_create
 from simulator.runs.disk.failures import with_reserve
@@ -25,7 +26,6 @@ from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
 from simulator.runs.runs.creation import cancel
 from simulator.runs.runs.layout import checked_title
 from simulator.runs.shelf import change_scenario
-from simulator.standalone.told import said
 
 RESULTS = {"run": Run, "comparison": Comparison, "experiment": Experiment, "hunt": Hunt}
 """A saved scenario and a recording have a visibility of their own, which a row does not change."""

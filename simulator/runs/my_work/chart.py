@@ -6,12 +6,12 @@ from typing import NamedTuple, TypedDict, cast
 
 from django.utils.translation import gettext as _
 
+from simulator.presentation.series_colours import series_colours, strategy_at
+from simulator.presentation.told import said
 from simulator.reports.columns import P99
 from simulator.reports.experiment_tables import ERRORS, NUMBER, RESULT
 from simulator.reports.units import estimate
 from simulator.scenarios.experiments.results import Estimate, LatencyPoint
-from simulator.standalone.series_colours import series_colours, strategy_at
-from simulator.standalone.told import said
 
 MAX_LINES = 8
 DECIMALS = 1

@@ -3,8 +3,10 @@
 from collections.abc import Mapping, Sequence
 from typing import cast
 
+from simulator.answers.experiments.results import settings_json
 from simulator.engine.system import find_system
 from simulator.engine.words import N_
+from simulator.presentation.told import said
 from simulator.reports.hunt import action_words
 from simulator.reports.units import number, time
 from simulator.runs import Phrase
@@ -12,10 +14,8 @@ from simulator.runs.experiments.task_kinds import task_kind
 from simulator.runs.models import Comparison, Experiment, Hunt, Run
 from simulator.runs.my_work.models import Category, Role, WorkItem
 from simulator.scenarios.document import parse
-from simulator.standalone.experiments.results import settings_json
-from simulator.standalone.stage.lane_titles import lane_title
-from simulator.standalone.systems import chosen_of
-from simulator.standalone.told import said
+from simulator.stage.lane_titles import lane_title
+from simulator.stage.systems import chosen_of
 
 NAMES = {Role.SCENARIO: N_("Saved scenario"), Role.RECORDING: N_("Imported log")}
 

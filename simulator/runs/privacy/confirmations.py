@@ -7,6 +7,7 @@ from django.contrib.auth.base_user import AbstractBaseUser
 from django.utils.text import capfirst
 
 from simulator.engine.words import N_
+from simulator.presentation.told import in_language
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, can_see
 from simulator.runs.course.models import Answer, CourseClass, FinishedStory, Membership
@@ -15,7 +16,6 @@ from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.owners.owner_keys import usable_by_owner
 from simulator.runs.privacy.private_sources import recording_keys, with_parts
 from simulator.runs.program_runs.storage import is_recorded
-from simulator.standalone.told import in_language
 
 MAX_NAMED = 5
 VISIBILITY_ORDER = [Visibility.PRIVATE, Visibility.UNLISTED, Visibility.PUBLIC]

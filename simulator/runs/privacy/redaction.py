@@ -11,6 +11,7 @@ from typing import TypeVar, cast
 
 from django.utils.translation import gettext as _
 
+from simulator.challenges.hidden_bug import HIDDEN_BUG, WOULD_REVEAL
 from simulator.runs import Mistake
 from simulator.runs.access import Who, can_see
 from simulator.runs.challenges.secret import hides_bug
@@ -18,7 +19,6 @@ from simulator.runs.models import Recording, Run, Scenario
 from simulator.runs.owners.owned import Owned
 from simulator.runs.privacy.private_sources import named_endpoints, private_recordings, recording_keys, recordings_of
 from simulator.scenarios.recordings.recording import SEAL, sealed
-from simulator.standalone.challenges.hidden_bug import HIDDEN_BUG, WOULD_REVEAL
 
 Value = TypeVar("Value")
 

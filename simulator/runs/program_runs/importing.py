@@ -4,13 +4,13 @@ from collections.abc import Mapping
 from typing import cast
 
 from simulator.engine.words import N_
+from simulator.inputs.exported_programs import programs_in
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import MB, Who
 from simulator.runs.models import Run
 from simulator.runs.runs.creation import create_replay
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.program_replay import check_unchanged, recording_of, refuse_program
-from simulator.standalone.inputs.exported_programs import programs_in
 
 
 def import_program_run(exported: Mapping[str, object], document: ScenarioDocument, who: Who) -> Run:

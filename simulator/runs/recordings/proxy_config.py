@@ -7,8 +7,11 @@ from dataclasses import dataclass, field, replace
 from io import BytesIO
 from typing import BinaryIO
 
+from simulator.answers.advice.warnings import scenario_warnings
 from simulator.engine.words import N_
 from simulator.importers.deferred import logs, proxies
+from simulator.inputs.architectures import WRONG_ENDPOINT  # noqa: F401  a released name
+from simulator.presentation.told import said
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, needs_create
 from simulator.runs.jobs import web_jobs
@@ -17,10 +20,7 @@ from simulator.runs.privacy.redaction import redacted_document
 from simulator.runs.shelf import save_scenario
 from simulator.scenarios.document import parse
 from simulator.scenarios.wants import one_of
-from simulator.standalone.advice.warnings import scenario_warnings
-from simulator.standalone.inputs.architectures import WRONG_ENDPOINT  # noqa: F401  a released name
-from simulator.standalone.systems import strategy_titles
-from simulator.standalone.told import said
+from simulator.stage.systems import strategy_titles
 
 ADDRESS = "/api/recordings/proxy-config/"
 """The endpoint for proxy configurations."""

@@ -17,11 +17,11 @@ from simulator.runs.models import Recording, Scenario
 from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.owners.owner_keys import same_owner, usable_by_owner
 from simulator.runs.owners.quota import needs_quota
-from simulator.standalone.inputs.exported_columns import ENDPOINTS_AT_MOST, LONGEST_NAME, MAX_ROWS, recording_from  # noqa: F401  released names
+from simulator.inputs.exported_columns import ENDPOINTS_AT_MOST, LONGEST_NAME, MAX_ROWS, recording_from  # noqa: F401  released names
 from simulator.runs.recordings.fits import fits_of, row_with
 from simulator.runs.recordings.proxy_config import LogSetup, report_for
 from simulator.runs.shelf import save_scenario
-from simulator.standalone.told import kept
+from simulator.presentation.told import kept
 from simulator.importers.deferred import logs, proxies
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.recordings.recording import Recording as Requests  # a run needs no importer

@@ -10,6 +10,7 @@ from django.utils.translation import gettext
 
 from simulator.engine.words import N_
 from simulator.importers.deferred import detection
+from simulator.inputs.architectures import MAX_TEXT_LENGTH, read_architecture, with_remarks  # noqa: F401  a released name
 from simulator.runs import Mistake
 from simulator.runs.access import Who, needs_create
 from simulator.runs.jobs import web_jobs
@@ -17,7 +18,6 @@ from simulator.runs.models import Recording, Scenario
 from simulator.runs.recordings import proxy_config, storage
 from simulator.runs.recordings.proxy_config import LogSetup
 from simulator.runs.shelf import save_scenario
-from simulator.standalone.inputs.architectures import MAX_TEXT_LENGTH, read_architecture, with_remarks  # noqa: F401  a released name
 
 if TYPE_CHECKING:
     from simulator.importers.traces.options import Cores, Pools, SamplingRate, Threads

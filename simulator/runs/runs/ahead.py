@@ -3,13 +3,13 @@
 from contextlib import suppress
 from uuid import UUID
 
+from simulator.custom_systems.folder import engine_of
 from simulator.engine.simulation import plan
 from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
 from simulator.runs.runs import worker
-from simulator.standalone import codec
-from simulator.standalone.custom_systems.folder import engine_of
+from simulator.stage import codec
 
 MAX_EVENTS = 3_000_000
 """About a second of work, after which the attempt is given up."""

@@ -8,9 +8,9 @@ from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
 from simulator.runs.runs.presentation import segment_payload
-from simulator.standalone.stage.bundle import Bundle, bundle_payloads
+from simulator.stage.bundle import Bundle, bundle_payloads
 
-forward(__name__, "simulator.standalone.stage.bundle")
+forward(__name__, "simulator.stage.bundle")
 
 
 def bundle_of(run: Run, bytes_at_most: int) -> Bundle:

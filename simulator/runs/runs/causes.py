@@ -5,6 +5,9 @@ from dataclasses import replace
 from typing import cast
 from uuid import UUID
 
+from simulator.answers.causes import IN_CHALLENGE, NOT_ENDED, OTHER_ENGINE, find_causes, title_lanes
+from simulator.answers.experiments.single_flight import SingleFlight
+from simulator.custom_systems.folder import engine_of
 from simulator.reports.alternatives import list_lanes
 from simulator.reports.causes import Causes, find_worst_lane
 from simulator.reports.language import get_language
@@ -19,12 +22,9 @@ from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.runs import timelines
 from simulator.runs.runs.creation import compare_setups
 from simulator.scenarios.document import parse
-from simulator.standalone.causes import IN_CHALLENGE, NOT_ENDED, OTHER_ENGINE, find_causes, title_lanes
-from simulator.standalone.custom_systems.folder import engine_of
-from simulator.standalone.single_flight import SingleFlight
-from simulator.standalone.stage.data import JsonObject, RunData
-from simulator.standalone.stage.run_json import summary
-from simulator.standalone.stage.run_reports import result_of
+from simulator.stage.data import JsonObject, RunData
+from simulator.stage.run_json import summary
+from simulator.stage.run_reports import result_of
 
 _found: SingleFlight[tuple[UUID, UUID | None, str], Causes] = SingleFlight(64)
 """By the run, its comparison and the language."""

@@ -19,13 +19,13 @@ from simulator.runs.announce import announce
 from simulator.runs.jobs import web_jobs
 from simulator.runs.scheduling.leased_work import lease
 from simulator.runs.models import UNFINISHED, Comparison, Run, Scenario, State
-from simulator.standalone.custom_systems.folder import engine_of, check_loadable
+from simulator.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.quota import needs_quota
 from simulator.runs.privacy.redaction import redact, redacted_document
 from simulator.runs.program_runs import storage as program_storage
 from simulator.runs.recordings.storage import has_large_inputs, inputs_for
-from simulator.standalone.inputs.documents import checked_journal
+from simulator.inputs.documents import checked_journal
 from simulator.runs.runs.recompute import came_from
 from simulator.runs.runs.sharing import loans, release, share
 from simulator.runs.write_turns import write_turn

@@ -5,6 +5,8 @@ from functools import lru_cache
 from itertools import count
 from uuid import UUID
 
+from simulator.answers.experiments.single_flight import SingleFlight
+from simulator.custom_systems.folder import engine_of
 from simulator.engine.causality import Causality
 from simulator.engine.chronicle import Chronicle
 from simulator.engine.words import N_
@@ -14,11 +16,9 @@ from simulator.runs import Mistake, Phrase
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, State
 from simulator.runs.runs.worker import prepare
-from simulator.standalone.custom_systems.folder import engine_of
-from simulator.standalone.single_flight import SingleFlight
-from simulator.standalone.stage import explanation as plain
-from simulator.standalone.stage.data import JsonObject
-from simulator.standalone.stage.explanation import NOBODY, STORY_EVENTS_AT_MOST
+from simulator.stage import explanation as plain
+from simulator.stage.data import JsonObject
+from simulator.stage.explanation import NOBODY, STORY_EVENTS_AT_MOST
 
 forward(__name__, plain.__name__)
 

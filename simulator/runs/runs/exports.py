@@ -7,30 +7,30 @@ import numpy as np
 from simulator.engine.system import find_system
 from simulator.engine.words import N_
 from simulator.runs import Mistake
-from simulator.standalone import codec
-from simulator.standalone.exports import contents
-from simulator.standalone.exports.run_document import parts_of
+from simulator.stage import codec
+from simulator.exports import contents
+from simulator.exports.run_document import parts_of
 from simulator.runs.access import Who, needs_create
 from simulator.runs.privacy.redaction import redacted_run
 from simulator.runs.models import Recording, Run
-from simulator.standalone.custom_systems.folder import engine_of
+from simulator.custom_systems.folder import engine_of
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.owner_keys import usable_by_owner
 from simulator.runs.owners.quota import needs_quota
 from simulator.runs.program_runs.importing import import_program_run
 from simulator.runs.program_runs.storage import is_recorded, stored
-from simulator.standalone.inputs.exported_columns import exported_failures
-from simulator.standalone.inputs.exported_fit import exported_fit
+from simulator.inputs.exported_columns import exported_failures
+from simulator.inputs.exported_fit import exported_fit
 from simulator.runs.recordings.storage import inputs_of, keep
 from simulator.runs.runs.creation import create_run
-from simulator.standalone.inputs.documents import DIGEST, FORMAT, PARTS, check_document, recordings_in  # noqa: F401  released names
+from simulator.inputs.documents import DIGEST, FORMAT, PARTS, check_document, recordings_in  # noqa: F401  released names
 from simulator.runs.runs.presentation import operations, segment_payload
 from simulator.runs.runs.recompute import came_from
 from simulator.runs.runs.worker import prepare
 from simulator.importers.deferred import logs
 from simulator.scenarios.document import parse
 from simulator.scenarios.recordings.recording import sealed
-from simulator.standalone.stage.explanation import STORY_EVENTS_AT_MOST
+from simulator.stage.explanation import STORY_EVENTS_AT_MOST
 
 COMPUTED_ANEW = ("requests", "messages", "shiviz", "chrome-trace")
 """Exports that hold more than what is stored of a Run."""

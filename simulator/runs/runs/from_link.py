@@ -10,7 +10,10 @@ from uuid import UUID
 
 from django.db.models import QuerySet
 
+from simulator.browser_engine.links import Link, with_lane
+from simulator.custom_systems.folder import engine_of
 from simulator.engine.words import N_
+from simulator.inputs.documents import checked_journal
 from simulator.runs import Mistake
 from simulator.runs.access import Who, can_see, mine, needs_create
 from simulator.runs.challenges import guarded
@@ -21,10 +24,7 @@ from simulator.runs.runs import creation
 from simulator.runs.runs.layout import checked_title
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.program_replay import refuse_program
-from simulator.standalone.browser.links import Link, with_lane
-from simulator.standalone.custom_systems.folder import engine_of
-from simulator.standalone.inputs.documents import checked_journal
-from simulator.standalone.stage.data import JsonObject
+from simulator.stage.data import JsonObject
 
 BRANCHES_PER_CALL = 4
 COMPARED = 50

@@ -6,12 +6,12 @@ from functools import cache
 from hashlib import sha256
 from pathlib import Path
 
+from simulator.custom_systems.folder import engine_of
 from simulator.engine.trace import canonical
 from simulator.parts import plugins
 from simulator.runs.models import Run
 from simulator.runs.privacy.private_sources import recording_keys
 from simulator.runs.recordings.fits import fits_of
-from simulator.standalone.custom_systems.folder import engine_of
 
 PROGRAM = str(Path(__file__).resolve().parents[2])
 PAGES = f"{PROGRAM}/web"

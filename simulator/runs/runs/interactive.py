@@ -2,16 +2,16 @@
 
 from dataclasses import fields
 
+from simulator.browser_engine import interactive_file
+from simulator.custom_systems.folder import engine_of
 from simulator.engine.action import Action
 from simulator.engine.words import N_
+from simulator.inputs.simulation_inputs import Inputs
 from simulator.runs.access import Who
 from simulator.runs.models import Run, State
 from simulator.runs.privacy.redaction import redacted_document
 from simulator.scenarios.document import parse
-from simulator.standalone.custom_systems.folder import engine_of
-from simulator.standalone.inputs.simulation_inputs import Inputs
-from simulator.standalone.stage import interactive_file
-from simulator.standalone.stage.data import RunData
+from simulator.stage.data import RunData
 
 _OF_SERVER = ("older", "comparison_id", "lane", "lane_title")
 

@@ -7,9 +7,9 @@ from simulator.runs.access import Who, can_change, can_see, may_create
 from simulator.runs.models import Comparison, Run, Segment
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.scheduling.workers import unattended
-from simulator.standalone import codec
-from simulator.standalone.stage import run_json as plain
-from simulator.standalone.stage.data import JsonObject
+from simulator.stage import codec
+from simulator.stage import run_json as plain
+from simulator.stage.data import JsonObject
 
 forward(__name__, plain.__name__)
 

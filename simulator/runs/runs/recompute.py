@@ -2,10 +2,10 @@
 
 from typing import TypedDict
 
+from simulator.custom_systems.folder import engine_of
 from simulator.engine import ENGINE_VERSION
 from simulator.runs.models import Run
 from simulator.runs.runs.segment_handover import hand_over
-from simulator.standalone.custom_systems.folder import engine_of
 
 
 class OlderResult(TypedDict):

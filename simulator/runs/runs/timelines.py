@@ -3,6 +3,7 @@
 from contextlib import suppress
 from uuid import UUID
 
+from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.engine.metrics.timeline import Timeline
 from simulator.engine.system import find_system
 from simulator.runs import Mistake
@@ -11,8 +12,7 @@ from simulator.runs.models import Run, State
 from simulator.runs.my_work.grouping import item_of
 from simulator.runs.runs import worker
 from simulator.scenarios import play
-from simulator.standalone.single_flight import SingleFlight
-from simulator.standalone.stage.run_reports import TIMELINE
+from simulator.stage.run_reports import TIMELINE
 
 FIRST_ENGINE = 7
 """Earlier engines computed other traces and summaries, so their runs are not tried."""

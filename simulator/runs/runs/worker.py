@@ -22,13 +22,13 @@ from simulator.engine.system import system_named
 from simulator.engine.words import N_
 from simulator.moved import forward
 from simulator.runs import Phrase
-from simulator.standalone import codec
+from simulator.stage import codec
 from simulator.runs.announce import announce
 from simulator.runs.jobs import notes
 from simulator.runs.scheduling.leased_work import LeaseHeartbeat, Limit, WorkCancelled, ending_on_error, lease
 from simulator.runs.scheduling.task_queue import OTHER_SEGMENTS, RESULTS
 from simulator.runs.models import Run, Segment, State
-from simulator.standalone.custom_systems.folder import engine_of, check_loadable
+from simulator.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.program_runs import storage as program_storage
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.runs import long_runs
@@ -38,13 +38,13 @@ from simulator.runs.runs.preemption import Turn
 from simulator.runs.runs.recompute import renew
 from simulator.runs.runs.requeue import preempt
 from simulator.runs.runs.sharing import advance, borrow, end, followers, release, summary_for, share
-from simulator.standalone.told import kept
+from simulator.presentation.told import kept
 from simulator.runs.privacy.private_sources import recording_keys
-from simulator.standalone.advice.simulation_advice import advice_for
-from simulator.standalone.inputs.simulation_inputs import LOAD_BALANCER, Inputs
-from simulator.standalone.stage.run_json import CHANGE
-from simulator.standalone.stage.run_reports import TIMELINE
-from simulator.standalone.stage.summary import stage_summary
+from simulator.answers.advice.simulation_advice import advice_for
+from simulator.inputs.simulation_inputs import LOAD_BALANCER, Inputs
+from simulator.stage.run_json import CHANGE
+from simulator.stage.run_reports import TIMELINE
+from simulator.stage.summary import stage_summary
 from simulator.scenarios import play
 from simulator.scenarios.action_effect import measure_effect
 from simulator.scenarios.stored_documents import parse_stored

@@ -20,8 +20,11 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from simulator.custom_systems import limits
+from simulator.custom_systems.folder import check_loadable, custom_error_message, engine_of, folder_of
 from simulator.engine.runtime.compiled import BackendError
 from simulator.engine.words import N_
+from simulator.presentation.told import kept
 from simulator.runs import Mistake, Phrase
 from simulator.runs.announce import announce
 from simulator.runs.disk import failures, space
@@ -30,9 +33,6 @@ from simulator.runs.jobs.limits import out_of_memory
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentChunk, Hunt, HuntChunk, Run, State
 from simulator.runs.scheduling import task_queue
 from simulator.scenarios.hunts.seed_note import seed_of
-from simulator.standalone.custom_systems import limits
-from simulator.standalone.custom_systems.folder import check_loadable, custom_error_message, engine_of, folder_of
-from simulator.standalone.told import kept
 
 ATTEMPTS_AT_MOST = 5
 """The number of unfinished attempts after which a step is assumed to crash its workers."""

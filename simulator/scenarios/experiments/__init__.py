@@ -9,5 +9,5 @@ result completely. design.py selects one of two kinds, which share plans, interv
 
 All cells use the same seeds, so pairs.py compares them seed by seed, which gives much narrower intervals. A sizing (sizing.py) chooses its
 cells as it goes, by bisection. Replications can be added to a cell in any order, so callers may spread them over workers and show partial
-results. `simulator.standalone.experiments` adds execution, display and export. docs/internals/decisions.md explains the statistical rules.
+results. `simulator.answers.experiments` adds execution, display and export. docs/internals/decisions.md explains the statistical rules.
 """

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
-from simulator.standalone.inputs.errors import InputError
-from simulator.standalone.kernels import compile_on_demand
+from simulator.inputs.errors import InputError
+from simulator.scenarios.kernels import compile_on_demand
 from simulator.terminal.arguments import add_output, add_systems, add_workers, output_path, use_systems, workers
 from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.errors import reported_errors
@@ -74,7 +74,7 @@ exit codes:
             sys.exit(NOT_PASSED)
 
     def _list(self, name: str) -> None:
-        from simulator.standalone.what_if.offered import list_offers
+        from simulator.answers.what_if.offered import list_offers
         from simulator.terminal.ask_inputs import is_import, read_diagram
         from simulator.terminal.ask_report import write_offers
         from simulator.terminal.page import Page

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from simulator.scenarios.files import builtin_files
-from simulator.standalone.kernels import compile_on_demand
+from simulator.scenarios.kernels import compile_on_demand
 from simulator.terminal.arguments import add_inputs, add_systems, texts, use_systems, varied
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import EXIT_CODES, TerminalCommand
@@ -81,7 +81,7 @@ class Command(TerminalCommand):
 
     def _positionals(self) -> tuple[str | None, list[str]]:
         """Where the scenario is optional, a first word that names none is a lane."""
-        from simulator.standalone.custom_systems import folder
+        from simulator.custom_systems import folder
 
         first, lanes = self.options["scenario"], texts(self.options, "lanes")
         if not isinstance(first, str):

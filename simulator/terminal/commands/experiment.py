@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from simulator.standalone.kernels import compile_on_demand
+from simulator.scenarios.kernels import compile_on_demand
 from simulator.terminal.arguments import (
     add_inputs,
     add_output,
@@ -152,7 +152,7 @@ class Command(TerminalCommand):
 
 def _in_flags(error: "DistvizError", document: "ScenarioDocument", values: dict[str, list[str]]) -> str:
     """The API's message in the terms of the command line. A wrong path is explained as it would be for --set."""
-    from simulator.standalone.inputs.overrides import WHOLE, overridden
+    from simulator.inputs.overrides import WHOLE, overridden
 
     found = _AXIS_FIELD.match(error.field)
     if not (found and values):

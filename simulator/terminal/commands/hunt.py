@@ -7,9 +7,9 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
+from simulator.inputs.scenario_files import check_name, document_in
 from simulator.judges.consistency.verdict import MODELS
-from simulator.standalone.inputs.scenario_files import check_name, document_in
-from simulator.standalone.kernels import compile_on_demand
+from simulator.scenarios.kernels import compile_on_demand
 from simulator.terminal.arguments import add_output, add_systems, add_workers, output_path, texts, use_systems, workers
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import CommandError, TerminalCommand
@@ -93,10 +93,10 @@ class Command(TerminalCommand):
             show(self, self._stage, self._failing.system)
 
     def _hunt(self, first_seed: int, seeds: int, model: str) -> tuple["ScenarioDocument", Result]:
+        from simulator.inputs.overrides import overridden
         from simulator.scenarios.document import parse  # not for --help or a mistyped key: these load the systems
         from simulator.scenarios.hunts import search
         from simulator.scenarios.hunts.rejection import check_model
-        from simulator.standalone.inputs.overrides import overridden
 
         search.check_seeds(first_seed, seeds, search.MAX_SEED)
         scenario, pairs = cast(Result, document_in(str(self.options["scenario"]))["scenario"]), texts(self.options, "pairs")
@@ -215,9 +215,9 @@ class Command(TerminalCommand):
             yield "Save it as a scenario, for simulate:", command_line([*one_seed, "--output", "minimal.json"])
 
     def _stage(self) -> str:
+        from simulator.inputs.simulation_inputs import Inputs
         from simulator.python_api.scenarios import Scenario
         from simulator.python_api.stage import stage_html
-        from simulator.standalone.inputs.simulation_inputs import Inputs
 
         assert self._failing is not None
         return stage_html([Scenario(Inputs(self._failing))], at_ns=self._violation_ns)

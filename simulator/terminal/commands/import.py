@@ -5,7 +5,7 @@ from argparse import ArgumentParser
 from pathlib import Path
 from typing import cast
 
-from simulator.standalone.kernels import compile_on_demand
+from simulator.scenarios.kernels import compile_on_demand
 from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.import_options import add_import_options, import_files
 from simulator.terminal.screen import Screen

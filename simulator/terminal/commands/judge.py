@@ -7,6 +7,8 @@ from itertools import chain
 from pathlib import Path
 from typing import cast
 
+from simulator.histories import files, verdicts
+from simulator.histories.uploads import Hints, UploadedHistory, histories, parse_value
 from simulator.judges.consistency.objects.kind import KINDS
 from simulator.judges.consistency.verdict import MODELS
 from simulator.judges.delivery.judging import GUARANTEES
@@ -14,8 +16,6 @@ from simulator.judges.transactions.anomaly import LEVELS
 from simulator.reports.history import histories_report
 from simulator.reports.model import Report
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone.histories import files, verdicts
-from simulator.standalone.histories.uploads import Hints, UploadedHistory, histories, parse_value
 from simulator.terminal import judge_text
 from simulator.terminal.arguments import texts
 from simulator.terminal.command import CommandError, TerminalCommand

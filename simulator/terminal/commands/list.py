@@ -87,7 +87,7 @@ exit codes:
             return "", getattr(catalogue, kind)()
         if not words:
             raise CommandError("Name a system or a scenario, such as `list options raft`. `list systems` shows the systems.")
-        from simulator.standalone.inputs.overrides import overridden
+        from simulator.inputs.overrides import overridden
 
         return words[0], list(catalogue.options(overridden(catalogue.document_named(words[0]), texts(self.options, "pairs"))))
 

@@ -26,9 +26,9 @@ from simulator.terminal.process import command_line
 from simulator.terminal.progress import Progress
 
 if TYPE_CHECKING:  # these load the systems, which --help does not need, so the methods import them
+    from simulator.inputs.recorded_run import RecordedRun
     from simulator.programs.replay import Replayed
     from simulator.programs.runner import Trial
-    from simulator.standalone.inputs.recorded_run import RecordedRun
 
 NO_VERDICT = 2
 EPILOG = """exit codes:

@@ -7,11 +7,11 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from simulator.inputs.errors import InputError
+from simulator.inputs.scenario_files import check_name
+from simulator.scenarios.kernels import compile_on_demand
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.slo_text import EXAMPLE
-from simulator.standalone.inputs.errors import InputError
-from simulator.standalone.inputs.scenario_files import check_name
-from simulator.standalone.kernels import compile_on_demand
 from simulator.terminal import simulation_text
 from simulator.terminal.arguments import add_output, add_systems, output_path, use_systems
 from simulator.terminal.browser import add_open, save, show
@@ -21,7 +21,7 @@ from simulator.terminal.process import INPUT_OPTIONS
 from simulator.terminal.simulate_report import Finished, report_text, run, run_alternatives
 
 if TYPE_CHECKING:
-    from simulator.standalone.inputs.simulation_inputs import Inputs
+    from simulator.inputs.simulation_inputs import Inputs
 
 
 class Command(TerminalCommand):
@@ -131,7 +131,7 @@ class Command(TerminalCommand):
             raise
 
     def _simulate(self) -> tuple[Finished, str]:
-        from simulator.standalone.inputs.simulation_inputs import Options, read_inputs
+        from simulator.inputs.simulation_inputs import Options, read_inputs
 
         inputs = read_inputs(Options(**{name: self.options[name] for name in ("scenario", "seed", *INPUT_OPTIONS)}))  # type: ignore[arg-type]
         self._engine = self._engine_for(inputs) if self.options["interactive"] else None

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
-from simulator.standalone.inputs.errors import InputError
-from simulator.standalone.kernels import compile_on_demand
+from simulator.inputs.errors import InputError
+from simulator.scenarios.kernels import compile_on_demand
 from simulator.terminal.arguments import (
     add_inputs,
     add_output,

@@ -9,8 +9,8 @@ from simulator.moved import forward
 
 FORMER_NAMES = {
     "simulate": (
-        "simulator.standalone.inputs.scenario_files",
-        "simulator.standalone.inputs.simulation_inputs",
+        "simulator.inputs.scenario_files",
+        "simulator.inputs.simulation_inputs",
         "simulator.terminal.errors",
         "simulator.terminal.simulation_text",
     ),

@@ -25,7 +25,7 @@ from django.utils.translation import gettext as _
 from simulator.runs import Mistake, access, service
 from simulator.runs.gallery import catalogue
 from simulator.runs.models import Recording, Scenario
-from simulator.standalone.systems import first_config
+from simulator.stage.systems import first_config
 from simulator.web import shown
 from simulator.web.pages import data_of, proposed
 from simulator.web.who import who_of

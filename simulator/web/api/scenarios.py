@@ -5,7 +5,7 @@ from drf_spectacular.utils import OpenApiParameter
 from rest_framework.response import Response
 
 from simulator.runs import access, service
-from simulator.standalone.advice.warnings import scenario_notes
+from simulator.answers.advice.warnings import scenario_notes
 from simulator.runs.models import Scenario
 from simulator.web import lookup, shown
 from simulator.web.api import shapes

@@ -11,9 +11,9 @@ from rest_framework.request import Request
 from rest_framework.response import Response
 from rest_framework.throttling import BaseThrottle
 
+from simulator.presentation.spreadsheet import cell
 from simulator.runs import Mistake, access, service
 from simulator.runs.models import Assignment, Challenge
-from simulator.standalone.spreadsheet import cell
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged

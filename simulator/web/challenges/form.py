@@ -9,10 +9,10 @@ from django.utils import timezone
 from django.utils.translation import gettext_noop as N_
 from rest_framework.exceptions import ParseError
 
+from simulator.challenges.types import OptionJson
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who
 from simulator.runs.models import Challenge, Run
-from simulator.standalone.challenges.types import OptionJson
 from simulator.web.api.parsers import parse
 
 MAX_BYTES = 512 * 1024

@@ -7,11 +7,11 @@ from typing import TypedDict
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from simulator.challenges.types import ChallengeJson
+from simulator.presentation import told
 from simulator.runs import Mistake, access, service
 from simulator.runs.access import Who
 from simulator.runs.models import Assignment, Challenge, HandIn, Run
-from simulator.standalone import told
-from simulator.standalone.challenges.types import ChallengeJson
 from simulator.web.course.next_step import after_solving
 
 log = logging.getLogger(__name__)

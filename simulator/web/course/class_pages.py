@@ -19,12 +19,12 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 
+from simulator.course.library import unusable_files
 from simulator.runs import Mistake, access
 from simulator.runs.access import Who
 from simulator.runs.course import content, service
 from simulator.runs.course.lesson_steps import lesson_steps
 from simulator.runs.models import Course, CourseClass
-from simulator.standalone.lessons.library import unusable_files
 from simulator.web import lookup
 from simulator.web.course import class_table, program_table
 from simulator.web.course.class_forms import ClassForm, JoinForm, RemovalForm, RunForm

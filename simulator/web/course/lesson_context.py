@@ -6,13 +6,13 @@ from typing import cast
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 
+from simulator.course.build import build_introduction
+from simulator.course.built import BuiltLesson, BuiltStep, Introduction
+from simulator.course.document import PLAYGROUND, Lesson
+from simulator.course.prose import with_links
 from simulator.runs.course import content
 from simulator.runs.course.lesson_steps import anchor_of
 from simulator.runs.course.service import Outline, builtin_outline
-from simulator.standalone.lessons.build import build_introduction
-from simulator.standalone.lessons.built import BuiltLesson, BuiltStep, Introduction
-from simulator.standalone.lessons.document import PLAYGROUND, Lesson
-from simulator.standalone.lessons.prose import with_links
 from simulator.web.course import contexts
 from simulator.web.course.contexts import ChapterView, Context, Link
 from simulator.web.course.links import ServerLinks

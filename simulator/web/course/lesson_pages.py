@@ -14,15 +14,15 @@ from django.urls import reverse
 from django.utils.cache import patch_cache_control
 from django.utils.translation import gettext_noop as N_
 
+from simulator.course import library
+from simulator.course.document import Lesson, Step
+from simulator.course.errors import LessonError
+from simulator.course.parser import LANGUAGES
+from simulator.course.playground import playground_scenario
 from simulator.runs import Mistake, Phrase, service
 from simulator.runs.access import Who
 from simulator.runs.course import lesson_cache, lesson_prefetch
 from simulator.runs.course import service as course
-from simulator.standalone.lessons import library
-from simulator.standalone.lessons.document import Lesson, Step
-from simulator.standalone.lessons.errors import LessonError
-from simulator.standalone.lessons.parser import LANGUAGES
-from simulator.standalone.lessons.playground import playground_scenario
 from simulator.web import shown
 from simulator.web.course import lesson_context
 from simulator.web.course.pages import LINKS, YEAR_S, render_with_progress

@@ -2,9 +2,9 @@
 
 from django.urls import reverse
 
-from simulator.standalone.browser import site_files
-from simulator.standalone.lessons.built import BuiltStep, Introduction
-from simulator.standalone.lessons.document import Lesson
+from simulator.browser_engine import site_files
+from simulator.course.built import BuiltStep, Introduction
+from simulator.course.document import Lesson
 
 
 class ServerLinks:

@@ -10,13 +10,13 @@ from urllib.parse import urlencode
 from django.http import HttpRequest
 from django.urls import reverse
 
+from simulator.presentation import told
 from simulator.runs.access import Who
 from simulator.runs.course import content, service
 from simulator.runs.course.lesson_steps import has_lesson
 from simulator.runs.course.outlines import Outline
 from simulator.runs.course.sequence import Step, after_challenge, next_step, opens
 from simulator.runs.models import Challenge, Scenario
-from simulator.standalone import told
 
 
 def stage_data(request: HttpRequest, scenario: Scenario | None, who: Who) -> dict[str, object]:

@@ -7,12 +7,12 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.cache import patch_cache_control
 
+from simulator.course.library import unusable_files
 from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.course import content, live
 from simulator.runs.course import service as course
 from simulator.runs.course.sequence import opens
-from simulator.standalone.lessons.library import unusable_files
 from simulator.web import lookup, shown
 from simulator.web.course import contexts
 from simulator.web.course.contexts import Context

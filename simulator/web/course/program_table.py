@@ -5,11 +5,11 @@ from collections.abc import Iterator, Sequence
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from simulator.presentation.told import in_language
 from simulator.runs.access import Who
 from simulator.runs.course import service
 from simulator.runs.models import CourseClass, ProgramSubmission
 from simulator.runs.program_runs.flags import option_flags, target_flags
-from simulator.standalone.told import in_language
 
 MAX_ROWS = 500
 """On the page. The CSV file has all."""

@@ -23,11 +23,11 @@ from django.test.utils import override_settings
 from django.utils import translation
 from django.views.i18n import JavaScriptCatalog
 
+from simulator.browser_engine.runtime.bundle import engine_files
+from simulator.browser_engine.stage_page import WHO
+from simulator.course import library
 from simulator.runs.course import content, lesson_cache, live
 from simulator.runs.course.service import builtin_outline
-from simulator.standalone.browser.stage_page import WHO
-from simulator.standalone.browser_runtime.bundle import engine_files
-from simulator.standalone.lessons import library
 from simulator.web.course import contexts, site_stage
 from simulator.web.course.contexts import Context
 from simulator.web.course.links import InteractiveLinks, SiteLinks

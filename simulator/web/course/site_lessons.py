@@ -5,14 +5,14 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import cast
 
+from simulator.browser_engine.changes import changes_between
+from simulator.browser_engine.links import builtin
+from simulator.course import library
+from simulator.course.built import BuiltLesson
+from simulator.course.playground import playground_scenario
 from simulator.runs.course import content, lesson_cache, live
 from simulator.runs.course.service import builtin_outline
-from simulator.standalone.browser.changes import changes_between
-from simulator.standalone.browser.links import builtin
-from simulator.standalone.lessons import library
-from simulator.standalone.lessons.built import BuiltLesson
-from simulator.standalone.lessons.playground import playground_scenario
-from simulator.standalone.stage.data import JsonObject
+from simulator.stage.data import JsonObject
 from simulator.web.course import lesson_context, site_stage
 from simulator.web.course.contexts import Context
 from simulator.web.course.links import SiteLinks

@@ -1,12 +1,12 @@
 """The template contexts of the static site's scenarios, in the active language."""
 
+from simulator.presentation.words import in_language
 from simulator.runs import service
 from simulator.runs.course import content
 from simulator.runs.course.live import Recorded
 from simulator.runs.course.sequence import Step, next_step, opens
 from simulator.runs.course.service import builtin_outline
-from simulator.standalone.stage.page_data import read_only_data
-from simulator.standalone.words import in_language
+from simulator.stage.page_data import read_only_data
 from simulator.web import shown
 from simulator.web.course.contexts import Context, Link
 from simulator.web.course.links import SiteLinks

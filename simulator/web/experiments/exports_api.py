@@ -9,7 +9,7 @@ from django.utils.translation import gettext_noop as N_
 from drf_spectacular.types import OpenApiTypes
 
 from simulator.runs import service
-from simulator.standalone.experiments.tables import export_records
+from simulator.answers.experiments.tables import export_records
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment
 from simulator.runs.owners.owned import Visibility

@@ -10,6 +10,7 @@ from drf_spectacular.types import OpenApiTypes
 from rest_framework.request import Request
 from rest_framework.response import Response
 
+from simulator.answers.fix import exports
 from simulator.runs import access, service
 from simulator.runs.access import Who
 from simulator.runs.deduplication.idempotency import attempt
@@ -19,7 +20,6 @@ from simulator.runs.experiments.fix_creation import create_search
 from simulator.runs.experiments.staged import Json, select_shared
 from simulator.runs.models import Experiment
 from simulator.runs.recordings.proxy_config import proxy_file
-from simulator.standalone.fix import exports
 from simulator.web import shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, Api, checked, whole

@@ -4,8 +4,8 @@ from django.utils.translation import gettext_noop as N_
 from drf_spectacular.utils import PolymorphicProxySerializer
 from rest_framework import serializers as s
 
+from simulator.answers.experiments.data import result_types as results
 from simulator.moved import forward
-from simulator.standalone.experiments.data import result_types as results
 from simulator.web.api import shapes
 from simulator.web.api.typed_shapes import shape_of
 

@@ -7,7 +7,7 @@ from django.utils.formats import number_format
 
 from simulator.moved import forward
 from simulator.reports.language import gettext as _
-from simulator.standalone.experiment_report.labels import amount, unit_of
+from simulator.answers.experiment_report.labels import amount, unit_of
 
 forward(__name__, "simulator.former.web")
 

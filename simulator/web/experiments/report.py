@@ -1,13 +1,13 @@
 """The HTML report of a stored experiment."""
 
+from simulator.answers.experiment_report.report import render, request_body
 from simulator.moved import forward
 from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.models import Experiment
-from simulator.standalone.experiment_report.report import render, request_body
 from simulator.web import shown
 
-forward(__name__, "simulator.standalone.experiment_report.report", "simulator.former.web")
+forward(__name__, "simulator.answers.experiment_report.report", "simulator.former.web")
 
 
 def html(row: Experiment, who: Who) -> str:

@@ -9,6 +9,7 @@ from drf_spectacular.types import OpenApiTypes
 from rest_framework.request import Request
 from rest_framework.response import Response
 
+from simulator.answers.stress import exports
 from simulator.runs import access
 from simulator.runs.access import Who
 from simulator.runs.deduplication.idempotency import attempt
@@ -16,7 +17,6 @@ from simulator.runs.experiments import stress, stress_results
 from simulator.runs.experiments.staged import Json
 from simulator.runs.experiments.stress_creation import create_stress_test
 from simulator.runs.models import Experiment
-from simulator.standalone.stress import exports
 from simulator.web.api.base import CONFIRM, Api, checked, whole
 from simulator.web.api.schema import operation
 from simulator.web.experiments import staged_api

@@ -3,9 +3,9 @@
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
+from simulator.answers.stress.pool import PRODUCT_NAMES
 from simulator.reports.stress.model import StressResult
 from simulator.runs import Mistake
-from simulator.standalone.stress.pool import PRODUCT_NAMES
 from simulator.web.api import shapes
 from simulator.web.api.schema import REPORT
 from simulator.web.api.typed_shapes import shape_of

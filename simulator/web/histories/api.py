@@ -18,7 +18,7 @@ from simulator.web.api.schema import operation
 from simulator.web.api.spooled import Spooled, SpooledJSON
 from simulator.web.api.throttles import Heavy
 from simulator.web.histories import shapes as history_shapes
-from simulator.standalone.histories.translation import translated_verdicts as told
+from simulator.histories.translation import translated_verdicts as told
 
 
 class Judge(Api):

@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
-from simulator.standalone.histories.isolation import PROGRAM_MODELS
+from simulator.histories.isolation import PROGRAM_MODELS
 from simulator.web.api.schema import REPORT
 
 ANSWERS = ("yes", "no", "unknown")

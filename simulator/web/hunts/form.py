@@ -8,9 +8,9 @@ FORM: {"seeds", "first_seed" (as typed), "models": [{"key", "title", "chosen"}],
 
 from django.utils.translation import gettext as _
 
-from simulator.standalone.systems import SETTINGS
+from simulator.stage.systems import SETTINGS
 from simulator.web.sheet import bounds, resolved
-from simulator.standalone.words import after_number
+from simulator.presentation.words import after_number
 
 NUMBERS = ("rate_per_s", "mean_duration_ms", "until_share")
 STRATEGIES = ("guided", "uniform")

@@ -19,6 +19,8 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop as N_
 
+from simulator.presentation.series_colours import series_colours, strategy_of
+from simulator.presentation.told import in_language, told
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who
 from simulator.runs.experiments import fix
@@ -30,9 +32,7 @@ from simulator.runs.my_work.listing import loaded
 from simulator.runs.my_work.models import WorkItem
 from simulator.runs.my_work.names import name_of
 from simulator.runs.write_turns import write_turn
-from simulator.standalone.series_colours import series_colours, strategy_of
-from simulator.standalone.stage.lane_titles import lane_title
-from simulator.standalone.told import in_language, told
+from simulator.stage.lane_titles import lane_title
 from simulator.web import shown
 from simulator.web.experiments.fix_api import show_search
 from simulator.web.experiments.questions_api import shown_question

@@ -20,7 +20,7 @@ from simulator.runs.my_work.grouping import group
 from simulator.runs.my_work.models import Category
 from simulator.runs.owners.owner_keys import LOCAL
 from simulator.runs.owners.ownership import has_work
-from simulator.standalone.systems import nodes_of
+from simulator.stage.systems import nodes_of
 from simulator.web.my_work.details import Details, contents, details_of
 from simulator.web.my_work.entries import Entries, Entry
 from simulator.web.my_work.origin import referring

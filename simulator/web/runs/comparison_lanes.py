@@ -7,10 +7,10 @@ from simulator.runs import service
 from simulator.runs.access import Who, can_see
 from simulator.runs.models import Run
 from simulator.runs.program_runs.storage import is_recorded
-from simulator.standalone.stage.data import JsonObject
-from simulator.standalone.stage.proposed_lanes import trial_lanes
+from simulator.stage.data import JsonObject
+from simulator.stage.proposed_lanes import trial_lanes
 
-forward(__name__, "simulator.standalone.stage.proposed_lanes")
+forward(__name__, "simulator.stage.proposed_lanes")
 
 
 def proposed(document: JsonObject, system: JsonObject) -> list[JsonObject]:

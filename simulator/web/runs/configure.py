@@ -7,7 +7,7 @@ from simulator.runs import access, service
 from simulator.runs.access import Who
 from simulator.runs.models import Run, Scenario
 from simulator.runs.program_runs.storage import is_recorded
-from simulator.standalone.stage.run_setup import RunSetup, setup_of
+from simulator.stage.run_setup import RunSetup, setup_of
 from simulator.web import lookup
 
 

@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator
 
+from simulator.exports.run_document import document_text
 from simulator.moved import forward
 from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.models import Run
-from simulator.standalone.exports.run_document import document_text
 
-forward(__name__, "simulator.standalone.exports.run_document")
+forward(__name__, "simulator.exports.run_document")
 
 
 def pieces(run: Run, who: Who) -> Iterator[str]:

@@ -15,8 +15,8 @@ from drf_spectacular.types import OpenApiTypes
 from simulator.runs import service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
-from simulator.standalone.exports.contents import flat_messages
-from simulator.standalone.exports.tables import MEDIA_TYPES, ROWS_A_CHUNK, as_csv, as_json, table  # noqa: F401  released names
+from simulator.exports.contents import flat_messages
+from simulator.exports.tables import MEDIA_TYPES, ROWS_A_CHUNK, as_csv, as_json, table  # noqa: F401  released names
 from simulator.web import lookup
 from simulator.web.api import shapes
 from simulator.web.api.base import Api

@@ -5,12 +5,12 @@ from collections.abc import Sequence
 from django.urls import reverse
 
 from simulator.moved import forward
+from simulator.presentation.words import in_language
 from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Run
-from simulator.standalone.stage.data import JsonObject
-from simulator.standalone.stage.page_data import read_only_data
-from simulator.standalone.words import in_language
+from simulator.stage.data import JsonObject
+from simulator.stage.page_data import read_only_data
 from simulator.web import shown
 from simulator.web.system_modules import system_module
 

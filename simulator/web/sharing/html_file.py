@@ -4,17 +4,17 @@ from collections.abc import Iterable, Sequence
 
 from django.utils.translation import gettext_noop as N_
 
+from simulator.browser_engine import interactive_file
+from simulator.browser_engine.runtime import bundle
 from simulator.moved import forward
 from simulator.runs import Mistake, service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import UNFINISHED, Comparison, Run
 from simulator.runs.runs import interactive, timelines
-from simulator.standalone.browser_runtime import bundle
-from simulator.standalone.stage import html_file as plain
-from simulator.standalone.stage import interactive_file
-from simulator.standalone.stage.data import JsonObject
-from simulator.standalone.stage.html_file import MAX_BLOCKS, Analyses
-from simulator.standalone.stage.page_data import beat_times_ns
+from simulator.stage import html_file as plain
+from simulator.stage.data import JsonObject
+from simulator.stage.html_file import MAX_BLOCKS, Analyses
+from simulator.stage.page_data import beat_times_ns
 from simulator.web.sharing import display
 
 forward(__name__, plain.__name__)

@@ -8,11 +8,11 @@ from rest_framework.request import Request
 from rest_framework.response import Response
 from rest_framework.throttling import BaseThrottle
 
+from simulator.presentation.told import in_language, said
 from simulator.runs import access
 from simulator.runs.models import Comparison
 from simulator.runs.my_work.names import action_name
 from simulator.runs.runs.from_link import CheckedLink, open_link
-from simulator.standalone.told import in_language, said
 from simulator.web.api.base import Api, checked
 from simulator.web.api.throttles import Heavy
 from simulator.web.page import page

@@ -3,9 +3,9 @@
 import json
 from collections.abc import Iterator, Sequence
 
+from simulator.browser_engine import site_files
+from simulator.challenges.presentation import builtin_challenges
 from simulator.runs.course.service import builtin_outline
-from simulator.standalone.browser import site_files
-from simulator.standalone.challenges.presentation import builtin_challenges
 from simulator.web.challenges.presentation import LinkedChallenge, catalogue
 from simulator.web.course.next_step import after_solving_in
 from simulator.web.site.page import DataFile, Page

@@ -1,13 +1,13 @@
-"""What a site's engine lacks for writing an HTML file (standalone/browser/file_routes.py). Only a reader who saves one downloads it."""
+"""What a site's engine lacks for writing an HTML file (browser_engine/file_routes.py). Only a reader who saves one downloads it."""
 
 import json
 import zlib
 from base64 import b64encode
 from collections.abc import Iterator, Sequence
 
+from simulator.browser_engine.runtime.licences import licence_files
+from simulator.presentation import static_files
 from simulator.reports.language import CATALOGUES, ENGLISH, get_language
-from simulator.standalone.browser_runtime.licences import licence_files
-from simulator.standalone.stage import static_files
 from simulator.web.site.page import DataFile
 
 

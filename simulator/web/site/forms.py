@@ -6,15 +6,15 @@ The forms fetch their data (static/distviz/site/form_page.js), because a system'
 from collections.abc import Iterator, Sequence
 from typing import cast
 
+from simulator.browser_engine import site_files
+from simulator.browser_engine.links import builtin
+from simulator.browser_engine.stage_page import WHO
 from simulator.runs.access import Who
 from simulator.runs.course import content
 from simulator.runs.models import Scenario
 from simulator.runs.owners.owned import Visibility
-from simulator.standalone.browser import site_files
-from simulator.standalone.browser.links import builtin
-from simulator.standalone.browser.stage_page import WHO
-from simulator.standalone.stage.data import JsonObject
-from simulator.standalone.stage.proposed_lanes import LANES_AT_MOST, trial_lanes
+from simulator.stage.data import JsonObject
+from simulator.stage.proposed_lanes import LANES_AT_MOST, trial_lanes
 from simulator.web import sheet, shown
 from simulator.web.new_scenario import blank_document, system_choices, unsaved_card
 from simulator.web.site.page import DataFile, Page, json_file

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 
+from simulator.browser_engine import site_files
 from simulator.runs import service
 from simulator.runs.gallery import catalogue, demonstration, home_choice, search_index
-from simulator.standalone.browser import site_files
 from simulator.web import home
 from simulator.web.catalogue import by_system
 from simulator.web.site.page import DataFile, Page, json_file

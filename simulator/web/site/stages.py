@@ -4,11 +4,11 @@ from collections.abc import Iterator, Sequence
 
 from django.templatetags.static import static
 
+from simulator.browser_engine import site_files
+from simulator.browser_engine.stage_page import recorded_page_data
 from simulator.runs import service
-from simulator.standalone.browser import site_files
-from simulator.standalone.browser.stage_page import recorded_page_data
-from simulator.standalone.stage.data import JsonObject, RunData
-from simulator.standalone.stage.system_modules import system_styles
+from simulator.stage.data import JsonObject, RunData
+from simulator.stage.system_modules import system_styles
 from simulator.web.course.contexts import Context
 from simulator.web.site.page import Page
 from simulator.web.system_modules import system_module

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
+from simulator.course.library import lesson_keys
 from simulator.runs.course import content
-from simulator.standalone.lessons.library import lesson_keys
 from simulator.web.course import site_stage
 from simulator.web.course.links import InteractiveLinks
 from simulator.web.site.page import DataFile, json_file

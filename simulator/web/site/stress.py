@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from simulator.standalone.browser import site_files
+from simulator.browser_engine import site_files
 from simulator.web.site.page import Page
 
 

@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from django.urls import URLPattern, get_script_prefix, get_urlconf, path, set_script_prefix, set_urlconf
 from django.views import View
 
-from simulator.standalone.browser import site_files
+from simulator.browser_engine import site_files
 from simulator.web import urls as server
 
 KEY = "<slug:key>"

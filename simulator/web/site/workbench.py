@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
-from simulator.standalone.browser import site_files
-from simulator.standalone.browser.stage_page import blank_page_data
+from simulator.browser_engine import site_files
+from simulator.browser_engine.stage_page import blank_page_data
 from simulator.web.site.page import Page
 from simulator.web.system_modules import system_module
 from simulator.web.workbench.pages import SYSTEM

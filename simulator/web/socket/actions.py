@@ -12,7 +12,7 @@ from simulator.runs.access import can_see
 from simulator.runs.models import Comparison, Run
 from simulator.runs.runs.branch_copies import can_be_copied, copy_branches
 from simulator.runs.runs.creation import branch_lanes
-from simulator.standalone.custom_systems import folder
+from simulator.custom_systems import folder
 from simulator.web import lookup
 from simulator.web.socket.action_batches import Batch
 from simulator.web.socket.messages import Message

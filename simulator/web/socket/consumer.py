@@ -1,7 +1,7 @@
 """The socket /ws/: Segments to the browser, Actions from it. What a client may say is in messages.py.
 
 Server to client: {"is": "run", "run": RUN}, {"is": "branch", "tag", "runs": [RUN, ...], "comparison": id | null},
-{"is": "error", "error": sentence, "field", "tag"}, {"is": "pong"}; and binary frames (standalone/codec.py). Of lessons: web/lessons/attendance.py.
+{"is": "error", "error": sentence, "field", "tag"}, {"is": "pong"}; and binary frames (stage/codec.py). Of lessons: web/lessons/attendance.py.
 """
 
 import asyncio

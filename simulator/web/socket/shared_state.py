@@ -6,7 +6,7 @@ from weakref import WeakKeyDictionary
 from simulator.runs import service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.runs import stream_queries
-from simulator.standalone.codec import EDITS, WHOLE
+from simulator.stage.codec import EDITS, WHOLE
 from simulator.web.socket import snapshots
 from simulator.web.socket.action_batches import ActionBatches
 from simulator.web.socket.active_accounts import ActiveAccounts

@@ -8,8 +8,8 @@ from django.templatetags.static import static
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 
-from simulator.standalone.stage.browser_modules import with_imports
-from simulator.standalone.stage.system_modules import STAGES, system_entry, system_file, system_styles
+from simulator.stage.browser_modules import with_imports
+from simulator.stage.system_modules import STAGES, system_entry, system_file, system_styles
 
 register = template.Library()
 MAIN = "distviz/main.js"

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils.html import escape, format_html
 from django.utils.safestring import SafeString
 
-from simulator.standalone.stage.concept_links import entry, is_concept, leading_to, pieces
+from simulator.stage.concept_links import entry, is_concept, leading_to, pieces
 
 register = template.Library()
 TAGS_AT_MOST = 5

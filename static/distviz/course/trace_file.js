@@ -1,4 +1,4 @@
-// Downloads a trace (simulator/standalone/stage/bundle.py) for sharing/embedded_feed.js.
+// Downloads a trace (simulator/stage/bundle.py) for sharing/embedded_feed.js.
 
 import { t } from "../lib/text.js";
 

@@ -14,7 +14,7 @@ export class Engine {
   #attempt = null;
   #queue = [];
 
-  constructor({ files, entry = "simulator.standalone.browser.entry", onMessage = () => {}, spawn = spawnWorker }) {
+  constructor({ files, entry = "simulator.browser_engine.entry", onMessage = () => {}, spawn = spawnWorker }) {
     this.#options = { files, entry, onMessage, spawn };
   }
 

@@ -1,5 +1,5 @@
 // The worker that runs a Python entry module. It gets every file as bytes, and so needs no network, storage or origin.
-// This is not a module: simulator/standalone/browser_runtime/interpreter.py puts `self.definePyodide` and `self.adapterSource` before it.
+// This is not a module: simulator/browser_engine/runtime/interpreter.py puts `self.definePyodide` and `self.adapterSource` before it.
 //
 // From the page: {do: "start", wasm, archives, entry, optional, env, snapshot, wantsSnapshot}, {do: "install", name, archives},
 //                {do: "import", module}, {do: "receive", text}
@@ -150,7 +150,7 @@ async function unpacked(bytes) {
   return new Uint8Array(await new Response(new Response(bytes).body.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer());
 }
 
-/** Puts an archive's files (browser_runtime/archives.py) into Python's file system, without copying them, and returns their paths. */
+/** Puts an archive's files (browser_engine/runtime/archives.py) into Python's file system, without copying them, and returns their paths. */
 function extract(FS, archive) {
   let offset = archive.indexOf(10) + 1;
   const folders = new Set();

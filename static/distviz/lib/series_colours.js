@@ -6,7 +6,7 @@ const BESIDE_STRATEGIES = [6, 7, 8, 5, 4, 3, 2, 1];
 
 /** The name of a CSS variable for each of `strategies`: a name, "" for an unspecified one, or null where there is no load balancer.
  *  A strategy that occurs once has its own colour, unless a relative that is declared before it is here too. All others borrow a
- *  colour that no strategy here has. Beyond eight, colours repeat. simulator/standalone/series_colours.py does the same. */
+ *  colour that no strategy here has. Beyond eight, colours repeat. simulator/presentation/series_colours.py does the same. */
 export function seriesColours(strategies) {
   const style = getComputedStyle(document.documentElement);
   const families = USUAL.map((series) => ({ series, names: style.getPropertyValue(`--series-${series}-for`).match(/\w+/g) ?? [] }));

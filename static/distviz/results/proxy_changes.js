@@ -6,7 +6,7 @@ import { t } from "../lib/text.js";
 
 const PRODUCTS = { nginx: "NGINX", haproxy: "HAProxy", envoy: "Envoy", caddy: "Caddy", traefik: "Traefik" };
 
-/** `choices`: [{title, suitable, product, edits, notes, exact, text}], best first; see standalone/advice/changes.py. */
+/** `choices`: [{title, suitable, product, edits, notes, exact, text}], best first; see answers/advice/changes.py. */
 export function ProxyChanges({ choices }) {
   const [index, setIndex] = useState(0);
   const choice = choices[Math.min(index, choices.length - 1)];

@@ -1,4 +1,4 @@
-// The bootstrap script of a saved HTML file (standalone/stage/html_file.py). It is a classic script, because modules have no URLs
+// The bootstrap script of a saved HTML file (stage/html_file.py). It is a classic script, because modules have no URLs
 // yet. The page holds compressed, base64-encoded blocks. The first is JSON: {made_in, modules: {name: source}, languages: {code: data and
 // texts}, at_ns if it opens paused at a moment}. The others are the traces, one per lane. This script creates blob URLs for the modules
 // and an import map that resolves their names.

@@ -64,7 +64,7 @@ export class EmbeddedFeed {
   }
 }
 
-/** Splits a block into its length-prefixed segments (simulator/standalone/stage/bundle.py). */
+/** Splits a block into its length-prefixed segments (simulator/stage/bundle.py). */
 function splitSegments(bytes) {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const found = [];

@@ -1,5 +1,5 @@
 // Stands in for the server on an interactive site and in an interactive file: REST calls go to the engine in a worker
-// (simulator/standalone/browser/entry.py). The engine's own modules load on first need, like the engine.
+// (simulator/browser_engine/entry.py). The engine's own modules load on first need, like the engine.
 
 import { setConceptUrl } from "../lib/concept_links.js";
 import { backend } from "../lib/rest.js";

@@ -1,4 +1,4 @@
-// Saves the run on a site's stage as an interactive HTML file, which the engine writes (standalone/browser/file_routes.py).
+// Saves the run on a site's stage as an interactive HTML file, which the engine writes (browser_engine/file_routes.py).
 
 import { ask, backend } from "../lib/rest.js";
 import { t } from "../lib/text.js";

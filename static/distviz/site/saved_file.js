@@ -1,4 +1,4 @@
-// Starts the stage in an interactive HTML file (standalone/stage/interactive_file.py). It plays its recording, and unpacks the engine
+// Starts the stage in an interactive HTML file (browser_engine/interactive_file.py). It plays its recording, and unpacks the engine
 // for what the reader does. Its addresses are those of run.html, with the language as the fragment's last field.
 
 import { html, render } from "../lib/html.js";

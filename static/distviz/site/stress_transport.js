@@ -1,4 +1,4 @@
-// What stress/transport.js asks of a server, asked of the engine in the browser (simulator/standalone/browser/stress/routes.py).
+// What stress/transport.js asks of a server, asked of the engine in the browser (simulator/browser_engine/stress/routes.py).
 
 import { saveBlob } from "../controls/file_transfer.js";
 import { Refusal, ask, backend } from "../lib/rest.js";

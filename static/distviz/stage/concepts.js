@@ -1,4 +1,4 @@
-// Links from the stage to the concept pages. `desk.concepts` comes from simulator/standalone/stage/concept_links.py.
+// Links from the stage to the concept pages. `desk.concepts` comes from simulator/stage/concept_links.py.
 
 import { conceptTarget, conceptUrl } from "../lib/concept_links.js";
 import { html, useEffect, useState } from "../lib/html.js";

@@ -9,7 +9,7 @@ import { startStressTest } from "./start.js";
 const PROXIES = { nginx: "NGINX", haproxy: "HAProxy", envoy: "Envoy", caddy: "Caddy", traefik: "Traefik" };
 const EXAMPLE = { servers: "10", rate_per_s: "140", service_ms: "50", workers: "1", proxy: "" };
 
-/** The ranges are those of simulator/standalone/stress/pool.py. */
+/** The ranges are those of simulator/answers/stress/pool.py. */
 function listFields() {
   return [
     { name: "servers", label: t("Servers"), min: 2, max: 1000, step: 1 },

@@ -1,4 +1,4 @@
-// Segments as they come over the wire, turned into typed arrays. Twin of simulator/standalone/codec.py.
+// Segments as they come over the wire, turned into typed arrays. Twin of simulator/stage/codec.py.
 
 import { decode } from "../../vendor/msgpack.js";
 import { writeOut } from "./edits.js";

@@ -2,10 +2,10 @@
 
 import pytest
 
+from simulator.answers.advice.simulation_advice import advice_for
 from simulator.importers.report.rows import rows_of, warnings_of
+from simulator.inputs.simulation_inputs import Inputs
 from simulator.scenarios.document import parse
-from simulator.standalone.advice.simulation_advice import advice_for
-from simulator.standalone.inputs.simulation_inputs import Inputs
 from tests.importers.compose.diagrams import calls, compose
 from tests.importers.kubernetes.written import cluster, ingress, manifest, service, workload
 

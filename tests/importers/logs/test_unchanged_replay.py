@@ -8,10 +8,10 @@ import pytest
 from simulator.importers import logs, proxies
 from simulator.importers.logs import CurrentSetup
 from simulator.importers.logs.replay import ESTIMATED
+from simulator.inputs.simulation_inputs import Options, combined
 from simulator.scenarios import play
 from simulator.scenarios.recordings.baseline import COMPARED, LATENCIES, logged_latencies
 from simulator.scenarios.recordings.prediction import Prediction, predict
-from simulator.standalone.inputs.simulation_inputs import Options, combined
 from tests.importers.logs.proxy_logs import Served, Setup, Traffic, csv_log, haproxy_log, nginx_log, serve
 from tests.importers.logs.reading import CASES, shared
 from tests.proof import seeds

@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 
 import simulator.scenarios
+from simulator.answers.fix.patch import write_patch, write_scenario_patch
 from simulator.importers.proxies.listing import list_notes
 from simulator.reports.fix.model import Change, Fix
 from simulator.scenarios.document import merged, parse
 from simulator.scenarios.mistake import Phrase
-from simulator.standalone.fix.patch import write_patch, write_scenario_patch
 from tests.importers.proxies.patching import fix_config, import_file, run_patch
 
 BUILT_IN = sorted((Path(simulator.scenarios.__file__).parent / "builtin" / "load_balancer").glob("*.json"))

@@ -9,11 +9,11 @@ from pathlib import Path
 
 import pytest
 
+from simulator.answers.fix.steps import describe_fix, find_next_stage, perform_task, plan_fix
 from simulator.importers import proxies
 from simulator.importers.proxies.listing import list_lines
 from simulator.scenarios.document import parse
 from simulator.scenarios.fix.tasks import SETUP
-from simulator.standalone.fix.steps import describe_fix, find_next_stage, perform_task, plan_fix
 from tests.importers.proxies.local_proxies import Ports, check_syntax, point_at_loopback
 from tests.importers.proxies.patching import REMEDIES, fix_config, import_file, import_patched, patch_file
 from tests.importers.proxies.reading import read

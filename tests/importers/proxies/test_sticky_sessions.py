@@ -3,9 +3,9 @@
 import pytest
 
 from simulator.importers import proxies
+from simulator.inputs.simulation_inputs import Options, read_inputs
 from simulator.scenarios.document import configured, parse
 from simulator.scenarios.recordings.prediction import predict
-from simulator.standalone.inputs.simulation_inputs import Options, read_inputs
 from tests.importers.logs import proxy_logs
 from tests.importers.proxies.failure_samples import SESSION, caddy, envoy, traefik
 from tests.importers.proxies.patching import fix_config, patch_file

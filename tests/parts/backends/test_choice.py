@@ -10,7 +10,7 @@ import distviz
 from simulator.engine.runtime import compiled
 from simulator.parts.backends import choice
 from simulator.parts.backends.definition import NumbaCost
-from simulator.standalone.kernels import NOTICE, compile_on_demand
+from simulator.scenarios.kernels import NOTICE, compile_on_demand
 from simulator.systems.load_balancer.kernel.compiled_kernel import KERNEL
 
 EXAMPLE = replace(KERNEL, variants={(): NumbaCost(compile_s=100, saved_s=1)})

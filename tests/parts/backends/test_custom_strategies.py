@@ -9,7 +9,7 @@ from simulator.parts.backends.definition import StrategyError
 from simulator.parts.balancing.strategies import named, strategies
 from simulator.runs.models import Run
 from simulator.runs.scheduling.leased_work import ending_on_error
-from simulator.standalone.kernels import list_kernels
+from simulator.scenarios.kernels import list_kernels
 from simulator.systems.load_balancer.kernel.compiled_kernel import KERNEL
 from simulator.terminal.errors import CommandError, reported_errors
 from tests.own_folder import opened

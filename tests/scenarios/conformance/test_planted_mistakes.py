@@ -6,10 +6,10 @@ import threading
 
 import pytest
 
+from simulator.custom_systems import folder
 from simulator.scenarios.conformance import check_system, watchdog
 from simulator.scenarios.conformance.checks import CHECKS
 from simulator.scenarios.play import simulate
-from simulator.standalone.custom_systems import folder
 from tests.scenarios.conformance.lease_lock import (
     CORRECT,
     MARK,

@@ -7,7 +7,7 @@ from simulator.engine.clock import MS, S
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone import codec
+from simulator.stage import codec
 from simulator.systems.architecture import invariants
 from simulator.systems.architecture.kernel.layout import TRACKED_REQUESTS
 from simulator.systems.architecture.tracing import segment_writer

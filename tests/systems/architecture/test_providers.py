@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulator.standalone.systems import systems
+from simulator.stage.systems import systems
 from simulator.systems.architecture.options.diagram import FunctionPart
 from simulator.systems.architecture.presets import PRESETS
 from tests.systems.architecture.diagrams import built, clients, constant, go, link

@@ -4,7 +4,7 @@ import pytest
 
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
-from simulator.standalone import codec
+from simulator.stage import codec
 from simulator.systems.architecture.tracing.figures import LiveFigures
 from tests.builtin import builtin
 from tests.systems.architecture.diagrams import ROUGH, fortress, shop

@@ -8,7 +8,7 @@ from simulator.engine.clock import S
 from simulator.scenarios import play
 from simulator.scenarios.action_effect import measure_effect
 from simulator.scenarios.document import parse
-from simulator.standalone import codec
+from simulator.stage import codec
 from simulator.systems.load_balancer import sample_rows
 from simulator.systems.load_balancer.simulation import LoadBalancer
 from tests.builtin import builtin

@@ -6,7 +6,7 @@ import pytest
 
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare, simulate
-from simulator.standalone.codec import pack
+from simulator.stage.codec import pack
 from simulator.systems.map_reduce.texts import GETTYSBURG
 from tests.systems.map_reduce.running import S, document, summary
 

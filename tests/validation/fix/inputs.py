@@ -5,8 +5,8 @@ import lzma
 import tempfile
 from pathlib import Path
 
+from simulator.inputs.simulation_inputs import Inputs, Options, read_inputs
 from simulator.scenarios.document import FORMAT
-from simulator.standalone.inputs.simulation_inputs import Inputs, Options, read_inputs
 from tests.validation.fix.definition import Setup
 
 

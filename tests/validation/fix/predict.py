@@ -6,17 +6,17 @@ from typing import NamedTuple
 
 from pydantic import JsonValue
 
+from simulator.answers.fix import steps
+from simulator.answers.fix.patch import write_patch
 from simulator.engine.runtime import compiled
+from simulator.inputs.errors import InputError
+from simulator.inputs.simulation_inputs import Inputs
 from simulator.reports.fix.model import OWN, FixResult
 from simulator.reports.stress.model import StressRow
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.fix.tasks import SETUP, Plan, Results, Task
+from simulator.scenarios.kernels import compile_on_demand
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone.fix import steps
-from simulator.standalone.fix.patch import write_patch
-from simulator.standalone.inputs.errors import InputError
-from simulator.standalone.inputs.simulation_inputs import Inputs
-from simulator.standalone.kernels import compile_on_demand
 from tests.validation.fix.definition import FAULT_S, Setup
 from tests.validation.fix.deployment import PLACEHOLDER, PORTS, apply_patch, deploy, list_servers
 from tests.validation.fix.inputs import read_setup

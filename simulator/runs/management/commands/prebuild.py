@@ -15,7 +15,7 @@ class Command(BaseCommand):
     def handle(self, *args: object, **options: object) -> None:
         """Numba comes last, because nobody waits for it."""
         from simulator.runs.course import lesson_cache  # not for --help: these load the simulator
-        from simulator.standalone.kernels import compile_kernels
+        from simulator.scenarios.kernels import compile_kernels
 
         self.stdout.write("Compiling the kernels to WebAssembly")
         compile_kernels(numba=False)

@@ -5,12 +5,12 @@ from argparse import ArgumentParser
 from django.contrib.auth import get_user_model
 from django.core.management.base import BaseCommand, CommandError
 
+from simulator.presentation.told import in_language
 from simulator.runs.access import Who, mine
 from simulator.runs.management.full_disk import reporting_full_disk
 from simulator.runs.models import Run
 from simulator.runs.owners import ownership
 from simulator.runs.owners.owner_keys import LOCAL, aliases
-from simulator.standalone.told import in_language
 
 
 class Command(BaseCommand):

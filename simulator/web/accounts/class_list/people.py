@@ -10,8 +10,8 @@ from django.core.exceptions import ValidationError
 from django.core.validators import validate_email
 from django.utils.translation import gettext_noop as N_
 
+from simulator.presentation.spreadsheet import unguarded
 from simulator.runs import Mistake, Phrase
-from simulator.standalone.spreadsheet import unguarded
 from simulator.web.accounts.class_list.addresses import mailbox
 from simulator.web.accounts.class_list.names import first_and_last
 from simulator.web.accounts.class_list.records import Row

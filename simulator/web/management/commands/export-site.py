@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 
 from django.core.management.base import BaseCommand, CommandError
 
-from simulator.standalone.printable import printable
+from simulator.presentation.printable import printable
 
 
 class Command(BaseCommand):
@@ -33,9 +33,9 @@ class Command(BaseCommand):
 
     def handle(self, *args: object, folder: str, server: str | None = None, source: str | None = None, **options: object) -> None:
         """Write the site. Raises CommandError if the folder, a lesson or the runtime cannot be used, and on Ctrl-C."""
-        from simulator.standalone.browser_runtime.errors import RuntimeUnavailableError
-        from simulator.standalone.lessons import library
-        from simulator.standalone.lessons.errors import LessonError
+        from simulator.browser_engine.runtime.errors import RuntimeUnavailableError
+        from simulator.course import library
+        from simulator.course.errors import LessonError
         from simulator.web.course import site  # not for --help: this loads every system
 
         target = Path(os.path.expanduser(folder))  # Path.expanduser raises for an unknown ~user

@@ -1,4 +1,4 @@
-// Draws a scene of a lesson (simulator/standalone/lessons/scenes.py) at any time.
+// Draws a scene of a lesson (simulator/course/scenes.py) at any time.
 //
 // A kind of picture is a function (scene, {width, time, siblings}) that does the layout once and returns
 // {height, draw(t_ms, concealed), describe(t_ms, concealed)}. Neither function may reveal anything later than t_ms.

@@ -1,0 +1,101 @@
+"""Collects the warnings that are shown beside a result: of its log, its proxy configuration and its options."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import TYPE_CHECKING, cast
+
+from simulator.answers.advice.imported import import_rows, import_warnings
+from simulator.engine.clock import S
+from simulator.engine.words import N_
+from simulator.presentation.told import said
+from simulator.reports.sentences import by_lanes
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.ignored_options import settings_of
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.warnings import setup_warnings
+
+if TYPE_CHECKING:  # the importers load NumPy and two systems, which a protocol's run does not need
+    from simulator.importers.proxies.changes import Changes
+    from simulator.scenarios.experiments.results import Plan
+    from simulator.scenarios.play import Playing
+
+REFUSED_SHOWN = 3
+MAX_VALUES = 30
+"""How many values of each axis of an experiment are checked."""
+
+SKIPPED = N_("The action {kind} at {seconds} s was skipped: {reason}")
+_REJECTED = N_("Rows of the log that were rejected and not replayed: {refused:,} (accepted: {rows:,}).")
+_INEXACT = N_("The lines to change do not give exactly the simulated setup, so these figures may not apply to them. {reason}")
+
+
+def reading_warnings(reading: Mapping[str, object]) -> list[Phrase]:
+    """The reasons to distrust the replay of a log, from its provenance. Rejected rows are quoted only if `reading` has them."""
+    calibration = cast(Mapping[str, str] | None, reading["calibration"])
+    found = [calibration["sentence"]] if calibration and not calibration["trusted"] else []
+    if reading.get("refused"):
+        rejected = Phrase(_REJECTED, refused=reading["refused"], rows=reading["rows"])
+        rows = cast(Sequence[Mapping[str, object]], reading.get("refused_rows", ()))[:REFUSED_SHOWN]
+        examples = " ".join(f"Line {row['line']:,}: {row['reason']}" for row in rows)
+        found.append(Phrase("{rejected} {examples}", rejected=rejected, examples=examples) if examples else rejected)
+    return [*map(as_phrase, [*found, *cast(Sequence[str], reading["warnings"])])]
+
+
+def execution_warnings(playing: Playing) -> list[Phrase]:
+    """The rules of the node API that a custom system has broken, and the actions that were skipped."""
+    skipped = (
+        Phrase(SKIPPED, kind=action.kind, seconds=f"{action.at_ns / S:,.6f}".rstrip("0").rstrip("."), reason=as_phrase(reason))
+        for action, reason in playing.skipped
+    )
+    return [*playing.warnings, *skipped]
+
+
+def as_phrase(sentence: str) -> Phrase:
+    """`sentence`, with its template if it has one."""
+    return sentence if isinstance(sentence, Phrase) else Phrase(sentence)
+
+
+def scenario_warnings(document: ScenarioDocument, used: Collection[str] = ()) -> list[Phrase]:
+    """The warnings of a scenario's proxy configuration, and the settings that have no effect. used: see `setup_warnings`."""
+    if not document.proxy:
+        return setup_warnings(document, used)
+    from simulator.importers import proxies
+
+    return list(dict.fromkeys([*proxies.warnings_of(document), *setup_warnings(document, used)]))
+
+
+def change_warnings(changes: Changes | None) -> list[Phrase]:
+    """A warning if the lines to change do not give the setup that was simulated."""
+    return [Phrase(_INEXACT, reason=note) for note in changes.notes[:1]] if changes and not changes.exact else []
+
+
+def scenario_notes(document: ScenarioDocument) -> dict[str, object]:
+    """{"warnings", "proxy": the directive report or null, "import_report": its rows or null}, translated."""
+    report = None
+    if document.proxy:
+        from simulator.importers import proxies
+
+        report = proxies.report_of(document, said)
+    stored = document.document() if document.calibration or document.import_report else {}
+    warnings = [*import_warnings(stored), *map(said, scenario_warnings(document))]
+    return {"warnings": warnings, "proxy": report, "import_report": import_rows(stored)}
+
+
+def grid_warnings(document: ScenarioDocument, plan: Plan) -> list[Phrase]:
+    """The warnings of an experiment's configurations. The axes are varied one at a time."""
+    from simulator.scenarios.experiments.plan import cell_document, load_axis
+
+    axes, load = plan["axes"], load_axis(document, plan)
+    positions = {
+        tuple(index if other == number else 0 for other in range(len(axes)))
+        for number, axis in enumerate(axes)
+        for index in range(1 if number == load else min(len(axis["values"]), MAX_VALUES))
+    }
+    documents = [cell_document(document, dict(plan), at) for at in sorted(positions)] or [document]
+    used = {setting.name for cell in documents for setting in settings_of(cell.options) if not setting.obstacles}
+    return list(dict.fromkeys(warning for cell in documents for warning in scenario_warnings(cell, used)))
+
+
+def lane_warnings(lanes: Sequence[tuple[str, Sequence[str]]]) -> list[str]:
+    """The warnings of a comparison from (title, warnings) of each lane, translated."""
+    return [*map(said, by_lanes(lanes))]

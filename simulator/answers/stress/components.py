@@ -1,0 +1,89 @@
+"""The stress test of a diagram, "What breaks it?": the functions of subjects.Subject."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import cast
+
+from pydantic import JsonValue
+
+from simulator.answers.stress.subjects import Inputs
+from simulator.answers.what_if.doubts import SETTLE_LOAD, range_sentence
+from simulator.answers.what_if.limits import inferred_assumption, unrecorded_warning
+from simulator.engine.clock import S
+from simulator.engine.words import N_
+from simulator.reports.headline import AMPLE_LIMITS, GUESSED
+from simulator.reports.stress.components.summary import Doubts
+from simulator.reports.stress.components.table import describe_components, judge_cells
+from simulator.reports.stress.model import StressResult
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.questions.answers import Result
+from simulator.scenarios.questions.guesses import unbounded
+from simulator.scenarios.questions.trials import Lab, trial_document
+from simulator.scenarios.stress.components import runs
+from simulator.scenarios.stress.components.planning import plan_components
+from simulator.scenarios.stress.components.records import Setup, read_details
+from simulator.scenarios.stress.components.trials import build_cell_trial, list_guesses
+from simulator.scenarios.stress.request import StressRequest, read_request
+from simulator.scenarios.stress.tasks import SETUP, Beat, Limits, Performed, Plan, Results, Task, Watched
+from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.options.unknown_limits import unknown_limits
+
+
+def plan(document: ScenarioDocument, request: StressRequest, inputs: Inputs, limits: Limits) -> Plan:
+    """See subjects.plan_stress."""
+    return plan_components(document, request, inputs, limits)
+
+
+def list_tasks(document: ScenarioDocument, plan: Plan, results: Results) -> list[Task]:
+    """See subjects.Subject."""
+    return runs.list_tasks(read_details(plan), cast(Setup, results[SETUP]))
+
+
+def perform(document: ScenarioDocument, plan: Plan, task: Task, setup: JsonValue, inputs: Inputs, beat: Beat) -> Performed:
+    """See subjects.perform_task."""
+    lab = Lab(document, inputs, beat)
+    runner = runs.Runner(lab, read_request(plan["request"]), read_details(plan), beat)
+    result = runner.set_up() if task == SETUP else runner.run_cell(cast(Setup, setup), task)
+    return Performed(cast(JsonValue, result), lab.events, lab.requests)
+
+
+def describe(document: ScenarioDocument, plan: Plan, results: Results) -> StressResult:
+    """See subjects.describe_stress."""
+    config = cast(Config, document.options)
+    left_out = Phrase(N_("the nemesis left out")) if config.nemesis.rate_per_s else None
+    assumed = [text for text in (inferred_assumption(config), left_out) if text]
+    return describe_components(document, plan, results, collect_doubts(document), assumed)
+
+
+def watch(document: ScenarioDocument, plan: Plan, results: Results, row: str, test: str) -> Watched:
+    """See subjects.watch_cell."""
+    details = read_details(plan)
+    cells = judge_cells(details, results).items()
+    found = next(((task, cell) for task, cell in cells if (cell.row["name"], cell.test["key"]) == (row, test)), None)
+    if found is None:
+        raise Mistake("test", N_("This cell has no run to watch."))
+    task, cell = found
+    trial = build_cell_trial(document, read_request(plan["request"]), details, cast(Setup, results[SETUP]), task)
+    skipped = cell.record["runs"][cell.watched]["skipped"]
+    actions = [action for index, action in enumerate(trial.actions) if index not in skipped]
+    overrides = replace(trial, actions=actions, seed=details["seeds"][cell.watched]).overrides()
+    return Watched(trial_document(document.document(), overrides), [], round(cell.test["timing"]["from_s"] * S))
+
+
+def collect_doubts(document: ScenarioDocument) -> Doubts:
+    """What a verdict on a diagram has to admit about its guessed values and unknown limits."""
+    config, unrecorded = cast(Config, document.options), unrecorded_warning(document)
+    guesses, limits = list_guesses(config), unknown_limits(config)
+    marks = [Phrase(mark) for mark, holds in ((GUESSED, unbounded(guesses, limits)), (AMPLE_LIMITS, limits or unrecorded)) if holds]
+    is_traced = bool(limits or (document.calibration and document.calibration.limits_examined))
+    may_be_sampled = is_traced and any(option == "arrivals" for _name, option in guesses)
+    sampled = Phrase(N_("The traces may be only a sample of the load. {advice}"), advice=Phrase(SETTLE_LOAD)) if may_be_sampled else ""
+
+    def describe_range(claims: Mapping[int, str], differ: bool) -> str:
+        results = {
+            variant: Result(text=cast(Phrase, claim), kind=str(variant) if differ else "", value=0) for variant, claim in claims.items()
+        }
+        return range_sentence(guesses, results, limits) if guesses or limits else ""
+
+    return Doubts(marks, describe_range, unrecorded or sampled)

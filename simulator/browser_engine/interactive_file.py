@@ -1,0 +1,86 @@
+"""Exports a single run as an HTML file that also holds the engine, so that its reader can inject faults offline.
+
+It is the file of html_file.py, followed by the engine's files. static/distviz/site/saved_file.js opens it.
+"""
+
+import json
+from base64 import b64encode
+from collections.abc import Iterator, Mapping
+from typing import cast
+
+from simulator.browser_engine.budget import check_budget, max_events
+from simulator.browser_engine.laboratory import linked_run
+from simulator.browser_engine.links import link_to, parsed
+from simulator.browser_engine.stage_page import recorded_page_data
+from simulator.engine.words import N_
+from simulator.inputs.simulation_inputs import Inputs
+from simulator.presentation.markup import SafeString, format_html, format_html_join
+from simulator.scenarios.content import ScheduledAction
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.stage import html_file
+from simulator.stage.data import RunData
+
+ENTRY = "distviz/site/saved_file.js"
+MANIFEST = "manifest.json"
+POLICY = html_file.POLICY.replace("blob:;", "blob: 'wasm-unsafe-eval'; worker-src blob:;", 1)
+
+
+def check(inputs: Inputs) -> None:
+    """Raise Mistake with the reason if the engine in a file could not compute this run. It simulates nothing."""
+    document = inputs.document
+    if document.facts.replays_program:
+        raise refusal(N_("An interactive file cannot run the program that this run recorded."))
+    if document.recordings():
+        raise refusal(N_("An interactive file cannot replay an imported log."))
+    if document.document().get("proxy"):
+        raise refusal(N_("An interactive file cannot read a proxy configuration."))
+    is_builtin = document.facts.build.__module__.startswith("simulator.systems.")
+    if name := next(_custom_strategies(document.config), "") if is_builtin else document.system:
+        raise refusal(Phrase(N_("An interactive file has only the built-in systems and strategies, and {name} is custom."), name=name))
+    check_budget(inputs)
+    actions = [ScheduledAction.model_validate(action.document()) for action in inputs.journal]
+    linked_run(link_to(document, inputs.seed).but(actions=actions).encoded(), {})
+
+
+def refusal(sentence: str) -> Mistake:
+    """The error for a run that only the plain file can show."""
+    return Mistake("interactive", sentence, status=409)
+
+
+def assemble(run: RunData, block: bytes, analyses: html_file.Analyses, engine: Mapping[str, bytes], at_ns: int = 0) -> str:
+    """The file of a finished run that passed `check`. engine: the files of a site's `engine/`, at least those of `needed_files`."""
+    events, most = cast(int, (run.summary or {})["events"]), max_events(str(run.document["system"]))
+    if events > most:  # more than estimated
+        sentence = N_("This run has {count:,} events, but the limit in the browser is {most:,}. Reduce the load or the duration.")
+        raise refusal(Phrase(sentence, count=events, most=most))
+    variant = html_file.Variant(ENTRY, POLICY, _engine_markup(engine, parsed(run.document)))
+    return html_file.assemble(lambda: recorded_page_data(run), [block], analyses, at_ns, variant)
+
+
+def needed_files(manifest_json: str | bytes, document: ScenarioDocument) -> list[str]:
+    """The engine's archives that any branch or comparison of this scenario can need."""
+    manifest = json.loads(manifest_json)
+    packages = [*manifest["systems"].get(document.system, ()), *(["numpy"] if document.facts.quorums else [])]  # for the staleness plot
+    optional = [name for package in dict.fromkeys(packages) for name in manifest["packages"][package]]
+    return [manifest["worker"], manifest["wasm"], *manifest["archives"], *optional]
+
+
+def _engine_markup(engine: Mapping[str, bytes], document: ScenarioDocument) -> SafeString:
+    """The licences stay plain text, so that they can be read without running the file."""
+    archives = {MANIFEST, *json.loads(engine[MANIFEST])["files"]}
+    licences = "\n\n".join(f"==== {name} ====\n\n{engine[name].decode()}" for name in sorted(engine.keys() - archives))
+    packed = ((name, SafeString(b64encode(engine[name]).decode())) for name in (MANIFEST, *needed_files(engine[MANIFEST], document)))
+    blocks = format_html_join("", '\n<script type="text/plain" data-engine="{}">{}</script>', packed)
+    return format_html('\n<pre id="licences" hidden>{}</pre>{}', licences, blocks)
+
+
+def _custom_strategies(options: object) -> Iterator[str]:
+    if isinstance(options, dict) and isinstance(chosen := options.get("strategy"), dict):
+        from simulator.parts.balancing import strategies  # loads NumPy
+
+        found = strategies.strategies().get(chosen.get("name", ""))
+        if found and not found.pick.__module__.startswith(f"{strategies.__name__}."):
+            yield found.name
+    for inner in options.values() if isinstance(options, dict) else options if isinstance(options, list) else ():
+        yield from _custom_strategies(inner)

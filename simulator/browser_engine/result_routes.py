@@ -1,0 +1,58 @@
+"""The report of a run or a comparison, the verdicts on its history, and "Why?"."""
+
+from simulator.browser_engine.calls import Call
+from simulator.browser_engine.stage_page import HOLDER
+from simulator.challenges.hidden_bug import without_rule
+from simulator.engine.causality import Causality
+from simulator.engine.chronicle import Chronicle
+from simulator.engine.words import N_
+from simulator.histories.translation import translated_verdicts
+from simulator.histories.verdicts import require_history, verdicts_of
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.stage import explanation
+from simulator.stage.data import JsonObject
+
+WHOLE_STORY = 200_000
+"""As on a server, a run with fewer events is replayed to its end, and a longer one up to the event."""
+MAX_EXPLAINED = 300_000
+"""Bounds the memory of a replay."""
+
+_last: dict[str, Causality] = {}
+"""That of the run explained last, by its id: whoever asks once asks again."""
+
+
+def report(call: Call) -> JsonObject | None:
+    """Finishes the runs first."""
+    lanes, _comparison = call.laboratory.lanes(call.key)
+    return HOLDER.report([call.laboratory.finished(str(lane.data.id)).data for lane in lanes])
+
+
+def verdicts(call: Call) -> JsonObject:
+    """Finishes the run first."""
+    run = call.laboratory.finished(call.key)
+    require_history(run.data)
+    return translated_verdicts(verdicts_of(run.data, (run.history or []).copy))
+
+
+def why(call: Call) -> JsonObject:
+    """The explanation of the `event` in the query."""
+    run, number = call.laboratory.run(call.key), call.query.get("event", "")
+    explanation.require_events(run.data)
+    if not (number.isascii() and number.isdecimal() and len(number) <= 15):
+        raise Mistake("event", N_("event must be an event number (a non-negative integer)."))
+    event = int(number)
+
+    def is_enough(story: Chronicle) -> bool:
+        if len(story) > MAX_EXPLAINED and not story.knows(event):
+            sentence = N_("This event is too late in the run: only the first {most:,} events can be explained.")
+            raise Mistake("event", Phrase(sentence, most=MAX_EXPLAINED), status=413)
+        return len(story) > WHOLE_STORY and story.knows(event)
+
+    known = _last.get(call.key)
+    if known is None or (len(known.story) > WHOLE_STORY and not known.story.knows(event)):
+        _last.clear()
+        if run.inputs.document.facts.replays_program:  # its explanations begin at the checker's counterexample
+            call.laboratory.finished(call.key)
+        known = _last[call.key] = explanation.replayed_causality(run.data, run.prepare(), is_enough)
+    explained = explanation.in_words(explanation.explanation(run.data, known, event))
+    return without_rule(explained) if run.link.hides_bug() else explained

@@ -1,0 +1,90 @@
+"""Selects the files of distviz that the browser gets. Paths are relative to the package `simulator`."""
+
+import os
+from collections.abc import Iterable
+from pathlib import Path
+
+from simulator.browser_engine.runtime.patterns import matcher
+
+ROOT = Path(__file__).resolve().parents[2]
+
+NUMPY_SYSTEMS = ("architecture", "federated_learning", "load_balancer")
+
+_is_included = matcher("""
+    __init__ moved engine parts judges systems maelstrom scenarios reports programs web/locale/*/django.mo
+    presentation custom_systems inputs answers histories stage exports challenges browser_engine
+    importers/__init__ importers/encoding importers/report python_api/__init__ python_api/cores python_api/forked_workers
+""")
+_is_excluded = matcher("""
+    *.pyi *.pyc *.md */.* *~ *.go *.mod *.rs *.mjs scenarios/conformance
+    parts/balancing/compiled_strategies parts/jit/compilation parts/jit/enum_folding parts/jit/state_view parts/jit/numba_*
+    parts/backends/numba_kernel parts/backends/wasm_kernel parts/jit/wasm/cache parts/jit/wasm/wasmtime_host
+    programs/hunt programs/jepsen_files programs/live programs/replay programs/search programs/store programs/store_browser programs/wasi
+    reports/experiment* reports/repeats
+    answers/what_if/answer_range answers/what_if/doubts answers/what_if/question* answers/what_if/recovery*
+    answers/what_if/offered answers/what_if/stages
+    answers/advice/experiment_changes browser_engine/runtime custom_systems/checking answers/experiment_report
+    answers/experiments inputs/architectures inputs/import_inputs inputs/proxy_terms
+    answers/stress/default_proxies reports/fix scenarios/fix answers/fix
+""")
+
+WITH_NUMPY = (
+    "parts/backends",
+    "parts/balancing",
+    "parts/jit",
+    "parts/load",
+    "scenarios/experiments",
+    "scenarios/questions",
+    "scenarios/recordings",
+)
+"""Packages that no protocol uses. They are downloaded together with NumPy."""
+
+STRESS = "stress"
+STRESS_PACKAGES = ("reports/stress", "scenarios/stress", "answers/stress", "browser_engine/stress")
+"""No run needs these. They are downloaded for the first stress test, with a catalogue of their own texts."""
+STRESS_STYLES = ("distviz/style/tokens.css", "distviz/style/tokens_dark.css")
+"""The static files from which the rows and the HTML report take their colours."""
+_is_borrowed_by_stress = matcher("answers/experiment_report/__init__ answers/experiment_report/plots answers/what_if/doubts")
+"""Modules of packages that are otherwise left out."""
+_is_in_stress = matcher(f"{' '.join(STRESS_PACKAGES)} web/locale/*/{STRESS}.mo")
+
+_stays_source = matcher("importers custom_systems scenarios/exercises/kit scenarios/experiments scenarios/questions")
+keeps_source = matcher("""
+    parts/balancing parts/jit parts/load systems/architecture systems/load_balancer
+    parts/*/__init__ systems/*/__init__ scenarios/*/__init__ */stress/__init__
+""")
+"""The interpreted kernels read their own source, and an `__init__.py` has to replace its placeholder."""
+
+
+def is_compiled(path: str) -> bool:
+    """Bytecode loads faster than source but is twice as large, so modules that few runs import stay source."""
+    return path.endswith(".py") and not _stays_source(path)
+
+
+def package_of(path: str) -> str | None:
+    """The optional package that holds a file: a system's key, "numpy" or "stress". None if every start needs the file."""
+    if _is_in_stress(path) or _is_borrowed_by_stress(path):
+        return STRESS
+    parts = path.split("/")
+    if parts[0] == "systems" and len(parts) > 2:
+        return parts[1]
+    return "numpy" if "/".join(parts[:2]) in WITH_NUMPY else None
+
+
+def placeholders(systems: Iterable[str]) -> dict[str, bytes]:
+    """The modules that stand in for optional packages. Importing one makes the worker get the package."""
+    source = "from worker_adapter import PackageMissing\n\nraise PackageMissing({!r})\n"
+    for_systems = {f"systems/{key}/__init__.py": source.format(key).encode() for key in systems}
+    for_stress = {f"{package}/__init__.py": source.format(STRESS).encode() for package in STRESS_PACKAGES}
+    return for_systems | for_stress | {f"{package}/__init__.py": b"import numpy\n" for package in WITH_NUMPY}
+
+
+def own_files() -> dict[str, bytes]:
+    """The selected files, by path."""
+    paths: list[str] = []
+    for folder, subfolders, names in os.walk(ROOT):
+        subfolders[:] = [name for name in subfolders if name != "__pycache__"]
+        relative = Path(folder).relative_to(ROOT)
+        paths += [(relative / name).as_posix() for name in names]
+    selected = [path for path in paths if _is_borrowed_by_stress(path) or (_is_included(path) and not _is_excluded(path))]
+    return {path: (ROOT / path).read_bytes() for path in sorted(selected)}

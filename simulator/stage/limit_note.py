@@ -1,0 +1,34 @@
+"""The sentence with which the status line of an architecture qualifies a healthy state, if that rests on an unknown limit."""
+
+import json
+from collections.abc import Mapping
+from typing import cast
+
+from simulator.presentation.told import told
+from simulator.reports.language import gettext
+
+Json = Mapping[str, object]
+
+
+def limit_note(document: Json, summary: Json) -> str | None:
+    """A short form of the run's own note, or of the warning about an import that has no lower bounds."""
+    values = cast(Mapping[str, dict[str, object]], summary.get("guess_note_values", {}))
+    if "limit" in values:
+        return gettext("An unknown limit may be exceeded: {limit} (at least {bound}).").format(
+            limit=told(values["limit"]), bound=values["bound"]
+        )
+    return gettext("Threads and connection pools are unknown, and treated as unlimited.") if _is_unrecorded(document) else None
+
+
+def _is_unrecorded(document: Json) -> bool:
+    if document["system"] != "architecture":
+        return False
+    config, calibration = cast(Mapping[str, list[Json]], document["config"]), cast(Json, document.get("calibration") or {})
+    if not (calibration or any(part.get("guessed") for part in config["parts"])):
+        return False  # saves validating the diagram
+    from simulator.systems.architecture.config import Config  # the pages of other systems do not load it
+    from simulator.systems.architecture.options.unknown_limits import has_unrecorded_limits
+
+    return has_unrecorded_limits(
+        Config.model_validate_json(json.dumps(config)), bool(calibration), bool(calibration.get("limits_examined"))
+    )

@@ -1,0 +1,39 @@
+"""What the Configure form begins with for a run or a comparison."""
+
+from collections.abc import Sequence
+from operator import itemgetter
+from typing import TypedDict, cast
+
+from simulator.stage.data import ComparisonData, JsonObject, RunData
+
+
+class RunSetup(TypedDict):
+    """lanes: [{"title", "config": the options in which the lanes differ}], empty for a single run."""
+
+    document: JsonObject
+    lanes: list[JsonObject]
+
+
+def setup_of(lanes: Sequence[RunData], comparison: ComparisonData | None) -> RunSetup:
+    """A setup that repeats `lanes` from the start: it has their seed, and the user's actions among the scheduled ones.
+
+    The form has one list of actions. If the lanes differ in theirs, like a run and its alternative without a fault, it has only the first.
+    """
+    first = lanes[0]
+    if any(lane.document["actions"] != first.document["actions"] for lane in lanes):
+        return setup_of([first], None)
+    written = (comparison or first).document
+    configs = [cast(JsonObject, lane.document["config"]) for lane in lanes]
+    names = dict.fromkeys(name for config in configs for name in config)
+    varied = [name for name in names if any(config.get(name) != configs[0].get(name) for config in configs)]
+    shared = configs[0] | _only(cast(JsonObject, written["config"]), varied)
+    actions = sorted([*cast(list[JsonObject], first.document["actions"]), *first.journal], key=itemgetter("at_ns"))
+    own = [{"title": lane.lane_title, "config": _only(config, varied)} for lane, config in zip(lanes, configs, strict=True)]
+    return {
+        "document": written | {"config": shared, "seed": first.seed, "actions": actions},
+        "lanes": cast(list[JsonObject], own) if comparison else [],
+    }
+
+
+def _only(config: JsonObject, names: Sequence[str]) -> JsonObject:
+    return {name: config[name] for name in names if name in config}
