@@ -94,12 +94,13 @@ def long_functions(source: str) -> list[str]:
 def long_js_functions(source: str) -> list[str]:
     """Functions of a module of more than 60 lines: from their head to the brace that closes at its indent."""
     lines = source.splitlines()
-    head = re.compile(r"^(\s*)(?:export\s+)?(?:default\s+)?(?:(?:async\s+)?function\b(?!:)|(?:const|let)\s+\w+\s*=.*=>\s*\{\s*$)")
+    head = re.compile(r"^(\s*)(?:export\s+)?(?:default\s+)?(?:(?:async\s+)?function\b(?!:)|(?:const|let)\s+\w+\s*=(?:.*=>\s*| \()\{\s*$)")
     found = []
     for number, line in enumerate(lines):
         match = head.match(line)
         if match and not line.rstrip().endswith("}"):
-            end = next((n for n in range(number + 1, len(lines)) if re.match(rf"{match[1]}}}", lines[n])), number)
+            closing = re.compile(rf"{match[1]}}}(?!.*{{$)")  # "}) {" only closes the parameters
+            end = next((n for n in range(number + 1, len(lines)) if closing.match(lines[n])), number)
             if end - number + 1 > FUNCTION_AT_MOST:
                 found.append(f"{line.strip()}: {end - number + 1} lines")
     return found
@@ -347,6 +348,8 @@ def test_the_project_file_is_sound():
     (long_functions, "def f():\n" + "    x = 1\n" * 60, "def f():\n" + "    x = 1\n" * 59),
     (long_js_functions, "function f() {\n" + "  a;\n" * 59 + "}\n", "function f() {\n" + "  a;\n" * 58 + "}\n"),
     (long_js_functions, "export const f = (x) => {\n" + "  a;\n" * 59 + "};\n", "const f = () => 1;\n" + "a;\n" * 80),
+    (long_js_functions, "function f({\n  b,\n}) {\n" + "  a;\n" * 57 + "}\n", "function f({\n  b,\n}) {\n" + "  a;\n" * 56 + "}\n"),
+    (long_js_functions, "const f = ({\n  b,\n}) => {\n" + "  a;\n" * 57 + "};\n", "const f = ({\n  b,\n}) => b;\n" + "a;\n" * 80),
     (not_compiled, "return 1\n", "def f():\n    return 1\n"),
     (swallowed_errors, "try:\n    f()\nexcept:\n    g()\n", "try:\n    f()\nexcept ValueError:\n    pass\n"),
     (swallowed_errors, "try:\n    f()\nexcept Exception:\n    pass\n", "try:\n    f()\nexcept Exception:\n    log()\n    raise\n"),
