@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from simulator.scenarios.conformance.syntax import walk
+from tests.tools.lint_js import checked_files
 from tests.tools.lock import declared
 
 pytestmark = pytest.mark.lint
@@ -19,6 +20,11 @@ pytestmark = pytest.mark.lint
 ROOT = Path(__file__).resolve().parent.parent
 FUNCTION_AT_MOST = 60
 FILE_AT_MOST = 400
+FORMATTED_FUNCTION_AT_MOST = 100
+FORMATTED_FILE_AT_MOST = 500
+"""For the JavaScript that Prettier formats at 100 columns, which takes two thirds more lines for the same code."""
+TO_SPLIT = {"static/distviz/marks/field_labels.js", "static/distviz/results/finding_chart.js"}
+"""The first has a function above those limits, and the second is a file above them. The list only shrinks."""
 EXEMPT = 644
 """Files that `make lint` leaves as they are. One that goes lowers the number; it never rises: what is new is checked."""
 
@@ -91,8 +97,8 @@ def long_functions(source: str) -> list[str]:
             if (length := node.end_lineno - node.lineno + 1) > FUNCTION_AT_MOST]
 
 
-def long_js_functions(source: str) -> list[str]:
-    """Functions of a module of more than 60 lines: from their head to the brace that closes at its indent."""
+def long_js_functions(source: str, limit: int = FUNCTION_AT_MOST) -> list[str]:
+    """Functions of a module of more than `limit` lines: from their head to the brace that closes at its indent."""
     lines = source.splitlines()
     head = re.compile(r"^(\s*)(?:export\s+)?(?:default\s+)?(?:(?:async\s+)?function\b(?!:)|(?:const|let)\s+\w+\s*=(?:.*=>\s*| \()\{\s*$)")
     found = []
@@ -101,7 +107,7 @@ def long_js_functions(source: str) -> list[str]:
         if match and not line.rstrip().endswith("}"):
             closing = re.compile(rf"{match[1]}}}(?!.*{{$)")  # "}) {" only closes the parameters
             end = next((n for n in range(number + 1, len(lines)) if closing.match(lines[n])), number)
-            if end - number + 1 > FUNCTION_AT_MOST:
+            if end - number + 1 > limit:
                 found.append(f"{line.strip()}: {end - number + 1} lines")
     return found
 
@@ -232,12 +238,20 @@ def python() -> dict[Callable, dict[str, list[str]]]:
 
 def test_functions_stop_at_60_lines():
     assert python()[long_functions] == {}
-    assert every(ours(".js"), long_js_functions) == {}
+    assert every(set(ours(".js")) - set(checked_files()), long_js_functions) == {}
 
 
 def test_files_stop_at_400_lines():
-    lengths = {name(file): len(file.read_text(encoding="utf-8").splitlines()) for file in ours(*OURS)}
+    lengths = {name(file): len(file.read_text(encoding="utf-8").splitlines()) for file in set(ours(*OURS)) - set(checked_files())}
     assert {file: length for file, length in lengths.items() if length > FILE_AT_MOST} == {}
+
+
+def test_formatted_javascript_stops_at_100_lines_a_function_and_500_a_file():
+    def too_long(source):
+        length = len(source.splitlines())
+        return long_js_functions(source, FORMATTED_FUNCTION_AT_MOST) + ([f"{length} lines"] if length > FORMATTED_FILE_AT_MOST else [])
+
+    assert every(checked_files(), too_long, TO_SPLIT) == {}
 
 
 def test_everything_public_says_what_may_be_relied_upon():
