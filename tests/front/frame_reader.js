@@ -1,4 +1,5 @@
-// Reads what the stage shows in one animation frame: the texts of its panels, and those that are on its canvases.
+// Reads what the stage shows in one animation frame: the texts of its panels, and those that are
+// on its canvases.
 
 import { Desk } from "/static/distviz/stage/stage_state.js";
 
@@ -22,10 +23,22 @@ before(globalThis.CanvasRenderingContext2D.prototype, "fillText", (context, text
   if (!painted.has(context.canvas)) painted.set(context.canvas, []);
   painted.get(context.canvas).push({ text: String(text), x: at.x, y: at.y });
 });
-before(globalThis.CanvasRenderingContext2D.prototype, "clearRect", (context, x, y, width, height) => {
-  const [from, to] = [{ x, y }, { x: x + width, y: y + height }].map((point) => context.getTransform().transformPoint(point));
-  painted.set(context.canvas, (painted.get(context.canvas) ?? []).filter((at) => at.x < from.x || at.x > to.x || at.y < from.y || at.y > to.y));
-});
+before(
+  globalThis.CanvasRenderingContext2D.prototype,
+  "clearRect",
+  (context, x, y, width, height) => {
+    const [from, to] = [
+      { x, y },
+      { x: x + width, y: y + height },
+    ].map((point) => context.getTransform().transformPoint(point));
+    painted.set(
+      context.canvas,
+      (painted.get(context.canvas) ?? []).filter(
+        (at) => at.x < from.x || at.x > to.x || at.y < from.y || at.y > to.y,
+      ),
+    );
+  },
+);
 
 async function until(condition) {
   do await nextFrame();
@@ -34,7 +47,9 @@ async function until(condition) {
 
 /** Waits for the whole trace. */
 export function loaded() {
-  return until(() => desk?.lanes.peek().every(({ run, store }) => store.contiguous + 1 === run.segments));
+  return until(() =>
+    desk?.lanes.peek().every(({ run, store }) => store.contiguous + 1 === run.segments),
+  );
 }
 
 /** The stage paused at `t_ns`; with `spoken`, once the text for screen readers has followed. */
@@ -45,8 +60,12 @@ export async function paused(t_ns, spoken) {
   desk.seek(t_ns);
   await nextFrame();
   const now = () => textOf(document.querySelector(".transport-now"));
-  const followed = () => all(".lane").every((lane) => `${textOf(lane.querySelector(".visually-hidden caption"))}:`.includes(` at ${now()}:`));
-  const waits = spoken && (now() !== time || !old); // the same printed time cannot tell a new text from the old one
+  const followed = () =>
+    all(".lane").every((lane) =>
+      `${textOf(lane.querySelector(".visually-hidden caption"))}:`.includes(` at ${now()}:`),
+    );
+  // the same printed time cannot tell a new text from the old one
+  const waits = spoken && (now() !== time || !old);
   await until(() => !waits || followed());
   return read(waits && !old.includes(` at ${now()}`));
 }
@@ -63,17 +82,50 @@ export async function playing(t_ns, speed, count) {
 }
 
 function read(spoken) {
-  const column = (selector, lane) => Object.fromEntries(all(selector).map((row) => [textOf(row.cells[0]), textOf(row.cells[lane + 1])]));
-  const pairs = (list, name, value) => Object.fromEntries(list.map((item) => [textOf(item.querySelector(name)), textOf(item.querySelector(value))]));
+  const column = (selector, lane) =>
+    Object.fromEntries(
+      all(selector).map((row) => [textOf(row.cells[0]), textOf(row.cells[lane + 1])]),
+    );
+  const pairs = (list, name, value) =>
+    Object.fromEntries(
+      list.map((item) => [textOf(item.querySelector(name)), textOf(item.querySelector(value))]),
+    );
   const lanes = all(".lane").map((lane, index) => ({
     inspector: column(".inspector table.facts tbody tr", index),
-    listed: pairs(all("li", all(".inspector section").filter((section) => /^(Servers|Notable servers|Nodes)/.test(textOf(section.querySelector("h3"))))[index] ?? lane), "span", "b"),
+    listed: pairs(
+      all(
+        "li",
+        all(".inspector section").filter((section) =>
+          /^(Servers|Notable servers|Nodes)/.test(textOf(section.querySelector("h3"))),
+        )[index] ?? lane,
+      ),
+      "span",
+      "b",
+    ),
     headline: pairs(all(".lane-headline > div", lane), "dt", "dd"),
-    transport: { [textOf(document.querySelector(".transport-key span"))]: textOf(all(".transport-key b")[index]) },
-    legends: Object.fromEntries(all(".chart").map((chart) => [textOf(chart.querySelector(".chart-title")), textOf(all(".chart-legend b", chart)[index])])),
+    transport: {
+      [textOf(document.querySelector(".transport-key span"))]: textOf(
+        all(".transport-key b")[index],
+      ),
+    },
+    legends: Object.fromEntries(
+      all(".chart").map((chart) => [
+        textOf(chart.querySelector(".chart-title")),
+        textOf(all(".chart-legend b", chart)[index]),
+      ]),
+    ),
     canvas: all("canvas", lane).flatMap((canvas) => painted.get(canvas) ?? []),
-    spoken: spoken || desk.playing.peek() ? all(".visually-hidden:not([hidden]) > p", lane).map(textOf).join(" ") : "",
-    spoken_rows: spoken ? all(".visually-hidden tbody tr", lane).map((row) => [...row.cells].map(textOf)) : [],
+    spoken:
+      spoken || desk.playing.peek()
+        ? all(".visually-hidden:not([hidden]) > p", lane).map(textOf).join(" ")
+        : "",
+    spoken_rows: spoken
+      ? all(".visually-hidden tbody tr", lane).map((row) => [...row.cells].map(textOf))
+      : [],
   }));
-  return { t_ns: (desk.readout ?? desk.cursor).peek(), status: textOf(document.querySelector(".verdict-strip p")), lanes };
+  return {
+    t_ns: (desk.readout ?? desk.cursor).peek(),
+    status: textOf(document.querySelector(".verdict-strip p")),
+    lanes,
+  };
 }

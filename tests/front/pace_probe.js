@@ -1,4 +1,5 @@
-// Computes how long automatic playback of a loaded run takes, from its events and without playing it.
+// Computes how long automatic playback of a loaded run takes, from its events and
+// without playing it.
 
 import { AUTO, Clock } from "/static/distviz/trace/clock.js";
 import { ACTION, ELECTION, highlights } from "/static/distviz/trace/highlights.js";
@@ -6,10 +7,27 @@ import { pacing } from "/static/distviz/trace/pacing.js";
 
 const STEP_MS = 50;
 
-/** The viewer's seconds: {live_s: while the segments arrive, whole_s: with all of them, first_s: until the first major event}. */
-export function measure({ kernel, duration_ns, lanes: [{ store, run: { actions } }] }) {
+/**
+ * The viewer's seconds: {live_s: while the segments arrive, whole_s: with all of them, first_s:
+ * until the first major event}.
+ */
+export function measure({
+  kernel,
+  duration_ns,
+  lanes: [
+    {
+      store,
+      run: { actions },
+    },
+  ],
+}) {
   const clock = new Clock(duration_ns, AUTO);
-  const setPace = (held) => (clock.stretches = pacing(duration_ns, highlights(held, { actions }), kernel.pace(held) ?? null));
+  const setPace = (held) =>
+    (clock.stretches = pacing(
+      duration_ns,
+      highlights(held, { actions }),
+      kernel.pace(held) ?? null,
+    ));
   const live_s = watch(clock, store, (number) => setPace(store.fork(number + 1)));
   const whole_s = watch(clock, store, () => {});
   const major = highlights(store, { actions }).filter(({ weight }) => weight >= ELECTION);

@@ -1,5 +1,7 @@
-// Runs the engine's worker script under Node, which poses as a web worker so that the same code runs as in a browser.
-// Messages are lines of JSON on stdin and stdout, with bytes as {"base64": "..."}. The first one holds the script.
+// Runs the engine's worker script under Node, which poses as a web worker so that the same code
+// runs as in a browser.
+// Messages are lines of JSON on stdin and stdout, with bytes as {"base64": "..."}.
+// The first one holds the script.
 
 import { Buffer } from "node:buffer";
 import process from "node:process";
@@ -7,12 +9,20 @@ import { createInterface } from "node:readline";
 import { setImmediate } from "node:timers";
 import { runInThisContext } from "node:vm";
 
-const decode = (_key, value) => (typeof value?.base64 === "string" ? new Uint8Array(Buffer.from(value.base64, "base64")) : value);
-const encode = (_key, value) => (value instanceof Uint8Array ? { base64: Buffer.from(value).toString("base64") } : value);
+const decode = (_key, value) =>
+  typeof value?.base64 === "string" ? new Uint8Array(Buffer.from(value.base64, "base64")) : value;
+const encode = (_key, value) =>
+  value instanceof Uint8Array ? { base64: Buffer.from(value).toString("base64") } : value;
 const postMessage = (message) => process.stdout.write(`${JSON.stringify(message, encode)}\n`);
 
-Object.assign(process, { browser: true, type: "renderer" }); // how Pyodide and Emscripten recognise that they are not in Node
-Object.assign(globalThis, { self: globalThis, WorkerGlobalScope: Object, location: new URL("file:///"), postMessage });
+// how Pyodide and Emscripten recognise that they are not in Node
+Object.assign(process, { browser: true, type: "renderer" });
+Object.assign(globalThis, {
+  self: globalThis,
+  WorkerGlobalScope: Object,
+  location: new URL("file:///"),
+  postMessage,
+});
 console.log = (...parts) => postMessage({ is: "printed", text: parts.join(" ") });
 
 // Node's MessageChannel delivers up to a thousand messages before it reads stdin again.

@@ -8,7 +8,10 @@ export function start(root) {
   const editor = root.querySelector(".course-editor");
   const announce = (row) => {
     const rows = [...row.parentElement.children];
-    root.querySelector("[data-moved]").textContent = t("{title}, position {number}", { title: row.dataset.row, number: rows.indexOf(row) + 1 });
+    root.querySelector("[data-moved]").textContent = t("{title}, position {number}", {
+      title: row.dataset.row,
+      number: rows.indexOf(row) + 1,
+    });
   };
   editor.addEventListener("click", ({ target }) => {
     const button = target.closest("[data-step]");
@@ -33,8 +36,11 @@ function step(row, direction) {
 /** A dragged row takes the place of the sibling on which it is dropped. */
 function enableDragging(editor, announce) {
   let dragged = null;
-  const siblingAt = (target) => dragged && [...dragged.parentElement.children].find((row) => row !== dragged && row.contains(target));
-  const sideOf = (row) => (dragged.compareDocumentPosition(row) & row.DOCUMENT_POSITION_FOLLOWING ? "after" : "before");
+  const siblingAt = (target) =>
+    dragged &&
+    [...dragged.parentElement.children].find((row) => row !== dragged && row.contains(target));
+  const sideOf = (row) =>
+    dragged.compareDocumentPosition(row) & row.DOCUMENT_POSITION_FOLLOWING ? "after" : "before";
   const clearMark = () => editor.querySelector("[data-drop]")?.removeAttribute("data-drop");
   editor.addEventListener("dragstart", (event) => {
     dragged = event.target.closest?.("[data-row]") ?? null; // selected text has no `closest`
@@ -64,7 +70,9 @@ function enableDragging(editor, announce) {
 /** Lists each chapter's selected concepts in its summary line. */
 function summarise(editor) {
   for (const summary of editor.querySelectorAll("[data-summary]")) {
-    const titles = [...summary.parentElement.querySelectorAll("[data-row]:has(:checked)")].map((row) => row.dataset.row);
+    const titles = [...summary.parentElement.querySelectorAll("[data-row]:has(:checked)")].map(
+      (row) => row.dataset.row,
+    );
     summary.textContent = titles.join(" · ") || t("No concept is selected");
   }
 }

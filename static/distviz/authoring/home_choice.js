@@ -1,4 +1,5 @@
-// Admin form for the home page: six featured scenarios with a question each, and the order of all others.
+// Admin form for the home page: six featured scenarios with a question each, and the order
+// of all others.
 
 import { html, render, useEffect } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
@@ -9,10 +10,17 @@ import { FormState } from "../setup/form_state.js";
 import { BilingualField, toBilingual, isEmpty } from "./texts.js";
 
 const PICTURES = {
-  "consumer-lag": t("Consumer lag"), straggler: t("Straggler"), "syn-flood": t("SYN flood"), "thundering-herd": t("Thundering herd"),
+  "consumer-lag": t("Consumer lag"),
+  straggler: t("Straggler"),
+  "syn-flood": t("SYN flood"),
+  "thundering-herd": t("Thundering herd"),
   "poisoned-model": t("Model poisoning"),
-  "two-leaders": t("Two leaders"), "lost-write": t("A lost write"), "in-doubt": t("In doubt"),
-  overload: t("Overload"), "lost-rack": t("Rack failure"), "two-answers": t("Conflicting replies"),
+  "two-leaders": t("Two leaders"),
+  "lost-write": t("A lost write"),
+  "in-doubt": t("In doubt"),
+  overload: t("Overload"),
+  "lost-rack": t("Rack failure"),
+  "two-answers": t("Conflicting replies"),
 };
 
 /** `list` with the item at `index` moved by `step`. */
@@ -24,15 +32,35 @@ function moved(list, index, step) {
 
 function MoveButtons({ list, index, title, move }) {
   return html`<span class="movers">
-    <button type="button" class="button quiet icon" disabled=${index === 0} onClick=${() => move(moved(list, index, -1))} aria-label=${t("Move up: {title}", { title })}>↑</button>
-    <button type="button" class="button quiet icon" disabled=${index === list.length - 1} onClick=${() => move(moved(list, index, 1))} aria-label=${t("Move down: {title}", { title })}>↓</button>
+    <button
+      type="button"
+      class="button quiet icon"
+      disabled=${index === 0}
+      onClick=${() => move(moved(list, index, -1))}
+      aria-label=${t("Move up: {title}", { title })}
+    >
+      ↑
+    </button>
+    <button
+      type="button"
+      class="button quiet icon"
+      disabled=${index === list.length - 1}
+      onClick=${() => move(moved(list, index, 1))}
+      aria-label=${t("Move down: {title}", { title })}
+    >
+      ↓
+    </button>
   </span>`;
 }
 
 /** The first sentence of a text in each language, truncated to fit a card. */
 function firstSentence(text) {
-  const truncate = (whole) => (whole.match(/^.*?(?:[.!?](?=\s|$)|[。！？])/s)?.[0] ?? whole).slice(0, 200);
-  return withFallback({ en: truncate(toBilingual(text).en), "zh-hans": truncate(toBilingual(text)["zh-hans"]) });
+  const truncate = (whole) =>
+    (whole.match(/^.*?(?:[.!?](?=\s|$)|[。！？])/s)?.[0] ?? whole).slice(0, 200);
+  return withFallback({
+    en: truncate(toBilingual(text).en),
+    "zh-hans": truncate(toBilingual(text)["zh-hans"]),
+  });
 }
 
 /** A card needs both languages, so a missing translation falls back to the other language. */
@@ -43,11 +71,22 @@ function withFallback(text) {
 
 /** The stored representation of the form. */
 function toDocument({ featured, order }) {
-  return { featured: featured.map((entry) => ({ ...entry, question: withFallback(entry.question), text: withFallback(entry.text) })), order };
+  return {
+    featured: featured.map((entry) => ({
+      ...entry,
+      question: withFallback(entry.question),
+      text: withFallback(entry.text),
+    })),
+    order,
+  };
 }
 
 function problems({ featured }) {
-  const empty = featured.flatMap((entry, index) => ["question", "text"].filter((key) => isEmpty(entry[key])).map((key) => `featured.${index}.${key}`));
+  const empty = featured.flatMap((entry, index) =>
+    ["question", "text"]
+      .filter((key) => isEmpty(entry[key]))
+      .map((key) => `featured.${index}.${key}`),
+  );
   return empty.map((path) => ({ path, sentence: t("This must not be empty.") }));
 }
 
@@ -57,20 +96,68 @@ function FeaturedEntry({ form, data, index, choose }) {
   const path = `featured.${index}`;
   const labelFor = (title) => t("{title}, position {number}", { title, number: index + 1 });
   return html`<li class="home-place panel">
-    <svg viewBox="0 0 150 124" aria-hidden="true"><use href=${`${data.moments}#${entry.picture}`} /></svg>
+    <svg viewBox="0 0 150 124" aria-hidden="true">
+      <use href=${`${data.moments}#${entry.picture}`} />
+    </svg>
     <div class="stack">
       <div class="row">
-        <select class="select" aria-label=${labelFor(t("Scenario"))} value=${entry.scenario} onChange=${(event) => choose(index, event.target.value)}>
-          ${data.groups.map((group) => html`<optgroup label=${group.title}>${group.lines.map((line) => html`<option value=${line.key} selected=${line.key === entry.scenario}
-            disabled=${line.key !== entry.scenario && entries.some(({ scenario }) => scenario === line.key)}>${line.title}${line.public ? "" : ` (${t("not public")})`}</option>`)}</optgroup>`)}
+        <select
+          class="select"
+          aria-label=${labelFor(t("Scenario"))}
+          value=${entry.scenario}
+          onChange=${(event) => choose(index, event.target.value)}
+        >
+          ${data.groups.map(
+            (group) =>
+              html`<optgroup label=${group.title}>
+                ${group.lines.map(
+                  (line) => html`<option
+                    value=${line.key}
+                    selected=${line.key === entry.scenario}
+                    disabled=${
+                      line.key !== entry.scenario &&
+                      entries.some(({ scenario }) => scenario === line.key)
+                    }
+                  >
+                    ${line.title}
+                    ${line.public ? "" : ` (${t("not public")})`}
+                  </option>`,
+                )}
+              </optgroup>`,
+          )}
         </select>
-        <select class="select" aria-label=${labelFor(t("Thumbnail"))} value=${entry.picture} onChange=${(event) => form.set(`${path}.picture`, event.target.value)}>
-          ${data.pictures.map((name) => html`<option value=${name} selected=${name === entry.picture}>${PICTURES[name] ?? name}</option>`)}
+        <select
+          class="select"
+          aria-label=${labelFor(t("Thumbnail"))}
+          value=${entry.picture}
+          onChange=${(event) => form.set(`${path}.picture`, event.target.value)}
+        >
+          ${data.pictures.map(
+            (name) =>
+              html`<option value=${name} selected=${name === entry.picture}>
+                ${PICTURES[name] ?? name}
+              </option>`,
+          )}
         </select>
-        <${MoveButtons} list=${entries} index=${index} title=${entry.question.en} move=${(next) => form.set("featured", next)} />
+        <${MoveButtons}
+          list=${entries}
+          index=${index}
+          title=${entry.question.en}
+          move=${(next) => form.set("featured", next)}
+        />
       </div>
-      <${BilingualField} form=${form} path=${`${path}.question`} title=${labelFor(t("Question"))} most=${200} />
-      <${BilingualField} form=${form} path=${`${path}.text`} title=${labelFor(t("Text"))} most=${200} />
+      <${BilingualField}
+        form=${form}
+        path=${`${path}.question`}
+        title=${labelFor(t("Question"))}
+        most=${200}
+      />
+      <${BilingualField}
+        form=${form}
+        path=${`${path}.text`}
+        title=${labelFor(t("Text"))}
+        most=${200}
+      />
     </div>
   </li>`;
 }
@@ -82,25 +169,56 @@ function inOrder(lines, order) {
 }
 
 function ScenarioOrder({ form, data }) {
-  const groups = data.groups.map((group) => ({ ...group, lines: inOrder(group.lines, form.get("order")) }));
-  const move = (group, next) => form.set("order", groups.flatMap((other) => (other === group ? next : other.lines).map(({ key }) => key)));
+  const groups = data.groups.map((group) => ({
+    ...group,
+    lines: inOrder(group.lines, form.get("order")),
+  }));
+  const move = (group, next) =>
+    form.set(
+      "order",
+      groups.flatMap((other) => (other === group ? next : other.lines).map(({ key }) => key)),
+    );
   return html`<section class="panel stack" aria-labelledby="others">
     <h2 id="others">${t("Scenario order")}</h2>
-    ${groups.map((group) => html`<details key=${group.title}><summary>${group.title} <span class="quiet-text">${group.lines.length}</span></summary>
-      <ol class="order-rows">${group.lines.map((line, index) => html`<li key=${line.key}><${MoveButtons} list=${group.lines} index=${index} title=${line.title} move=${(next) => move(group, next)} />${line.title}</li>`)}</ol>
-    </details>`)}
+    ${groups.map(
+      (group) => html`<details key=${group.title}>
+        <summary>${group.title} <span class="quiet-text">${group.lines.length}</span></summary>
+        <ol class="order-rows">
+          ${group.lines.map(
+            (line, index) =>
+              html`<li key=${line.key}>
+                <${MoveButtons}
+                  list=${group.lines}
+                  index=${index}
+                  title=${line.title}
+                  move=${(next) => move(group, next)}
+                />
+                ${line.title}
+              </li>`,
+          )}
+        </ol>
+      </details>`,
+    )}
   </section>`;
 }
 
 function HomeForm({ form, data }) {
   const choose = async (index, key) => {
-    const { document: { title, text = "" } } = await ask("GET", `${data.urls.scenarios}${key}/`);
+    const {
+      document: { title, text = "" },
+    } = await ask("GET", `${data.urls.scenarios}${key}/`);
     const question = withFallback(title);
-    form.set(`featured.${index}`, { ...form.get(`featured.${index}`), scenario: key, question, text: firstSentence(text || title) });
+    form.set(`featured.${index}`, {
+      ...form.get(`featured.${index}`),
+      scenario: key,
+      question,
+      text: firstSentence(text || title),
+    });
   };
   useEffect(() => {
     const entries = form.get("featured");
-    if (data.put && !entries.some(({ scenario }) => scenario === data.put)) choose(entries.length - 1, data.put);
+    if (data.put && !entries.some(({ scenario }) => scenario === data.put))
+      choose(entries.length - 1, data.put);
   }, []);
   const check = (event) => {
     form.tried.value = true;
@@ -113,9 +231,18 @@ function HomeForm({ form, data }) {
   return html`<form class="stack" method="post" onSubmit=${check}>
     <input type="hidden" name="csrfmiddlewaretoken" value=${token} />
     <input type="hidden" name="choice" value=${JSON.stringify(toDocument(form.document.value))} />
-    <ol class="home-places">${form.get("featured").map((_, index) => html`<${FeaturedEntry} key=${index} ...${{ form, data, index, choose }} />`)}</ol>
+    <ol class="home-places">
+      ${form
+        .get("featured")
+        .map(
+          (_, index) => html`<${FeaturedEntry} key=${index} ...${{ form, data, index, choose }} />`,
+        )}
+    </ol>
     <${ScenarioOrder} form=${form} data=${data} />
-    <p class="row"><button class="button primary">${icon("check")}${t("Save")}</button><a class="button" href="/">${t("View the home page")}</a></p>
+    <p class="row">
+      <button class="button primary">${icon("check")}${t("Save")}</button>
+      <a class="button" href="/">${t("View the home page")}</a>
+    </p>
   </form>`;
 }
 

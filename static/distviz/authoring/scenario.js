@@ -1,4 +1,5 @@
-// Admin editor for a scenario: the site's setup form plus texts and story. It writes the document into the textarea of the admin form.
+// Admin editor for a scenario: the site's setup form plus texts and story.
+// It writes the document into the textarea of the admin form.
 
 import { effect, html, render, useEffect } from "../lib/html.js";
 import { ask } from "../lib/rest.js";
@@ -18,18 +19,45 @@ import { BilingualField, toBilingual, isEmpty, toStoredText } from "./texts.js";
 
 /** The form representation of a document, with texts in both languages. */
 export function toForm(document, system) {
-  const { title = "", summary = "", text = "", watch_for, beats, ...rest } = whole(document, system);
-  return { ...rest, title: toBilingual(title), summary: toBilingual(summary), text: toBilingual(text), watch_for: hintsToForm(watch_for), beats: beatsToForm(beats) };
+  const {
+    title = "",
+    summary = "",
+    text = "",
+    watch_for,
+    beats,
+    ...rest
+  } = whole(document, system);
+  return {
+    ...rest,
+    title: toBilingual(title),
+    summary: toBilingual(summary),
+    text: toBilingual(text),
+    watch_for: hintsToForm(watch_for),
+    beats: beatsToForm(beats),
+  };
 }
 
 /** The stored representation of the form's document. */
 export function toDocument({ title, summary, text, watch_for, beats, ...rest }) {
-  return inOrder({ ...rest, title: toStoredText(title), ...(!isEmpty(summary) && { summary: toStoredText(summary) }), text: toStoredText(text), watch_for: hintsToDocument(watch_for), ...(beats.length && { beats: beatsToDocument(beats) }) });
+  return inOrder({
+    ...rest,
+    title: toStoredText(title),
+    ...(!isEmpty(summary) && { summary: toStoredText(summary) }),
+    text: toStoredText(text),
+    watch_for: hintsToDocument(watch_for),
+    ...(beats.length && { beats: beatsToDocument(beats) }),
+  });
 }
 
 function validate(document, { system, card }) {
-  const untitled = isEmpty(document.title) ? [{ path: "title", sentence: t("This must not be empty.") }] : [];
-  return [...untitled, ...documentProblems(document, system, card.nodes), ...beatProblems(document)];
+  const untitled = isEmpty(document.title)
+    ? [{ path: "title", sentence: t("This must not be empty.") }]
+    : [];
+  return [
+    ...untitled,
+    ...documentProblems(document, system, card.nodes),
+    ...beatProblems(document),
+  ];
 }
 
 function Editor({ data, form, formElement }) {
@@ -43,34 +71,72 @@ function Editor({ data, form, formElement }) {
     formElement.addEventListener("submit", submit);
     return () => formElement.removeEventListener("submit", submit);
   });
-  const save = (buttonName) => tools.attempt(t("Saving"), async ({ signal }) => {
-    await ask("POST", data.urls.check, { document: { ...toDocument(form.document.value), keep_beats: true } }, { signal });
-    formElement.append(Object.assign(document.createElement("input"), { type: "hidden", name: buttonName, value: "1" }));
-    formElement.submit();
-  });
+  const save = (buttonName) =>
+    tools.attempt(t("Saving"), async ({ signal }) => {
+      await ask(
+        "POST",
+        data.urls.check,
+        { document: { ...toDocument(form.document.value), keep_beats: true } },
+        { signal },
+      );
+      formElement.append(
+        Object.assign(document.createElement("input"), {
+          type: "hidden",
+          name: buttonName,
+          value: "1",
+        }),
+      );
+      formElement.submit();
+    });
   const schedule = formOf(system).schedule(system, form.get("config"), card.nodes);
   return html`<fieldset class="setup-sheet bare" disabled=${!editable}>
     <section class="group wide" aria-label=${t("Text")}>
       <${BilingualField} form=${form} path="title" title=${t("Title")} most=${200} />
       <${BilingualField} form=${form} path="summary" title=${t("One-line summary")} most=${200} />
       <${BilingualField} form=${form} path="text" title=${t("Text")} most=${5000} rows=${4} />
-      <${BilingualField} form=${form} path="watch_for" title=${t("What to look for (one item per line)")} most=${5000} rows=${3} />
+      <${BilingualField}
+        form=${form}
+        path="watch_for"
+        title=${t("What to look for (one item per line)")}
+        most=${5000}
+        rows=${3}
+      />
     </section>
     <${BeatsEditor} form=${form} system=${system} schedule=${schedule} lanes=${data.lanes} />
     <${ScenarioFields} form=${form} system=${system} scenario=${card} />
-    ${editable && html`<div class="setup-bar">
-      <${Refusal} text=${tools.refusal} />
-      <${StoryWarning} form=${form} />
-      <${Busy} task=${tools.task} />
-      <div class="setup-do"><div class="row">
-        <button type="submit" class="button primary" name="_save" disabled=${Boolean(tools.task)}>${t("Save")}</button>
-        <button type="submit" class="button" name="_run" disabled=${Boolean(tools.task)}>${t("Save and run")}</button>
-      </div><${formOf(system).Load} config=${form.get("config")} recordings=${form.recordings} /></div>
-      <div class="compared">
-        ${data.origin && html`<p class="small quiet-text">${t("Compared with “{title}”:", { title: data.origin.title })}</p>`}
-        <${Changes} form=${form} system=${system} />
-      </div>
-    </div>`}
+    ${
+      editable &&
+      html`<div class="setup-bar">
+        <${Refusal} text=${tools.refusal} />
+        <${StoryWarning} form=${form} />
+        <${Busy} task=${tools.task} />
+        <div class="setup-do">
+          <div class="row">
+            <button
+              type="submit"
+              class="button primary"
+              name="_save"
+              disabled=${Boolean(tools.task)}
+            >
+              ${t("Save")}
+            </button>
+            <button type="submit" class="button" name="_run" disabled=${Boolean(tools.task)}>
+              ${t("Save and run")}
+            </button>
+          </div>
+          <${formOf(system).Load} config=${form.get("config")} recordings=${form.recordings} />
+        </div>
+        <div class="compared">
+          ${
+            data.origin &&
+            html`<p class="small quiet-text">
+              ${t("Compared with “{title}”:", { title: data.origin.title })}
+            </p>`
+          }
+          <${Changes} form=${form} system=${system} />
+        </div>
+      </div>`
+    }
   </fieldset>`;
 }
 
@@ -78,7 +144,11 @@ function Editor({ data, form, formElement }) {
 function syncFromTextarea(text, form, system) {
   text.addEventListener("change", () => {
     const typed = parseJson(text.value);
-    text.setCustomValidity(typed?.system === system.key ? "" : t("This is not a scenario for {system}.", { system: system.title }));
+    text.setCustomValidity(
+      typed?.system === system.key
+        ? ""
+        : t("This is not a scenario for {system}.", { system: system.title }),
+    );
     if (text.reportValidity()) form.replace(toForm(typed, system));
   });
 }
@@ -97,14 +167,35 @@ export function start(root, data) {
   const text = root.querySelector("#id_document");
   const initial = toForm(JSON.parse(text.value), system);
   const base = origin?.document.system === system.key ? toForm(origin.document, system) : initial;
-  const form = new FormState({ root: system.schema, document: initial, base, recordings: data.recordings, check: (now) => validate(now, data) });
+  const form = new FormState({
+    root: system.schema,
+    document: initial,
+    base,
+    recordings: data.recordings,
+    check: (now) => validate(now, data),
+  });
   root.querySelector(".plain-save")?.remove();
   const place = root.querySelector("#form");
-  render(html`<${Editor} data=${data} form=${form} formElement=${root.querySelector("#scenario_form")} />`, place);
+  render(
+    html`<${Editor}
+      data=${data}
+      form=${form}
+      formElement=${root.querySelector("#scenario_form")}
+    />`,
+    place,
+  );
   effect(() => {
     const now = toDocument(form.document.value);
     if (!same(parseJson(text.value), now)) text.value = JSON.stringify(now, null, 2);
-    drawSketches(root, [{ ...card, ...now, key: card.key, kernel: system.kernel, nodes: formOf(system).cast(now.config, card.nodes) }]);
+    drawSketches(root, [
+      {
+        ...card,
+        ...now,
+        key: card.key,
+        kernel: system.kernel,
+        nodes: formOf(system).cast(now.config, card.nodes),
+      },
+    ]);
   });
   syncFromTextarea(text, form, system);
 }

@@ -3,7 +3,10 @@
 import { html } from "../lib/html.js";
 import { idOf } from "../controls/fields.js";
 
-const LANGUAGES = [["en", "English"], ["zh-hans", "中文"]];
+const LANGUAGES = [
+  ["en", "English"],
+  ["zh-hans", "中文"],
+];
 
 /** The form representation of a text: {en, "zh-hans"}, with "" for a missing language. */
 export function toBilingual(text) {
@@ -26,12 +29,23 @@ export function BilingualField({ form, path, title, rows, most }) {
   return html`<div class="both-texts" data-path=${path} role="group" aria-label=${title}>
     ${LANGUAGES.map(([code, language]) => {
       const shared = {
-        id: idOf(`${path}.${code}`), lang: code, maxlength: most, value: text[code], "aria-invalid": error ? "true" : undefined,
-        onInput: (event) => form.set(path, { ...form.get(path), [code]: event.target.value }), onBlur: () => form.touch(path),
+        id: idOf(`${path}.${code}`),
+        lang: code,
+        maxlength: most,
+        value: text[code],
+        "aria-invalid": error ? "true" : undefined,
+        onInput: (event) => form.set(path, { ...form.get(path), [code]: event.target.value }),
+        onBlur: () => form.touch(path),
       };
       return html`<div class="field" key=${code}>
-        <label for=${shared.id}>${title} <span class="quiet-text" lang=${code}>${language}</span></label>
-        ${rows ? html`<textarea class="textarea" rows=${rows} ...${shared}></textarea>` : html`<input class="input" ...${shared} />`}
+        <label for=${shared.id}>
+          ${title} <span class="quiet-text" lang=${code}>${language}</span>
+        </label>
+        ${
+          rows
+            ? html`<textarea class="textarea" rows=${rows} ...${shared}></textarea>`
+            : html`<input class="input" ...${shared} />`
+        }
       </div>`;
     })}
     ${error && html`<p class="field-error" role="alert">${error}</p>`}

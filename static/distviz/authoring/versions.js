@@ -10,6 +10,13 @@ export function start(root, { system, documents }) {
   for (const place of root.querySelectorAll("[data-version]")) {
     const number = Number(place.dataset.version);
     const list = number + 1 < all.length ? differences(all[number + 1], all[number], system) : [];
-    render(list.length ? html`<div class="changes"><${ChangeList} list=${list} system=${system} /></div>` : html`<p class="small quiet-text">${number + 1 < all.length ? t("No visible changes.") : t("Initial version.")}</p>`, place);
+    render(
+      list.length
+        ? html`<div class="changes"><${ChangeList} list=${list} system=${system} /></div>`
+        : html`<p class="small quiet-text">
+            ${number + 1 < all.length ? t("No visible changes.") : t("Initial version.")}
+          </p>`,
+      place,
+    );
   }
 }

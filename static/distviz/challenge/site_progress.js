@@ -1,4 +1,5 @@
-// Without a server, the browser records a solved challenge, and a file of the site says where the course continues.
+// Without a server, the browser records a solved challenge, and a file of the site says where the
+// course continues.
 
 import { recordSolved } from "../course/progress.js";
 import { useEffect, useState } from "../lib/html.js";
@@ -10,8 +11,17 @@ export function useCourseProgress(desk, challenge, isMet) {
   const [course, setCourse] = useState(challenge.course);
   useEffect(() => {
     if (!isMet || !backend.installation) return;
-    recordSolved(challenge.key).then((isStored) => isStored || desk.toast(t("Your browser did not save that you solved this challenge."), { bad: true }));
-    fetch("after-challenges.json").then((response) => response.json()).then((steps) => setCourse(steps[challenge.key]), () => setCourse({ url: "index.html" }));
+    recordSolved(challenge.key).then(
+      (isStored) =>
+        isStored ||
+        desk.toast(t("Your browser did not save that you solved this challenge."), { bad: true }),
+    );
+    fetch("after-challenges.json")
+      .then((response) => response.json())
+      .then(
+        (steps) => setCourse(steps[challenge.key]),
+        () => setCourse({ url: "index.html" }),
+      );
   }, [isMet]);
   return course;
 }

@@ -3,7 +3,10 @@
 import { useEffect, useState } from "../lib/html.js";
 import { ask } from "../lib/rest.js";
 
-/** {verdict, refused} for the run on the stage and `answer`. Until the response arrives, it is {isChecking}. */
+/**
+ * {verdict, refused} for the run on the stage and `answer`.
+ * Until the response arrives, it is {isChecking}.
+ */
 export function useVerdict(desk, challenge, answer) {
   const { run } = desk.lanes.value[0];
   const [result, setResult] = useState({});
@@ -12,7 +15,12 @@ export function useVerdict(desk, challenge, answer) {
   useEffect(() => {
     if (!done) return undefined;
     const controller = new AbortController();
-    ask("POST", `/api/challenges/${challenge.key}/judge/`, { run: run.id, answer }, { signal: controller.signal })
+    ask(
+      "POST",
+      `/api/challenges/${challenge.key}/judge/`,
+      { run: run.id, answer },
+      { signal: controller.signal },
+    )
       .then((verdict) => setResult({ requestKey, verdict }))
       .catch((error) => {
         if (error.name === "AbortError") return;

@@ -1,13 +1,19 @@
-// Rewords a validation error for a form: the server names a field by its JSON path, and the form by its label.
+// Rewords a validation error for a form: the server names a field by its JSON path, and the
+// form by its label.
 
 import { chosen, get, union, unwrap } from "../lib/schema.js";
 import { t } from "../lib/text.js";
 import { idOf } from "./fields.js";
 
-/** A path in a sentence: it has a dot or an underscore, and is not followed by "=" as in an example. */
+/**
+ * A path in a sentence: it has a dot or an underscore, and is not followed by "=" as in an example.
+ */
 const PATH = /(?<![\w.“"'/-])[a-z]+(?:[._]\w+)+(?![\w=])/g;
 
-/** `message` with the form's names for `field` and for any other path in it. A path that the form does not know stays. */
+/**
+ * `message` with the form's names for `field` and for any other path in it.
+ * A path that the form does not know stays.
+ */
 export function withFieldNames(message, field, form) {
   const named = (path) => {
     const name = nameOf(path.replace(/^document\./, ""), form);
@@ -20,24 +26,38 @@ export function withFieldNames(message, field, form) {
 
 function nameOf(path, form) {
   const input = document.getElementById(idOf(path));
-  const label = input?.matches("input, select, textarea") && (input.getAttribute("aria-label") || input.labels[0]?.textContent.trim());
+  const label =
+    input?.matches("input, select, textarea") &&
+    (input.getAttribute("aria-label") || input.labels[0]?.textContent.trim());
   if (label) return label;
   const [, config, below] = /^((?:lanes\.\d+\.)?config)\.(.+)$/.exec(path) ?? [];
-  const titles = config && titlesOf(below.split("."), form.root, form.root, get(form.document.peek(), config));
+  const titles =
+    config && titlesOf(below.split("."), form.root, form.root, get(form.document.peek(), config));
   return titles ? titles.join(" › ") : headingOf(path);
 }
 
-/** The titles on the way to an option, as in ["Servers 2", "Count"]; null if the schema has no such option. */
+/**
+ * The titles on the way to an option, as in ["Servers 2", "Count"]; null if the schema has
+ * no such option.
+ */
 function titlesOf([key, ...rest], raw, root, value, above = []) {
   if (key === undefined) return above;
   const { node } = unwrap(raw, root);
-  if (node.items && /^\d+$/.test(key)) return titlesOf(rest, node.items, root, value?.[key], [...above.slice(0, -1), `${above.at(-1)} ${Number(key) + 1}`]);
+  if (node.items && /^\d+$/.test(key))
+    return titlesOf(rest, node.items, root, value?.[key], [
+      ...above.slice(0, -1),
+      `${above.at(-1)} ${Number(key) + 1}`,
+    ]);
   const choices = union(node, root);
   const child = (choices ? chosen(choices, value).node : node).properties?.[key];
-  return child ? titlesOf(rest, child, root, value?.[key], [...above, unwrap(child, root).node.title ?? key]) : null;
+  return child
+    ? titlesOf(rest, child, root, value?.[key], [...above, unwrap(child, root).node.title ?? key])
+    : null;
 }
 
 function headingOf(path) {
   const group = document.querySelector(`[data-path="${CSS.escape(path)}"]`);
-  return group?.getAttribute("aria-label") || group?.querySelector("h2, legend")?.textContent.trim();
+  return (
+    group?.getAttribute("aria-label") || group?.querySelector("h2, legend")?.textContent.trim()
+  );
 }

@@ -17,7 +17,9 @@ export class LazyModule {
     return this.#state.peek().exports;
   }
 
-  /** Starts the download unless it has begun. Never rejects: a failure is thrown by the components. */
+  /**
+   * Starts the download unless it has begun. Never rejects: a failure is thrown by the components.
+   */
   load() {
     this.#loading ??= this.#importModule().then(
       (exports) => (this.#state.value = { exports, error: null }),
@@ -26,7 +28,10 @@ export class LazyModule {
     return this.#loading;
   }
 
-  /** A component that renders the export `name`, and nothing while it loads. Put it inside a `Guard`, which reports a failed download. */
+  /**
+   * A component that renders the export `name`, and nothing while it loads.
+   * Put it inside a `Guard`, which reports a failed download.
+   */
   component(name) {
     const Lazy = (props) => {
       const { exports, error } = this.#state.value;

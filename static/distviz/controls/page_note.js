@@ -8,6 +8,11 @@ export function say(sentence, tone = "error") {
     place.setAttribute("role", "status");
     document.querySelector("main").before(place);
   }
-  place.replaceChildren(Object.assign(document.createElement("li"), { className: `note ${tone}`, textContent: sentence }));
+  place.replaceChildren(
+    Object.assign(document.createElement("li"), {
+      className: `note ${tone}`,
+      textContent: sentence,
+    }),
+  );
   place.scrollIntoView({ block: "nearest" });
 }

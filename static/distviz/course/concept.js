@@ -15,7 +15,10 @@ import { Prediction } from "./prediction.js";
 import { Question } from "./question.js";
 import { fetchTrace } from "./trace_file.js";
 
-/** The page's entry point for the module of the kernel's stage, of which it uses only the adapter (stage/adapters.js). */
+/**
+ * The page's entry point for the module of the kernel's stage, of which it uses only the adapter
+ * (stage/adapters.js).
+ */
 export function starter({ adapter }) {
   return { start: (root, data, own) => start(root, data, withOwn(adapter, own)) };
 }
@@ -34,8 +37,19 @@ function start(root, data, kernel) {
   const load = () => loadTraces(prediction, data, pictures);
   const place = root.querySelector("[data-live]");
   place.textContent = "";
-  render(html`<${LivePicture} prediction=${prediction} acting=${onlooker(desk)} pictures=${pictures} load=${load} />`, place);
-  render(html`<${Question} prediction=${prediction} record=${record} />`, root.querySelector("[data-question]"));
+  render(
+    html`<${LivePicture}
+      prediction=${prediction}
+      acting=${onlooker(desk)}
+      pictures=${pictures}
+      load=${load}
+    />`,
+    place,
+  );
+  render(
+    html`<${Question} prediction=${prediction} record=${record} />`,
+    root.querySelector("[data-question]"),
+  );
   load();
 }
 
@@ -44,7 +58,12 @@ async function loadTraces(prediction, data, pictures) {
   prediction.picture.value = "loading";
   try {
     const traces = await Promise.all(data.traces.map(fetchTrace));
-    const file = { page_data: data, traces: traces.map((trace) => () => trace), explanations: traces.map(() => ({})), verdicts: traces.map(() => null) };
+    const file = {
+      page_data: data,
+      traces: traces.map((trace) => () => trace),
+      explanations: traces.map(() => ({})),
+      verdicts: traces.map(() => null),
+    };
     desk.feed = new EmbeddedFeed(file, { stored() {}, error() {} });
     await Promise.all(desk.lanes.peek().map(({ run, store }) => desk.feed.watch(run.id, store)));
   } catch (error) {

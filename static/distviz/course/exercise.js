@@ -1,4 +1,5 @@
-// An exercise's page: the choice of programming language, the commands to copy, and the question about the planted bug.
+// An exercise's page: the choice of programming language, the commands to copy, and the question
+// about the planted bug.
 
 import { copied } from "../lib/clipboard.js";
 import { ignoreSecondClick } from "../lib/double_click.js";
@@ -11,14 +12,17 @@ export function start(root, data) {
   showCurrentChapter();
   root.addEventListener("click", ignoreSecondClick);
   offerLanguages(root);
-  for (const button of root.querySelectorAll("[data-copy]")) button.addEventListener("click", () => copyCommand(button.parentElement));
+  for (const button of root.querySelectorAll("[data-copy]"))
+    button.addEventListener("click", () => copyCommand(button.parentElement));
   askQuestion(root, data);
-  if (data.editor) import("../programs/editor_panel.js").then((editor) => editor.start(root, data.editor));
+  if (data.editor)
+    import("../programs/editor_panel.js").then((editor) => editor.start(root, data.editor));
   else awaitLinkedCode(root);
 }
 
 function awaitLinkedCode(root) {
-  if (location.hash.startsWith("#code=")) import("../programs/linked_code.js").then((linked) => linked.start(root));
+  if (location.hash.startsWith("#code="))
+    import("../programs/linked_code.js").then((linked) => linked.start(root));
   else addEventListener("hashchange", () => awaitLinkedCode(root), { once: true });
 }
 
@@ -27,7 +31,8 @@ function offerLanguages(root) {
   const show = (language) => {
     if (!buttons.some((button) => button.value === language)) return;
     for (const button of buttons) button.ariaCurrent = button.value === language ? "true" : null;
-    for (const part of root.querySelectorAll("[data-language]")) part.hidden = part.dataset.language !== language;
+    for (const part of root.querySelectorAll("[data-language]"))
+      part.hidden = part.dataset.language !== language;
   };
   for (const button of buttons) {
     button.addEventListener("click", () => {
@@ -52,7 +57,9 @@ async function copyCommand(command) {
   const done = await copied(code.textContent);
   if (!done) document.getSelection().selectAllChildren(code);
   for (const status of document.querySelectorAll(".command-status")) status.textContent = "";
-  command.querySelector(".command-status").textContent = done ? t("Copied.") : t("The browser blocked clipboard access. Copy the selected text.");
+  command.querySelector(".command-status").textContent = done
+    ? t("Copied.")
+    : t("The browser blocked clipboard access. Copy the selected text.");
 }
 
 function askQuestion(root, data) {
@@ -75,7 +82,8 @@ function askQuestion(root, data) {
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     if (shown !== null) return show(null);
-    form.querySelector("[type=submit]").focus({ preventScroll: true }); // a disabled choice would lose the focus
+    // a disabled choice would lose the focus
+    form.querySelector("[type=submit]").focus({ preventScroll: true });
     show(form.elements.choice.value);
     save();
   });
@@ -104,7 +112,8 @@ function showAnswer(root, form, choice, answer) {
 
 /** Marks the lines that a choice blames. It scrolls the listing to them, but not the page. */
 function highlight(root, choice) {
-  for (const line of root.querySelectorAll("[data-blamed]")) line.classList.toggle("blamed", line.dataset.blamed.split(" ").includes(choice));
+  for (const line of root.querySelectorAll("[data-blamed]"))
+    line.classList.toggle("blamed", line.dataset.blamed.split(" ").includes(choice));
   const first = root.querySelector(".blamed");
   const listing = first?.closest(".listing");
   if (listing) listing.scrollTop = first.offsetTop - listing.clientHeight / 2;

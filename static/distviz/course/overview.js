@@ -7,14 +7,18 @@ import { openProgress, resetProgress } from "./progress.js";
 const STEP = ":not(.studied) > .chapter-steps :is([data-lesson-step], [data-concept]):not(.done)";
 const CHALLENGE = ".chapter-steps [data-challenge]:not(.done)";
 
-/** Assigned work comes first. Elsewhere, an unsolved challenge does not hold up the later lessons. */
+/**
+ * Assigned work comes first. Elsewhere, an unsolved challenge does not hold up the later lessons.
+ */
 const NEXT = [`[data-chapter]:has([data-assigned]) :is(${STEP}, ${CHALLENGE})`, STEP, CHALLENGE];
 
 export function start(root, data) {
   show(root, openProgress(data.progress));
   refreshOnReturn((progress) => show(root, progress));
   const note = root.querySelector("[data-kept]");
-  note.textContent = data.progress ? t("Your progress is saved as you go.") : t("Your progress is saved in this browser only.");
+  note.textContent = data.progress
+    ? t("Your progress is saved as you go.")
+    : t("Your progress is saved in this browser only.");
   root.querySelector("[data-reset]").addEventListener("click", async () => {
     if (!confirm(t("Delete your answers and the list of scenarios you have watched?"))) return;
     if (await resetProgress()) location.reload();
@@ -32,7 +36,8 @@ function show(root, progress) {
   button.href = next?.href ?? root.querySelector(".course-project a").href;
   if (!next) button.textContent = t("Draw your system");
   else if (next.dataset.challenge) button.textContent = next.firstChild.textContent;
-  else if (Object.keys(progress.answers).length) button.textContent = t("Continue: {title}", { title: next.firstChild.textContent });
+  else if (Object.keys(progress.answers).length)
+    button.textContent = t("Continue: {title}", { title: next.firstChild.textContent });
 }
 
 function offerLesson(button) {

@@ -1,4 +1,5 @@
-// The state of a predict-first question, and the playback that it allows: up to the pause before an answer, up to the end after one.
+// The state of a predict-first question, and the playback that it allows: up to the pause before an
+// answer, up to the end after one.
 
 import { effect, signal } from "../lib/html.js";
 
@@ -21,7 +22,10 @@ export class Prediction {
     effect(() => {
       const t_ns = desk.cursor.value;
       if (t_ns >= question.until_ns) this.revealed.value = true;
-      desk.clock.speed = (t_ns < question.pause_ns ? (question.pause_ns - question.from_ns) / LEAD_IN_S : (question.until_ns - question.pause_ns) / OUTCOME_S) / 1e9;
+      desk.clock.speed =
+        (t_ns < question.pause_ns
+          ? (question.pause_ns - question.from_ns) / LEAD_IN_S
+          : (question.until_ns - question.pause_ns) / OUTCOME_S) / 1e9;
     });
   }
 
@@ -46,7 +50,10 @@ export class Prediction {
     else if (this.picture.peek() !== "loading") this.reveal();
   }
 
-  /** Starts playback once the traces are there. A learner may have chosen, or skipped to the outcome, while they were loading. */
+  /**
+   * Starts playback once the traces are there.
+   * A learner may have chosen, or skipped to the outcome, while they were loading.
+   */
   begin() {
     this.picture.value = "ready";
     if (this.desk.cursor.peek() < this.question.until_ns) this.play(this.question.from_ns);

@@ -1,33 +1,54 @@
-// A learner's progress in the course. The server keeps it; on the static site, and for visitors who may store nothing, the browser does.
+// A learner's progress in the course. The server keeps it; on the static site, and for visitors who
+// may store nothing, the browser does.
 
 import { requestPersistence } from "../lib/persistent_storage.js";
 import { Refusal, ask } from "../lib/rest.js";
 
 const KEY = "distviz.course";
 
-/** The choice that finishes a lesson's step without a prediction. A step's key among the answers is CHAPTER/STEP. */
+/**
+ * The choice that finishes a lesson's step without a prediction.
+ * A step's key among the answers is CHAPTER/STEP.
+ */
 export const DONE = "_done";
 
 let inBrowser = false;
 
-/** The progress, as {answers: {concept: choice}, scenarios, challenges}. `onServer`: what the server has, or null to use the browser's. */
+/**
+ * The progress, as {answers: {concept: choice}, scenarios, challenges}.
+ * `onServer`: what the server has, or null to use the browser's.
+ */
 export function openProgress(onServer) {
   inBrowser = !onServer;
   const own = stored();
   if (inBrowser) return own;
   moveToServer(own, onServer);
-  return { ...onServer, answers: { ...own.answers, ...onServer.answers }, scenarios: [...new Set([...onServer.scenarios, ...own.scenarios])] };
+  return {
+    ...onServer,
+    answers: { ...own.answers, ...onServer.answers },
+    scenarios: [...new Set([...onServer.scenarios, ...own.scenarios])],
+  };
 }
 
 /**
- * Sends what a visitor did before signing in. The browser keeps its copy until the server has accepted or rejected every item.
- * Answers that the server has are skipped, so that a transfer that was interrupted or throttled resumes on the next page.
+ * Sends what a visitor did before signing in.
+ * The browser keeps its copy until the server has accepted or rejected every item.
+ * Answers that the server has are skipped, so that a transfer that was interrupted or throttled
+ * resumes on the next page.
  */
 async function moveToServer({ answers, scenarios }, onServer) {
-  const items = [...Object.entries(answers).map(([concept, choice]) => ["answers", { concept, choice }]), ...scenarios.map((scenario) => ["scenarios", { scenario }])];
+  const items = [
+    ...Object.entries(answers).map(([concept, choice]) => ["answers", { concept, choice }]),
+    ...scenarios.map((scenario) => ["scenarios", { scenario }]),
+  ];
   for (const [path, body] of items) {
     if (Object.hasOwn(onServer.answers, body.concept)) continue;
-    if (!(await ask("POST", `/api/course/${path}/`, body).catch((error) => error.status === 400 || refused(error)))) return;
+    if (
+      !(await ask("POST", `/api/course/${path}/`, body).catch(
+        (error) => error.status === 400 || refused(error),
+      ))
+    )
+      return;
   }
   if (items.length) store({});
 }
@@ -37,11 +58,18 @@ export async function loadProgress() {
   return inBrowser ? stored() : ask("GET", "/api/course/progress/").catch(refused);
 }
 
-/** Adds the progress of another browser to this one's, whose own answers stay. Resolves to whether it was stored. */
+/**
+ * Adds the progress of another browser to this one's, whose own answers stay.
+ * Resolves to whether it was stored.
+ */
 export function mergeProgress(other) {
   const own = stored();
   const both = (name) => [...new Set([...own[name], ...other[name]])];
-  return store({ answers: { ...other.answers, ...own.answers }, scenarios: both("scenarios"), challenges: both("challenges") });
+  return store({
+    answers: { ...other.answers, ...own.answers },
+    scenarios: both("scenarios"),
+    challenges: both("challenges"),
+  });
 }
 
 /** Records a choice, unless the question was answered before. Resolves to whether it was stored. */
@@ -51,14 +79,20 @@ export function recordAnswer(concept, choice) {
   return store({ ...progress, answers: { [concept]: choice, ...progress.answers } });
 }
 
-/** Records that the story of the built-in scenario `key` was finished. Resolves to whether it was stored. */
+/**
+ * Records that the story of the built-in scenario `key` was finished.
+ * Resolves to whether it was stored.
+ */
 export function finishScenario(key) {
   if (!inBrowser) return send("POST", "/api/course/scenarios/", { scenario: key });
   const progress = stored();
   return store({ ...progress, scenarios: [...new Set([...progress.scenarios, key])] });
 }
 
-/** Records a challenge that was solved without a server, which keeps its own verdicts. Resolves to whether it was stored. */
+/**
+ * Records a challenge that was solved without a server, which keeps its own verdicts.
+ * Resolves to whether it was stored.
+ */
 export function recordSolved(key) {
   const progress = stored();
   return store({ ...progress, challenges: [...new Set([...progress.challenges, key])] });
@@ -93,7 +127,11 @@ function stored() {
     // Storage is blocked or holds something else: start afresh.
   }
   const list = (keys) => (Array.isArray(keys) ? keys : []);
-  return { answers: { ...found?.answers }, scenarios: list(found?.scenarios), challenges: list(found?.challenges) };
+  return {
+    answers: { ...found?.answers },
+    scenarios: list(found?.scenarios),
+    challenges: list(found?.challenges),
+  };
 }
 
 async function store(progress) {

@@ -23,9 +23,11 @@ export function Question({ prediction, record }) {
     }
     if (choice !== null) return prediction.reveal();
     if (selected === null) return;
-    event.currentTarget.querySelector("[type=submit]").focus({ preventScroll: true }); // a disabled choice would lose the focus
+    // a disabled choice would lose the focus
+    event.currentTarget.querySelector("[type=submit]").focus({ preventScroll: true });
     prediction.choose(selected);
-    document.querySelector(".live").scrollIntoView({ block: "nearest", behavior: "smooth" }); // on a phone, it is above the question
+    // on a phone, it is above the question
+    document.querySelector(".live").scrollIntoView({ block: "nearest", behavior: "smooth" });
     save();
   };
   return html`<form onSubmit=${submit}>
@@ -33,21 +35,52 @@ export function Question({ prediction, record }) {
     <fieldset disabled=${choice !== null}>
       <legend><h2>${question.ask}</h2></legend>
       ${!revealed && html`<p class="predict-context">${question.context}</p>`}
-      ${question.choices.map(({ key, label }) => html`<label key=${key} class=${`predict-choice ${revealed ? grade(key, choice, question.answer) : ""}`}>
-        <input type="radio" name="choice" value=${key} required checked=${key === (choice ?? selected)} onChange=${() => setSelected(key)} />
-        <span>${label}</span>${revealed && key === question.answer && icon("check")}</label>`)}
+      ${question.choices.map(
+        ({ key, label }) => html`<label
+          key=${key}
+          class=${`predict-choice ${revealed ? grade(key, choice, question.answer) : ""}`}
+        >
+          <input
+            type="radio"
+            name="choice"
+            value=${key}
+            required
+            checked=${key === (choice ?? selected)}
+            onChange=${() => setSelected(key)}
+          />
+          <span>${label}</span>
+          ${revealed && key === question.answer && icon("check")}
+        </label>`,
+      )}
     </fieldset>
-    <div class="predict-result" role="status">${revealed && html`<p><${Verdict} prediction=${prediction} /> ${question.explanation}</p>`}
-      ${unsaved && html`<p class="field-error">${t("Your answer could not be saved.")} <button type="button" class="link-button" onClick=${save}>${t("Try again")}</button></p>`}</div>
-    <button type="submit" class=${`button large ${choice === null ? "primary" : ""}`}>${choice === null ? html`${icon("play")} ${t("Run it and see")}`
-      : revealed ? t("Ask me again") : t("Skip to the result")}</button>
+    <div class="predict-result" role="status">
+      ${revealed && html`<p><${Verdict} prediction=${prediction} /> ${question.explanation}</p>`}
+      ${
+        unsaved &&
+        html`<p class="field-error">
+          ${t("Your answer could not be saved.")}${" "}
+          <button type="button" class="link-button" onClick=${save}>${t("Try again")}</button>
+        </p>`
+      }
+    </div>
+    <button type="submit" class=${`button large ${choice === null ? "primary" : ""}`}>
+      ${
+        choice === null
+          ? html`${icon("play")} ${t("Run it and see")}`
+          : revealed
+            ? t("Ask me again")
+            : t("Skip to the result")
+      }
+    </button>
   </form>`;
 }
 
 /** Whether the submitted choice was right. */
 export function Verdict({ prediction }) {
   const right = prediction.choice.value === prediction.question.answer;
-  return html`<b class=${`predict-verdict ${right ? "right" : "wrong"}`}>${right ? t("Correct.") : t("Not what happened.")}</b>`;
+  return html`<b class=${`predict-verdict ${right ? "right" : "wrong"}`}>
+    ${right ? t("Correct.") : t("Not what happened.")}
+  </b>`;
 }
 
 function grade(key, choice, answer) {

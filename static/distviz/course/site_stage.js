@@ -1,4 +1,5 @@
-// Starts the stage of a scenario on the static site (simulator/web/course/site.py). Its trace is a file, and its time is in the query.
+// Starts the stage of a scenario on the static site (simulator/web/course/site.py).
+// Its trace is a file, and its time is in the query.
 
 import { setConceptUrl } from "../lib/concept_links.js";
 import { urlSeconds } from "../lib/format.js";
@@ -14,12 +15,31 @@ export function starter(stage) {
 function prepared(data) {
   openProgress(null);
   setConceptUrl((key) => `concept-${key}.html`);
-  for (const link of document.querySelectorAll("a[hreflang]")) link.addEventListener("click", () => (link.search = location.search));
+  for (const link of document.querySelectorAll("a[hreflang]"))
+    link.addEventListener("click", () => (link.search = location.search));
   const asked = new URLSearchParams(location.search);
   const concept = Object.hasOwn(data.offers, asked.get("concept")) ? asked.get("concept") : "";
   const at_s = Number(asked.get("t") ?? NaN);
-  const t_ns = Number.isFinite(at_s) ? Math.max(0, Math.min(data.runs[0].duration_ns, Math.round(at_s * 1e9))) : null;
-  const address = (at_ns, more) => new URL(`?${new URLSearchParams({ ...(concept && { concept }), t: urlSeconds(at_ns), ...more })}`, location.href);
-  const file = { page_data: data, traces: [() => fetchTrace(data.trace)], explanations: [data.explanations], verdicts: [data.verdicts] };
-  return { ...data, ...data.offers[concept], t_ns, asked, address, feed: (handlers) => new EmbeddedFeed(file, handlers) };
+  const t_ns = Number.isFinite(at_s)
+    ? Math.max(0, Math.min(data.runs[0].duration_ns, Math.round(at_s * 1e9)))
+    : null;
+  const address = (at_ns, more) =>
+    new URL(
+      `?${new URLSearchParams({ ...(concept && { concept }), t: urlSeconds(at_ns), ...more })}`,
+      location.href,
+    );
+  const file = {
+    page_data: data,
+    traces: [() => fetchTrace(data.trace)],
+    explanations: [data.explanations],
+    verdicts: [data.verdicts],
+  };
+  return {
+    ...data,
+    ...data.offers[concept],
+    t_ns,
+    asked,
+    address,
+    feed: (handlers) => new EmbeddedFeed(file, handlers),
+  };
 }

@@ -1,4 +1,5 @@
-// The page's side of the engine: reads its files, starts the worker (worker.js) and exchanges messages with the Python entry module.
+// The page's side of the engine: reads its files, starts the worker (worker.js) and exchanges
+// messages with the Python entry module.
 
 import { signal } from "../lib/html.js";
 import { t } from "../lib/text.js";
@@ -7,22 +8,35 @@ import { unpacked } from "./files.js";
 const IDLE = { phase: "idle", loaded: 0, total: 0, error: null };
 
 export class Engine {
-  /** {phase: "idle" | "downloading" | "starting" | "ready" | "failed", loaded, total, error}. A running engine is "downloading" again
-   *  while it gets an optional package. After "failed" or "idle", the worker and all that it knew are gone. */
+  /**
+   * {phase: "idle" | "downloading" | "starting" | "ready" | "failed", loaded, total, error}. A
+   * running engine is "downloading" again while it gets an optional package. After "failed" or
+   * "idle", the worker and all that it knew are gone.
+   */
   state = signal(IDLE);
   #options;
   #attempt = null;
   #queue = [];
 
-  constructor({ files, entry = "simulator.browser_engine.entry", onMessage = () => {}, spawn = spawnWorker }) {
+  constructor({
+    files,
+    entry = "simulator.browser_engine.entry",
+    onMessage = () => {},
+    spawn = spawnWorker,
+  }) {
     this.#options = { files, entry, onMessage, spawn };
   }
 
-  /** Resolves when the engine can run `system`. Rejects with the reason if it fails, or with an AbortError if it is stopped. */
+  /**
+   * Resolves when the engine can run `system`.
+   * Rejects with the reason if it fails, or with an AbortError if it is stopped.
+   */
   start(system) {
     const attempt = this.#attempt ?? this.#begin();
     if (!attempt.systems.has(system)) attempt.systems.set(system, this.#prepare(attempt, system));
-    const started = Promise.all([attempt.ready.promise, attempt.systems.get(system)]).catch((error) => this.#fail(attempt, error));
+    const started = Promise.all([attempt.ready.promise, attempt.systems.get(system)]).catch(
+      (error) => this.#fail(attempt, error),
+    );
     return Promise.race([attempt.ended.promise, started]).then(() => {});
   }
 
@@ -39,9 +53,18 @@ export class Engine {
   }
 
   #begin() {
-    const manifest = Promise.resolve().then(checkBrowser).then(() => this.#options.files.manifest());
+    const manifest = Promise.resolve()
+      .then(checkBrowser)
+      .then(() => this.#options.files.manifest());
     const phases = { spawned: deferred(), ready: deferred(), ended: deferred() };
-    const attempt = { manifest, ...phases, systems: new Map(), packages: new Map(), setup: [], reads: [] };
+    const attempt = {
+      manifest,
+      ...phases,
+      systems: new Map(),
+      packages: new Map(),
+      setup: [],
+      reads: [],
+    };
     this.#attempt = attempt;
     this.#spawn(attempt).catch((error) => this.#fail(attempt, error));
     this.state.value = { ...IDLE, phase: "downloading" };
@@ -65,9 +88,16 @@ export class Engine {
       worker.onmessage = ({ data }) => worker === attempt.worker && this.#receive(attempt, data);
       worker.onerror = (event) => {
         event?.preventDefault?.();
-        if (worker === attempt.worker) this.#receive(attempt, { is: "failed", detail: event?.message ?? "" });
+        if (worker === attempt.worker)
+          this.#receive(attempt, { is: "failed", detail: event?.message ?? "" });
       };
-      const start = { do: "start", wasm, archives, entry, optional: Object.keys(manifest.packages) };
+      const start = {
+        do: "start",
+        wasm,
+        archives,
+        entry,
+        optional: Object.keys(manifest.packages),
+      };
       worker.postMessage({ ...start, snapshot: saved, wantsSnapshot: Boolean(snapshot) && !saved });
       for (const message of attempt.setup) worker.postMessage(message);
       attempt.spawned.resolve();
@@ -94,7 +124,8 @@ export class Engine {
   }
 
   #setUp(attempt, message) {
-    if (!attempt.isReady) attempt.setup.push(message); // the worker may not exist yet, or be replaced
+    // the worker may not exist yet, or be replaced
+    if (!attempt.isReady) attempt.setup.push(message);
     if (attempt === this.#attempt) attempt.worker?.postMessage(message);
   }
 
@@ -102,9 +133,14 @@ export class Engine {
     const install = async () => {
       const { packages } = await attempt.manifest;
       if (!Object.hasOwn(packages, name)) throw explained(`Unknown package: ${name}`);
-      // Python's own files get the connection first. It then starts in the worker, while the page downloads and unpacks these.
+      // Python's own files get the connection first.
+      // It then starts in the worker, while the page downloads and unpacks these.
       const archives = await this.#read(attempt, packages[name], attempt.spawned.promise);
-      this.#setUp(attempt, { do: "install", name, archives: await Promise.all(archives.map(unpacked)) });
+      this.#setUp(attempt, {
+        do: "install",
+        name,
+        archives: await Promise.all(archives.map(unpacked)),
+      });
     };
     if (!attempt.packages.has(name)) attempt.packages.set(name, install());
     return attempt.packages.get(name);
@@ -117,23 +153,27 @@ export class Engine {
     attempt.reads.push(...reads);
     this.#publish(attempt);
     await after;
-    return Promise.all(reads.map(async (read) => {
-      const bytes = await this.#options.files.read(read.name, (loaded) => {
-        read.loaded = Math.min(loaded, read.total);
+    return Promise.all(
+      reads.map(async (read) => {
+        const bytes = await this.#options.files.read(read.name, (loaded) => {
+          read.loaded = Math.min(loaded, read.total);
+          this.#publish(attempt);
+        });
+        Object.assign(read, { loaded: read.total, done: true });
         this.#publish(attempt);
-      });
-      Object.assign(read, { loaded: read.total, done: true });
-      this.#publish(attempt);
-      return bytes;
-    }));
+        return bytes;
+      }),
+    );
   }
 
   #receive(attempt, data) {
     if (attempt !== this.#attempt) return;
     if (data?.is === "message") this.#options.onMessage(JSON.parse(data.text), data.bytes ?? null);
-    else if (data?.is === "missing") this.#install(attempt, String(data.name)).catch((error) => this.#fail(attempt, error));
+    else if (data?.is === "missing")
+      this.#install(attempt, String(data.name)).catch((error) => this.#fail(attempt, error));
     else if (data?.is === "failed") this.#crashed(attempt, String(data.detail));
-    else if (attempt.isReady) return; // by now the worker may have run a reader's code, which must not outlive it in a snapshot
+    else if (attempt.isReady)
+      return; // by now the worker may have run a reader's code, which must not outlive it in a snapshot
     else if (data?.is === "snapshot") attempt.saveSnapshot?.(data.blob);
     else if (data?.is === "ready") {
       Object.assign(attempt, { isReady: true, setup: [] });
@@ -145,13 +185,18 @@ export class Engine {
 
   #flush() {
     if (!this.#attempt?.isReady) return;
-    for (const text of this.#queue.splice(0)) this.#attempt.worker.postMessage({ do: "receive", text });
+    for (const text of this.#queue.splice(0))
+      this.#attempt.worker.postMessage({ do: "receive", text });
   }
 
   #publish(attempt) {
     if (attempt !== this.#attempt) return;
     const sum = (field) => attempt.reads.reduce((bytes, read) => bytes + read[field], 0);
-    const phase = attempt.reads.some((read) => !read.done) ? "downloading" : attempt.isReady ? "ready" : "starting";
+    const phase = attempt.reads.some((read) => !read.done)
+      ? "downloading"
+      : attempt.isReady
+        ? "ready"
+        : "starting";
     this.state.value = { phase, loaded: sum("loaded"), total: sum("total"), error: null };
   }
 
@@ -172,13 +217,18 @@ export class Engine {
 function spawnWorker(source) {
   const url = URL.createObjectURL(new Blob([source], { type: "text/javascript" }));
   const worker = new Worker(url, { name: "distviz engine" });
-  for (const type of ["message", "error"]) worker.addEventListener(type, () => URL.revokeObjectURL(url), { once: true });
+  for (const type of ["message", "error"])
+    worker.addEventListener(type, () => URL.revokeObjectURL(url), { once: true });
   return worker;
 }
 
 function checkBrowser() {
-  if (!globalThis.WebAssembly) throw new Error(t("The simulator needs WebAssembly, which is turned off or missing in this browser."));
-  if (!globalThis.DecompressionStream) throw new Error(t("This browser is too old for the simulator. Update it, or use another one."));
+  if (!globalThis.WebAssembly)
+    throw new Error(
+      t("The simulator needs WebAssembly, which is turned off or missing in this browser."),
+    );
+  if (!globalThis.DecompressionStream)
+    throw new Error(t("This browser is too old for the simulator. Update it, or use another one."));
 }
 
 /** An error with a sentence for the reader, from what the worker or the browser reported. */
@@ -188,13 +238,20 @@ function explained(detail = "") {
 }
 
 function sentence(reason) {
-  if (/MemoryError|out of memory|\bOOM\b|allocat(e|ion) .*(memory|failed)|allocation failed/i.test(reason)) {
+  if (
+    /MemoryError|out of memory|\bOOM\b|allocat(e|ion) .*(memory|failed)|allocation failed/i.test(
+      reason,
+    )
+  ) {
     return t("The simulator ran out of memory. Close other tabs, or choose a shorter run.");
   }
   if (!reason || /SecurityError|Content.Security.Policy|\bCSP\b/i.test(reason)) {
-    return t("The browser blocked the simulator. An extension or the site's content security policy may be the cause.");
+    return t(
+      "The browser blocked the simulator. An extension or the site's content security policy may be the cause.",
+    );
   }
-  if (/^(CompileError|LinkError)/.test(reason)) return t("This browser is too old for the simulator. Update it, or use another one.");
+  if (/^(CompileError|LinkError)/.test(reason))
+    return t("This browser is too old for the simulator. Update it, or use another one.");
   return t("The simulator crashed: {reason}", { reason });
 }
 

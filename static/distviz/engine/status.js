@@ -5,7 +5,8 @@ import { html, render, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 
-// The styles are here so that playback does not download them, and so that they also reach a saved file.
+// The styles are here so that playback does not download them, and so that they also
+// reach a saved file.
 const STYLE = `
 .engine-status { display: grid; grid-template-columns: 1fr auto; gap: 6px var(--space-3); align-items: center; font-size: var(--text-s); }
 .engine-status .progress { grid-column: 1 / -1; }
@@ -45,32 +46,64 @@ export function EngineStatus({ engine }) {
   if (state.phase !== "failed") return html`<${Progress} ...${state} />`;
   return html`<div class="engine-status" role="alert">
     <strong>${t("The simulator is not running")}</strong>
-    <button type="button" class="button quiet icon small" aria-label=${t("Dismiss")} onClick=${() => dismiss(state)}>
+    <button
+      type="button"
+      class="button quiet icon small"
+      aria-label=${t("Dismiss")}
+      onClick=${() => dismiss(state)}
+    >
       ${icon("close")}
     </button>
     <p>${state.error}<br />${t("Recorded runs still play.")}</p>
-    <button type="button" class="button small" onClick=${() => engine.start().catch(() => {})}>${t("Retry")}</button>
+    <button type="button" class="button small" onClick=${() => engine.start().catch(() => {})}>
+      ${t("Retry")}
+    </button>
   </div>`;
 }
 
-/** Mounts the status as a fixed notice over the page's header. Call it again after the body was replaced. */
+/**
+ * Mounts the status as a fixed notice over the page's header.
+ * Call it again after the body was replaced.
+ */
 export function showStatus(engine) {
-  if (!notices.has(engine)) notices.set(engine, Object.assign(document.createElement("div"), { className: "engine-notice" }));
-  render(html`<${EngineStatus} engine=${engine} />`, document.body.appendChild(notices.get(engine)));
+  if (!notices.has(engine))
+    notices.set(
+      engine,
+      Object.assign(document.createElement("div"), { className: "engine-notice" }),
+    );
+  render(
+    html`<${EngineStatus} engine=${engine} />`,
+    document.body.appendChild(notices.get(engine)),
+  );
 }
 
 function Progress({ phase, loaded, total }) {
-  const title = phase === "downloading" ? t("Loading the simulator…") : t("Starting the simulator…");
+  const title =
+    phase === "downloading" ? t("Loading the simulator…") : t("Starting the simulator…");
   const megabytes = (bytes) => fixed(bytes / 1e6, 1);
   return html`<div class="engine-status">
     <span role="status">${title}</span>
-    ${phase === "downloading" && total > 0
-      ? html`<small>${t("{loaded} of {total} MB", { loaded: megabytes(loaded), total: megabytes(total) })}</small>
-        <progress key="known" class="progress" aria-label=${title} max=${total} value=${loaded}></progress>`
-      : html`<progress key="unknown" class="progress" aria-label=${title}></progress>`}
+    ${
+      phase === "downloading" && total > 0
+        ? html`
+            <small>
+              ${t("{loaded} of {total} MB", { loaded: megabytes(loaded), total: megabytes(total) })}
+            </small>
+            <progress
+              key="known"
+              class="progress"
+              aria-label=${title}
+              max=${total}
+              value=${loaded}
+            ></progress>
+          `
+        : html`<progress key="unknown" class="progress" aria-label=${title}></progress>`
+    }
   </div>`;
 }
 
 function addStyle() {
-  sheet ??= document.head.appendChild(Object.assign(document.createElement("style"), { textContent: STYLE }));
+  sheet ??= document.head.appendChild(
+    Object.assign(document.createElement("style"), { textContent: STYLE }),
+  );
 }

@@ -1,12 +1,16 @@
-// The worker that runs a Python entry module. It gets every file as bytes, and so needs no network, storage or origin.
-// This is not a module: simulator/browser_engine/runtime/interpreter.py puts `self.definePyodide` and `self.adapterSource` before it.
+// The worker that runs a Python entry module.
+// It gets every file as bytes, and so needs no network, storage or origin.
+// This is not a module: simulator/browser_engine/runtime/interpreter.py puts `self.definePyodide`
+// and `self.adapterSource` before it.
 //
-// From the page: {do: "start", wasm, archives, entry, optional, env, snapshot, wantsSnapshot}, {do: "install", name, archives},
-//                {do: "import", module}, {do: "receive", text}
-// To the page:   {is: "snapshot", blob}, {is: "ready"}, {is: "message", text, bytes}, {is: "missing", name}, {is: "failed", detail}
+// From the page: {do: "start", wasm, archives, entry, optional, env, snapshot, wantsSnapshot},
+//                {do: "install", name, archives}, {do: "import", module}, {do: "receive", text}
+// To the page:   {is: "snapshot", blob}, {is: "ready"}, {is: "message", text, bytes},
+//                {is: "missing", name}, {is: "failed", detail}
 
 const STANDARD_LIBRARY = "/lib/python3.14";
-const ADAPTER = "worker_adapter"; // as a literal argument of pyimport, collectstatic would take it for a JavaScript module
+// as a literal argument of pyimport, collectstatic would take it for a JavaScript module
+const ADAPTER = "worker_adapter";
 const SNAPSHOT_HEADER = 4096;
 
 const inbox = [];
@@ -25,11 +29,22 @@ self.onmessage = ({ data }) => {
 self.onunhandledrejection = ({ reason }) => fail(reason);
 
 function fail(error) {
-  const detail = error?.name === "PythonError" ? error.message : `${error?.name ?? "Error"}: ${error?.message ?? error}`;
+  const detail =
+    error?.name === "PythonError"
+      ? error.message
+      : `${error?.name ?? "Error"}: ${error?.message ?? error}`;
   self.postMessage({ is: "failed", detail });
 }
 
-async function run({ wasm, archives, entry, optional = [], env = {}, snapshot = null, wantsSnapshot = false }) {
+async function run({
+  wasm,
+  archives,
+  entry,
+  optional = [],
+  env = {},
+  snapshot = null,
+  wantsSnapshot = false,
+}) {
   for (const name of optional) absent.add(name);
   const layout = await startPython(wasm, archives, env, snapshot && (await readSnapshot(snapshot)));
   snapshot = wasm = archives = null; // this function never returns
@@ -37,7 +52,9 @@ async function run({ wasm, archives, entry, optional = [], env = {}, snapshot = 
   adapter.set_absent(...absent);
   if (wantsSnapshot && adapter.load(entry) === true) postSnapshot(layout);
   await withPackages(() => adapter.load(entry));
-  adapter.connect(entry, (text, bytes = null) => self.postMessage({ is: "message", text, bytes }, bytes ? [bytes.buffer] : []));
+  adapter.connect(entry, (text, bytes = null) =>
+    self.postMessage({ is: "message", text, bytes }, bytes ? [bytes.buffer] : []),
+  );
   self.postMessage({ is: "ready" });
   const { call } = adapter;
   for (;;) {
@@ -50,7 +67,9 @@ async function run({ wasm, archives, entry, optional = [], env = {}, snapshot = 
   }
 }
 
-/** Calls the adapter. If that needs an optional package, gets it from the page and repeats the call. */
+/**
+ * Calls the adapter. If that needs an optional package, gets it from the page and repeats the call.
+ */
 async function withPackages(call) {
   for (;;) {
     await installDelivered();
@@ -72,8 +91,12 @@ async function installDelivered() {
 
 /** Sets `python`, and resolves to the layout that linking gave. */
 async function startPython(wasm, archives, env, snapshot) {
-  self.importScripts = undefined; // Pyodide rejects a classic worker, in which it could not import its parts; here it has them
-  const [module, ...contents] = await Promise.all([unpacked(wasm).then(WebAssembly.compile), ...archives.map(unpacked)]);
+  // Pyodide rejects a classic worker, in which it could not import its parts; here it has them
+  self.importScripts = undefined;
+  const [module, ...contents] = await Promise.all([
+    unpacked(wasm).then(WebAssembly.compile),
+    ...archives.map(unpacked),
+  ]);
   // Pyodide's loader only logs a failed instantiation, and would wait for ever.
   WebAssembly.instantiateStreaming = (_response, imports) =>
     WebAssembly.instantiate(module, imports).then((instance) => ({ instance, module }), fail);
@@ -82,7 +105,10 @@ async function startPython(wasm, archives, env, snapshot) {
   const prepare = (emscripten) => {
     const paths = contents.flatMap((archive) => extract(emscripten.FS, archive));
     emscripten.FS.writeFile(`${STANDARD_LIBRARY}/${ADAPTER}.py`, self.adapterSource);
-    layout = link(emscripten, paths.filter((path) => path.endsWith(".so")));
+    layout = link(
+      emscripten,
+      paths.filter((path) => path.endsWith(".so")),
+    );
     if (snapshot) prepareRestore(emscripten, layout, snapshot);
   };
   python = await loadPyodide({
@@ -91,32 +117,54 @@ async function startPython(wasm, archives, env, snapshot) {
     env: { PYTHONPATH: STANDARD_LIBRARY, LANG: "C.UTF-8", ...env },
     _loadSnapshot: snapshot?.memory,
     createPyodideModule: (settings) =>
-      createPyodideModule(Object.assign(settings, { onAbort: fail, onRuntimeInitialized: () => prepare(settings) })),
+      createPyodideModule(
+        Object.assign(settings, { onAbort: fail, onRuntimeInitialized: () => prepare(settings) }),
+      ),
   });
-  if (snapshot && snapshot.functions !== python._module.wasmTable.length) throw new Error("The snapshot has other functions");
+  if (snapshot && snapshot.functions !== python._module.wasmTable.length)
+    throw new Error("The snapshot has other functions");
   snapshot = python._api.config._loadSnapshot = null; // frees its memory
   return layout;
 }
 
-// A snapshot is Python's memory after the entry module was imported, and before any message. It spares later pages those imports.
-// Pyodide restores only the memory, so the extension modules must be linked at the same addresses as when it was taken.
+// A snapshot is Python's memory after the entry module was imported, and before any message.
+// It spares later pages those imports.
+// Pyodide restores only the memory, so the extension modules must be linked at the same addresses
+// as when it was taken.
 
-/** Links the extension modules before Python allocates anything, which makes their addresses repeatable.
- *  Returns the next free address and function index, as a fingerprint of the layout. */
+/**
+ * Links the extension modules before Python allocates anything, which makes their
+ * addresses repeatable.
+ * Returns the next free address and function index, as a fingerprint of the layout.
+ */
 function link(emscripten, libraries) {
-  for (const path of libraries) emscripten.loadDynamicLibrary(path, { global: false, nodelete: true }, {});
+  for (const path of libraries)
+    emscripten.loadDynamicLibrary(path, { global: false, nodelete: true }, {});
   return `${emscripten._malloc(1 << 16)} ${emscripten.wasmTable.length}`;
 }
 
 function postSnapshot(addresses) {
   const { LDSO, wasmTable, HEAP8 } = python._module;
-  const handles = Object.entries(LDSO.loadedLibsByHandle).map(([handle, { name }]) => [handle, name]);
+  const handles = Object.entries(LDSO.loadedLibsByHandle).map(([handle, { name }]) => [
+    handle,
+    name,
+  ]);
   try {
-    python._api.config._makeSnapshot = true; // as an option of loadPyodide, it would also wrap every global in a Proxy
-    python._module.HEAP8 = new Int8Array(); // Pyodide would copy the memory, and the copy would stay until a garbage collection
+    // as an option of loadPyodide, it would also wrap every global in a Proxy
+    python._api.config._makeSnapshot = true;
+    // Pyodide would copy the memory, and the copy would stay until a garbage collection
+    python._module.HEAP8 = new Int8Array();
     const parts = [python.makeMemorySnapshot(), HEAP8];
-    const header = JSON.stringify({ addresses, functions: wasmTable.length, handles, sum: parts.reduce(checksum, 0) });
-    self.postMessage({ is: "snapshot", blob: new Blob([header.padEnd(SNAPSHOT_HEADER), ...parts]) });
+    const header = JSON.stringify({
+      addresses,
+      functions: wasmTable.length,
+      handles,
+      sum: parts.reduce(checksum, 0),
+    });
+    self.postMessage({
+      is: "snapshot",
+      blob: new Blob([header.padEnd(SNAPSHOT_HEADER), ...parts]),
+    });
   } catch (error) {
     console.warn(`No snapshot was taken: ${error}`);
   } finally {
@@ -127,7 +175,8 @@ function postSnapshot(addresses) {
 async function readSnapshot(blob) {
   const header = JSON.parse(await blob.slice(0, SNAPSHOT_HEADER).text());
   const memory = new Uint8Array(await blob.slice(SNAPSHOT_HEADER).arrayBuffer());
-  if (checksum(0, memory) !== header.sum) throw new Error("The snapshot is damaged"); // it could give wrong results without an error
+  // it could give wrong results without an error
+  if (checksum(0, memory) !== header.sum) throw new Error("The snapshot is damaged");
   return { ...header, memory };
 }
 
@@ -140,17 +189,25 @@ function checksum(hash, bytes) {
 
 function prepareRestore(emscripten, layout, { addresses, handles, memory }) {
   if (addresses !== layout) throw new Error("The snapshot has other addresses");
-  for (const [handle, name] of handles) emscripten.LDSO.loadedLibsByHandle[handle] = emscripten.LDSO.loadedLibsByName[name];
+  for (const [handle, name] of handles)
+    emscripten.LDSO.loadedLibsByHandle[handle] = emscripten.LDSO.loadedLibsByName[name];
   emscripten.growMemory(memory.length);
 }
 
 /** A host may have decompressed the file already. */
 async function unpacked(bytes) {
   if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return bytes;
-  return new Uint8Array(await new Response(new Response(bytes).body.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer());
+  return new Uint8Array(
+    await new Response(
+      new Response(bytes).body.pipeThrough(new DecompressionStream("gzip")),
+    ).arrayBuffer(),
+  );
 }
 
-/** Puts an archive's files (browser_engine/runtime/archives.py) into Python's file system, without copying them, and returns their paths. */
+/**
+ * Puts an archive's files (browser_engine/runtime/archives.py) into Python's file system, without
+ * copying them, and returns their paths.
+ */
 function extract(FS, archive) {
   let offset = archive.indexOf(10) + 1;
   const folders = new Set();

@@ -9,7 +9,10 @@ const BAR_HEIGHT = 14;
 const LEADING = ["best", "leads", "trade_off"];
 const SAMPLE_WIDTH = 38;
 
-/** rows: [{title, estimate, rank, value, notes}], best first. share(value): its position in the track, from 0 to 1. */
+/**
+ * rows: [{title, estimate, rank, value, notes}], best first. share(value): its position in the
+ * track, from 0 to 1.
+ */
 export function rankingPicture(title, rows, share, report) {
   const width = NAMES + TRACK + VALUES + 2 * GAP;
   const picture = new Picture(width, title);
@@ -27,11 +30,17 @@ export function rankingPicture(title, rows, share, report) {
 function drawBar(picture, { estimate: { mean, half }, rank }, x, top) {
   const { ok, line2, ink, ink2 } = picture.theme;
   const outline = { fill: "none", stroke: ink2, "stroke-dasharray": "4 3" };
-  const look = rank?.value === "baseline" ? outline : { fill: LEADING.includes(rank?.value) ? ok : line2 };
+  const look =
+    rank?.value === "baseline" ? outline : { fill: LEADING.includes(rank?.value) ? ok : line2 };
   picture.shape("rect", { x: x(0), y: top, width: x(mean) - x(0), height: BAR_HEIGHT, ...look });
   if (!half) return;
   const [low, high, middle] = [x(mean - half), x(mean + half), top + BAR_HEIGHT / 2];
-  picture.shape("path", { d: `M${low} ${middle - 4}v8m0 -4H${high}m0 -4v8`, fill: "none", stroke: ink, "stroke-width": 1.5 });
+  picture.shape("path", {
+    d: `M${low} ${middle - 4}v8m0 -4H${high}m0 -4v8`,
+    fill: "none",
+    stroke: ink,
+    "stroke-width": 1.5,
+  });
 }
 
 /** chart: the element of line_chart.js. The picture has the lines that it shows in full. */
@@ -42,7 +51,13 @@ export function linePicture(title, chart, explanation, report) {
   let y = picture.drawing(plot, MARGIN, picture.text(title, TITLE, MARGIN, MARGIN, width)) + 6;
   for (const entry of chart.querySelectorAll(".experiment-legend [aria-pressed=true]")) {
     picture.drawing(entry.querySelector("svg"), MARGIN, y + 3);
-    y = picture.text(entry.textContent.trim(), BODY, MARGIN + SAMPLE_WIDTH, y, width - SAMPLE_WIDTH);
+    y = picture.text(
+      entry.textContent.trim(),
+      BODY,
+      MARGIN + SAMPLE_WIDTH,
+      y,
+      width - SAMPLE_WIDTH,
+    );
   }
   return finish(picture, y, explanation, report);
 }

@@ -1,12 +1,25 @@
-// Formats system-specific metrics of an experiment. For example, "till_utilisation" is the utilisation of the component "till".
+// Formats system-specific metrics of an experiment.
+// For example, "till_utilisation" is the utilisation of the component "till".
 
 import { fixed, number, percent, span } from "../lib/format.js";
 import { t } from "../lib/text.js";
 
 const KINDS = [
-  { end: "_utilisation", title: (name) => t("{part}: CPU utilisation", { part: name }), say: (value) => percent(value, 1) },
-  { end: "_p99_ms", title: (name) => t("{request}: p99 latency", { request: name }), say: (value) => span(value * 1e6) },
-  { end: "_failed", title: (name) => t("{request}: failed", { request: name }), say: (value) => percent(value, 2) },
+  {
+    end: "_utilisation",
+    title: (name) => t("{part}: CPU utilisation", { part: name }),
+    say: (value) => percent(value, 1),
+  },
+  {
+    end: "_p99_ms",
+    title: (name) => t("{request}: p99 latency", { request: name }),
+    say: (value) => span(value * 1e6),
+  },
+  {
+    end: "_failed",
+    title: (name) => t("{request}: failed", { request: name }),
+    say: (value) => percent(value, 2),
+  },
   { end: "cost_per_h", title: () => t("cost per hour"), say: (value) => fixed(value, 2) },
   { end: "cache_hits", title: () => t("cache hit rate"), say: (value) => percent(value, 1) },
 ];

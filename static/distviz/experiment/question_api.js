@@ -11,10 +11,17 @@ export function isGoing({ state }) {
   return state === "queued" || state === "running";
 }
 
-/** Calls `show` with each new state of `question` until it is finished or no longer `wanted`. Outlasts a server that is restarting. */
+/**
+ * Calls `show` with each new state of `question` until it is finished or no longer `wanted`.
+ * Outlasts a server that is restarting.
+ */
 export async function follow(question, show, wanted = () => true) {
   show(question);
-  for (let wait = FIRST_POLL_MS; isGoing(question) && wanted(); wait = Math.min(LAST_POLL_MS, wait * 1.2)) {
+  for (
+    let wait = FIRST_POLL_MS;
+    isGoing(question) && wanted();
+    wait = Math.min(LAST_POLL_MS, wait * 1.2)
+  ) {
     await new Promise((done) => setTimeout(done, wait));
     try {
       question = await ask("GET", `${QUESTIONS}${question.id}/`);

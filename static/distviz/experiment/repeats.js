@@ -6,8 +6,10 @@ import { Report } from "../results/report.js";
 
 function Page({ first, colours }) {
   const [{ repeats, error }] = useRepeats(first);
-  return html`<div class="stack repeats-page">${repeats?.report && html`<${Report} report=${repeats.report} colours=${colours} />`}
-    <${Unfinished} repeats=${repeats} error=${error} /></div>`;
+  return html`<div class="stack repeats-page">
+    ${repeats?.report && html`<${Report} report=${repeats.report} colours=${colours} />`}
+    <${Unfinished} repeats=${repeats} error=${error} />
+  </div>`;
 }
 
 export function start(root, { repeats, colours }) {

@@ -1,4 +1,5 @@
-// "What to change": the changes of a fix with their reasons, its lines and warnings, and what can be done with it.
+// "What to change": the changes of a fix with their reasons, its lines and warnings, and what can
+// be done with it.
 
 import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
@@ -7,7 +8,10 @@ import { keepUnits } from "../stress/text.js";
 import { isRunning } from "../stress/transport.js";
 import { server } from "./transport.js";
 
-const LOCK = html`<rect x="4.5" y="9" width="11" height="8" rx="1.5" /><path d="M7 9V6.5a3 3 0 0 1 6 0V9" />`;
+const LOCK = html`
+  <rect x="4.5" y="9" width="11" height="8" rx="1.5" />
+  <path d="M7 9V6.5a3 3 0 0 1 6 0V9" />
+`;
 const LINE_TAGS = { add: "ins", remove: "del" };
 
 export function ChangesCard({ search, fix, actions }) {
@@ -18,13 +22,25 @@ export function ChangesCard({ search, fix, actions }) {
       <h2 id="fix-changes">${t("{fix}: what to change", { fix: fix.title })}</h2>
       ${!report && html`<span class="tag unknown">${t("not confirmed")}</span>`}
     </div>
-    <ul class="fix-list">${fix.changes.map((change) => html`
-      <${Change} key=${change.key} change=${change} lock=${locks.find(({ key }) => key === change.kind)} actions=${actions} />`)}</ul>
+    <ul class="fix-list">
+      ${fix.changes.map(
+        (change) => html`<${Change}
+          key=${change.key}
+          change=${change}
+          lock=${locks.find(({ key }) => key === change.kind)}
+          actions=${actions}
+        />`,
+      )}
+    </ul>
     ${fix.remaining && html`<p>${keepUnits(fix.remaining)}</p>`}
     ${fix.lines.length > 0 && html`<${Diff} lines=${fix.lines} />`}
-    <small>${product
-      ? t("Addresses and host names are placeholders here. The patch keeps those of your file.")
-      : t("Options are named as in the scenario's file.")}</small>
+    <small>
+      ${
+        product
+          ? t("Addresses and host names are placeholders here. The patch keeps those of your file.")
+          : t("Options are named as in the scenario's file.")
+      }
+    </small>
     ${fix.warnings.length > 0 && html`<${Warnings} texts=${fix.warnings} />`}
     ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
     ${!isRunning(search) && html`<${Buttons} ...${{ search, fix, actions }} />`}
@@ -36,22 +52,50 @@ export function endSentence(text) {
 }
 
 export function Warnings({ texts }) {
-  return html`<ul class="note warning fix-warnings" aria-label=${t("Warnings")}>${texts.map((text) => html`<li>${keepUnits(text)}</li>`)}</ul>`;
+  return html`<ul class="note warning fix-warnings" aria-label=${t("Warnings")}>
+    ${texts.map((text) => html`<li>${keepUnits(text)}</li>`)}
+  </ul>`;
 }
 
 /** lock: the Choice that rules the change out. */
 function Change({ change, lock, actions }) {
   const hint = lock && t("Lock “{setting}” and search again", { setting: lock.title });
-  return html`<li><div>
-    <span><b>${keepUnits(endSentence(change.title))}</b> ${keepUnits(change.reason)}</span>
-    ${lock && actions.mayCreate && html`<button type="button" class="fix-lock" title=${hint} aria-label=${hint}
-      aria-disabled=${actions.busy === "changes"} onClick=${() => actions.lock(lock.key)}>${icon("lock", LOCK)}${t("Lock")}</button>`}
-  </div></li>`;
+  return html`<li>
+    <div>
+      <span><b>${keepUnits(endSentence(change.title))}</b> ${keepUnits(change.reason)}</span>
+      ${
+        lock &&
+        actions.mayCreate &&
+        html`<button
+          type="button"
+          class="fix-lock"
+          title=${hint}
+          aria-label=${hint}
+          aria-disabled=${actions.busy === "changes"}
+          onClick=${() => actions.lock(lock.key)}
+        >
+          ${icon("lock", LOCK)}
+          ${t("Lock")}
+        </button>`
+      }
+    </div>
+  </li>`;
 }
 
 function Diff({ lines }) {
-  return html`<pre class="fix-diff" tabindex="0" role="group" aria-label=${t("Changed lines")} translate="no">${lines.map(({ kind, text }) => html`
-    <${LINE_TAGS[kind] ?? "span"} class=${`is-${kind}`}>${text || (kind === "gap" ? "…" : " ")}<//>`)}</pre>`;
+  return html`<pre
+    class="fix-diff"
+    tabindex="0"
+    role="group"
+    aria-label=${t("Changed lines")}
+    translate="no"
+  >
+    ${lines.map(
+      ({ kind, text }) => html`<${LINE_TAGS[kind] ?? "span"} class=${`is-${kind}`}>
+        ${text || (kind === "gap" ? "…" : " ")}
+      <//>`,
+    )}
+  </pre>`;
 }
 
 /** Only a confirmed fix has a patch. Without a proxy file, the scenario is what changes. */
@@ -60,12 +104,43 @@ function Buttons({ search, fix, actions }) {
   const { mayCreate } = actions;
   const isBusy = actions.busy === "changes";
   return html`<div class="row fix-buttons">
-    ${mayCreate && html`<button type="button" class="button primary" aria-disabled=${isBusy}
-      onClick=${() => actions.watch("changes", fix.key, fix.focus || tests[0].key)}>${icon("play")}${t("Watch before and after")}</button>`}
-    ${product && report && mayCreate
-      ? html`<button type="button" class="button" aria-haspopup="dialog" onClick=${() => actions.open("patch")}>${t("Download patch")}</button>`
-      : html`<a class="button" href=${server.locateScenario(search, fix.key)} download>${t("Download scenario")}</a>`}
-    ${mayCreate && html`<button type="button" class="button" aria-disabled=${isBusy} title=${t("Save the scenario with this fix, and open it")}
-      onClick=${actions.adopt}>${t("Use as my setup")}</button>`}
+    ${
+      mayCreate &&
+      html`<button
+        type="button"
+        class="button primary"
+        aria-disabled=${isBusy}
+        onClick=${() => actions.watch("changes", fix.key, fix.focus || tests[0].key)}
+      >
+        ${icon("play")}
+        ${t("Watch before and after")}
+      </button>`
+    }
+    ${
+      product && report && mayCreate
+        ? html`<button
+            type="button"
+            class="button"
+            aria-haspopup="dialog"
+            onClick=${() => actions.open("patch")}
+          >
+            ${t("Download patch")}
+          </button>`
+        : html`<a class="button" href=${server.locateScenario(search, fix.key)} download>
+            ${t("Download scenario")}
+          </a>`
+    }
+    ${
+      mayCreate &&
+      html`<button
+        type="button"
+        class="button"
+        aria-disabled=${isBusy}
+        title=${t("Save the scenario with this fix, and open it")}
+        onClick=${actions.adopt}
+      >
+        ${t("Use as my setup")}
+      </button>`
+    }
   </div>`;
 }

@@ -12,25 +12,57 @@ const MAX_COLUMNS = 4;
 export function ConsequencesCard({ result, fix, view, changeView, actions }) {
   const { rejected, report, checks, check_rows, measure } = result;
   const costs = fix?.costs ?? [];
-  const assumptions = [...(fix?.assumptions ?? []), ...(report?.assumptions ?? []).map(endSentence)];
+  const assumptions = [
+    ...(fix?.assumptions ?? []),
+    ...(report?.assumptions ?? []).map(endSentence),
+  ];
   const warnings = report?.warnings ?? [];
   const hasChecks = Boolean(fix && report) && checks.length > 0;
-  if (!costs.length && !assumptions.length && !warnings.length && !rejected.length && !hasChecks) return null;
+  if (!costs.length && !assumptions.length && !warnings.length && !rejected.length && !hasChecks)
+    return null;
   const refusal = actions.refusalAt("rejected");
-  return html`<section class="stress-card fix-consequences" aria-label=${t("Costs and assumptions")}>
-    ${(costs.length > 0 || hasChecks) && html`<${List} title=${t("What it costs")} items=${costs.map(keepUnits)} />`}
-    ${hasChecks && html`<details class="stress-results fix-checks">
-      <summary id="fix-checks">${t("Checks that the search did not optimise")}</summary>
-      ${splitColumns(checks, check_rows).map((part) => html`<${Cells} ...${part} ...${{ measure, view, changeView, actions }} labelledBy="fix-checks" />`)}
-    </details>`}
-    ${(assumptions.length > 0 || warnings.length > 0) && html`<${List} title=${t("What it assumes")} items=${assumptions.map(keepUnits)} />`}
+  return html`<section
+    class="stress-card fix-consequences"
+    aria-label=${t("Costs and assumptions")}
+  >
+    ${
+      (costs.length > 0 || hasChecks) &&
+      html`<${List} title=${t("What it costs")} items=${costs.map(keepUnits)} />`
+    }
+    ${
+      hasChecks &&
+      html`<details class="stress-results fix-checks">
+        <summary id="fix-checks">${t("Checks that the search did not optimise")}</summary>
+        ${splitColumns(checks, check_rows).map(
+          (part) =>
+            html`<${Cells}
+              ...${part}
+              ...${{ measure, view, changeView, actions }}
+              labelledBy="fix-checks"
+            />`,
+        )}
+      </details>`
+    }
+    ${
+      (assumptions.length > 0 || warnings.length > 0) &&
+      html`<${List} title=${t("What it assumes")} items=${assumptions.map(keepUnits)} />`
+    }
     ${warnings.length > 0 && html`<${Warnings} texts=${warnings} />`}
-    ${rejected.length > 0 && html`<${List} title=${t("Tried and rejected")} items=${rejected.map((one) => renderRejected(one, actions))} />`}
+    ${
+      rejected.length > 0 &&
+      html`<${List}
+        title=${t("Tried and rejected")}
+        items=${rejected.map((one) => renderRejected(one, actions))}
+      />`
+    }
     ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
   </section>`;
 }
 
-/** [{tests, rows}]: tables that fit the card. The checks include every test of the suite that is not selected. */
+/**
+ * [{tests, rows}]: tables that fit the card.
+ * The checks include every test of the suite that is not selected.
+ */
 function splitColumns(tests, rows) {
   const width = Math.ceil(tests.length / Math.ceil(tests.length / MAX_COLUMNS));
   const starts = [...tests.keys()].filter((index) => index % width === 0);
@@ -41,10 +73,29 @@ function splitColumns(tests, rows) {
 }
 
 function List({ title, items }) {
-  return html`<h2>${title}</h2>${items.length > 0 && html`<ul class="fix-list">${items.map((item) => html`<li>${item}</li>`)}</ul>`}`;
+  return html`
+    <h2>${title}</h2>
+    ${
+      items.length > 0 &&
+      html`<ul class="fix-list">${items.map((item) => html`<li>${item}</li>`)}</ul>`
+    }
+  `;
 }
 
 function renderRejected({ key, test, text }, actions) {
-  return html`${keepUnits(text)} ${actions.mayCreate && html`<button type="button" class="fix-show" aria-disabled=${actions.busy === "rejected"}
-    onClick=${() => actions.watch("rejected", key, test)}>${t("Show me")}<span aria-hidden="true"> ▸</span></button>`}`;
+  return html`
+    ${keepUnits(text)}${" "}
+    ${
+      actions.mayCreate &&
+      html`<button
+        type="button"
+        class="fix-show"
+        aria-disabled=${actions.busy === "rejected"}
+        onClick=${() => actions.watch("rejected", key, test)}
+      >
+        ${t("Show me")}
+        <span aria-hidden="true"> ▸</span>
+      </button>`
+    }
+  `;
 }

@@ -1,4 +1,5 @@
-// The page of a search for a fix. It renders a FixResult (simulator/reports/fix/model.py) and decides nothing.
+// The page of a search for a fix.
+// It renders a FixResult (simulator/reports/fix/model.py) and decides nothing.
 
 import { Guard } from "../controls/error_boundary.js";
 import { LazyModule } from "../controls/lazy.js";
@@ -27,34 +28,76 @@ function Page({ first, suite, mayCreate }) {
   const requests = useRequests();
   const result = search.fix;
   const fix = useChosenFix(result, view.row);
-  const startAgain = (change, options) => server.startAgain(search, { ...result.request, ...change }, options);
+  const startAgain = (change, options) =>
+    server.startAgain(search, { ...result.request, ...change }, options);
   const actions = {
     ...requests,
     mayCreate,
     open: setDialog,
     stop: () => requests.attempt("verdict", async () => show(await server.cancel(search))),
     repeat: () => requests.attempt("verdict", () => startAgain({})),
-    lock: (kind) => requests.attempt("changes", () => startAgain({ locks: [...(result.request.locks ?? []), kind] })),
+    lock: (kind) =>
+      requests.attempt("changes", () =>
+        startAgain({ locks: [...(result.request.locks ?? []), kind] }),
+      ),
     adopt: () => requests.attempt("changes", () => server.adopt(search, fix.key)),
     watch: (place, row, test) => requests.attempt(place, () => server.watch(search, row, test)),
   };
-  const openOther = () => requests.attempt("tabs", () => server.openCounterpart(search, selectShared(result.request)));
+  const openOther = () =>
+    requests.attempt("tabs", () => server.openCounterpart(search, selectShared(result.request)));
   const hasTabs = Boolean(search.counterpart || (mayCreate && suite));
   const withSuite = { ...result, ...suite };
   const close = () => setDialog("");
-  return html`<${Head} result=${withSuite} open=${setDialog} preload=${Editor.load} requests=${requests} hasFaults=${Boolean(suite)}
-      tabs=${hasTabs && { current: "fix", other: search.counterpart, openOther }} />
+  return html`
+    <${Head}
+      result=${withSuite}
+      open=${setDialog}
+      preload=${Editor.load}
+      requests=${requests}
+      hasFaults=${Boolean(suite)}
+      tabs=${hasTabs && { current: "fix", other: search.counterpart, openOther }}
+    />
     <div class="stress-cards fix-cards">
       <${Verdict} search=${search} actions=${actions} />
-      ${result.tests.length > 0 && html`<${TableCard} ...${{ result, fix, view, changeView, actions }} isRunning=${isRunning(search)} />`}
+      ${
+        result.tests.length > 0 &&
+        html`<${TableCard}
+          ...${{ result, fix, view, changeView, actions }}
+          isRunning=${isRunning(search)}
+        />`
+      }
       ${fix && html`<${ChangesCard} ...${{ search, fix, actions }} />`}
       <${ConsequencesCard} ...${{ result, fix, view, changeView, actions }} />
     </div>
-    ${dialog === "share" && html`<${ShareDialog} ...${{ show, close, requests }} test=${search} transport=${server}
-      texts=${describeSharing()} formats=${["html", "json"]} />`}
+    ${
+      dialog === "share" &&
+      html`<${ShareDialog}
+        ...${{ show, close, requests }}
+        test=${search}
+        transport=${server}
+        texts=${describeSharing()}
+        formats=${["html", "json"]}
+      />`
+    }
     ${dialog === "patch" && html`<${PatchDialog} ...${{ search, fix, close }} />`}
-    ${!["", "share", "patch"].includes(dialog) && html`<${Guard} key=${dialog} View=${Editor} title=${t("Configure")}
-      given=${{ name: dialog, test: search, result: withSuite, transport: server, startAgain, close, open: setDialog }} />`}`;
+    ${
+      !["", "share", "patch"].includes(dialog) &&
+      html`<${Guard}
+        key=${dialog}
+        View=${Editor}
+        title=${t("Configure")}
+        given=${{
+          name: dialog,
+          test: search,
+          result: withSuite,
+          transport: server,
+          startAgain,
+          close,
+          open: setDialog,
+        }}
+      />`
+    }
+  `;
 }
 
 /** The fix of the selected row. Selecting a cell of the user's setup does not change it. */
@@ -67,7 +110,9 @@ function useChosenFix({ fixes, best }, row) {
 
 /** The fields of a request that a stress test has too. */
 function selectShared(request) {
-  return Object.fromEntries(Object.entries(request).filter(([name]) => name !== "locks" && name !== "allow"));
+  return Object.fromEntries(
+    Object.entries(request).filter(([name]) => name !== "locks" && name !== "allow"),
+  );
 }
 
 function describeSharing() {

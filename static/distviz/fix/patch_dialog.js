@@ -18,28 +18,63 @@ export function PatchDialog({ search, fix, close }) {
     const form = new FormData(event.currentTarget);
     form.set("key", fix.key);
     setSaved(false);
-    requests.attempt("patch", () => server.downloadPatch(search, form).then(() => setSaved(true), (error) => {
-      if (error.field === "upstream") setNeedsUpstream(true);
-      throw error;
-    }));
+    requests.attempt("patch", () =>
+      server.downloadPatch(search, form).then(
+        () => setSaved(true),
+        (error) => {
+          if (error.field === "upstream") setNeedsUpstream(true);
+          throw error;
+        },
+      ),
+    );
   };
-  return html`<${Dialog} title=${t("Download patch")} close=${close}><form onSubmit=${submit}>
-    <div class="stress-dialog-body">
-      <div class="field">
-        <label for="fix-file">${t("Your {product} configuration", { product: search.fix.product })}</label>
-        <input class="input fix-file" type="file" id="fix-file" name="file" required aria-describedby="fix-file-help"
-          onChange=${() => setNeedsUpstream(false)} />
-        <p class="field-help" id="fix-file-help">${t("Choose the file that you imported. distviz never stores it, because it may contain secrets.")}</p>
+  return html`<${Dialog} title=${t("Download patch")} close=${close}>
+    <form onSubmit=${submit}>
+      <div class="stress-dialog-body">
+        <div class="field">
+          <label for="fix-file">
+            ${t("Your {product} configuration", { product: search.fix.product })}
+          </label>
+          <input
+            class="input fix-file"
+            type="file"
+            id="fix-file"
+            name="file"
+            required
+            aria-describedby="fix-file-help"
+            onChange=${() => setNeedsUpstream(false)}
+          />
+          <p class="field-help" id="fix-file-help">
+            ${t(
+              "Choose the file that you imported. distviz never stores it, because it may contain secrets.",
+            )}
+          </p>
+        </div>
+        ${
+          needsUpstream &&
+          html`<div class="field">
+            <label for="fix-upstream">${t("Upstream")}</label>
+            <input class="input" id="fix-upstream" name="upstream" required />
+          </div>`
+        }
+        ${fix.warnings.length > 0 && html`<${Warnings} texts=${fix.warnings} />`}
+        ${refusal && html`<p class="note error" role="alert">${refusal}</p>`}
+        ${
+          isSaved &&
+          html`<p class="note success" role="status">
+            ${t("Review the patch, then apply it in the folder of your file:")}${" "}
+            <code>patch -p1 ${"<"} ${PATCH_FILE}</code>
+          </p>`
+        }
       </div>
-      ${needsUpstream && html`<div class="field">
-        <label for="fix-upstream">${t("Upstream")}</label><input class="input" id="fix-upstream" name="upstream" required /></div>`}
-      ${fix.warnings.length > 0 && html`<${Warnings} texts=${fix.warnings} />`}
-      ${refusal && html`<p class="note error" role="alert">${refusal}</p>`}
-      ${isSaved && html`<p class="note success" role="status">
-        ${t("Review the patch, then apply it in the folder of your file:")} <code>patch -p1 ${"<"} ${PATCH_FILE}</code></p>`}
-    </div>
-    <div class="stress-dialog-foot"><div class="row">
-      <button type="submit" class="button primary" aria-disabled=${Boolean(requests.busy)}>${icon("save")}${t("Download")}</button>
-    </div></div>
-  </form></${Dialog}>`;
+      <div class="stress-dialog-foot">
+        <div class="row">
+          <button type="submit" class="button primary" aria-disabled=${Boolean(requests.busy)}>
+            ${icon("save")}
+            ${t("Download")}
+          </button>
+        </div>
+      </div>
+    </form>
+  </${Dialog}>`;
 }

@@ -10,14 +10,27 @@ import { findCell, isComputed } from "../stress/view.js";
 /** fix: the one that is shown below, if any. */
 export function TableCard({ result, fix, view, changeView, actions, isRunning }) {
   const { tests, rows, measure, fixes } = result;
-  const renderTitle = (row) => (fixes.some(({ key }) => key === row.key)
-    ? html`<button type="button" class="fix-row" aria-pressed=${row.key === fix?.key} onClick=${() => changeView({ row: row.key, test: "" })}>
-      ${renderName(row)}</button>`
-    : renderName(row));
-  return html`<section class=${`stress-card stress-results fix-results ${isRunning ? "is-running" : ""}`} aria-labelledby="fix-measure">
+  const renderTitle = (row) =>
+    fixes.some(({ key }) => key === row.key)
+      ? html`<button
+          type="button"
+          class="fix-row"
+          aria-pressed=${row.key === fix?.key}
+          onClick=${() => changeView({ row: row.key, test: "" })}
+        >
+          ${renderName(row)}
+        </button>`
+      : renderName(row);
+  return html`<section
+    class=${`stress-card stress-results fix-results ${isRunning ? "is-running" : ""}`}
+    aria-labelledby="fix-measure"
+  >
     <h2 id="fix-measure">${measure.heading}</h2>
-    <${Cells} ...${{ tests, rows, measure, renderTitle, view, changeView, actions }} labelledBy="fix-measure"
-      outlined=${rows.find(({ key }) => key === fix?.key)} />
+    <${Cells}
+      ...${{ tests, rows, measure, renderTitle, view, changeView, actions }}
+      labelledBy="fix-measure"
+      outlined=${rows.find(({ key }) => key === fix?.key)}
+    />
     <${Basis} result=${result} />
   </section>`;
 }
@@ -30,17 +43,41 @@ function renderName({ title, note }) {
 export function Cells({ view, changeView, actions, renderTitle = renderName, ...table }) {
   const selected = findCell(table, view.row, view.test);
   const select = (row, column) => changeView({ row: row.key, test: column.key });
-  return html`<${Table} ...${table} ...${{ selected, select, renderTitle }} isMainMeasure corner=${t("Setup")} reveal=${() => {}} />
-    <div aria-live="polite">${selected && html`<${SelectedCell} ...${selected} actions=${actions} />`}</div>`;
+  return html`
+    <${Table}
+      ...${table}
+      ...${{ selected, select, renderTitle }}
+      isMainMeasure
+      corner=${t("Setup")}
+      reveal=${() => {}}
+    />
+    <div aria-live="polite">
+      ${selected && html`<${SelectedCell} ...${selected} actions=${actions} />`}
+    </div>
+  `;
 }
 
 function SelectedCell({ row, column, cell, actions }) {
   const refusal = actions.refusalAt("cell");
-  const text = [cell.cause, cell.detail].filter(Boolean).join(" ") || (cell.comparison ? "" : column.reason);
+  const text =
+    [cell.cause, cell.detail].filter(Boolean).join(" ") || (cell.comparison ? "" : column.reason);
   return html`<div class="fix-cell" role="group" aria-label=${t("Selected cell")}>
-    <p><b>${row.title} · ${column.title}</b> ${keepUnits(text)} ${emphasizeValue(cell.comparison)}</p>
-    ${isComputed(cell) && actions.mayCreate && html`<button type="button" class="button small" aria-disabled=${actions.busy === "cell"}
-      onClick=${() => actions.watch("cell", row.key, column.key)}>${icon("play")}${cell.watch || t("Watch")}</button>`}
+    <p>
+      <b>${row.title} · ${column.title}</b> ${keepUnits(text)} ${emphasizeValue(cell.comparison)}
+    </p>
+    ${
+      isComputed(cell) &&
+      actions.mayCreate &&
+      html`<button
+        type="button"
+        class="button small"
+        aria-disabled=${actions.busy === "cell"}
+        onClick=${() => actions.watch("cell", row.key, column.key)}
+      >
+        ${icon("play")}
+        ${cell.watch || t("Watch")}
+      </button>`
+    }
     ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
   </div>`;
 }

@@ -19,13 +19,21 @@ export const server = {
     location.assign(url);
   },
 
-  /** form: the FormData of the request. The patch is saved as bytes, because it has the encoding of the user's file. */
+  /**
+   * form: the FormData of the request.
+   * The patch is saved as bytes, because it has the encoding of the user's file.
+   */
   async downloadPatch(search, form) {
     const options = { method: "POST", headers: { "X-CSRFToken": csrf() }, body: form };
     const response = await fetch(`${FIXES}${search.id}/patch/`, options).catch(() => null);
     if (!response) throw new Refusal(t("The server could not be reached."));
     if (response.ok) return saveBlob(PATCH_FILE, await response.blob());
-    const { error, field } = await response.json().catch(() => ({})); // a proxy may respond with HTML
-    throw new Refusal(error ?? t("The server returned error {status}.", { status: response.status }), field, response.status);
+    // a proxy may respond with HTML
+    const { error, field } = await response.json().catch(() => ({}));
+    throw new Refusal(
+      error ?? t("The server returned error {status}.", { status: response.status }),
+      field,
+      response.status,
+    );
   },
 };

@@ -14,27 +14,57 @@ export function Verdict({ search, actions }) {
   return html`<${VerdictCard} test=${search} ...${{ report, text, step, actions }} />`;
 }
 
-/** If the search was restricted and something still fails, the next step is to lift a restriction. */
+/**
+ * If the search was restricted and something still fails, the next step is to lift a restriction.
+ */
 function describeVerdict({ fix: { report, caveat, is_solved, locks, permissions } }, actions) {
-  const text = html`<${Headline} report=${report} caveat=${caveat}>${keepUnits(report.headline)}</${Headline}>`;
-  const isRestricted = locks.some((lock) => lock.is_chosen) || permissions.some((permission) => !permission.is_chosen);
+  const text = html`<${Headline} report=${report} caveat=${caveat}>
+    ${keepUnits(report.headline)}
+  </${Headline}>`;
+  const isRestricted =
+    locks.some((lock) => lock.is_chosen) || permissions.some((permission) => !permission.is_chosen);
   const hasStep = is_solved === false && isRestricted && actions.mayCreate;
-  return [text, hasStep && html`<${Step} actions=${actions} kind="" run=${() => actions.open("settings")}>${t("Allow more changes…")}</${Step}>`];
+  return [
+    text,
+    hasStep &&
+      html`<${Step} actions=${actions} kind="" run=${() => actions.open("settings")}>
+        ${t("Allow more changes…")}
+      </${Step}>`,
+  ];
 }
 
 function describeProgress(search, actions) {
   const { headline, caveat, progress } = search.fix;
-  const text = html`<h2 class="long">${keepUnits(headline)}</h2>
+  const text = html`
+    <h2 class="long">${keepUnits(headline)}</h2>
     <${Progress} test=${search} share=${progress ? { max: 1, value: progress } : {}} />
-    ${caveat && html`<p aria-live="off">${keepUnits(caveat)}</p>`}`;
-  return [text, search.mine && html`<${Step} actions=${actions} kind="" run=${actions.stop}>${icon("stop")}${t("Stop")}</${Step}>`];
+    ${caveat && html`<p aria-live="off">${keepUnits(caveat)}</p>`}
+  `;
+  return [
+    text,
+    search.mine &&
+      html`<${Step} actions=${actions} kind="" run=${actions.stop}>
+        ${icon("stop")}
+        ${t("Stop")}
+      </${Step}>`,
+  ];
 }
 
 function describeEnd({ state, error, fix: { fixes } }, actions) {
-  const kept = fixes.length > 0 ? t("The best fix so far is shown below. It is not confirmed, and may make other faults worse.")
-    : t("It had not found a fix yet.");
-  const text = html`<h2>${state === "cancelled" ? t("The search was stopped") : t("The search did not finish")}</h2>
+  const kept =
+    fixes.length > 0
+      ? t(
+          "The best fix so far is shown below. It is not confirmed, and may make other faults worse.",
+        )
+      : t("It had not found a fix yet.");
+  const text = html`
+    <h2>${state === "cancelled" ? t("The search was stopped") : t("The search did not finish")}</h2>
     ${error && html`<p>${error}</p>`}
-    <p>${kept}</p>`;
-  return [text, actions.mayCreate && html`<${Step} actions=${actions} run=${actions.repeat}>${t("Search again")}</${Step}>`];
+    <p>${kept}</p>
+  `;
+  return [
+    text,
+    actions.mayCreate &&
+      html`<${Step} actions=${actions} run=${actions.repeat}>${t("Search again")}</${Step}>`,
+  ];
 }

@@ -7,7 +7,9 @@ import { t, tn } from "../lib/text.js";
 export function facts({ nodes, config }) {
   const { nemesis } = config;
   return [
-    nodes?.length > 0 && tn("{count} node", "{count} nodes", nodes.length, { count: number(nodes.length) }), config.faulty && config.faulty !== "none" && t("planted bug"),
+    nodes?.length > 0 &&
+      tn("{count} node", "{count} nodes", nodes.length, { count: number(nodes.length) }),
+    config.faulty && config.faulty !== "none" && t("planted bug"),
     nemesis?.rate_per_s > 0 && t("random faults"),
   ].filter(Boolean);
 }

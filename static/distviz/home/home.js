@@ -1,4 +1,5 @@
-// The home page: the autoplaying comparison, the stress test's form and the search. The server renders everything else.
+// The home page: the autoplaying comparison, the stress test's form and the search.
+// The server renders everything else.
 
 import { number } from "../lib/format.js";
 import { runInPlace } from "../lib/run_form.js";
@@ -37,10 +38,16 @@ export function startHome(root, onServer) {
   demonstrate(root.querySelector("[data-playback]"), onServer);
 }
 
-/** Gives the controls of each system and scenario their accessible names. In the HTML these would repeat every title twice. */
+/**
+ * Gives the controls of each system and scenario their accessible names.
+ * In the HTML these would repeat every title twice.
+ */
 function labelControls(catalogue) {
   for (const summary of catalogue.querySelectorAll("summary")) {
-    summary.setAttribute("aria-label", `${summary.textContent}: ${summary.closest("section").querySelector("h3").firstChild.textContent.trim()}`);
+    summary.setAttribute(
+      "aria-label",
+      `${summary.textContent}: ${summary.closest("section").querySelector("h3").firstChild.textContent.trim()}`,
+    );
   }
   for (const link of catalogue.querySelectorAll("li > p + a")) {
     const control = link.parentElement.firstElementChild;
@@ -54,13 +61,20 @@ async function demonstrate(place, onServer) {
   const playback = await read(await fetch(place.dataset.playback));
   show(place, playback, {
     from_ns: START_NS,
-    about: t("Both sides get the same {count} requests. Click a server to crash it.", { count: number(playback.lanes[0].summary.sent) }),
+    about: t("Both sides get the same {count} requests. Click a server to crash it.", {
+      count: number(playback.lanes[0].summary.sent),
+    }),
     onServer,
   });
-  place.addEventListener("pointerenter", () => expect("stage", { system: { kernel: "traffic" } }), { once: true });
+  place.addEventListener("pointerenter", () => expect("stage", { system: { kernel: "traffic" } }), {
+    once: true,
+  });
 }
 
-/** Starts playback: a link to a moment opens paused, but after a crash the user wants to see the consequences. */
+/**
+ * Starts playback: a link to a moment opens paused, but after a crash the user wants to see
+ * the consequences.
+ */
 function resumePlayback() {
   if (matchMedia("(prefers-reduced-motion: reduce)").matches) return;
   document.querySelector(`.transport button[aria-label="${CSS.escape(t("Play"))}"]`)?.click();

@@ -19,7 +19,10 @@ export class Follower {
     this.clock = new LeaderClock(this.desk.duration_ns);
     this.runSwitch = new RunSwitch(lesson.desk, lesson.acting, lesson.feeder);
     this.leaderState = null;
-    /** The state last applied to this stage. The viewer's own tab and selection stay until the teacher changes them. */
+    /**
+     * The state last applied to this stage.
+     * The viewer's own tab and selection stay until the teacher changes them.
+     */
     this.applied = {};
     this.retriesLeft = MAX_RETRIES;
     this.lost_ms = null;
@@ -64,12 +67,19 @@ export class Follower {
     if (state === "over") return saveLesson(null);
     const away_ms = this.lost_ms === null ? 0 : Date.now() - this.lost_ms;
     this.lost_ms = null;
-    if (away_ms > REPORT_AFTER_MS && !this.alone) this.desk.toast(t("Reconnected to your teacher after {seconds} s offline.", { seconds: Math.round(away_ms / 1000) }));
+    if (away_ms > REPORT_AFTER_MS && !this.alone)
+      this.desk.toast(
+        t("Reconnected to your teacher after {seconds} s offline.", {
+          seconds: Math.round(away_ms / 1000),
+        }),
+      );
     if (!this.alone) this.#applyView();
   }
 
-  /** Handles an error response. Retries while Redis is unavailable, and after a restart, when the server learns of the lesson a moment
-   *  later. */
+  /**
+   * Handles an error response. Retries while Redis is unavailable, and after a restart, when the
+   * server learns of the lesson a moment later.
+   */
   refused({ error, field }) {
     if (field === "" || (field === "lesson" && this.leaderState && this.retriesLeft > 0)) {
       this.retriesLeft -= 1;
@@ -99,7 +109,8 @@ export class Follower {
     const { desk, leaderState, applied } = this;
     this.#switchRun(stepped);
     const changed = (name) => JSON.stringify(leaderState[name]) !== JSON.stringify(applied[name]);
-    if (changed("tab") && document.getElementById(`tab-${leaderState.tab}`)) desk.tab.value = leaderState.tab;
+    if (changed("tab") && document.getElementById(`tab-${leaderState.tab}`))
+      desk.tab.value = leaderState.tab;
     if (changed("selection") || changed("why")) {
       this.lesson.pointed = leaderState.selection;
       desk.select(leaderState.selection, leaderState.why);
@@ -107,10 +118,20 @@ export class Follower {
     this.applied = leaderState;
   }
 
-  /** Switches to the teacher's run: in place if it is related to the current one, otherwise by loading the lesson's URL. */
+  /**
+   * Switches to the teacher's run: in place if it is related to the current one, otherwise by
+   * loading the lesson's URL.
+   */
   async #switchRun(stepped) {
-    if (this.navigationTimer || (await this.runSwitch.to(this.leaderState, () => this.clock.at(now()), stepped))) return;
-    this.navigationTimer ??= setTimeout(() => location.replace(`/follow/${this.code}/`), Math.random() * JITTER_MS);
+    if (
+      this.navigationTimer ||
+      (await this.runSwitch.to(this.leaderState, () => this.clock.at(now()), stepped))
+    )
+      return;
+    this.navigationTimer ??= setTimeout(
+      () => location.replace(`/follow/${this.code}/`),
+      Math.random() * JITTER_MS,
+    );
   }
 
   /** Follows the teacher's clock; called once per animation frame. */
@@ -142,13 +163,28 @@ export class Follower {
 
   #setState(changed) {
     const before = this.lesson.state.peek();
-    const state = { role: "follows", lesson: this.code, state: "led", alone: false, ...(before?.role === "follows" ? before : {}), ...changed };
+    const state = {
+      role: "follows",
+      lesson: this.code,
+      state: "led",
+      alone: false,
+      ...(before?.role === "follows" ? before : {}),
+      ...changed,
+    };
     this.lesson.state.value = state;
-    saveLesson({ role: "follows", lesson: this.code, alone: state.alone, path: this.leaderState ? pathOf(this.leaderState) : location.pathname });
+    saveLesson({
+      role: "follows",
+      lesson: this.code,
+      alone: state.alone,
+      path: this.leaderState ? pathOf(this.leaderState) : location.pathname,
+    });
   }
 }
 
-/** The lesson that this window follows, {lesson, alone}, or null. `urlCode`: the lesson code in the URL. */
+/**
+ * The lesson that this window follows, {lesson, alone}, or null.
+ * `urlCode`: the lesson code in the URL.
+ */
 export function restoreFollower(urlCode) {
   const saved = loadLesson();
   if (urlCode) return { lesson: urlCode, alone: false };

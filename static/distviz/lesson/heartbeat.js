@@ -14,7 +14,7 @@ export class Heartbeat {
 
   #beat(now_ms) {
     const { socket } = this.feeder;
-    this.silent_ms = socket.heard_ms >= this.pinged_ms ? null : this.silent_ms ?? this.pinged_ms;
+    this.silent_ms = socket.heard_ms >= this.pinged_ms ? null : (this.silent_ms ?? this.pinged_ms);
     if (this.silent_ms !== null && now_ms - this.silent_ms > TIMEOUT_MS) {
       this.silent_ms = null;
       this.pinged_ms = 0;

@@ -1,4 +1,5 @@
-// The teacher's side of a lesson: publishes the stage's state when it changes, and periodically as a heartbeat.
+// The teacher's side of a lesson: publishes the stage's state when it changes, and periodically
+// as a heartbeat.
 
 import { askSure } from "../lib/rest.js";
 import { t } from "../lib/text.js";
@@ -15,9 +16,18 @@ const FATAL_FIELDS = ["lesson", "key"]; // error fields that end the lesson
 const LESSON_TTL_MS = 600000; // the server's TTL for a lesson without updates
 
 export class Leader {
-  /** `lesson`: see lesson.js; `saved`: the lesson state in this window's session storage, or null for a new lesson. */
+  /**
+   * `lesson`: see lesson.js; `saved`: the lesson state in this window's session storage, or null
+   * for a new lesson.
+   */
   constructor(lesson, saved) {
-    Object.assign(this, { lesson, desk: lesson.desk, window: `${Math.random()}`, take: saved !== null, heard_ms: saved?.heard_ms ?? now() });
+    Object.assign(this, {
+      lesson,
+      desk: lesson.desk,
+      window: `${Math.random()}`,
+      take: saved !== null,
+      heard_ms: saved?.heard_ms ?? now(),
+    });
     this.code = saved?.lesson ?? "";
     this.key = saved?.key ?? "";
     this.number = 0;
@@ -30,7 +40,8 @@ export class Leader {
     this.timer = setInterval(() => this.#publish(), POLL_MS);
     this.publish = () => this.#publish();
     document.addEventListener("visibilitychange", this.publish);
-    if (saved?.playing && performance.getEntriesByType("navigation")[0]?.type === "reload") this.desk.play();
+    if (saved?.playing && performance.getEntriesByType("navigation")[0]?.type === "reload")
+      this.desk.play();
   }
 
   stop() {
@@ -38,7 +49,10 @@ export class Leader {
     document.removeEventListener("visibilitychange", this.publish);
   }
 
-  /** Publishes the state without delay, after a reconnection or when this window takes the lead again. */
+  /**
+   * Publishes the state without delay, after a reconnection or when this window takes
+   * the lead again.
+   */
   reconnect({ take = false } = {}) {
     this.take ||= take;
     this.acknowledged = true;
@@ -47,7 +61,12 @@ export class Leader {
 
   /** Handles a lost connection. */
   lost() {
-    this.lesson.state.value = { ...this.lesson.state.peek(), error: t("Connection lost. Students can continue on their own, and the lesson resumes when you reconnect.") };
+    this.lesson.state.value = {
+      ...this.lesson.state.peek(),
+      error: t(
+        "Connection lost. Students can continue on their own, and the lesson resumes when you reconnect.",
+      ),
+    };
   }
 
   end() {
@@ -60,7 +79,8 @@ export class Leader {
     const fresh = !this.code;
     Object.assign(this, { code: lesson, key, take: false, acknowledged: true, heard_ms: now() });
     const state = { role: "leads", lesson, followers, error: this.error };
-    if (JSON.stringify(state) !== JSON.stringify(this.lesson.state.peek())) this.lesson.state.value = state;
+    if (JSON.stringify(state) !== JSON.stringify(this.lesson.state.peek()))
+      this.lesson.state.value = state;
     this.#inherit();
     this.#remember();
     if (fresh) this.desk.dialog.value = "lesson";
@@ -83,13 +103,28 @@ export class Leader {
     const time_ms = now();
     // a closing page reports at once that it is paused
     if (!this.acknowledged && !document.hidden && time_ms - this.sent_ms < ACK_TIMEOUT_MS) return;
-    if (time_ms - this.heard_ms > LESSON_TTL_MS) return this.refused({ error: t("The lesson ended because you were away for too long."), field: "lesson" });
+    if (time_ms - this.heard_ms > LESSON_TTL_MS)
+      return this.refused({
+        error: t("The lesson ended because you were away for too long."),
+        field: "lesson",
+      });
     const shown = this.#publishableState();
     if (!shown) return;
-    const changed = !this.published || viewKey(shown) !== viewKey(this.published) || this.#hasDrifted(shown);
+    const changed =
+      !this.published || viewKey(shown) !== viewKey(this.published) || this.#hasDrifted(shown);
     if (!changed && time_ms - this.sent_ms < HEARTBEAT_MS) return;
-    const number = changed ? Math.max(this.number + 1, Math.round(time_ms)) : this.number; // monotonic across reloads
-    const sent = feeder.send({ do: "lead", lesson: this.code, key: this.key, window: this.window, take: this.take, number, shown, tag: "lead" });
+    // monotonic across reloads
+    const number = changed ? Math.max(this.number + 1, Math.round(time_ms)) : this.number;
+    const sent = feeder.send({
+      do: "lead",
+      lesson: this.code,
+      key: this.key,
+      window: this.window,
+      take: this.take,
+      number,
+      shown,
+      tag: "lead",
+    });
     if (!sent) return;
     Object.assign(this, { number, published: shown, sent_ms: time_ms, acknowledged: false });
     this.mirror = new LeaderClock(this.desk.duration_ns);
@@ -99,10 +134,15 @@ export class Leader {
   /** Whether followers, who extrapolate from the last update, have drifted from this stage. */
   #hasDrifted(shown) {
     const expected_ns = this.mirror.at(shown.said_ms);
-    return shown.playing ? Math.abs(this.mirror.between(expected_ns, shown.t_ns)) > MAX_DRIFT_S : expected_ns !== shown.t_ns;
+    return shown.playing
+      ? Math.abs(this.mirror.between(expected_ns, shown.t_ns)) > MAX_DRIFT_S
+      : expected_ns !== shown.t_ns;
   }
 
-  /** The state to publish. While the run is private, that is the previous state, paused, or null if there is none. */
+  /**
+   * The state to publish.
+   * While the run is private, that is the previous state, paused, or null if there is none.
+   */
   #publishableState() {
     const shown = snapshotOf(this.desk);
     if (!isPrivate(this.desk)) return shown;
@@ -111,20 +151,34 @@ export class Leader {
       this.opening = path;
       this.open().then((open) => open || this.#declined());
     }
-    return this.published && { ...this.published, t_ns: this.mirror.at(shown.said_ms), said_ms: shown.said_ms, playing: false };
+    return (
+      this.published && {
+        ...this.published,
+        t_ns: this.mirror.at(shown.said_ms),
+        said_ms: shown.said_ms,
+        playing: false,
+      }
+    );
   }
 
-  /** The run stays private: a new lesson is cancelled, and a running one keeps its previous state. */
+  /**
+   * The run stays private: a new lesson is cancelled, and a running one keeps its previous state.
+   */
   #declined() {
     if (!this.code) return this.lesson.finish();
     this.lesson.state.value = { ...this.lesson.state.peek(), error: this.error };
   }
 
   get error() {
-    return isPrivate(this.desk) ? t("Your class cannot see this run because it is still private.") : "";
+    return isPrivate(this.desk)
+      ? t("Your class cannot see this run because it is still private.")
+      : "";
   }
 
-  /** Makes the run or comparison unlisted, after the usual confirmation. Resolves to whether it is readable by link. */
+  /**
+   * Makes the run or comparison unlisted, after the usual confirmation.
+   * Resolves to whether it is readable by link.
+   */
   async open() {
     if (!isPrivate(this.desk)) return true;
     const url = apiOf(this.desk);
@@ -137,9 +191,12 @@ export class Leader {
   #inherit() {
     const [{ run }] = this.desk.lanes.peek();
     const comparison = this.desk.comparison.peek();
-    const before = comparison ? `/api/comparisons/${comparison.parent}/` : `/api/runs/${run.parent}/`;
+    const before = comparison
+      ? `/api/comparisons/${comparison.parent}/`
+      : `/api/runs/${run.parent}/`;
     const url = apiOf(this.desk);
-    if (run.mine && this.opened.includes(before) && !this.opened.includes(url)) this.opened.push(url);
+    if (run.mine && this.opened.includes(before) && !this.opened.includes(url))
+      this.opened.push(url);
   }
 
   /** Makes everything private again that this lesson made unlisted. */
@@ -155,7 +212,14 @@ export class Leader {
 
   #remember() {
     const { code, key, opened, heard_ms } = this;
-    saveLesson({ role: "leads", lesson: code, key, opened, heard_ms, playing: this.desk.playing.peek() });
+    saveLesson({
+      role: "leads",
+      lesson: code,
+      key,
+      opened,
+      heard_ms,
+      playing: this.desk.playing.peek(),
+    });
   }
 }
 

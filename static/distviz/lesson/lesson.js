@@ -10,31 +10,45 @@ import { Heartbeat } from "./heartbeat.js";
 export class Lesson {
   constructor(desk, acting, feeder) {
     Object.assign(this, { desk, acting, feeder, end: null });
-    /** null; {role: "leads", lesson: code, "" at first, followers, error, elsewhere?: another window leads};
-     *  or {role: "follows", lesson, alone, state: "joining" | "led" | "away" | "silent" | "lost" | "over"}. */
+    /**
+     * null; {role: "leads", lesson: code, "" at first, followers, error, elsewhere?: another
+     * window leads};
+     * or {role: "follows", lesson, alone, state: "joining" | "led" | "away" | "silent" |
+     * "lost" | "over"}.
+     */
     this.state = signal(null);
     /** The selection that the teacher has made on this stage. */
     this.pointed = null;
     desk.touched = () => this.end?.detach?.();
     feeder.connection.subscribe(({ state }) => state !== "live" && this.end?.lost());
-    this.heartbeat = new Heartbeat(feeder, { beats: () => this.end !== null, lost: () => this.end?.lost(), back: () => this.end?.reconnect() });
+    this.heartbeat = new Heartbeat(feeder, {
+      beats: () => this.end !== null,
+      lost: () => this.end?.lost(),
+      back: () => this.end?.reconnect(),
+    });
   }
 
-  /** Resumes the lesson that this window leads or follows. `urlCode`: the lesson code in the URL. */
+  /**
+   * Resumes the lesson that this window leads or follows. `urlCode`: the lesson code in the URL.
+   */
   resume(urlCode) {
     const led = restoreLeader();
     const code = urlCode?.replace(/[^0-9A-Z]/gi, "");
     const followed = restoreFollower(code);
     if (led && (!code || code === led.lesson)) this.#lead(led);
     else if (followed) this.end = new Follower(this, followed.lesson, followed.alone);
-    if (urlCode) history.replaceState({}, "", this.desk.address()); // a copied URL should link to this moment
+    // a copied URL should link to this moment
+    if (urlCode) history.replaceState({}, "", this.desk.address());
   }
 
   /** "Follow me": starts a lesson, or shows the link of the running one. */
   lead() {
     const { desk } = this;
     if (this.state.peek()?.role === "leads") return void (desk.dialog.value = "lesson");
-    if (this.feeder.connection.peek().state !== "live") return desk.toast(t("This needs a live connection to the server: try again in a moment."), { bad: true });
+    if (this.feeder.connection.peek().state !== "live")
+      return desk.toast(t("This needs a live connection to the server: try again in a moment."), {
+        bad: true,
+      });
     this.finish();
     this.#lead(null);
   }
@@ -53,10 +67,21 @@ export class Lesson {
   /** Ends the lesson for everyone. */
   dismiss() {
     const leader = this.end;
-    if (!leader.end()) return this.desk.toast(t("This needs a live connection to the server: try again in a moment."), { bad: true });
+    if (!leader.end())
+      return this.desk.toast(
+        t("This needs a live connection to the server: try again in a moment."),
+        { bad: true },
+      );
     this.finish();
-    const also = leader.opened.length ? { title: t("Make them private again"), run: () => leader.close() } : null;
-    this.desk.toast(also ? t("The lesson has ended. The runs you showed are still accessible through their links.") : t("The lesson has ended."), { also });
+    const also = leader.opened.length
+      ? { title: t("Make them private again"), run: () => leader.close() }
+      : null;
+    this.desk.toast(
+      also
+        ? t("The lesson has ended. The runs you showed are still accessible through their links.")
+        : t("The lesson has ended."),
+      { also },
+    );
   }
 
   /** Leaves the lesson in this window. */

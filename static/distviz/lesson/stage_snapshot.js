@@ -1,4 +1,5 @@
-// The stage state that a teacher publishes to followers. simulator/runs/lessons/messages.py validates it.
+// The stage state that a teacher publishes to followers.
+// simulator/runs/lessons/messages.py validates it.
 
 import { pageOf } from "../sharing/link.js";
 import { AUTO, MAX } from "../trace/clock.js";
@@ -39,9 +40,14 @@ export function pathOf({ runs, comparison }) {
 }
 
 function ahead({ stretches, t_ns }) {
-  return stretches.filter(({ until_ns }) => until_ns > t_ns).slice(0, MAX_STRETCHES).map(({ until_ns, pace }) => [until_ns, pace]);
+  return stretches
+    .filter(({ until_ns }) => until_ns > t_ns)
+    .slice(0, MAX_STRETCHES)
+    .map(({ until_ns, pace }) => [until_ns, pace]);
 }
 
 function truncated(selection) {
-  return selection?.nodes ? { ...selection, nodes: selection.nodes.slice(0, MAX_NODES) } : selection;
+  return selection?.nodes
+    ? { ...selection, nodes: selection.nodes.slice(0, MAX_NODES) }
+    : selection;
 }

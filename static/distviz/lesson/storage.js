@@ -7,7 +7,8 @@ export function loadLesson() {
   try {
     return JSON.parse(sessionStorage.getItem(STORAGE_KEY));
   } catch (error) {
-    if (error instanceof DOMException || error instanceof SyntaxError) return null; // storage is disabled
+    // storage is disabled
+    if (error instanceof DOMException || error instanceof SyntaxError) return null;
     throw error;
   }
 }
@@ -18,6 +19,7 @@ export function saveLesson(lesson) {
     if (lesson) sessionStorage.setItem(STORAGE_KEY, JSON.stringify(lesson));
     else sessionStorage.removeItem(STORAGE_KEY);
   } catch (error) {
-    if (!(error instanceof DOMException)) throw error; // without storage, a reload ends the lesson in this window
+    // without storage, a reload ends the lesson in this window
+    if (!(error instanceof DOMException)) throw error;
   }
 }

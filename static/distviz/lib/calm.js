@@ -2,7 +2,10 @@
 
 import { signal, useEffect, useMemo } from "./html.js";
 
-/** A signal that follows `source` but changes at most once per `every_ms`. The last value always arrives. */
+/**
+ * A signal that follows `source` but changes at most once per `every_ms`.
+ * The last value always arrives.
+ */
 export function useCalm(source, every_ms) {
   const throttled = useMemo(() => signal(source.peek()), [source]);
   useEffect(() => {

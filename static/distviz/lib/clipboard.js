@@ -2,7 +2,10 @@
 
 import { t } from "./text.js";
 
-/** Resolves to whether the text was copied. Browsers allow it only shortly after a click, and only on HTTPS or localhost. */
+/**
+ * Resolves to whether the text was copied.
+ * Browsers allow it only shortly after a click, and only on HTTPS or localhost.
+ */
 export async function copied(text) {
   try {
     await navigator.clipboard.writeText(text);
@@ -15,5 +18,7 @@ export async function copied(text) {
 
 /** Copies the text and resolves to a status message. */
 export async function copy(text, success = t("Copied.")) {
-  return (await copied(text)) ? success : t("The browser blocked clipboard access. Copy this manually: {text}", { text });
+  return (await copied(text))
+    ? success
+    : t("The browser blocked clipboard access. Copy this manually: {text}", { text });
 }

@@ -7,7 +7,10 @@ export function conceptUrl(key) {
   return urlOf?.(key) ?? null;
 }
 
-/** `build(key)` returns a concept's URL. With null, terms are not linked. Call it before the page renders. */
+/**
+ * `build(key)` returns a concept's URL. With null, terms are not linked.
+ * Call it before the page renders.
+ */
 export function setConceptUrl(build) {
   urlOf = build;
 }

@@ -1,4 +1,5 @@
-// Selects code by kernel ("actors": nodes that exchange messages; "traffic": requests through queues) and by system.
+// Selects code by kernel ("actors": nodes that exchange messages; "traffic": requests through
+// queues) and by system.
 
 const systemParts = new Map();
 
@@ -7,7 +8,10 @@ export function byKernel(system, { actors, traffic }) {
   return system?.kernel === "actors" ? actors : traffic;
 }
 
-/** Registers the exports of systems/<system>/<part>.js. main.js loads the parts that the page names before it starts the page. */
+/**
+ * Registers the exports of systems/<system>/<part>.js. main.js loads the parts that the page names
+ * before it starts the page.
+ */
 export function addSystemPart(system, part, exports) {
   systemParts.set(`${system}/${part}`, exports);
 }

@@ -1,4 +1,5 @@
-// Closes the header's menus, <details class="tools-menu">, on Escape and on a click or focus outside them.
+// Closes the header's menus, <details class="tools-menu">, on Escape and on a click or
+// focus outside them.
 
 const OPEN = "details.tools-menu[open]";
 

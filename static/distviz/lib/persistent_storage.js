@@ -2,7 +2,10 @@
 
 const ASKED = "distviz.persistence-asked";
 
-/** Call this after saving the reader's work. Firefox shows a prompt, so it asks once per tab, and only after a click or a key. */
+/**
+ * Call this after saving the reader's work.
+ * Firefox shows a prompt, so it asks once per tab, and only after a click or a key.
+ */
 export async function requestPersistence() {
   if (navigator.userActivation?.hasBeenActive === false) return;
   try {

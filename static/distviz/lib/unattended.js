@@ -3,5 +3,7 @@
 import { t } from "./text.js";
 
 export function unattended() {
-  return t("No worker is responding. The computation will resume automatically when a worker becomes available.");
+  return t(
+    "No worker is responding. The computation will resume automatically when a worker becomes available.",
+  );
 }

@@ -1,8 +1,9 @@
-// Feeds the stage from the command that runs the tests (simulator/programs/live/http_server.py). It has the interface of
-// stage/segment_loader.js. A run's id is "<test number>/<view>".
+// Feeds the stage from the command that runs the tests (simulator/programs/live/http_server.py).
+// It has the interface of stage/segment_loader.js. A run's id is "<test number>/<view>".
 //
-// A TEST is {number, parent, deterministic, folder, phase, view: "live" | "finished" | null, segments}. A live one also has now_ns and
-// duration_ns, an estimate. A finished one has valid, repeatable, error and differs_ns.
+// A TEST is {number, parent, deterministic, folder, phase, view: "live" | "finished" | null,
+// segments}. A live one also has now_ns and duration_ns, an estimate. A finished one has valid,
+// repeatable, error and differs_ns.
 
 import { signal } from "../lib/html.js";
 import { Refusal, ask } from "../lib/rest.js";
@@ -42,7 +43,12 @@ export class LocalFeed {
   /** Like `ask` of lib/rest.js. */
   async ask(method, path, body, options) {
     if (this.ended) throw new Refusal(endedText());
-    const response = await ask(method, `${path}${path.includes("?") ? "&" : "?"}lang=${this.language}`, body, options);
+    const response = await ask(
+      method,
+      `${path}${path.includes("?") ? "&" : "?"}lang=${this.language}`,
+      body,
+      options,
+    );
     if (response?.refused) throw new Refusal(response.refused);
     return response;
   }
@@ -94,7 +100,8 @@ export class LocalFeed {
   }
 
   async #segments(run, first) {
-    const response = await fetch(`${run}/segments?from=${first}`).catch(() => null); // the command has exited, which the page shows
+    // the command has exited, which the page shows
+    const response = await fetch(`${run}/segments?from=${first}`).catch(() => null);
     const bytes = new Uint8Array(response?.ok ? await response.arrayBuffer() : 0);
     const [view, payloads] = [new DataView(bytes.buffer), []];
     for (let at = 0; at < bytes.length; at += LENGTH + payloads.at(-1).length) {

@@ -1,21 +1,56 @@
 // An SVG backend for the subset of CanvasRenderingContext2D that marks and pictures use.
 //
-// Everything is drawn once: clearing a part of the canvas is a no-op, because nothing is there yet, and clearing all of it starts over.
+// Everything is drawn once: clearing a part of the canvas is a no-op, because nothing is there yet,
+// and clearing all of it starts over.
 
 import { escaped } from "./pen.js";
 
 const ANCHORS = { left: "start", start: "start", center: "middle", right: "end", end: "end" };
 const IDENTITY = [1, 0, 0, 1, 0, 0];
-const KEPT = ["fillStyle", "strokeStyle", "globalAlpha", "lineWidth", "lineCap", "lineJoin", "font", "textAlign", "textBaseline", "matrix", "dash", "groups"];
+const KEPT = [
+  "fillStyle",
+  "strokeStyle",
+  "globalAlpha",
+  "lineWidth",
+  "lineCap",
+  "lineJoin",
+  "font",
+  "textAlign",
+  "textBaseline",
+  "matrix",
+  "dash",
+  "groups",
+];
 const FONT = /^(?:(italic) )?(\w+) ([\d.]+)px (.+)$/;
 
 export class SvgContext {
-  /** `measure`: a canvas context, used to measure text and normalise colours. `name`: the prefix of clip path ids. */
+  /**
+   * `measure`: a canvas context, used to measure text and normalise colours.
+   * `name`: the prefix of clip path ids.
+   */
   constructor(measure, name) {
-    Object.assign(this, { measure, name, clips: 0, colours: new Map(), rises: new Map(), stack: [], parts: [] });
     Object.assign(this, {
-      fillStyle: "#000000", strokeStyle: "#000000", globalAlpha: 1, lineWidth: 1, lineCap: "butt", lineJoin: "miter",
-      font: "400 10px sans-serif", textAlign: "left", textBaseline: "alphabetic", matrix: IDENTITY, dash: [], groups: 0,
+      measure,
+      name,
+      clips: 0,
+      colours: new Map(),
+      rises: new Map(),
+      stack: [],
+      parts: [],
+    });
+    Object.assign(this, {
+      fillStyle: "#000000",
+      strokeStyle: "#000000",
+      globalAlpha: 1,
+      lineWidth: 1,
+      lineCap: "butt",
+      lineJoin: "miter",
+      font: "400 10px sans-serif",
+      textAlign: "left",
+      textBaseline: "alphabetic",
+      matrix: IDENTITY,
+      dash: [],
+      groups: 0,
     });
     this.beginPath();
   }
@@ -45,7 +80,14 @@ export class SvgContext {
 
   transform(a, b, c, d, e, f) {
     const [A, B, C, D, E, F] = this.matrix;
-    this.matrix = [A * a + C * b, B * a + D * b, A * c + C * d, B * c + D * d, A * e + C * f + E, B * e + D * f + F];
+    this.matrix = [
+      A * a + C * b,
+      B * a + D * b,
+      A * c + C * d,
+      B * c + D * d,
+      A * e + C * f + E,
+      B * e + D * f + F,
+    ];
   }
 
   translate(x, y) {
@@ -98,14 +140,20 @@ export class SvgContext {
   }
 
   rect(x, y, width, height) {
-    this.#add(`M${px(x)} ${px(y)}h${px(width)}v${px(height)}h${px(-width)}Z`, box(x, y, width, height));
+    this.#add(
+      `M${px(x)} ${px(y)}h${px(width)}v${px(height)}h${px(-width)}Z`,
+      box(x, y, width, height),
+    );
   }
 
   roundRect(x, y, width, height, radius) {
     const r = Math.max(0, Math.min(radius, width / 2, height / 2));
     const turn = (dx, dy) => `a${px(r)} ${px(r)} 0 0 1 ${px(dx)} ${px(dy)}`;
-    this.#add(`M${px(x + r)} ${px(y)}h${px(width - 2 * r)}${turn(r, r)}v${px(height - 2 * r)}${turn(-r, r)}h${px(2 * r - width)}${turn(-r, -r)}`
-      + `v${px(2 * r - height)}${turn(r, -r)}Z`, `${box(x, y, width, height)} rx="${px(r)}"`);
+    this.#add(
+      `M${px(x + r)} ${px(y)}h${px(width - 2 * r)}${turn(r, r)}v${px(height - 2 * r)}${turn(-r, r)}h${px(2 * r - width)}${turn(-r, -r)}` +
+        `v${px(2 * r - height)}${turn(r, -r)}Z`,
+      `${box(x, y, width, height)} rx="${px(r)}"`,
+    );
   }
 
   arc(x, y, radius, from, until, back = false) {
@@ -133,7 +181,13 @@ export class SvgContext {
   fill() {
     if (!this.steps.length) return;
     const { colour, alpha } = this.#colour(this.fillStyle);
-    this.filled = { steps: this.steps, count: this.steps.length, place: this.parts.length, alpha, style: `fill="${colour}"${faded("fill-opacity", alpha)}` };
+    this.filled = {
+      steps: this.steps,
+      count: this.steps.length,
+      place: this.parts.length,
+      alpha,
+      style: `fill="${colour}"${faded("fill-opacity", alpha)}`,
+    };
     this.#put(this.filled.style);
   }
 
@@ -141,7 +195,12 @@ export class SvgContext {
   stroke() {
     if (!this.steps.length) return;
     const { steps, count, place, alpha, style } = this.filled ?? {};
-    const same = steps === this.steps && count === steps.length && place === this.parts.length - 1 && alpha === 1 && this.globalAlpha === 1;
+    const same =
+      steps === this.steps &&
+      count === steps.length &&
+      place === this.parts.length - 1 &&
+      alpha === 1 &&
+      this.globalAlpha === 1;
     if (same) this.parts.pop();
     this.#put(`${same ? style : 'fill="none"'} ${this.#edge()}`);
   }
@@ -153,7 +212,9 @@ export class SvgContext {
 
   fillRect(x, y, width, height) {
     const { colour, alpha } = this.#colour(this.fillStyle);
-    this.parts.push(`<${box(x, y, width, height)} fill="${colour}"${faded("fill-opacity", alpha)}${this.#moved()}/>`);
+    this.parts.push(
+      `<${box(x, y, width, height)} fill="${colour}"${faded("fill-opacity", alpha)}${this.#moved()}/>`,
+    );
   }
 
   strokeRect(x, y, width, height) {
@@ -167,7 +228,9 @@ export class SvgContext {
   clip() {
     this.clips += 1;
     const id = `${this.name}-clip-${this.clips}`;
-    this.parts.push(`<clipPath id="${id}"><path d="${this.steps.join("")}"${this.#moved()}/></clipPath><g clip-path="url(#${id})">`);
+    this.parts.push(
+      `<clipPath id="${id}"><path d="${this.steps.join("")}"${this.#moved()}/></clipPath><g clip-path="url(#${id})">`,
+    );
     this.groups += 1;
   }
 
@@ -194,12 +257,17 @@ export class SvgContext {
   #write(text, x, y, style) {
     if (String(text).trim() === "") return;
     const [, slant, weight, size, family] = FONT.exec(this.font);
-    this.parts.push(`<text x="${px(x)}" y="${px(y + this.#rise())}" font-family="${escaped(family)}" font-size="${size}"`
-      + `${weight === "400" || weight === "normal" ? "" : ` font-weight="${weight}"`}${slant ? ' font-style="italic"' : ""}`
-      + `${ANCHORS[this.textAlign] === "start" ? "" : ` text-anchor="${ANCHORS[this.textAlign]}"`} ${style}${this.#moved()}>${escaped(text)}</text>`);
+    this.parts.push(
+      `<text x="${px(x)}" y="${px(y + this.#rise())}" font-family="${escaped(family)}" font-size="${size}"` +
+        `${weight === "400" || weight === "normal" ? "" : ` font-weight="${weight}"`}${slant ? ' font-style="italic"' : ""}` +
+        `${ANCHORS[this.textAlign] === "start" ? "" : ` text-anchor="${ANCHORS[this.textAlign]}"`} ${style}${this.#moved()}>${escaped(text)}</text>`,
+    );
   }
 
-  /** The offset from `textBaseline` down to the alphabetic baseline, which every SVG renderer supports. */
+  /**
+   * The offset from `textBaseline` down to the alphabetic baseline, which every SVG
+   * renderer supports.
+   */
   #rise() {
     const key = `${this.textBaseline}/${this.font}`;
     if (!this.rises.has(key)) {
@@ -217,9 +285,11 @@ export class SvgContext {
 
   #edge() {
     const { colour, alpha } = this.#colour(this.strokeStyle);
-    return `stroke="${colour}" stroke-width="${px(this.lineWidth)}"${faded("stroke-opacity", alpha)}`
-      + `${this.lineCap === "butt" ? "" : ` stroke-linecap="${this.lineCap}"`}${this.lineJoin === "miter" ? "" : ` stroke-linejoin="${this.lineJoin}"`}`
-      + `${this.dash.length ? ` stroke-dasharray="${this.dash.map(px).join(" ")}"` : ""}`;
+    return (
+      `stroke="${colour}" stroke-width="${px(this.lineWidth)}"${faded("stroke-opacity", alpha)}` +
+      `${this.lineCap === "butt" ? "" : ` stroke-linecap="${this.lineCap}"`}${this.lineJoin === "miter" ? "" : ` stroke-linejoin="${this.lineJoin}"`}` +
+      `${this.dash.length ? ` stroke-dasharray="${this.dash.map(px).join(" ")}"` : ""}`
+    );
   }
 
   /** A colour in a portable notation, and its opacity. */
@@ -228,14 +298,21 @@ export class SvgContext {
       this.measure.fillStyle = "#000000";
       this.measure.fillStyle = written;
       const [, mixed, alpha = "1"] = /^rgba\((.+), ([\d.]+)\)$/.exec(this.measure.fillStyle) ?? [];
-      this.colours.set(written, mixed ? { colour: `rgb(${mixed})`, alpha: Number(alpha) } : { colour: this.measure.fillStyle, alpha: 1 });
+      this.colours.set(
+        written,
+        mixed
+          ? { colour: `rgb(${mixed})`, alpha: Number(alpha) }
+          : { colour: this.measure.fillStyle, alpha: 1 },
+      );
     }
     const { colour, alpha } = this.colours.get(written);
     return { colour, alpha: alpha * this.globalAlpha };
   }
 
   #moved() {
-    return this.matrix.every((value, index) => value === IDENTITY[index]) ? "" : ` transform="matrix(${this.matrix.map((value) => Math.round(value * 1e5) / 1e5).join(" ")})"`;
+    return this.matrix.every((value, index) => value === IDENTITY[index])
+      ? ""
+      : ` transform="matrix(${this.matrix.map((value) => Math.round(value * 1e5) / 1e5).join(" ")})"`;
   }
 }
 

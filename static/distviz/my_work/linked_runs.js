@@ -1,4 +1,5 @@
-// Has the server create the runs of a link from an interactive site. See simulator/web/sharing/open_link.py.
+// Has the server create the runs of a link from an interactive site.
+// See simulator/web/sharing/open_link.py.
 
 import { ask } from "../lib/rest.js";
 
@@ -12,7 +13,10 @@ export async function createRuns(link, title, onWait) {
   return made;
 }
 
-/** Repeats a request that is over a rate limit or the limit on concurrent runs, and calls `onWait(reason)` each time. */
+/**
+ * Repeats a request that is over a rate limit or the limit on concurrent runs, and calls
+ * `onWait(reason)` each time.
+ */
 export async function postWithRetry(url, body, onWait) {
   for (;;) {
     try {

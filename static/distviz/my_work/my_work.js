@@ -38,7 +38,8 @@ function addressWith(changes) {
 
 function searchAsTyped(form, rows) {
   let timer;
-  const search = () => rows.show(addressWith({ q: form.elements.q.value.trim(), page: "", older: "" }));
+  const search = () =>
+    rows.show(addressWith({ q: form.elements.q.value.trim(), page: "", older: "" }));
   form.addEventListener("input", () => {
     clearTimeout(timer);
     timer = setTimeout(search, TYPING_MS);
@@ -50,18 +51,26 @@ function searchAsTyped(form, rows) {
 }
 
 async function clicked(event, rows) {
-  const control = event.target.closest("[data-in-place], [data-dialog], [data-close], [data-cancel], [data-delete], [data-keep]");
+  const control = event.target.closest(
+    "[data-in-place], [data-dialog], [data-close], [data-cancel], [data-delete], [data-keep]",
+  );
   if (!control || event.ctrlKey || event.metaKey) return;
   event.preventDefault();
   const { dataset } = control;
   const row = control.closest("article");
   if ("inPlace" in dataset) return rows.show(control.href);
   if ("close" in dataset) return control.closest("dialog").close();
-  if (dataset.dialog) return row.querySelector(`[data-change=${dataset.dialog}]`).closest("dialog").showModal();
+  if (dataset.dialog)
+    return row.querySelector(`[data-change=${dataset.dialog}]`).closest("dialog").showModal();
   await refusable(control, say, async () => {
     if (dataset.cancel) await Promise.all(dataset.cancel.split(" ").map((url) => ask("POST", url)));
     else if ("keep" in dataset) await ask("PATCH", row.dataset.api, { kept: true });
-    else if (confirm(t("Permanently delete “{title}”? Links to it will stop working.", { title: dataset.name }))) await askSure("DELETE", dataset.delete);
+    else if (
+      confirm(
+        t("Permanently delete “{title}”? Links to it will stop working.", { title: dataset.name }),
+      )
+    )
+      await askSure("DELETE", dataset.delete);
     await rows.show();
   });
 }
@@ -92,7 +101,10 @@ const CHANGES = {
     const status = form.querySelector("[data-remaining]");
     for (let remaining = 1; remaining && form.closest("dialog").open;) {
       ({ remaining } = await ask("DELETE", url));
-      Object.assign(status, { hidden: !remaining, textContent: t("Deleting ({count} to go)…", { count: remaining }) });
+      Object.assign(status, {
+        hidden: !remaining,
+        textContent: t("Deleting ({count} to go)…", { count: remaining }),
+      });
     }
     return { older: "" };
   },

@@ -1,4 +1,5 @@
-// The rows of My work. The server renders them; this module requests the page again and replaces the rows that changed.
+// The rows of My work.
+// The server renders them; this module requests the page again and replaces the rows that changed.
 
 import { ago } from "../controls/relative_time.js";
 import { drawSketches } from "../gallery/thumbnail.js";
@@ -9,7 +10,9 @@ const SEARCH_POLL_MS = 200;
 const MAX_POLL_MS = 15000;
 
 export class Rows {
-  /** The markup of each element as the server sent it, before times and thumbnails were filled in. */
+  /**
+   * The markup of each element as the server sent it, before times and thumbnails were filled in.
+   */
   #sent = new WeakMap();
   #request = null;
   #timer = 0;
@@ -36,7 +39,8 @@ export class Rows {
       await prepare(page); // loads the thumbnails of further systems
       if (!signal.aborted) this.#take(page);
     } catch (error) {
-      if (error instanceof TypeError) this.#poll(true); // the server cannot be reached
+      if (error instanceof TypeError)
+        this.#poll(true); // the server cannot be reached
       else if (error.name !== "AbortError") throw error;
     }
   }
@@ -44,15 +48,33 @@ export class Rows {
   #take(page) {
     if (this.list.querySelector("dialog[open]")) return this.#poll(false);
     const list = page.querySelector("[data-part=rows]");
-    const sheets = new Set([...document.querySelectorAll("link[rel=stylesheet]")].map((link) => link.getAttribute("href")));
-    document.head.append(...[...page.querySelectorAll("link[rel=stylesheet]")].filter((link) => !sheets.has(link.getAttribute("href"))));
+    const sheets = new Set(
+      [...document.querySelectorAll("link[rel=stylesheet]")].map((link) =>
+        link.getAttribute("href"),
+      ),
+    );
+    document.head.append(
+      ...[...page.querySelectorAll("link[rel=stylesheet]")].filter(
+        (link) => !sheets.has(link.getAttribute("href")),
+      ),
+    );
     const focused = document.activeElement.id;
-    const known = new Map([...this.list.children].map((element) => [this.#sent.get(element), element]));
-    const wanted = [...list.children].map((element) => known.get(element.outerHTML) ?? this.#adopted(element));
+    const known = new Map(
+      [...this.list.children].map((element) => [this.#sent.get(element), element]),
+    );
+    const wanted = [...list.children].map(
+      (element) => known.get(element.outerHTML) ?? this.#adopted(element),
+    );
     for (const element of known.values()) if (!wanted.includes(element)) element.remove();
-    wanted.forEach((element, index) => this.list.children[index] === element || this.list.insertBefore(element, this.list.children[index] ?? null));
+    wanted.forEach(
+      (element, index) =>
+        this.list.children[index] === element ||
+        this.list.insertBefore(element, this.list.children[index] ?? null),
+    );
     this.list.toggleAttribute("data-pending", list.hasAttribute("data-pending"));
-    const [shown, filters] = [this.root, page].map((place) => place.querySelector("[data-part=filters]"));
+    const [shown, filters] = [this.root, page].map((place) =>
+      place.querySelector("[data-part=filters]"),
+    );
     if (shown.innerHTML !== filters.innerHTML) shown.replaceWith(filters);
     if (focused) document.getElementById(focused)?.focus({ preventScroll: true });
     this.#complete(JSON.parse(page.getElementById("page-data").textContent).cards);
@@ -73,9 +95,14 @@ export class Rows {
     this.#poll(false, this.list.hasAttribute("data-pending"));
   }
 
-  /** Asks again while something is being computed, or after a failure. The pauses grow, so that a forgotten tab costs little. */
+  /**
+   * Asks again while something is being computed, or after a failure.
+   * The pauses grow, so that a forgotten tab costs little.
+   */
   #poll(hasFailed, isPending = true) {
-    this.#wait_ms = isPending ? Math.min(this.#wait_ms * (hasFailed ? 2 : 1.05), MAX_POLL_MS) : POLL_MS;
+    this.#wait_ms = isPending
+      ? Math.min(this.#wait_ms * (hasFailed ? 2 : 1.05), MAX_POLL_MS)
+      : POLL_MS;
     const again = () => (document.hidden ? this.#poll(false) : this.show());
     if (isPending) this.#timer = setTimeout(again, this.#wait_ms);
   }

@@ -1,4 +1,5 @@
-// My work: imports an exported run, such as the run.json of a program's test, and opens its stage; or all the work from a site.
+// My work: imports an exported run, such as the run.json of a program's test, and opens its stage;
+// or all the work from a site.
 
 import { askWithFile } from "../lib/rest.js";
 
@@ -17,8 +18,11 @@ export function offerImport(input, say) {
     input.disabled = true;
     status.hidden = false;
     try {
-      const imported = await (await import("./work_import.js")).importWork(file, (text) => (status.textContent = text));
-      if (!imported) return window.location.assign((await askWithFile("/api/runs/import/", file)).url);
+      const imported = await (
+        await import("./work_import.js")
+      ).importWork(file, (text) => (status.textContent = text));
+      if (!imported)
+        return window.location.assign((await askWithFile("/api/runs/import/", file)).url);
       history.replaceState({ imported }, "", location.pathname);
       location.reload();
     } catch (error) {

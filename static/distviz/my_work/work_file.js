@@ -1,5 +1,6 @@
 // Reads the file that My work exports on an interactive site. It is untrusted input:
-// {format, exported, runs: [ENTRY], programs: [a draft of programs/drafts.js], progress: see course/progress.js, unreadable: {storage key: text}}
+// {format, exported, runs: [ENTRY], programs: [a draft of programs/drafts.js], progress: see
+// course/progress.js, unreadable: {storage key: text}}
 
 import { say } from "../controls/page_note.js";
 import { Refusal } from "../lib/rest.js";
@@ -12,14 +13,40 @@ const MAX_BYTES = 32 * 1024 * 1024;
 const MAX_ITEMS = 10000;
 const MAX_TIME_MS = 8e15;
 const LINK = /^[\w-]{1,100}\.[\w-]{1,100000}$/;
-const TEXTS = { row: 300, category: 20, kind: 20, title: 200, label: 200, name: 500, headline: 1000, severity: 20, challenge: 100, site: 300 };
+const TEXTS = {
+  row: 300,
+  category: 20,
+  kind: 20,
+  title: 200,
+  label: 200,
+  name: 500,
+  headline: 1000,
+  severity: 20,
+  challenge: 100,
+  site: 300,
+};
 
-/** An ENTRY, or null: a run's or comparison's `link`, the time in ms at which it was last `touched`, and TEXTS, which may be empty.
- *  `row` groups entries, `label` is the reader's title for the row, and `name` tells the entry from the others in it. */
+/**
+ * An ENTRY, or null: a run's or comparison's `link`, the time in ms at which it was last `touched`,
+ * and TEXTS, which may be empty.
+ * `row` groups entries, `label` is the reader's title for the row, and `name` tells the entry from
+ * the others in it.
+ */
 export function asEntry(value) {
   if (typeof value?.link !== "string" || !LINK.test(value.link)) return null;
-  const texts = Object.fromEntries(Object.entries(TEXTS).map(([name, length]) => [name, typeof value[name] === "string" ? value[name].slice(0, length) : ""]));
-  return { ...texts, row: texts.row || value.link.slice(-20), title: texts.title || t("Untitled"), touched: asTime(value.touched), link: value.link };
+  const texts = Object.fromEntries(
+    Object.entries(TEXTS).map(([name, length]) => [
+      name,
+      typeof value[name] === "string" ? value[name].slice(0, length) : "",
+    ]),
+  );
+  return {
+    ...texts,
+    row: texts.row || value.link.slice(-20),
+    title: texts.title || t("Untitled"),
+    touched: asTime(value.touched),
+    link: value.link,
+  };
 }
 
 /** A time in ms that Date accepts. */
@@ -30,15 +57,24 @@ export function asTime(value) {
 /** The valid part of a course progress. */
 export function asProgress(value) {
   const keys = (list) => listOf(list).filter((key) => typeof key === "string");
-  const answers = Object.entries(objectOf(value?.answers)).filter(([, choice]) => typeof choice === "string");
-  return { answers: Object.fromEntries(answers), scenarios: keys(value?.scenarios), challenges: keys(value?.challenges) };
+  const answers = Object.entries(objectOf(value?.answers)).filter(
+    ([, choice]) => typeof choice === "string",
+  );
+  return {
+    answers: Object.fromEntries(answers),
+    scenarios: keys(value?.scenarios),
+    challenges: keys(value?.challenges),
+  };
 }
 
 export function fullName({ label, title, name }) {
   return [label || title, name].filter(Boolean).join(" · ");
 }
 
-/** Resolves to {runs: oldest first, programs, progress, notes: what cannot be read}, or to null if `file` is of another kind. Throws Refusal. */
+/**
+ * Resolves to {runs: oldest first, programs, progress, notes: what cannot be read}, or to null if
+ * `file` is of another kind. Throws Refusal.
+ */
 export async function readWork(file) {
   const text = file.size > MAX_BYTES ? "" : decoded(new Uint8Array(await file.arrayBuffer()));
   if (!/"format"\s*:\s*"distviz-work\\?\//.test(text)) return null;
@@ -48,13 +84,21 @@ export async function readWork(file) {
   } catch {
     throw new Refusal(t("{name} is incomplete or damaged. Export it again.", { name: file.name }));
   }
-  if (work.format !== FORMAT) throw new Refusal(t("{name} was exported by a newer version of distviz.", { name: file.name }));
+  if (work.format !== FORMAT)
+    throw new Refusal(t("{name} was exported by a newer version of distviz.", { name: file.name }));
   const count = listOf(work.runs).length + listOf(work.programs).length;
-  if (!Array.isArray(work.runs) || count > MAX_ITEMS) throw new Refusal(t("{name} is incomplete or damaged. Export it again.", { name: file.name }));
-  const runs = work.runs.map(asEntry).filter(Boolean).sort((a, b) => a.touched - b.touched);
+  if (!Array.isArray(work.runs) || count > MAX_ITEMS)
+    throw new Refusal(t("{name} is incomplete or damaged. Export it again.", { name: file.name }));
+  const runs = work.runs
+    .map(asEntry)
+    .filter(Boolean)
+    .sort((a, b) => a.touched - b.touched);
   const programs = listOf(work.programs).filter(isProgram);
-  const damaged = count - runs.length - programs.length + Object.keys(objectOf(work.unreadable)).length;
-  const notes = damaged ? [t("Damaged entries that were not imported: {count}.", { count: damaged })] : [];
+  const damaged =
+    count - runs.length - programs.length + Object.keys(objectOf(work.unreadable)).length;
+  const notes = damaged
+    ? [t("Damaged entries that were not imported: {count}.", { count: damaged })]
+    : [];
   return { runs, programs, progress: asProgress(work.progress), notes };
 }
 
@@ -62,7 +106,9 @@ export async function readWork(file) {
 export function showReport(summary, notes) {
   say(summary, notes.length ? "warning" : "info");
   const list = Object.assign(document.createElement("ul"), { className: "work-notes" });
-  list.append(...notes.map((textContent) => Object.assign(document.createElement("li"), { textContent })));
+  list.append(
+    ...notes.map((textContent) => Object.assign(document.createElement("li"), { textContent })),
+  );
   if (notes.length) document.querySelector("ul.messages > li").append(list);
 }
 
@@ -73,11 +119,20 @@ export function notImported(name, reason) {
 /** Windows tools add a byte order mark, or save UTF-16. */
 function decoded(bytes) {
   const [first, second] = bytes;
-  return new TextDecoder(first === 0xff || second === 0 ? "utf-16le" : first === 0xfe || first === 0 ? "utf-16be" : "utf-8").decode(bytes);
+  return new TextDecoder(
+    first === 0xff || second === 0
+      ? "utf-16le"
+      : first === 0xfe || first === 0
+        ? "utf-16be"
+        : "utf-8",
+  ).decode(bytes);
 }
 
 function isProgram(value) {
-  return ["exercise", "title", "source"].every((name) => typeof value?.[name] === "string") && /^[\w-]{1,100}$/.test(value.exercise);
+  return (
+    ["exercise", "title", "source"].every((name) => typeof value?.[name] === "string") &&
+    /^[\w-]{1,100}$/.test(value.exercise)
+  );
 }
 
 function listOf(value) {

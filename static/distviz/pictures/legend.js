@@ -1,4 +1,5 @@
-// The legend at the bottom of an actor picture. Its height depends only on the picture's size, so nodes stay in place when it changes.
+// The legend at the bottom of an actor picture.
+// Its height depends only on the picture's size, so nodes stay in place when it changes.
 
 import { textWidth } from "../lib/canvas.js";
 import { t } from "../lib/text.js";
@@ -12,8 +13,18 @@ const GAP = 11;
 const FOLDED_UP_TO = 10;
 /** From this width on, it also has only one line. */
 const ONE_LINE_FROM = 900;
-/** By key, how soon an entry is folded away: routine marks before the others, and faults after them. */
-const EXPENDABLE = { timer: 1, delivered: 1, cut: -1, one_way: -1, altered: -1, down: -1, lost: -1 };
+/**
+ * By key, how soon an entry is folded away: routine marks before the others, and faults after them.
+ */
+const EXPENDABLE = {
+  timer: 1,
+  delivered: 1,
+  cut: -1,
+  one_way: -1,
+  altered: -1,
+  down: -1,
+  lost: -1,
+};
 /** The width of the note on sampled messages, which the lane shows in the lower left corner. */
 const NOTE = 190;
 
@@ -35,16 +46,23 @@ export class Legend {
     this.folded = false;
   }
 
-  /** The positions of those `entries` (see marks/legend_entries.js) that fit: [{entry, x, y}]. Each takes the first line with room. */
+  /**
+   * The positions of those `entries` (see marks/legend_entries.js) that fit: [{entry, x, y}].
+   * Each takes the first line with room.
+   */
   layout(context, entries, theme, lines = this.lines) {
     context.font = `450 11px ${theme.font}`;
-    const ends = Array.from({ length: lines }, (_, line) => (this.indented && line === this.lines - 1 ? NOTE : MARGIN));
+    const ends = Array.from({ length: lines }, (_, line) =>
+      this.indented && line === this.lines - 1 ? NOTE : MARGIN,
+    );
     return entries.flatMap((entry) => {
       const width = sampleWidth(entry) + textWidth(context, entry.words);
       const line = ends.findIndex((end) => end + width <= this.width - MARGIN / 2);
       if (line < 0) return [];
       ends[line] += width + GAP;
-      return [{ entry, x: ends[line] - width - GAP, y: this.y + PADDING / 2 + (line + 0.5) * LINE }];
+      return [
+        { entry, x: ends[line] - width - GAP, y: this.y + PADDING / 2 + (line + 0.5) * LINE },
+      ];
     });
   }
 
@@ -59,16 +77,24 @@ export class Legend {
     if (this.last) this.draw(...this.last);
   }
 
-  /** What is left of `all` when folded. The first to go are those that are `labelled` in the picture; of equals, the last. */
+  /**
+   * What is left of `all` when folded.
+   * The first to go are those that are `labelled` in the picture; of equals, the last.
+   */
   #shortened(context, all, theme) {
     const hasOneLine = this.width >= ONE_LINE_FROM && this.lines > 1;
-    const isShort = (entries) => entries.length <= FOLDED_UP_TO && (!hasOneLine || this.layout(context, entries, theme, 1).length === entries.length);
-    const rank = ({ labelled, key }) => (labelled ? 2 : EXPENDABLE[key] ?? 0);
+    const isShort = (entries) =>
+      entries.length <= FOLDED_UP_TO &&
+      (!hasOneLine || this.layout(context, entries, theme, 1).length === entries.length);
+    const rank = ({ labelled, key }) => (labelled ? 2 : (EXPENDABLE[key] ?? 0));
     const kept = [...all].sort((a, b) => rank(a) - rank(b));
     let entries = all;
     while (kept.length && !isShort(entries)) {
       kept.pop();
-      entries = [...all.filter((entry) => kept.includes(entry)), { key: "more", words: t("{count} more…", { count: all.length - kept.length }) }];
+      entries = [
+        ...all.filter((entry) => kept.includes(entry)),
+        { key: "more", words: t("{count} more…", { count: all.length - kept.length }) },
+      ];
     }
     return entries;
   }
@@ -83,18 +109,30 @@ export class Legend {
     context.clearRect(0, this.y, this.width, this.height);
     for (const { entry, x, y } of this.layout(context, entries, theme)) {
       entry.draw?.(context, x + 6, y, theme);
-      Object.assign(context, { font: `450 11px ${theme.font}`, fillStyle: entry.key === "more" ? theme.accent : theme.ink2, textAlign: "left", textBaseline: "middle" });
+      Object.assign(context, {
+        font: `450 11px ${theme.font}`,
+        fillStyle: entry.key === "more" ? theme.accent : theme.ink2,
+        textAlign: "left",
+        textBaseline: "middle",
+      });
       context.fillText(entry.words, x + sampleWidth(entry), y + 0.5);
     }
   }
 }
 
-/** Unfolds the legend `current()` while it is pointed at or tapped, or while `frame`, which holds its canvas, has the keyboard focus. */
+/**
+ * Unfolds the legend `current()` while it is pointed at or tapped, or while `frame`, which holds
+ * its canvas, has the keyboard focus.
+ */
 export function unfoldOnDemand(frame, current) {
-  const point = ({ clientY }) => current()?.fold(clientY - frame.getBoundingClientRect().top < current().y);
+  const point = ({ clientY }) =>
+    current()?.fold(clientY - frame.getBoundingClientRect().top < current().y);
   frame.addEventListener("pointermove", point);
   frame.addEventListener("pointerdown", point);
-  frame.addEventListener("pointerleave", ({ pointerType }) => pointerType === "mouse" && current()?.fold(true));
+  frame.addEventListener(
+    "pointerleave",
+    ({ pointerType }) => pointerType === "mouse" && current()?.fold(true),
+  );
   frame.addEventListener("focus", () => frame.matches(":focus-visible") && current()?.fold(false));
   frame.addEventListener("blur", () => current()?.fold(true));
 }

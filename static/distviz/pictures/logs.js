@@ -33,11 +33,20 @@ export class Picture extends Cards {
   /** Omits the logs from the cards when they are shown below. */
   cardsOf(nodes) {
     const { logs = {}, cards = {} } = this.system;
-    this.area = this.fullArea = logArea(nodes.filter(({ role }) => logs[role]).length, this.width, this.height);
+    this.area = this.fullArea = logArea(
+      nodes.filter(({ role }) => logs[role]).length,
+      this.width,
+      this.height,
+    );
     this.cacheKey = this.extent = this.measured = null;
     this.cells = new Map();
     if (!this.area) return cards;
-    return Object.fromEntries(Object.entries(cards).map(([role, names]) => [role, names.filter((name) => name !== logs[role]?.entries)]));
+    return Object.fromEntries(
+      Object.entries(cards).map(([role, names]) => [
+        role,
+        names.filter((name) => name !== logs[role]?.entries),
+      ]),
+    );
   }
 
   get room() {
@@ -50,22 +59,58 @@ export class Picture extends Cards {
     const logs = logsOf(shown.nodes, this.system);
     this.#fitArea(store, logs);
     const held = logs.flatMap(({ list, votes, compacted }) => [list, votes, compacted]);
-    const cacheKey = [...held, marked.join(), faulty.join(), ...logs.flatMap(({ node, committed, stored }) => [committed, stored.list, stored.votes, node.state, node.hue, this.#statusOf(node)])];
+    const cacheKey = [
+      ...held,
+      marked.join(),
+      faulty.join(),
+      ...logs.flatMap(({ node, committed, stored }) => [
+        committed,
+        stored.list,
+        stored.votes,
+        node.state,
+        node.hue,
+        this.#statusOf(node),
+      ]),
+    ];
     if (same(this.cacheKey, cacheKey)) return;
-    if (!this.extent || !same(this.cacheKey?.slice(0, held.length), held)) this.extent = extentOf(logs);
+    if (!this.extent || !same(this.cacheKey?.slice(0, held.length), held))
+      this.extent = extentOf(logs);
     this.cacheKey = cacheKey;
     this.logs = logs;
     this.columns = placed(columnsOf(this.extent, this.area.fitting), this.area);
-    const options = { hues: this.huesOf(shown), marked, faulty, painted: this.cells, valueWords: (value) => this.valueWords(value) };
-    this.logEntries = drawLogs(this.contexts[1], this.area, logs, this.columns, options, this.theme);
+    const options = {
+      hues: this.huesOf(shown),
+      marked,
+      faulty,
+      painted: this.cells,
+      valueWords: (value) => this.valueWords(value),
+    };
+    this.logEntries = drawLogs(
+      this.contexts[1],
+      this.area,
+      logs,
+      this.columns,
+      options,
+      this.theme,
+    );
   }
 
-  /** Sizes the grid for the whole run, once that is loaded. Until then it keeps its size, unless the logs outgrow it. */
+  /**
+   * Sizes the grid for the whole run, once that is loaded.
+   * Until then it keeps its size, unless the logs outgrow it.
+   */
   #fitArea(store, logs) {
-    if (this.measured !== store && store.has(store.count - 1) && store.contiguous + 1 === store.count) {
+    if (
+      this.measured !== store &&
+      store.has(store.count - 1) &&
+      store.contiguous + 1 === store.count
+    ) {
       Object.assign(this, { measured: store, longest: longestLog(store, this.fullArea.fitting) });
     }
-    const area = narrowed(this.fullArea, Math.max(this.longest ?? Infinity, ...logs.map(({ last }) => last)));
+    const area = narrowed(
+      this.fullArea,
+      Math.max(this.longest ?? Infinity, ...logs.map(({ last }) => last)),
+    );
     if (area.fitting === this.area.fitting) return;
     this.contexts[1].clearRect(0, area.y, this.width, area.height);
     Object.assign(this, { area, cacheKey: null, cells: new Map() });
@@ -75,7 +120,10 @@ export class Picture extends Cards {
     return (this.system.status ?? []).map((name) => fields[name]).join();
   }
 
-  /** Hit test: as `Cards.hit`, or within a log {node, index: of the entry, if the point is in a column}. */
+  /**
+   * Hit test: as `Cards.hit`, or within a log {node, index: of the entry, if the point
+   * is in a column}.
+   */
   hit(x, y, shown, reach = 8) {
     if (!this.area || !shown || y < this.area.y) return super.hit(x, y, shown, reach);
     const log = this.logs?.[Math.floor((y - this.area.y - this.area.head) / this.area.row)];

@@ -1,18 +1,23 @@
-// Rasterises many small dots of one colour directly into pixels. Without a GPU, 2,000 dots take 3 ms this way and 8 ms as arcs.
+// Rasterises many small dots of one colour directly into pixels.
+// Without a GPU, 2,000 dots take 3 ms this way and 8 ms as arcs.
 
 /** Copying this many pixels costs no more than what is saved on one dot. */
 const PIXELS_A_DOT = 1200;
 
 /** Whether rasterising `count` dots is faster than drawing arcs. Never true for an SVG context. */
 export function worthSpraying(context, count) {
-  return Boolean(context.putImageData) && context.canvas.width * context.canvas.height < count * PIXELS_A_DOT;
+  return (
+    Boolean(context.putImageData) &&
+    context.canvas.width * context.canvas.height < count * PIXELS_A_DOT
+  );
 }
 
 export class Spray {
   /** Starts an empty image of the size of the context's canvas. */
   begin(context, colour) {
     const { width, height } = context.canvas;
-    if (this.image?.width !== width || this.image.height !== height) this.image = new ImageData(width, height);
+    if (this.image?.width !== width || this.image.height !== height)
+      this.image = new ImageData(width, height);
     if (this.colour !== colour) Object.assign(this, { colour, clear: clearPixel(colour) });
     this.ratio = context.getTransform().a;
     new Uint32Array(this.image.data.buffer).fill(this.clear);
@@ -21,13 +26,25 @@ export class Spray {
 
   /** Blends an anti-aliased dot of radius `size` over the earlier ones; in CSS pixels. */
   dot(x, y, size, alpha) {
-    const { ratio, pixels: { data, width, height } } = this;
+    const {
+      ratio,
+      pixels: { data, width, height },
+    } = this;
     const across = x * ratio - 0.5;
     const down = y * ratio - 0.5;
     const reach = size * ratio + 0.5;
-    for (let row = Math.max(0, Math.ceil(down - reach)); row < Math.min(height, down + reach); row += 1) {
-      for (let column = Math.max(0, Math.ceil(across - reach)); column < Math.min(width, across + reach); column += 1) {
-        const covered = reach - Math.sqrt((column - across) * (column - across) + (row - down) * (row - down));
+    for (
+      let row = Math.max(0, Math.ceil(down - reach));
+      row < Math.min(height, down + reach);
+      row += 1
+    ) {
+      for (
+        let column = Math.max(0, Math.ceil(across - reach));
+        column < Math.min(width, across + reach);
+        column += 1
+      ) {
+        const covered =
+          reach - Math.sqrt((column - across) * (column - across) + (row - down) * (row - down));
         const at = 4 * (row * width + column) + 3;
         if (covered > 0) data[at] += (255 - data[at]) * alpha * Math.min(1, covered);
       }

@@ -17,7 +17,10 @@ export function runLoop(root, { lanes, until_ns }, { at, playing }) {
     if (!root.isConnected || !playing.peek()) return;
     const loaded_ns = Math.min(until_ns, ...lanes.map(({ trace }) => trace.heldUntil(at.peek())));
     paused_ms = at.peek() < until_ns ? 0 : paused_ms + passed_ms;
-    at.value = paused_ms > END_PAUSE_MS ? 0 : Math.max(at.peek(), Math.min(at.peek() + passed_ms * 1e6, loaded_ns));
+    at.value =
+      paused_ms > END_PAUSE_MS
+        ? 0
+        : Math.max(at.peek(), Math.min(at.peek() + passed_ms * 1e6, loaded_ns));
     requestFrame();
   };
   effect(() => {

@@ -1,6 +1,8 @@
-// A small picture of a load balancer: requests in flight, and each server's queue as one dot per request.
+// A small picture of a load balancer: requests in flight, and each server's queue as one
+// dot per request.
 //
-// Travel time is stretched to be visible, whatever the network delay was. A dot reaches and leaves its server when the request did.
+// Travel time is stretched to be visible, whatever the network delay was.
+// A dot reaches and leaves its server when the request did.
 
 import { roundRect } from "../lib/canvas.js";
 import { t } from "../lib/text.js";
@@ -13,19 +15,30 @@ const ROWS = 5; // rows of dots in a queue
 const LONG_QUEUE = 10; // a longer queue is drawn in the failure colour
 const LABEL_FROM = 25;
 
-/** The layout for `width` x `height`: {balancer: {x, y}, servers: [{x, y, width, height}], heap: x where the queues begin, dot: dot
- *  pitch}. */
+/**
+ * The layout for `width` x `height`: {balancer: {x, y}, servers: [{x, y, width, height}], heap: x
+ * where the queues begin, dot: dot pitch}.
+ */
 export function layOut(count, width, height) {
   const gap = (height - 12) / count;
   const size = { width: Math.min(58, width * 0.15), height: Math.min(gap - 6, 22) };
   const x = width * (width < 420 ? 0.27 : 0.32);
   return {
-    balancer: { x: width * 0.13, y: height / 2 }, heap: x + size.width + 8, dot: Math.min(gap / ROWS, 5.4),
-    servers: Array.from({ length: count }, (_, index) => ({ x, y: 6 + (index + 0.5) * gap - size.height / 2, ...size })),
+    balancer: { x: width * 0.13, y: height / 2 },
+    heap: x + size.width + 8,
+    dot: Math.min(gap / ROWS, 5.4),
+    servers: Array.from({ length: count }, (_, index) => ({
+      x,
+      y: 6 + (index + 0.5) * gap - size.height / 2,
+      ...size,
+    })),
   };
 }
 
-/** Draws `trace` at `at_ns` on a canvas of `width` x `height`. Returns the frame, or null if that time is not loaded. */
+/**
+ * Draws `trace` at `at_ns` on a canvas of `width` x `height`.
+ * Returns the frame, or null if that time is not loaded.
+ */
 export function draw(context, { trace, at_ns, width, height, theme }) {
   const now = frame(trace, at_ns);
   context.clearRect(0, 0, width, height);
@@ -36,8 +49,19 @@ export function draw(context, { trace, at_ns, width, height, theme }) {
   balancer(context, spots.balancer, theme);
   const fastest = Math.max(...now.servers.map(({ speed }) => speed));
   now.servers.forEach((server, index) => {
-    drawServer(context, { server, slow: server.speed < fastest || server.slow > 1, spot: spots.servers[index], theme });
-    heap(context, { waiting: Math.round(now.queue[index]), spot: spots.servers[index], spots, width, theme });
+    drawServer(context, {
+      server,
+      slow: server.speed < fastest || server.slow > 1,
+      spot: spots.servers[index],
+      theme,
+    });
+    heap(context, {
+      waiting: Math.round(now.queue[index]),
+      spot: spots.servers[index],
+      spots,
+      width,
+      theme,
+    });
   });
   return now;
 }
@@ -67,7 +91,11 @@ function positionAt(share, from, spot) {
   if (share < TO_BALANCER) return { x: (from.x * share) / TO_BALANCER, y: from.y };
   const [a, b, c, d] = curve(from, spot);
   const s = (share - TO_BALANCER) / (1 - TO_BALANCER);
-  const mix = (axis) => (1 - s) ** 3 * a[axis] + 3 * (1 - s) ** 2 * s * b[axis] + 3 * (1 - s) * s ** 2 * c[axis] + s ** 3 * d[axis];
+  const mix = (axis) =>
+    (1 - s) ** 3 * a[axis] +
+    3 * (1 - s) ** 2 * s * b[axis] +
+    3 * (1 - s) * s ** 2 * c[axis] +
+    s ** 3 * d[axis];
   return { x: mix("x"), y: mix("y") };
 }
 
@@ -77,7 +105,8 @@ function drawRequests(context, { trace, at_ns, spots, theme }) {
   for (const near of [number - 1, number, number + 1]) {
     for (const { sign, time, server } of trace.has(near) ? visits(trace, near) : []) {
       const ago = sign === "out" ? time - at_ns : at_ns - time;
-      if (ago >= 0 && ago < TRAVEL_NS) signs[sign].push(positionAt(1 - ago / TRAVEL_NS, spots.balancer, spots.servers[server]));
+      if (ago >= 0 && ago < TRAVEL_NS)
+        signs[sign].push(positionAt(1 - ago / TRAVEL_NS, spots.balancer, spots.servers[server]));
     }
   }
   for (const [sign, items] of Object.entries(signs)) {
@@ -88,17 +117,24 @@ function drawRequests(context, { trace, at_ns, spots, theme }) {
 
 const visitCache = new WeakMap(); // requests -> visits
 
-/** The times at which requests reached ("out") and left ("home") a server within segment `number`. */
+/**
+ * The times at which requests reached ("out") and left ("home") a server within segment `number`.
+ */
 function visits(trace, number) {
   const requests = trace.requests(number);
   if (!requests) return [];
-  if (!visitCache.has(requests)) visitCache.set(requests, collectVisits(trace.segment(number), requests));
+  if (!visitCache.has(requests))
+    visitCache.set(requests, collectVisits(trace.segment(number), requests));
   return visitCache.get(requests);
 }
 
-function collectVisits({ from_ns, until_ns }, { sent_ns: sent, at_server: arrived, depart, server }) {
+function collectVisits(
+  { from_ns, until_ns },
+  { sent_ns: sent, at_server: arrived, depart, server },
+) {
   const items = [];
-  const note = (sign, time, row) => time > from_ns && time <= until_ns && items.push({ sign, time, server: server[row] });
+  const note = (sign, time, row) =>
+    time > from_ns && time <= until_ns && items.push({ sign, time, server: server[row] });
   for (let row = 0; row < sent.length; row += 1) {
     note("out", sent[row] + arrived[row], row); // NaN if it never arrived
     note("home", sent[row] + depart[row], row);
@@ -118,7 +154,11 @@ function balancer(context, { x, y }, theme) {
 
 function drawServer(context, { server, slow, spot, theme }) {
   const down = server.state !== "up";
-  const [fill, edge] = down ? [theme.failedSoft, theme.failed] : slow ? [theme.unknownSoft, theme.unknown] : [theme.surface, theme.ink3];
+  const [fill, edge] = down
+    ? [theme.failedSoft, theme.failed]
+    : slow
+      ? [theme.unknownSoft, theme.unknown]
+      : [theme.surface, theme.ink3];
   roundRect(context, spot.x, spot.y, spot.width, spot.height, 5);
   context.fillStyle = fill;
   context.strokeStyle = edge;
@@ -130,7 +170,11 @@ function drawServer(context, { server, slow, spot, theme }) {
   context.textAlign = "center";
   context.textBaseline = "middle";
   const name = server.id.replace(/^server-/, "");
-  context.fillText(down ? `× ${name}` : slow ? t("slow") : name, spot.x + spot.width / 2, spot.y + spot.height / 2 + 0.5);
+  context.fillText(
+    down ? `× ${name}` : slow ? t("slow") : name,
+    spot.x + spot.width / 2,
+    spot.y + spot.height / 2 + 0.5,
+  );
 }
 
 /** A queue as columns of dots. A long queue also gets its length as a number. */
@@ -143,7 +187,14 @@ function heap(context, { waiting, spot, spots: { heap: left, dot: pitch }, width
   for (let index = 0; index < shown; index += 1) {
     const [column, row] = [Math.floor(index / ROWS), index % ROWS];
     const high = Math.min(ROWS, shown);
-    dot(context, left + (column + 0.5) * pitch, middle + (row - (high - 1) / 2) * pitch, "out", pitch * 0.42, colours);
+    dot(
+      context,
+      left + (column + 0.5) * pitch,
+      middle + (row - (high - 1) / 2) * pitch,
+      "out",
+      pitch * 0.42,
+      colours,
+    );
   }
   if (waiting < LABEL_FROM) return;
   context.fillStyle = theme.failed;

@@ -10,7 +10,10 @@ const HIGHLIGHTS = cm.HighlightStyle.define([
   { tag: [tags.string, tags.escape], class: "code-string" },
   { tag: tags.keyword, class: "code-keyword" },
   { tag: [tags.number, tags.bool, tags.null], class: "code-constant" },
-  { tag: [tags.function(tags.definition(tags.variableName)), tags.definition(tags.className)], class: "code-definition" },
+  {
+    tag: [tags.function(tags.definition(tags.variableName)), tags.definition(tags.className)],
+    class: "code-definition",
+  },
 ]);
 
 export class CodeEditor {
@@ -21,23 +24,43 @@ export class CodeEditor {
     this.#view = new cm.EditorView({
       doc: source,
       extensions: [
-        cm.python(), cm.indentUnit.of("    "), cm.indentOnInput(), cm.syntaxHighlighting(HIGHLIGHTS), cm.lineNumbers(), cm.history(),
-        cm.highlightActiveLineGutter(), cm.highlightSpecialChars(), cm.bracketMatching(), cm.closeBrackets(),
+        cm.python(),
+        cm.indentUnit.of("    "),
+        cm.indentOnInput(),
+        cm.syntaxHighlighting(HIGHLIGHTS),
+        cm.lineNumbers(),
+        cm.history(),
+        cm.highlightActiveLineGutter(),
+        cm.highlightSpecialChars(),
+        cm.bracketMatching(),
+        cm.closeBrackets(),
         cm.autocompletion({ activateOnTyping: false, icons: false }),
         cm.keymap.of([
           { key: "Mod-Enter", run: () => (onRun(), true) },
           { key: "Escape", run: (view) => view.setTabFocusMode(true) },
-          ...cm.closeBracketsKeymap, ...cm.defaultKeymap, ...cm.historyKeymap, cm.indentWithTab,
+          ...cm.closeBracketsKeymap,
+          ...cm.defaultKeymap,
+          ...cm.historyKeymap,
+          cm.indentWithTab,
         ]),
         // Whoever only tabs through the page must neither get stuck nor change the code.
         cm.EditorView.domEventObservers({
           blur: (_event, view) => view.setTabFocusMode(true),
           pointerdown: (_event, view) => view.setTabFocusMode(false),
-          keydown: ({ key }, view) => ["Tab", "Shift", "Escape"].includes(key) || view.setTabFocusMode(false),
+          keydown: ({ key }, view) =>
+            ["Tab", "Shift", "Escape"].includes(key) || view.setTabFocusMode(false),
         }),
-        cm.EditorView.contentAttributes.of({ "aria-label": t("Python code"), "aria-describedby": "editor-keys", tabindex: "0" }),
-        cm.EditorState.transactionFilter.of((change) => (change.newDoc.length <= MAX_SOURCE ? change : (onTooLong(), []))),
-        cm.EditorState.transactionExtender.of((change) => (change.docChanged ? cm.setDiagnostics(change.startState, []) : null)),
+        cm.EditorView.contentAttributes.of({
+          "aria-label": t("Python code"),
+          "aria-describedby": "editor-keys",
+          tabindex: "0",
+        }),
+        cm.EditorState.transactionFilter.of((change) =>
+          change.newDoc.length <= MAX_SOURCE ? change : (onTooLong(), []),
+        ),
+        cm.EditorState.transactionExtender.of((change) =>
+          change.docChanged ? cm.setDiagnostics(change.startState, []) : null,
+        ),
         cm.EditorView.updateListener.of((update) => update.docChanged && onChange(this.source)),
       ],
     });
@@ -51,15 +74,23 @@ export class CodeEditor {
 
   /** The reader can undo it. */
   replace(source) {
-    if (source !== this.source) this.#view.dispatch({ changes: { from: 0, to: this.#view.state.doc.length, insert: source } });
+    if (source !== this.source)
+      this.#view.dispatch({
+        changes: { from: 0, to: this.#view.state.doc.length, insert: source },
+      });
   }
 
-  /** Underlines the line of `error`, {line, message}, until the next edit. Null removes the mark. */
+  /**
+   * Underlines the line of `error`, {line, message}, until the next edit. Null removes the mark.
+   */
   mark(error) {
-    const marks = error ? [{ ...this.#range(error.line), severity: "error", message: error.message }] : [];
+    const marks = error
+      ? [{ ...this.#range(error.line), severity: "error", message: error.message }]
+      : [];
     this.#view.dispatch(cm.setDiagnostics(this.#view.state, marks));
     const { scrollDOM } = this.#view;
-    if (error) scrollDOM.scrollTop = this.#view.lineBlockAt(marks[0].from).top - scrollDOM.clientHeight / 2;
+    if (error)
+      scrollDOM.scrollTop = this.#view.lineBlockAt(marks[0].from).top - scrollDOM.clientHeight / 2;
   }
 
   goTo(line) {

@@ -1,4 +1,5 @@
-// The reader's program for each exercise, in localStorage: a PROGRAM (code_link.js) with the exercise's `title` and `saved_at`.
+// The reader's program for each exercise, in localStorage: a PROGRAM (code_link.js) with the
+// exercise's `title` and `saved_at`.
 
 import { requestPersistence } from "../lib/persistent_storage.js";
 import { asProgram } from "./code_link.js";
@@ -9,7 +10,13 @@ export const PREFIX = "distviz.draft.";
 export function loadDraft(exercise) {
   return withStorage((storage) => {
     const stored = JSON.parse(storage.getItem(PREFIX + exercise));
-    return asProgram(stored) && { ...asProgram(stored), title: String(stored.title), saved_at: Number(stored.saved_at) };
+    return (
+      asProgram(stored) && {
+        ...asProgram(stored),
+        title: String(stored.title),
+        saved_at: Number(stored.saved_at),
+      }
+    );
   });
 }
 
@@ -27,11 +34,17 @@ export function removeDraft(exercise) {
 
 /** Every draft, with its `exercise`. */
 export function allDrafts() {
-  const exercises = (withStorage(Object.keys) ?? []).filter((key) => key.startsWith(PREFIX)).map((key) => key.slice(PREFIX.length));
-  return exercises.map((exercise) => ({ exercise, ...loadDraft(exercise) })).filter((draft) => "source" in draft);
+  const exercises = (withStorage(Object.keys) ?? [])
+    .filter((key) => key.startsWith(PREFIX))
+    .map((key) => key.slice(PREFIX.length));
+  return exercises
+    .map((exercise) => ({ exercise, ...loadDraft(exercise) }))
+    .filter((draft) => "source" in draft);
 }
 
-/** Calls `changed(draft)` when another tab saves it, and after Back, where the page has missed that. */
+/**
+ * Calls `changed(draft)` when another tab saves it, and after Back, where the page has missed that.
+ */
 export function watchDraft(exercise, changed) {
   const read = () => {
     const draft = loadDraft(exercise);

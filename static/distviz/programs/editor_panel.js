@@ -1,4 +1,5 @@
-// The editor on an exercise's page of an interactive site: the code, the settings of a test, and Run.
+// The editor on an exercise's page of an interactive site: the code, the settings of a
+// test, and Run.
 
 import { saveText } from "../controls/file_transfer.js";
 import { copy } from "../lib/clipboard.js";
@@ -38,17 +39,55 @@ function Panel({ workspace }) {
   return html`<div class="editor-panel">
     <${Toolbar} workspace=${workspace} />
     <p class="editor-notice" role="status">${workspace.notice.value || null}</p>
-    ${shown.value !== "draft" && html`<div class=${`editor-origin is-${shown.value}`}>
-      <p>${shown.value === "bug" ? t("This node has one planted bug. Run it, and try to fix it. Changes here are not saved.")
-        : t("This code came with the link. It runs only when you choose Run, without access to the network or your stored work. Changes here are not saved.")}</p>
-      <button type="button" class="button small" onClick=${() => workspace.replaceDraft(file.program.value)}>${t("Use as my code")}</button></div>`}
+    ${
+      shown.value !== "draft" &&
+      html`<div class=${`editor-origin is-${shown.value}`}>
+        <p>
+          ${
+            shown.value === "bug"
+              ? t(
+                  "This node has one planted bug. Run it, and try to fix it. Changes here are not saved.",
+                )
+              : t(
+                  "This code came with the link. It runs only when you choose Run, without access to the network or your stored work. Changes here are not saved.",
+                )
+          }
+        </p>
+        <button
+          type="button"
+          class="button small"
+          onClick=${() => workspace.replaceDraft(file.program.value)}
+        >
+          ${t("Use as my code")}
+        </button>
+      </div>`
+    }
     <div class="editor-code" ref=${code}></div>
     <div class="editor-hints">
-      <span id="editor-keys">${t("Tab indents. Esc and then Tab leaves the editor. Ctrl+Enter or ⌘+Enter runs.")}</span>
-      <span class="editor-touch">${Object.entries(keys).map(([key, title]) => html`
-        <button type="button" class="button small" key=${key} onClick=${() => file.editor.press(key)}>${title}</button>`)}</span>
-      ${shown.value === "draft" && isSaved.value !== null && (isSaved.value ? html`<span>${t("Saved in this browser")}</span>`
-        : html`<span class="field-error" role="alert">${t("This browser cannot save your code. Download it to keep it.")}</span>`)}
+      <span id="editor-keys">
+        ${t("Tab indents. Esc and then Tab leaves the editor. Ctrl+Enter or ⌘+Enter runs.")}
+      </span>
+      <span class="editor-touch">
+        ${Object.entries(keys).map(
+          ([key, title]) => html`<button
+            type="button"
+            class="button small"
+            key=${key}
+            onClick=${() => file.editor.press(key)}
+          >
+            ${title}
+          </button>`,
+        )}
+      </span>
+      ${
+        shown.value === "draft" &&
+        isSaved.value !== null &&
+        (isSaved.value
+          ? html`<span>${t("Saved in this browser")}</span>`
+          : html`<span class="field-error" role="alert">
+              ${t("This browser cannot save your code. Download it to keep it.")}
+            </span>`)
+      }
     </div>
     <${Settings} workspace=${workspace} />
   </div>`;
@@ -58,23 +97,59 @@ function Toolbar({ workspace }) {
   const { file, files, shown } = workspace;
   const titles = { draft: t("My code"), bug: t("Planted bug"), link: t("From the link") };
   const share = async () => {
-    const program = workspace.isTested ? file.outcome.value.program : file.program.value; // with the seed that gave the verdict
-    workspace.notice.value = await linkTo(location.pathname, program)
-      .then((link) => copy(link, t("A link to this code and its settings has been copied.")), (error) => error.message);
+    // with the seed that gave the verdict
+    const program = workspace.isTested ? file.outcome.value.program : file.program.value;
+    workspace.notice.value = await linkTo(location.pathname, program).then(
+      (link) => copy(link, t("A link to this code and its settings has been copied.")),
+      (error) => error.message,
+    );
   };
   return html`<div class="editor-toolbar">
-    <div class="switch" role="group" aria-label=${t("Program")}>${Object.keys(files.value).map((name) => html`
-      <button type="button" key=${name} aria-current=${name === shown.value ? "true" : null} onClick=${() => (shown.value = name)}>${titles[name]}</button>`)}</div>
+    <div class="switch" role="group" aria-label=${t("Program")}>
+      ${Object.keys(files.value).map(
+        (name) => html`<button
+          type="button"
+          key=${name}
+          aria-current=${name === shown.value ? "true" : null}
+          onClick=${() => (shown.value = name)}
+        >
+          ${titles[name]}
+        </button>`,
+      )}
+    </div>
     <div>
-      ${shown.value === "draft" && html`<button type="button" class="button small quiet" onClick=${() => workspace.replaceDraft()}>${icon("undo")}${t("Reset")}</button>`}
-      <button type="button" class="button small quiet" onClick=${() => saveText("node.py", file.editor.source, "text/x-python")}>${icon("save")}${t("Download node.py")}</button>
-      <button type="button" class="button small quiet" onClick=${share}>${icon("link")}${t("Share")}</button>
+      ${
+        shown.value === "draft" &&
+        html`<button
+          type="button"
+          class="button small quiet"
+          onClick=${() => workspace.replaceDraft()}
+        >
+          ${icon("undo")}
+          ${t("Reset")}
+        </button>`
+      }
+      <button
+        type="button"
+        class="button small quiet"
+        onClick=${() => saveText("node.py", file.editor.source, "text/x-python")}
+      >
+        ${icon("save")}
+        ${t("Download node.py")}
+      </button>
+      <button type="button" class="button small quiet" onClick=${share}>
+        ${icon("link")}
+        ${t("Share")}
+      </button>
     </div>
   </div>`;
 }
 
 function Settings({ workspace }) {
-  const { tester, exercise: { tests } } = workspace;
+  const {
+    tester,
+    exercise: { tests },
+  } = workspace;
   const { test, seed, flags } = workspace.file.program.value;
   const progress = tester.progress.value;
   const submit = (event) => {
@@ -90,17 +165,64 @@ function Settings({ workspace }) {
     workspace.change({ seed: digits ? Number(digits) : null });
   };
   return html`<form class="editor-settings" onSubmit=${submit} autocomplete="off">
-    <button type=${progress ? "button" : "submit"} class=${`button editor-run ${progress ? "" : "primary"}`} onClick=${progress && stop}>
-      ${icon(progress ? "stop" : "play")}${progress ? t("Stop") : t("Run the test")}</button>
-    ${tests.length > 1 && html`<div class="field"><label for="editor-test">${t("Test")}</label>
-      <select id="editor-test" class="select" value=${test} onChange=${({ target }) => workspace.change({ test: Number(target.value) })}>
-        ${tests.map(({ title }, index) => html`<option key=${index} value=${index}>${title || t("Correctness")}</option>`)}</select></div>`}
-    <div class="field editor-seed"><label for="editor-seed">${t("Seed")}</label>
-      <input id="editor-seed" class="input" inputmode="numeric" placeholder=${t("random")} value=${seed ?? ""} onInput=${setSeed} /></div>
-    <div class="field"><label for="editor-flags">${t("Additional flags")}</label>
-      <input id="editor-flags" class="input" maxlength=${MAX_FLAGS} autocapitalize="off" spellcheck=${false} value=${flags}
-        placeholder=${t("for example {flags}", { flags: tests[test].flags.includes("--nemesis ") ? "--nemesis none" : "--nemesis kill" })} onInput=${({ target }) => workspace.change({ flags: target.value })} /></div>
-    ${progress ? html`<${Progress} ...${progress} />` : html`<p class="editor-flags" translate="no">${tests[test].flags.split(/ (?=--)/).map((flag) => html`<span>${flag}</span>${" "}`)}</p>`}
+    <button
+      type=${progress ? "button" : "submit"}
+      class=${`button editor-run ${progress ? "" : "primary"}`}
+      onClick=${progress && stop}
+    >
+      ${icon(progress ? "stop" : "play")}
+      ${progress ? t("Stop") : t("Run the test")}
+    </button>
+    ${
+      tests.length > 1 &&
+      html`<div class="field">
+        <label for="editor-test">${t("Test")}</label>
+        <select
+          id="editor-test"
+          class="select"
+          value=${test}
+          onChange=${({ target }) => workspace.change({ test: Number(target.value) })}
+        >
+          ${tests.map(
+            ({ title }, index) =>
+              html`<option key=${index} value=${index}>${title || t("Correctness")}</option>`,
+          )}
+        </select>
+      </div>`
+    }
+    <div class="field editor-seed">
+      <label for="editor-seed">${t("Seed")}</label>
+      <input
+        id="editor-seed"
+        class="input"
+        inputmode="numeric"
+        placeholder=${t("random")}
+        value=${seed ?? ""}
+        onInput=${setSeed}
+      />
+    </div>
+    <div class="field">
+      <label for="editor-flags">${t("Additional flags")}</label>
+      <input
+        id="editor-flags"
+        class="input"
+        maxlength=${MAX_FLAGS}
+        autocapitalize="off"
+        spellcheck=${false}
+        value=${flags}
+        placeholder=${t("for example {flags}", {
+          flags: tests[test].flags.includes("--nemesis ") ? "--nemesis none" : "--nemesis kill",
+        })}
+        onInput=${({ target }) => workspace.change({ flags: target.value })}
+      />
+    </div>
+    ${
+      progress
+        ? html`<${Progress} ...${progress} />`
+        : html`<p class="editor-flags" translate="no">
+            ${tests[test].flags.split(/ (?=--)/).map((flag) => html`<span>${flag}</span>${" "}`)}
+          </p>`
+    }
   </form>`;
 }
 
@@ -111,6 +233,9 @@ function Progress({ step, share }) {
     repeating: [t("Running it again, to check that it repeats…"), 0.4 + 0.35 * share],
     checking: [t("Checking the history…"), 0.8],
   }[step];
-  return html`<div class="editor-progress" data-step=${step}><span role="status">${title}</span>
-    <progress class="progress" aria-label=${title} value=${done}></progress><span>${t("Time limit: {seconds} s", { seconds: TIME_LIMIT_S })}</span></div>`;
+  return html`<div class="editor-progress" data-step=${step}>
+    <span role="status">${title}</span>
+    <progress class="progress" aria-label=${title} value=${done}></progress>
+    <span>${t("Time limit: {seconds} s", { seconds: TIME_LIMIT_S })}</span>
+  </div>`;
 }

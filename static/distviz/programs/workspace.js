@@ -1,4 +1,5 @@
-// The state of an exercise's editor. It has up to three files: "draft", "bug" and "link". Only the draft is stored.
+// The state of an exercise's editor. It has up to three files: "draft", "bug" and "link".
+// Only the draft is stored.
 
 import { number } from "../lib/format.js";
 import { signal } from "../lib/html.js";
@@ -11,8 +12,10 @@ import { Tester } from "./tester.js";
 const SETTINGS = { test: 0, seed: null, flags: "" };
 
 export class Workspace {
-  /** By name: {editor, program, outcome}. The last two are signals: a PROGRAM (code_link.js), and null or the last test's
-   *  {program, flags, output} with a `result` (tester.js) or a `failure`. */
+  /**
+   * By name: {editor, program, outcome}. The last two are signals: a PROGRAM (code_link.js), and
+   * null or the last test's {program, flags, output} with a `result` (tester.js) or a `failure`.
+   */
   files = signal({});
   shown = signal("draft");
   /** Whether the draft is stored; null until there is one. */
@@ -42,22 +45,35 @@ export class Workspace {
     const editor = new CodeEditor(program.source, {
       onChange: (source) => this.change({ source }, name),
       onRun: () => this.run(),
-      onTooLong: () => (this.notice.value = t("A program may have at most {most} characters.", { most: number(MAX_SOURCE) })),
+      onTooLong: () =>
+        (this.notice.value = t("A program may have at most {most} characters.", {
+          most: number(MAX_SOURCE),
+        })),
     });
     const test = program.test < this.exercise.tests.length ? program.test : 0;
-    this.files.value = { ...this.files.value, [name]: { editor, program: signal({ ...program, test, source: editor.source }), outcome: signal(null) } };
+    this.files.value = {
+      ...this.files.value,
+      [name]: {
+        editor,
+        program: signal({ ...program, test, source: editor.source }),
+        outcome: signal(null),
+      },
+    };
   }
 
   change(fields, name = this.shown.value) {
     const { program } = this.files.value[name];
     program.value = { ...program.value, ...fields };
     this.notice.value = "";
-    if (name === "draft" && !this.#isFollowing) this.isSaved.value = saveDraft(this.exercise.key, this.exercise.title, program.value);
+    if (name === "draft" && !this.#isFollowing)
+      this.isSaved.value = saveDraft(this.exercise.key, this.exercise.title, program.value);
   }
 
   /** Asks first if code would be lost. By default, the draft becomes the starter again. */
   replaceDraft(program = { ...SETTINGS, source: this.exercise.starter }) {
-    const isLoss = ![this.exercise.starter, program.source].includes(this.files.value.draft.editor.source);
+    const isLoss = ![this.exercise.starter, program.source].includes(
+      this.files.value.draft.editor.source,
+    );
     if (isLoss && !window.confirm(t("Replace your code for this exercise?"))) return;
     this.#setDraft(program);
     this.shown.value = "draft";
@@ -73,7 +89,10 @@ export class Workspace {
     outcome.value = null;
     this.notice.value = "";
     editor.mark(null);
-    const ending = await this.tester.run(program, flags).then((result) => ({ result }), (error) => ({ failure: error.message }));
+    const ending = await this.tester.run(program, flags).then(
+      (result) => ({ result }),
+      (error) => ({ failure: error.message }),
+    );
     outcome.value = { program, flags, output: this.tester.output.value, ...ending };
     if (editor.source === program.source) editor.mark(ending.result?.error);
   }
@@ -81,7 +100,11 @@ export class Workspace {
   /** Whether the file that is shown is what its last test ran. */
   get isTested() {
     const [now, tested] = [this.file.program.value, this.file.outcome.value?.program];
-    return Boolean(tested) && ["source", "test", "flags"].every((name) => now[name] === tested[name]) && [null, tested.seed].includes(now.seed);
+    return (
+      Boolean(tested) &&
+      ["source", "test", "flags"].every((name) => now[name] === tested[name]) &&
+      [null, tested.seed].includes(now.seed)
+    );
   }
 
   #setDraft(program) {

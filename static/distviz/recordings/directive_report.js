@@ -7,15 +7,27 @@ import { ImportReport } from "./import_report.js";
 /** `report`: see ProxySetup.report, or null. */
 export function ProxyNote({ report, title = null, open = false }) {
   if (!report) return null;
-  const rows = report.directives.map((row) => ({ ...row, field: row.directive, place: placeOf(row.file, row.lines) }));
+  const rows = report.directives.map((row) => ({
+    ...row,
+    field: row.directive,
+    place: placeOf(row.file, row.lines),
+  }));
   rows.sort((first, second) => second.important - first.important);
-  return html`<${ImportReport} rows=${rows} titles=${[t("Directive"), t("Line")]} open=${open}
-    title=${title ?? t("Load balancer imported from a configuration ({product})", { product: report.product_name })} />`;
+  return html`<${ImportReport}
+    rows=${rows}
+    titles=${[t("Directive"), t("Line")]}
+    open=${open}
+    title=${
+      title ??
+      t("Load balancer imported from a configuration ({product})", { product: report.product_name })
+    }
+  />`;
 }
 
 /** Equal directives share a row. A product's default has no line. */
 function placeOf(file, lines) {
   if (lines.length === 0) return t("default");
-  const range = lines.length === 1 ? `${lines[0]}` : `${lines[0]}–${lines.at(-1)} (×${lines.length})`;
+  const range =
+    lines.length === 1 ? `${lines[0]}` : `${lines[0]}–${lines.at(-1)} (×${lines.length})`;
   return file ? `${file}:${range}` : range;
 }

@@ -1,4 +1,5 @@
-// The files on the import page, a log and a proxy configuration, and the server's previews of them. The files stay in the browser.
+// The files on the import page, a log and a proxy configuration, and the server's previews of them.
+// The files stay in the browser.
 
 import { signal } from "../lib/html.js";
 import { upload } from "../lib/rest.js";
@@ -6,11 +7,17 @@ import { NO_FACTS } from "./trace_fields.js";
 
 const PROXY_CONFIG = "proxy_config";
 
-/** Each async method takes the `tools` of a task (controls/progress_button.js) and throws the server's Refusal. */
+/**
+ * Each async method takes the `tools` of a task (controls/progress_button.js) and throws the
+ * server's Refusal.
+ */
 export class ImportState {
   /** {file, look: its preview or null, settings: {mapping, servers, workers, strategy}} */
   log = signal(null);
-  /** {file, scenario: the key of the scenario that supplies the traffic or "", upstreams, upstream, report, current} */
+  /**
+   * {file, scenario: the key of the scenario that supplies the traffic or "", upstreams, upstream,
+   * report, current}
+   */
   config = signal(null);
 
   /** What traces do not record, as typed. */
@@ -20,35 +27,54 @@ export class ImportState {
     this.urls = urls;
   }
 
-  /** Adds a file of any kind. Resolves to the URL of the new scenario if it describes an architecture. */
+  /**
+   * Adds a file of any kind.
+   * Resolves to the URL of the new scenario if it describes an architecture.
+   */
   async add(file, tools) {
     let found;
     try {
       found = await upload(this.urls.preview, this.#logForm(file, {}), tools);
     } catch (error) {
-      if (error.field?.startsWith("mapping")) this.log.value = { file, look: null, settings: {} }; // the user is asked about it
+      // the user is asked about it
+      if (error.field?.startsWith("mapping")) this.log.value = { file, look: null, settings: {} };
       throw error;
     }
-    if (found.format === PROXY_CONFIG) await this.readConfig({ file, scenario: this.config.peek()?.scenario ?? "" }, tools);
+    if (found.format === PROXY_CONFIG)
+      await this.readConfig({ file, scenario: this.config.peek()?.scenario ?? "" }, tools);
     else if (found.send_to) {
       const facts = found.format === "traces" ? this.facts.peek() : {};
       return (await upload(found.send_to, formData({ ...facts, file }), tools)).url;
     } else {
       this.log.value = { file, look: found, settings: {} };
-      if (this.config.peek()?.scenario) await this.readConfig({ ...this.config.peek(), scenario: "" }, tools);
+      if (this.config.peek()?.scenario)
+        await this.readConfig({ ...this.config.peek(), scenario: "" }, tools);
     }
     return null;
   }
 
   async readLog(settings, tools) {
     const { file } = this.log.peek();
-    this.log.value = { file, settings, look: await upload(this.urls.preview, this.#logForm(file, settings), tools) };
+    this.log.value = {
+      file,
+      settings,
+      look: await upload(this.urls.preview, this.#logForm(file, settings), tools),
+    };
   }
 
-  /** Previews a configuration, or removes it if null. The log is then fitted again, with the new configuration's hash key. */
+  /**
+   * Previews a configuration, or removes it if null.
+   * The log is then fitted again, with the new configuration's hash key.
+   */
   async readConfig(wanted, tools) {
     const { file, upstream, scenario } = wanted ?? {};
-    const found = wanted && await upload(`${this.urls.recordings}proxy-config/preview/`, formData({ upstream, scenario, file }), tools);
+    const found =
+      wanted &&
+      (await upload(
+        `${this.urls.recordings}proxy-config/preview/`,
+        formData({ upstream, scenario, file }),
+        tools,
+      ));
     this.config.value = wanted && { file, scenario, ...found };
     if (!this.log.peek()?.look || (wanted && !found.report)) return;
     const { mapping: chosen, servers, workers } = this.log.peek().settings;
@@ -57,16 +83,29 @@ export class ImportState {
     await this.readLog({ servers, workers, mapping: mapping.format ? mapping : undefined }, tools);
   }
 
-  /** Resolves to the URL of what was created: the recording, or the scenario if there is a configuration. */
+  /**
+   * Resolves to the URL of what was created: the recording, or the scenario if there is a
+   * configuration.
+   */
   async importLog(settings, name, tools) {
-    const made = await upload(this.urls.recordings, this.#logForm(this.log.peek().file, { ...settings, name }), tools);
+    const made = await upload(
+      this.urls.recordings,
+      this.#logForm(this.log.peek().file, { ...settings, name }),
+      tools,
+    );
     return this.config.peek() ? made.scenario_url : made.url;
   }
 
   /** Resolves to the URL of the scenario. */
   async importConfig(tools) {
     const { file, upstream, scenario } = this.config.peek();
-    return (await upload(`${this.urls.recordings}proxy-config/`, formData({ upstream, scenario, file }), tools)).url;
+    return (
+      await upload(
+        `${this.urls.recordings}proxy-config/`,
+        formData({ upstream, scenario, file }),
+        tools,
+      )
+    ).url;
   }
 
   #logForm(file, { mapping, ...fields }) {

@@ -1,4 +1,5 @@
-// The buttons for a run's exports. A server streams them; without one, the engine in the browser computes them on a click.
+// The buttons for a run's exports.
+// A server streams them; without one, the engine in the browser computes them on a click.
 
 import { saveBlob } from "../controls/file_transfer.js";
 import { isSolved } from "../course/progress.js";
@@ -8,18 +9,42 @@ import { t } from "../lib/text.js";
 
 export function ExportFiles({ desk, run }) {
   const [{ busy, error }, setState] = useState({});
-  const files = [...desk.kernel.files(run), [`/api/runs/${run.id}/document.json`, t("everything (JSON)")]];
-  if (!backend.local) return files.map(([url, label]) => html`<a key=${url} class="button small" href=${url} download>${label}</a>`);
+  const files = [
+    ...desk.kernel.files(run),
+    [`/api/runs/${run.id}/document.json`, t("everything (JSON)")],
+  ];
+  if (!backend.local)
+    return files.map(
+      ([url, label]) => html`<a key=${url} class="button small" href=${url} download>${label}</a>`,
+    );
   const save = async (url, label) => {
     setState({ busy: label });
-    const response = await backend.fetch(desk.challenge && isSolved(desk.challenge.key) ? `${url}?solved=yes` : url);
+    const response = await backend.fetch(
+      desk.challenge && isSolved(desk.challenge.key) ? `${url}?solved=yes` : url,
+    );
     if (response.ok) saveBlob(fileName(run, url), await response.blob());
     setState(response.ok ? {} : await response.json());
   };
-  return html`${files.map(([url, label]) => html`<button type="button" key=${url} class="button small" aria-disabled=${Boolean(busy)}
-      onClick=${() => busy || save(url, label)}>${label}</button>`)}
-    ${busy && html`<p class="note" role="status" ref=${reveal}>${t("Running the simulation again to export {file}…", { file: busy })}</p>`}
-    ${error && html`<p class="note error" role="alert" ref=${reveal}>${error}</p>`}`;
+  return html`
+    ${files.map(
+      ([url, label]) => html`<button
+        type="button"
+        key=${url}
+        class="button small"
+        aria-disabled=${Boolean(busy)}
+        onClick=${() => busy || save(url, label)}
+      >
+        ${label}
+      </button>`,
+    )}
+    ${
+      busy &&
+      html`<p class="note" role="status" ref=${reveal}>
+        ${t("Running the simulation again to export {file}…", { file: busy })}
+      </p>`
+    }
+    ${error && html`<p class="note error" role="alert" ref=${reveal}>${error}</p>`}
+  `;
 }
 
 /** The buttons are at the end of the Results, so a note below them is often out of view. */

@@ -1,4 +1,5 @@
-// A self-contained SVG of texts and charts in the page's theme, which can be saved as it is or as PNG.
+// A self-contained SVG of texts and charts in the page's theme, which can be saved as
+// it is or as PNG.
 
 import { saveBlob } from "../controls/file_transfer.js";
 import { readTheme } from "../lib/canvas.js";
@@ -14,19 +15,40 @@ export const BODY = { size: 13, weight: 400, ink: "ink2" };
 export const SMALL = { size: 12, weight: 400, ink: "ink3" };
 
 /** What a stylesheet may set on a chart's elements. */
-const PAINT = ["fill", "fill-opacity", "stroke", "stroke-width", "stroke-dasharray", "stroke-linejoin", "font-size", "font-weight"];
+const PAINT = [
+  "fill",
+  "fill-opacity",
+  "stroke",
+  "stroke-width",
+  "stroke-dasharray",
+  "stroke-linejoin",
+  "font-size",
+  "font-weight",
+];
 
 /** Saves `picture` in a file named after `title`. extension: "svg" or "png". */
 export async function savePicture(picture, title, extension) {
-  const name = [...title.replace(/[^\p{L}\p{N}]+/gu, "-")].slice(0, MAX_NAME).join("").replace(/^-|-$/g, "");
-  saveBlob(`${name}.${extension}`, extension === "png" ? await rasterise(picture) : new Blob([picture.source], { type: "image/svg+xml" }));
+  const name = [...title.replace(/[^\p{L}\p{N}]+/gu, "-")]
+    .slice(0, MAX_NAME)
+    .join("")
+    .replace(/^-|-$/g, "");
+  saveBlob(
+    `${name}.${extension}`,
+    extension === "png"
+      ? await rasterise(picture)
+      : new Blob([picture.source], { type: "image/svg+xml" }),
+  );
 }
 
 async function rasterise({ source, width, height }) {
   const image = new Image();
-  image.src = `data:image/svg+xml,${encodeURIComponent(source)}`; // the server's content security policy allows no blob: image
+  // the server's content security policy allows no blob: image
+  image.src = `data:image/svg+xml,${encodeURIComponent(source)}`;
   await image.decode();
-  const canvas = Object.assign(document.createElement("canvas"), { width: width * PNG_SCALE, height: height * PNG_SCALE });
+  const canvas = Object.assign(document.createElement("canvas"), {
+    width: width * PNG_SCALE,
+    height: height * PNG_SCALE,
+  });
   canvas.getContext("2d").drawImage(image, 0, 0, canvas.width, canvas.height);
   return new Promise((resolve) => canvas.toBlob(resolve, "image/png"));
 }
@@ -38,7 +60,10 @@ export class Picture {
     this.theme = readTheme();
     this.measure = document.createElement("canvas").getContext("2d");
     this.root = element("svg", { role: "img", "font-family": this.theme.font });
-    this.root.append(element("title", {}, title), element("rect", { width: "100%", height: "100%", fill: this.theme.surface }));
+    this.root.append(
+      element("title", {}, title),
+      element("rect", { width: "100%", height: "100%", fill: this.theme.surface }),
+    );
   }
 
   /** Wraps `text` to `width`. Draws nothing if it is empty. */
@@ -47,7 +72,11 @@ export class Picture {
     this.measure.font = `${weight} ${size}px ${this.theme.font}`;
     const [lines, pitch] = [wrap(this.measure, text, width), Math.round(1.4 * size)];
     const look = { x, "font-size": size, "font-weight": weight, fill: this.theme[ink] };
-    this.root.append(...lines.map((line, index) => element("text", { ...look, y: top + size + index * pitch }, line)));
+    this.root.append(
+      ...lines.map((line, index) =>
+        element("text", { ...look, y: top + size + index * pitch }, line),
+      ),
+    );
     return top + lines.length * pitch + 4;
   }
 
@@ -62,8 +91,17 @@ export class Picture {
       for (const [index, line] of wrap(this.measure, title, this.width - 16).entries()) {
         const width = 16 + this.measure.measureText(line).width;
         if (x && (index || x + width > this.width)) [x, y] = [0, y + LEGEND_LINE];
-        if (!index) this.root.append(element("path", { d: shape, fill, transform: `translate(${MARGIN + x + 5} ${y})` }));
-        this.root.append(element("text", { x: MARGIN + x + 16, y: y + 4, fill, "font-size": 12, "font-weight": 700 }, line));
+        if (!index)
+          this.root.append(
+            element("path", { d: shape, fill, transform: `translate(${MARGIN + x + 5} ${y})` }),
+          );
+        this.root.append(
+          element(
+            "text",
+            { x: MARGIN + x + 16, y: y + 4, fill, "font-size": 12, "font-weight": 700 },
+            line,
+          ),
+        );
         x += Math.ceil(width) + 20;
       }
     }
@@ -83,7 +121,9 @@ export class Picture {
   }
 
   rule(top) {
-    this.root.append(element("path", { d: `M${MARGIN} ${top + 8.5}h${this.width}`, stroke: this.theme.line }));
+    this.root.append(
+      element("path", { d: `M${MARGIN} ${top + 8.5}h${this.width}`, stroke: this.theme.line }),
+    );
     return top + 22;
   }
 
@@ -91,7 +131,9 @@ export class Picture {
     const [width, height] = [this.width + 2 * MARGIN, Math.ceil(bottom) + MARGIN / 2];
     setAttributes(this.root, { width, height, viewBox: `0 0 ${width} ${height}` });
     // Users' titles may hold characters that XML forbids.
-    const source = new XMLSerializer().serializeToString(this.root).replace(/[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, "");
+    const source = new XMLSerializer()
+      .serializeToString(this.root)
+      .replace(/[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, "");
     return { source, width, height };
   }
 }
@@ -101,25 +143,35 @@ function paintedCopies(original) {
   const copy = original.cloneNode(original.children.length === 0);
   const style = getComputedStyle(original);
   copy.removeAttribute("class");
-  setAttributes(copy, Object.fromEntries(PAINT.map((name) => [name, style.getPropertyValue(name)])));
+  setAttributes(
+    copy,
+    Object.fromEntries(PAINT.map((name) => [name, style.getPropertyValue(name)])),
+  );
   copy.append(...[...original.children].flatMap(paintedCopies));
   if (original.tagName !== "text" || style.stroke === "none") return [copy];
   const halo = setAttributes(copy.cloneNode(true), { "aria-hidden": "true" });
   return [halo, setAttributes(copy, { stroke: "none" })];
 }
 
-/** Lines of at most `width` in the context's font. Chinese may break after any character, but not before its punctuation. */
+/**
+ * Lines of at most `width` in the context's font.
+ * Chinese may break after any character, but not before its punctuation.
+ */
 function wrap(context, text, width) {
   const lines = [""];
   for (const word of text.match(/[^\s\u2e80-\uffef]{1,40}\s*|[^][，。；：、）]*\s*/gu) ?? []) {
-    if (lines.at(-1) && context.measureText(lines.at(-1) + word.trimEnd()).width > width) lines.push("");
+    if (lines.at(-1) && context.measureText(lines.at(-1) + word.trimEnd()).width > width)
+      lines.push("");
     lines[lines.length - 1] += word;
   }
   return lines.map((line) => line.trimEnd());
 }
 
 function element(name, attributes, text = "") {
-  return setAttributes(Object.assign(document.createElementNS(SVG, name), { textContent: text }), attributes);
+  return setAttributes(
+    Object.assign(document.createElementNS(SVG, name), { textContent: text }),
+    attributes,
+  );
 }
 
 function setAttributes(node, attributes) {

@@ -1,4 +1,5 @@
-// "Does it hold with other seeds?": starts the repeats of a run or comparison with other seeds, and shows their progress and their report.
+// "Does it hold with other seeds?": starts the repeats of a run or comparison with other seeds, and
+// shows their progress and their report.
 
 import { percent } from "../lib/format.js";
 import { html, useEffect, useState } from "../lib/html.js";
@@ -13,15 +14,30 @@ const SHORT_TITLE = 22;
 
 const isGoing = (repeats) => repeats?.state === "queued" || repeats?.state === "running";
 
-/** [{repeats, error}, receive(a promise of REPEATS)]. While they run they are polled, also after a server error. */
+/**
+ * [{repeats, error}, receive(a promise of REPEATS)].
+ * While they run they are polled, also after a server error.
+ */
 export function useRepeats(first) {
   const [state, setState] = useState({ repeats: first });
-  const receive = (promise) => promise.then((repeats) => setState({ repeats }), (error) => {
-    if (!(error instanceof Refusal)) throw error;
-    setState(({ repeats }) => ({ repeats: [401, 403, 404].includes(error.status) ? null : repeats, error: error.message }));
-  });
+  const receive = (promise) =>
+    promise.then(
+      (repeats) => setState({ repeats }),
+      (error) => {
+        if (!(error instanceof Refusal)) throw error;
+        setState(({ repeats }) => ({
+          repeats: [401, 403, 404].includes(error.status) ? null : repeats,
+          error: error.message,
+        }));
+      },
+    );
   useEffect(() => {
-    const timer = isGoing(state.repeats) && setTimeout(() => receive(ask("GET", `${REPEATS}${state.repeats.id}/`)), state.error ? 6 * POLL_MS : POLL_MS);
+    const timer =
+      isGoing(state.repeats) &&
+      setTimeout(
+        () => receive(ask("GET", `${REPEATS}${state.repeats.id}/`)),
+        state.error ? 6 * POLL_MS : POLL_MS,
+      );
     return () => clearTimeout(timer);
   }, [state]);
   return [state, receive];
@@ -35,15 +51,42 @@ export function RepeatsCard({ source, colours }) {
     setBusy(true);
     receive(promise).finally(() => setBusy(false));
   };
-  useEffect(() => send(ask("GET", `${REPEATS}?${new URLSearchParams(source)}`).then(({ results }) => results[0] ?? null)), []);
+  useEffect(
+    () =>
+      send(
+        ask("GET", `${REPEATS}?${new URLSearchParams(source)}`).then(
+          ({ results }) => results[0] ?? null,
+        ),
+      ),
+    [],
+  );
   const report = repeats?.report;
-  const invitation = source.run ? t("This is one run. Repeat it with the same configuration and actions, but other random seeds.")
+  const invitation = source.run
+    ? t(
+        "This is one run. Repeat it with the same configuration and actions, but other random seeds.",
+      )
     : t("This is one run of each lane. Repeat them with the same actions, but other random seeds.");
-  return html`<section class="report-card repeats" aria-label=${t("Does it hold with other seeds?")}>
+  return html`<section
+    class="report-card repeats"
+    aria-label=${t("Does it hold with other seeds?")}
+  >
     <div class="repeats-head">
-      <div role="status"><h3>${report?.headline ?? t("Does it hold with other seeds?")}</h3><p>${report ? t("Each mark is a mean, with its 95 % confidence interval.") : invitation}</p></div>
-      ${report || isGoing(repeats) ? html`<a class="report-link" href=${repeats.url}>${t("Open the experiment")}</a>`
-        : html`<button type="button" class="button primary" disabled=${isBusy} onClick=${() => send(ask("POST", REPEATS, source))}>${t("Repeat with 10 seeds")}</button>`}
+      <div role="status">
+        <h3>${report?.headline ?? t("Does it hold with other seeds?")}</h3>
+        <p>${report ? t("Each mark is a mean, with its 95 % confidence interval.") : invitation}</p>
+      </div>
+      ${
+        report || isGoing(repeats)
+          ? html`<a class="report-link" href=${repeats.url}>${t("Open the experiment")}</a>`
+          : html`<button
+              type="button"
+              class="button primary"
+              disabled=${isBusy}
+              onClick=${() => send(ask("POST", REPEATS, source))}
+            >
+              ${t("Repeat with 10 seeds")}
+            </button>`
+      }
     </div>
     ${report && html`<${Estimates} report=${report} lanes=${lanesOfReport(report, colours)} />`}
     <${Unfinished} repeats=${repeats} error=${error} />
@@ -52,33 +95,87 @@ export function RepeatsCard({ source, colours }) {
 
 /** Takes the place of RepeatsCard without a server. */
 export function RepeatsNeedServer() {
-  return html`<section class="report-card repeats unavailable" aria-label=${t("Does it hold with other seeds?")}>
+  return html`<section
+    class="report-card repeats unavailable"
+    aria-label=${t("Does it hold with other seeds?")}
+  >
     <div class="repeats-head">
-      <div><h3>${t("Does it hold with other seeds?")}</h3><p>${t("These results are from one random seed. Repeating with more seeds needs an installed distviz.")}</p></div>
-      ${backend.installation && html`<a class="report-link" href=${backend.installation}>${t("Get distviz")}</a>`}
+      <div>
+        <h3>${t("Does it hold with other seeds?")}</h3>
+        <p>
+          ${t(
+            "These results are from one random seed. Repeating with more seeds needs an installed distviz.",
+          )}
+        </p>
+      </div>
+      ${
+        backend.installation &&
+        html`<a class="report-link" href=${backend.installation}>${t("Get distviz")}</a>`
+      }
     </div>
   </section>`;
 }
 
 /** The progress of the repeats, or why they have no report. */
 export function Unfinished({ repeats, error }) {
-  const text = isGoing(repeats) && t("{share} simulated", { share: percent(repeats.done / repeats.total) });
-  const problem = error || (repeats && !text && !repeats.report && (repeats.error || t("The repeats were stopped before they finished.")));
-  return html`${text && html`<progress class="progress" aria-label=${text} max=${repeats.total} value=${repeats.done}></progress><p>${text}</p>`}
-    ${problem && html`<p class="note warning" role="alert">${problem}</p>`}`;
+  const text =
+    isGoing(repeats) && t("{share} simulated", { share: percent(repeats.done / repeats.total) });
+  const problem =
+    error ||
+    (repeats &&
+      !text &&
+      !repeats.report &&
+      (repeats.error || t("The repeats were stopped before they finished.")));
+  return html`
+    ${
+      text &&
+      html`
+        <progress
+          class="progress"
+          aria-label=${text}
+          max=${repeats.total}
+          value=${repeats.done}
+        ></progress>
+        <p>${text}</p>
+      `
+    }
+    ${problem && html`<p class="note warning" role="alert">${problem}</p>`}
+  `;
 }
 
 /** The figures side by side. The lanes are named once, in the order of their marks. */
 function Estimates({ report: { findings, warnings }, lanes }) {
   const figure = ({ title, detail, evidence, chart }) => {
-    const series = lanes.map((_, lane) => chart.series.find((one) => one.lane === lane) ?? { lane, values: [] });
-    return html`<div key=${title}><h4>${unbroken(title)}</h4><${FindingChart} chart=${{ ...chart, series }} lanes=${lanes} bare />
-      ${detail && html`<span class=${`tag ${evidence.clear ? "ok" : ""}`}>${detail}</span>`}</div>`;
+    const series = lanes.map(
+      (_, lane) => chart.series.find((one) => one.lane === lane) ?? { lane, values: [] },
+    );
+    return html`<div key=${title}>
+      <h4>${unbroken(title)}</h4>
+      <${FindingChart} chart=${{ ...chart, series }} lanes=${lanes} bare />
+      ${detail && html`<span class=${`tag ${evidence.clear ? "ok" : ""}`}>${detail}</span>`}
+    </div>`;
   };
-  return html`<div class="repeats-figures">
-      ${lanes.length > 1 && html`<ul class=${lanes.every(({ title }) => title.length <= SHORT_TITLE) ? "short" : ""}>
-        ${lanes.map((lane) => html`<li key=${lane.title} style=${{ color: lane.colour }}><${LaneName} lane=${lane} /></li>`)}</ul>`}
-      ${findings.filter(({ chart }) => chart).map(figure)}</div>
-    ${findings.filter(({ chart }) => !chart).map(({ title, detail }) => html`<p key=${title} class="note"><b>${title}</b><br />${detail}</p>`)}
-    ${warnings.map((text) => html`<p key=${text} class="note warning">${text}</p>`)}`;
+  return html`
+    <div class="repeats-figures">
+      ${
+        lanes.length > 1 &&
+        html`<ul class=${lanes.every(({ title }) => title.length <= SHORT_TITLE) ? "short" : ""}>
+          ${lanes.map(
+            (lane) =>
+              html`<li key=${lane.title} style=${{ color: lane.colour }}>
+                <${LaneName} lane=${lane} />
+              </li>`,
+          )}
+        </ul>`
+      }
+      ${findings.filter(({ chart }) => chart).map(figure)}
+    </div>
+    ${findings
+      .filter(({ chart }) => !chart)
+      .map(
+        ({ title, detail }) =>
+          html`<p key=${title} class="note"><b>${title}</b><br />${detail}</p>`,
+      )}
+    ${warnings.map((text) => html`<p key=${text} class="note warning">${text}</p>`)}
+  `;
 }

@@ -6,7 +6,10 @@ import { t } from "../lib/text.js";
 
 const FORMATS = ["PNG", "SVG"];
 
-/** title: names the file. draw(): a promise of the finished picture, so that its code loads only when it is needed. */
+/**
+ * title: names the file. draw(): a promise of the finished picture, so that its code loads only
+ * when it is needed.
+ */
 export function SaveChart({ title, draw }) {
   const [error, setError] = useState("");
   const save = async (format) => {
@@ -20,8 +23,18 @@ export function SaveChart({ title, draw }) {
   };
   const button = (format) => {
     const name = t("Save this chart as {format}", { format });
-    return html`<button type="button" key=${format} aria-label=${name} title=${name} onClick=${() => save(format)}>${format}</button>`;
+    return html`<button
+      type="button"
+      key=${format}
+      aria-label=${name}
+      title=${name}
+      onClick=${() => save(format)}
+    >
+      ${format}
+    </button>`;
   };
-  return html`<div class="report-save">${icon("save")}${FORMATS.map(button)}</div>
-    ${error && html`<p class="note error" role="alert">${error}</p>`}`;
+  return html`
+    <div class="report-save">${icon("save")}${FORMATS.map(button)}</div>
+    ${error && html`<p class="note error" role="alert">${error}</p>`}
+  `;
 }

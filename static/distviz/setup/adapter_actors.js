@@ -15,39 +15,62 @@ export function sections({ properties }) {
   const keys = Object.keys(properties);
   return [
     { title: "", keys: keys.filter((key) => !ENVIRONMENT.includes(key)) },
-    { title: t("Environment: network, disks, clocks, random faults"), keys: keys.filter((key) => ENVIRONMENT.includes(key)) },
+    {
+      title: t("Environment: network, disks, clocks, random faults"),
+      keys: keys.filter((key) => ENVIRONMENT.includes(key)),
+    },
   ];
 }
 
-/** See adapters.js. Actions on messages cannot be scheduled, because messages have no ids before the run. */
+/**
+ * See adapters.js.
+ * Actions on messages cannot be scheduled, because messages have no ids before the run.
+ */
 export function schedule(system, config, nodes) {
   const ids = nodeIds(system, config, nodes);
-  const links = () => ids.flatMap((a) => ids.filter((b) => b !== a).map((b) => `${a}->${b}`)).slice(0, LINKS_OFFERED);
+  const links = () =>
+    ids.flatMap((a) => ids.filter((b) => b !== a).map((b) => `${a}->${b}`)).slice(0, LINKS_OFFERED);
   const half = Math.ceil(ids.length / 2);
   const groups = ids.length > 1 ? groupsText([ids.slice(0, half), ids.slice(half)]) : "";
   const filled = (param) => ({
-    ...param, default: param.pattern && !param.default ? groups : param.default, example: param.pattern ? groups : undefined,
-    labels: param.choices && Object.fromEntries(param.choices.map((choice) => [choice, choiceText(system, choice)])),
+    ...param,
+    default: param.pattern && !param.default ? groups : param.default,
+    example: param.pattern ? groups : undefined,
+    labels:
+      param.choices &&
+      Object.fromEntries(param.choices.map((choice) => [choice, choiceText(system, choice)])),
   });
   return {
-    specs: system.actions.filter(({ role, kind }) => role !== "message" && !system.refuses?.[kind]).map((spec) => ({ ...spec, params: spec.params.map(filled) })),
-    targets: ({ role }) => (role === "link" ? links() : role === "node" ? ids : ids.filter((id) => role.split("|").some((name) => id.startsWith(`${name}-`)))),
+    specs: system.actions
+      .filter(({ role, kind }) => role !== "message" && !system.refuses?.[kind])
+      .map((spec) => ({ ...spec, params: spec.params.map(filled) })),
+    targets: ({ role }) =>
+      role === "link"
+        ? links()
+        : role === "node"
+          ? ids
+          : ids.filter((id) => role.split("|").some((name) => id.startsWith(`${name}-`))),
   };
 }
 
-/** The nodes that `config` will create, [{id, role}]: the instances of a diagram's components, or else the scenario's nodes, with the
- *  count of each role taken from the option named after it. */
+/**
+ * The nodes that `config` will create, [{id, role}]: the instances of a diagram's components, or
+ * else the scenario's nodes, with the count of each role taken from the option named after it.
+ */
 export function cast(config, nodes = []) {
   if (Array.isArray(config.parts)) return config.parts.flatMap(instances);
   return [...new Set(nodes.map(({ role }) => role))].flatMap((role) => {
     const wanted = config[`${role}s`];
     const known = nodes.filter((node) => node.role === role);
-    return Number.isInteger(wanted) && wanted >= 0 && wanted <= 200 ? Array.from({ length: wanted }, (_, n) => ({ id: `${role}-${n}`, role })) : known;
+    return Number.isInteger(wanted) && wanted >= 0 && wanted <= 200
+      ? Array.from({ length: wanted }, (_, n) => ({ id: `${role}-${n}`, role }))
+      : known;
   });
 }
 
 function instances({ name, instances: wanted = 1 }) {
-  const count = Number.isInteger(wanted) ? Math.min(1000, Math.max(0, wanted)) : 0; // may be invalid while it is being typed
+  // may be invalid while it is being typed
+  const count = Number.isInteger(wanted) ? Math.min(1000, Math.max(0, wanted)) : 0;
   return Array.from({ length: count }, (_, n) => ({ id: `${name}-${n}`, role: name }));
 }
 
@@ -55,5 +78,7 @@ function instances({ name, instances: wanted = 1 }) {
 function nodeIds(system, config, nodes) {
   const all = cast(config, nodes);
   if (Object.keys(system.roles).length === 0) return all.map(({ id }) => id);
-  return Object.keys(system.roles).flatMap((role) => all.filter((node) => node.role === role).map(({ id }) => id));
+  return Object.keys(system.roles).flatMap((role) =>
+    all.filter((node) => node.role === role).map(({ id }) => id),
+  );
 }

@@ -10,15 +10,47 @@ export function variedOptions(lanes) {
   return [...new Set(lanes.flatMap(({ config }) => Object.keys(config)))];
 }
 
-/** lanes: [{title, config: overrides}]. edit(): opens the comparison's form; optional. keepOnly(lane): continues with a single run. */
+/**
+ * lanes: [{title, config: overrides}]. edit(): opens the comparison's form; optional.
+ * keepOnly(lane): continues with a single run.
+ */
 export function CarriedLanes({ lanes, config, system: { schema }, edit, keepOnly }) {
   const colours = seriesColours(lanes.map((lane) => strategyOf({ ...config, ...lane.config })));
-  const options = variedOptions(lanes).map((key) => unwrap(schema.properties[key], schema).node.title).join(t(", "));
+  const options = variedOptions(lanes)
+    .map((key) => unwrap(schema.properties[key], schema).node.title)
+    .join(t(", "));
   return html`<section class="group wide" aria-labelledby="lanes-title">
-    <div class="group-head"><h2 id="lanes-title">${t("Lanes")}</h2>
-      ${edit && html`<button type="button" class="button small push" onClick=${edit}>${t("Edit the lanes…")}</button>`}</div>
-    <ul class="carried-lanes">${lanes.map((lane, index) => html`<li key=${index} style=${{ "--lane": `var(${colours[index]})` }}><b>${lane.title}</b>
-      <button type="button" class="link-button small" aria-label=${t("Keep only this lane: {title}", { title: lane.title })} onClick=${() => keepOnly(lane)}>${t("Keep only this lane")}</button></li>`)}</ul>
-    ${options && html`<p class="small quiet-text">${t("The lanes differ in: {options}. Everything below applies to all of them.", { options })}</p>`}
+    <div class="group-head">
+      <h2 id="lanes-title">${t("Lanes")}</h2>
+      ${
+        edit &&
+        html`<button type="button" class="button small push" onClick=${edit}>
+          ${t("Edit the lanes…")}
+        </button>`
+      }
+    </div>
+    <ul class="carried-lanes">
+      ${lanes.map(
+        (lane, index) => html`<li key=${index} style=${{ "--lane": `var(${colours[index]})` }}>
+          <b>${lane.title}</b>
+          <button
+            type="button"
+            class="link-button small"
+            aria-label=${t("Keep only this lane: {title}", { title: lane.title })}
+            onClick=${() => keepOnly(lane)}
+          >
+            ${t("Keep only this lane")}
+          </button>
+        </li>`,
+      )}
+    </ul>
+    ${
+      options &&
+      html`<p class="small quiet-text">
+        ${t("The lanes differ in: {options}. Everything below applies to all of them.", {
+          options,
+        })}
+      </p>`
+    }
   </section>`;
 }

@@ -1,4 +1,5 @@
-// All fields of a scenario: the main options, duration and seed, SLO, further options and scheduled actions.
+// All fields of a scenario: the main options, duration and seed, SLO, further options and
+// scheduled actions.
 
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
@@ -14,26 +15,52 @@ import { formOf } from "./adapters.js";
 import { ObjectiveFields } from "./objective.js";
 import { PresetChoice } from "./preset_choice.js";
 
-/** `form`: see form_state.js. `scenario`: the CARD (see pages.py) that the form started from. `omitted`: options not to show. */
+/**
+ * `form`: see form_state.js. `scenario`: the CARD (see pages.py) that the form started from.
+ * `omitted`: options not to show.
+ */
 export function ScenarioFields({ form, system, scenario, omitted = [], actionsFirst = false }) {
   const [first, ...rest] = formOf(system).sections(system.schema, form.baseAt("config"));
   const section = (props) => {
     const keys = props.keys.filter((key) => !omitted.includes(key));
-    return keys.length > 0 && html`<${Section} key=${keys[0]} form=${form} system=${system} ...${props} keys=${keys} />`;
+    return (
+      keys.length > 0 &&
+      html`<${Section} key=${keys[0]} form=${form} system=${system} ...${props} keys=${keys} />`
+    );
   };
-  const actions = html`<${ActionsEditor} form=${form} ...${formOf(system).schedule(system, form.get("config"), scenario.nodes)} />`;
-  return html`${actionsFirst && actions}
+  const actions = html`<${ActionsEditor}
+    form=${form}
+    ...${formOf(system).schedule(system, form.get("config"), scenario.nodes)}
+  />`;
+  return html`
+    ${actionsFirst && actions}
     <${ReadingNote} reading=${scenario.recording} />
     <${ProxyNote} report=${scenario.proxy} />
     <${ImportReport} rows=${scenario.import_report} />
     ${section(first)}
-    <section class="group wide" aria-label=${t("Time and randomness")}><div class="fields">
-      ${Object.entries(FRAME).map(([key, node]) => html`<${Field} key=${key} form=${form} node=${node} path=${key} value=${form.get(key)} />`)}
-    </div>${system.objective && html`<${ObjectiveFields} form=${form} />`}</section>
+    <section class="group wide" aria-label=${t("Time and randomness")}>
+      <div class="fields">
+        ${Object.entries(FRAME).map(
+          ([key, node]) =>
+            html`<${Field}
+              key=${key}
+              form=${form}
+              node=${node}
+              path=${key}
+              value=${form.get(key)}
+            />`,
+        )}
+      </div>
+      ${system.objective && html`<${ObjectiveFields} form=${form} />`}
+    </section>
     ${rest.filter(({ title }) => !title).map(section)}
-    ${setupPresets(system).length > 0 && html`<${PresetChoice} form=${form} system=${system} presets=${setupPresets(system)} />`}
+    ${
+      setupPresets(system).length > 0 &&
+      html`<${PresetChoice} form=${form} system=${system} presets=${setupPresets(system)} />`
+    }
     ${rest.filter(({ title }) => title).map(section)}
-    ${!actionsFirst && actions}`;
+    ${!actionsFirst && actions}
+  `;
 }
 
 /** Presets for the whole setup, as opposed to those for one component. */
@@ -43,14 +70,30 @@ function setupPresets({ presets = [] }) {
 
 /** A group of options. A group with a title is collapsed unless it holds an error or a change. */
 function Section({ form, system, title, keys, about = "", used = false }) {
-  const options = html`<${Options} form=${form} node=${system.schema} path="config" only=${keys} />`;
+  const options = html`<${Options}
+    form=${form}
+    node=${system.schema}
+    path="config"
+    only=${keys}
+  />`;
   if (!title) return options;
-  const expanded = keys.some((key) => !same(form.baseAt(`config.${key}`), form.get(`config.${key}`))) || [...form.problems().map(({ path }) => path), ...form.refused.value.keys()].some((path) => keys.some((key) => path.startsWith(`config.${key}`)))
-    || (used && keys.some((key) => !same(defaultOf(system.schema, key), form.baseAt(`config.${key}`))));
-  return html`<details class="setup-section" open=${expanded || undefined}><summary>${title}${about && html` <span class="quiet-text small">${about}</span>`}</summary><div class="setup-sheet-part">${options}</div></details>`;
+  const expanded =
+    keys.some((key) => !same(form.baseAt(`config.${key}`), form.get(`config.${key}`))) ||
+    [...form.problems().map(({ path }) => path), ...form.refused.value.keys()].some((path) =>
+      keys.some((key) => path.startsWith(`config.${key}`)),
+    ) ||
+    (used &&
+      keys.some((key) => !same(defaultOf(system.schema, key), form.baseAt(`config.${key}`))));
+  return html`<details class="setup-section" open=${expanded || undefined}>
+    <summary>${title}${about && html` <span class="quiet-text small">${about}</span>`}</summary>
+    <div class="setup-sheet-part">${options}</div>
+  </details>`;
 }
 
 /** The default value of an option. */
 function defaultOf(schema, key) {
-  return schema.properties[key].only_set ? undefined : complete(schema.properties[key], schema, undefined); // documents omit the former
+  // documents omit the former
+  return schema.properties[key].only_set
+    ? undefined
+    : complete(schema.properties[key], schema, undefined);
 }

@@ -1,4 +1,5 @@
-// The server's warnings about the options in a form, such as settings that the chosen strategy ignores.
+// The server's warnings about the options in a form, such as settings that the chosen
+// strategy ignores.
 
 import { html, useEffect, useRef, useState } from "../lib/html.js";
 import { ask } from "../lib/rest.js";
@@ -7,7 +8,10 @@ import { Warnings } from "../recordings/reading_note.js";
 
 const DEBOUNCE_MS = 1000;
 
-/** `initial`: the warnings of the saved scenario. `url`: the endpoint that validates a document. A new warning unfolds the list. */
+/**
+ * `initial`: the warnings of the saved scenario. `url`: the endpoint that validates a document.
+ * A new warning unfolds the list.
+ */
 export function SetupWarnings({ form, initial, url }) {
   const [warnings, setWarnings] = useState(initial);
   const { config } = form.document.value;
@@ -18,9 +22,13 @@ export function SetupWarnings({ form, initial, url }) {
     const timer = setTimeout(async () => {
       checked.current = config;
       try {
-        setWarnings((await ask("POST", url, { document: form.document.peek() }, { signal: request.signal })).warnings);
+        setWarnings(
+          (await ask("POST", url, { document: form.document.peek() }, { signal: request.signal }))
+            .warnings,
+        );
       } catch (error) {
-        if (error.field === undefined && error.name !== "AbortError") throw error; // a validation error is reported on submission
+        // a validation error is reported on submission
+        if (error.field === undefined && error.name !== "AbortError") throw error;
       }
     }, DEBOUNCE_MS);
     return () => {
@@ -29,7 +37,14 @@ export function SetupWarnings({ form, initial, url }) {
     };
   }, [config]);
   if (!warnings?.length) return null;
-  const count = tn("{count} warning", "{count} warnings", warnings.length, { count: warnings.length });
-  return html`<details class="setup-warnings" open=${warnings.some((warning) => !initial?.includes(warning))}>
-    <summary><span class="tag unknown">${count}</span></summary><${Warnings} warnings=${warnings} /></details>`;
+  const count = tn("{count} warning", "{count} warnings", warnings.length, {
+    count: warnings.length,
+  });
+  return html`<details
+    class="setup-warnings"
+    open=${warnings.some((warning) => !initial?.includes(warning))}
+  >
+    <summary><span class="tag unknown">${count}</span></summary>
+    <${Warnings} warnings=${warnings} />
+  </details>`;
 }

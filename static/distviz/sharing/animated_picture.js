@@ -1,5 +1,6 @@
-// Renders a time range as an animated GIF in the browser. GIF is the only format that slides, chats and course pages all play; PowerPoint
-// and Safari do not play WebM everywhere. The pictures have few colours and change little, so the file stays small.
+// Renders a time range as an animated GIF in the browser. GIF is the only format that slides, chats
+// and course pages all play; PowerPoint and Safari do not play WebM everywhere. The pictures have
+// few colours and change little, so the file stays small.
 
 import { readTheme } from "../lib/canvas.js";
 import { t } from "../lib/text.js";
@@ -17,28 +18,54 @@ const SAMPLES = 5;
 const YIELD_MS = 40;
 const LOAD_TIMEOUT_MS = 15000;
 
-/** {seconds, frames, hundredths: frame duration in 1/100 s} of the animation of a time range. `speed`: simulated seconds per second. */
+/**
+ * {seconds, frames, hundredths: frame duration in 1/100 s} of the animation of a time range.
+ * `speed`: simulated seconds per second.
+ */
 export function animationOf({ from_ns, until_ns, speed }) {
   const seconds = (until_ns - from_ns) / 1e9 / speed;
   const frames = Math.max(2, Math.min(MAX_FRAMES, Math.round(seconds * FRAMES_A_S)));
   return { seconds, frames, hundredths: Math.max(2, Math.round((100 * seconds) / frames)) };
 }
 
-/** Resolves to a Blob (image/gif). `progress(share)` is called with 0 to 1, and `signal` aborts. Error messages are meant for the user. */
-export async function animate(desk, { from_ns, until_ns, speed = 1, width = 800, progress = () => {}, signal = null }) {
+/**
+ * Resolves to a Blob (image/gif). `progress(share)` is called with 0 to 1, and `signal` aborts.
+ * Error messages are meant for the user.
+ */
+export async function animate(
+  desk,
+  { from_ns, until_ns, speed = 1, width = 800, progress = () => {}, signal = null },
+) {
   const { seconds, frames, hundredths } = animationOf({ from_ns, until_ns, speed });
   if (!(seconds > 0)) throw new RangeError(t("The end time must be after the start time."));
-  if (seconds > MAX_SECONDS) throw new RangeError(t("The clip would last {seconds} s, but the limit is {most} s. Choose a shorter range or a higher speed.", { seconds: Math.round(seconds), most: MAX_SECONDS }));
+  if (seconds > MAX_SECONDS)
+    throw new RangeError(
+      t(
+        "The clip would last {seconds} s, but the limit is {most} s. Choose a shorter range or a higher speed.",
+        { seconds: Math.round(seconds), most: MAX_SECONDS },
+      ),
+    );
   const renderer = new Renderer(desk, Math.min(width, WIDTHS.at(-1)), speed * 1e9);
   const timeOf = (frame) => from_ns + ((until_ns - from_ns) * frame) / (frames - 1);
   const samples = [];
-  for (let sample = 0; sample < SAMPLES; sample += 1) samples.push(await renderer.picture(timeOf(Math.round(((frames - 1) * sample) / (SAMPLES - 1))), signal));
+  for (let sample = 0; sample < SAMPLES; sample += 1)
+    samples.push(
+      await renderer.picture(timeOf(Math.round(((frames - 1) * sample) / (SAMPLES - 1))), signal),
+    );
   const palette = new Palette(coloursOf(renderer.slide.theme), samples, UNCHANGED);
   const gif = new Gif(renderer.slide.width, renderer.slide.height, palette.colours);
   let lastYield = performance.now();
   for (let frame = 0; frame < frames; frame += 1) {
-    gif.add(palette.indicesOf(await renderer.picture(timeOf(frame), signal)), frame === frames - 1 ? Math.round(100 * LAST_S) : hundredths);
-    if (gif.size > MAX_BYTES) throw new RangeError(t("The file would exceed {most} MB. Choose a smaller width or a shorter range.", { most: MAX_BYTES / 1e6 }));
+    gif.add(
+      palette.indicesOf(await renderer.picture(timeOf(frame), signal)),
+      frame === frames - 1 ? Math.round(100 * LAST_S) : hundredths,
+    );
+    if (gif.size > MAX_BYTES)
+      throw new RangeError(
+        t("The file would exceed {most} MB. Choose a smaller width or a shorter range.", {
+          most: MAX_BYTES / 1e6,
+        }),
+      );
     if (performance.now() - lastYield < YIELD_MS) continue;
     progress((frame + 1) / frames);
     await new Promise((done) => setTimeout(done));
@@ -55,8 +82,15 @@ function coloursOf({ hues, ...theme }) {
 
 class Renderer {
   constructor(desk, width, pace_ns) {
-    Object.assign(this, { desk, pace_ns, slide: new Slide(desk, width, readTheme(), () => document.createElement("canvas")) });
-    const canvas = Object.assign(document.createElement("canvas"), { width: this.slide.width, height: this.slide.height });
+    Object.assign(this, {
+      desk,
+      pace_ns,
+      slide: new Slide(desk, width, readTheme(), () => document.createElement("canvas")),
+    });
+    const canvas = Object.assign(document.createElement("canvas"), {
+      width: this.slide.width,
+      height: this.slide.height,
+    });
     this.context = canvas.getContext("2d", { willReadFrequently: true });
   }
 
@@ -77,7 +111,8 @@ class Renderer {
     const until = performance.now() + LOAD_TIMEOUT_MS;
     store.requests(store.shownAt(t_ns)); // keeps nearby segments from being evicted
     while (!(await store.requestsLater(store.shownAt(t_ns)))) {
-      if (store.numberAt(t_ns) >= run.segments || performance.now() > until) throw new RangeError(t("Some of this range has not been loaded yet."));
+      if (store.numberAt(t_ns) >= run.segments || performance.now() > until)
+        throw new RangeError(t("Some of this range has not been loaded yet."));
       this.desk.feed?.need(run.id, store.numberAt(t_ns));
       await new Promise((done) => setTimeout(done, 100));
       signal?.throwIfAborted();

@@ -1,4 +1,5 @@
-// The dialog that asks for a time range, speed and size, and shows progress while the GIF is rendered.
+// The dialog that asks for a time range, speed and size, and shows progress while the
+// GIF is rendered.
 
 import { saveBlob } from "../controls/file_transfer.js";
 import { Busy, useTask } from "../controls/progress_button.js";
@@ -22,8 +23,15 @@ function defaults(desk) {
   const pace = desk.clock.pace_ns / S;
   const speed = SPEEDS.findLast((choice) => choice <= pace * 1.01) ?? SPEEDS[0];
   const loaded_ns = desk.heldUntil();
-  const from_ns = 1e6 * Math.max(0, Math.floor(Math.min(desk.cursor.peek(), loaded_ns - S * speed) / 1e6)); // whole milliseconds are readable
-  return { from: urlSeconds(from_ns), until: urlSeconds(Math.min(loaded_ns, from_ns + DEFAULT_S * speed * S)), speed, width: 800 };
+  // whole milliseconds are readable
+  const from_ns =
+    1e6 * Math.max(0, Math.floor(Math.min(desk.cursor.peek(), loaded_ns - S * speed) / 1e6));
+  return {
+    from: urlSeconds(from_ns),
+    until: urlSeconds(Math.min(loaded_ns, from_ns + DEFAULT_S * speed * S)),
+    speed,
+    width: 800,
+  };
 }
 
 function Dialog({ desk }) {
@@ -33,14 +41,25 @@ function Dialog({ desk }) {
   const [task, start] = useTask();
   useLayoutEffect(() => dialog.current.showModal(), []);
   const close = () => (desk.dialog.value = null);
-  const wanted = { from_ns: Number(inputs.from) * S, until_ns: Math.min(Number(inputs.until) * S, desk.duration_ns), speed: inputs.speed, width: inputs.width };
-  const set = (name, read = (text) => text) => (event) => setInputs({ ...inputs, [name]: read(event.target.value) });
+  const wanted = {
+    from_ns: Number(inputs.from) * S,
+    until_ns: Math.min(Number(inputs.until) * S, desk.duration_ns),
+    speed: inputs.speed,
+    width: inputs.width,
+  };
+  const set =
+    (name, read = (text) => text) =>
+    (event) =>
+      setInputs({ ...inputs, [name]: read(event.target.value) });
   const make = (event) => {
     event.preventDefault();
     setRefused("");
     start(t("Rendering the clip…"), async (progressHooks) => {
       try {
-        saveBlob(fileName(desk, wanted.from_ns, "gif"), await animate(desk, { ...wanted, ...progressHooks }));
+        saveBlob(
+          fileName(desk, wanted.from_ns, "gif"),
+          await animate(desk, { ...wanted, ...progressHooks }),
+        );
         close();
       } catch (error) {
         if (!(error instanceof RangeError)) throw error;
@@ -48,33 +67,95 @@ function Dialog({ desk }) {
       }
     });
   };
-  return html`<dialog class="help animation" ref=${dialog} onClose=${close} aria-labelledby="animation-title">
-    <header class="row apart"><h2 id="animation-title">${t("Export a clip")}</h2>
-      <button type="button" class="button quiet icon" aria-label=${t("Close")} onClick=${close}>${icon("close")}</button></header>
+  return html`<dialog
+    class="help animation"
+    ref=${dialog}
+    onClose=${close}
+    aria-labelledby="animation-title"
+  >
+    <header class="row apart">
+      <h2 id="animation-title">${t("Export a clip")}</h2>
+      <button type="button" class="button quiet icon" aria-label=${t("Close")} onClick=${close}>
+        ${icon("close")}
+      </button>
+    </header>
     <form class="stack" onSubmit=${make}>
       <div class="animation-fields">
-        <${Seconds} label=${t("From (s)")} value=${inputs.from} desk=${desk} change=${set("from")} />
-        <${Seconds} label=${t("To (s)")} value=${inputs.until} desk=${desk} change=${set("until")} />
-        <label>${t("Speed")}<select class="select" value=${String(inputs.speed)} onChange=${set("speed", Number)}>
-          ${SPEEDS.map((choice) => html`<option key=${choice} value=${String(choice)}>${speedText(choice)}</option>`)}</select></label>
-        <label>${t("Width")}<select class="select" value=${String(inputs.width)} onChange=${set("width", Number)}>
-          ${WIDTHS.map((choice) => html`<option key=${choice} value=${String(choice)}>${t("{number} px", { number: choice })}</option>`)}</select></label>
+        <${Seconds}
+          label=${t("From (s)")}
+          value=${inputs.from}
+          desk=${desk}
+          change=${set("from")}
+        />
+        <${Seconds}
+          label=${t("To (s)")}
+          value=${inputs.until}
+          desk=${desk}
+          change=${set("until")}
+        />
+        <label>
+          ${t("Speed")}
+          <select class="select" value=${String(inputs.speed)} onChange=${set("speed", Number)}>
+            ${SPEEDS.map(
+              (choice) =>
+                html`<option key=${choice} value=${String(choice)}>${speedText(choice)}</option>`,
+            )}
+          </select>
+        </label>
+        <label>
+          ${t("Width")}
+          <select class="select" value=${String(inputs.width)} onChange=${set("width", Number)}>
+            ${WIDTHS.map(
+              (choice) =>
+                html`<option key=${choice} value=${String(choice)}>
+                  ${t("{number} px", { number: choice })}
+                </option>`,
+            )}
+          </select>
+        </label>
       </div>
       <${Length} wanted=${wanted} desk=${desk} />
       ${refused && html`<p class="field-error" role="alert">${refused}</p>`}
-      <p class="row"><button class="button primary" disabled=${task !== null}>${t("Save as GIF")}</button></p>
+      <p class="row">
+        <button class="button primary" disabled=${task !== null}>${t("Save as GIF")}</button>
+      </p>
       <${Busy} task=${task} />
     </form>
   </dialog>`;
 }
 
 function Seconds({ label, value, desk, change }) {
-  return html`<label>${label}<input class="input" type="number" required min="0" max=${desk.duration_ns / S} step="any" value=${value} onInput=${change} /></label>`;
+  return html`<label>
+    ${label}
+    <input
+      class="input"
+      type="number"
+      required
+      min="0"
+      max=${desk.duration_ns / S}
+      step="any"
+      value=${value}
+      onInput=${change}
+    />
+  </label>`;
 }
 
 function Length({ wanted, desk }) {
   const { seconds, frames } = animationOf(wanted);
-  if (!(seconds > 0)) return html`<p class="quiet-text small">${t("The end time must be after the start time.")}</p>`;
-  const facts = { seconds: number(seconds, 1), frames: number(frames), from: moment(wanted.from_ns, desk.duration_ns), until: moment(wanted.until_ns, desk.duration_ns), most: MAX_SECONDS };
-  return html`<p class="quiet-text small">${seconds > MAX_SECONDS ? t("The clip would last {seconds} s; the limit is {most} s.", facts) : t("{from} to {until}: {seconds} s, {frames} frames.", facts)}</p>`;
+  if (!(seconds > 0))
+    return html`<p class="quiet-text small">${t("The end time must be after the start time.")}</p>`;
+  const facts = {
+    seconds: number(seconds, 1),
+    frames: number(frames),
+    from: moment(wanted.from_ns, desk.duration_ns),
+    until: moment(wanted.until_ns, desk.duration_ns),
+    most: MAX_SECONDS,
+  };
+  return html`<p class="quiet-text small">
+    ${
+      seconds > MAX_SECONDS
+        ? t("The clip would last {seconds} s; the limit is {most} s.", facts)
+        : t("{from} to {until}: {seconds} s, {frames} frames.", facts)
+    }
+  </p>`;
 }

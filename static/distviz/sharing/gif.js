@@ -1,4 +1,5 @@
-// An animated GIF encoder. Each frame holds only the pixels that changed, which keeps the file small.
+// An animated GIF encoder.
+// Each frame holds only the pixels that changed, which keeps the file small.
 //
 // GIF89a with one global colour table. The last of its 256 entries is transparent.
 
@@ -14,18 +15,33 @@ export class Gif {
   constructor(width, height, colours) {
     Object.assign(this, { width, height, chunks: [], size: 0, before: null });
     const table = new Uint8Array(256 * 3);
-    colours.forEach((colour, index) => table.set([colour >> 16, (colour >> 8) & 255, colour & 255], index * 3));
+    colours.forEach((colour, index) =>
+      table.set([colour >> 16, (colour >> 8) & 255, colour & 255], index * 3),
+    );
     this.#put([...text("GIF89a"), ...short(width), ...short(height), 0xf7, 0, 0]);
     this.#put(table);
     this.#put([0x21, 0xff, 11, ...text("NETSCAPE2.0"), 3, 1, 0, 0, 0]); // loop forever
   }
 
-  /** Appends a frame. `pixels`: indices into the colour table; `hundredths`: its duration in 1/100 s. */
+  /**
+   * Appends a frame.
+   * `pixels`: indices into the colour table; `hundredths`: its duration in 1/100 s.
+   */
   add(pixels, hundredths) {
-    const part = this.before ? changed(pixels, this.before, this.width, this.height) : { x: 0, y: 0, width: this.width, height: this.height, pixels };
+    const part = this.before
+      ? changed(pixels, this.before, this.width, this.height)
+      : { x: 0, y: 0, width: this.width, height: this.height, pixels };
     this.before = pixels.slice();
     this.#put([0x21, 0xf9, 4, (1 << 2) | 1, ...short(hundredths), UNCHANGED, 0]);
-    this.#put([0x2c, ...short(part.x), ...short(part.y), ...short(part.width), ...short(part.height), 0, 8]);
+    this.#put([
+      0x2c,
+      ...short(part.x),
+      ...short(part.y),
+      ...short(part.width),
+      ...short(part.height),
+      0,
+      8,
+    ]);
     const codes = lzw(part.pixels);
     for (let at = 0; at < codes.length; at += 255) {
       const block = codes.subarray(at, at + 255);
@@ -62,7 +78,8 @@ function changed(pixels, before, width, height) {
   const part = { x: left, y: top, width: right - left + 1, height: bottom - top + 1 };
   part.pixels = new Uint8Array(part.width * part.height);
   for (let y = top, to = 0; y <= bottom; y += 1) {
-    for (let x = left, at = y * width + left; x <= right; x += 1, at += 1, to += 1) part.pixels[to] = pixels[at] === before[at] ? UNCHANGED : pixels[at];
+    for (let x = left, at = y * width + left; x <= right; x += 1, at += 1, to += 1)
+      part.pixels[to] = pixels[at] === before[at] ? UNCHANGED : pixels[at];
   }
   return part;
 }
@@ -71,7 +88,8 @@ const dictionary = new Int16Array(CODES * 256);
 
 /** Compresses `pixels` with variable-length LZW codes. */
 function lzw(pixels) {
-  const out = new Uint8Array(Math.ceil(pixels.length * 1.6) + 16); // worst case: one 12-bit code per pixel
+  // worst case: one 12-bit code per pixel
+  const out = new Uint8Array(Math.ceil(pixels.length * 1.6) + 16);
   let [length, buffer, bits, size, count] = [0, 0, 0, 9, END + 1];
   const write = (code) => {
     buffer |= code << bits;

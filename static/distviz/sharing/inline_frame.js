@@ -1,10 +1,17 @@
-// Adapts a saved HTML file to an iframe in a notebook's output (simulator/python_api/stage.py), which shares the page with other cells.
+// Adapts a saved HTML file to an iframe in a notebook's output (simulator/python_api/stage.py),
+// which shares the page with other cells.
 // The notebook may strip scripts outside the frame, so everything is done from within it.
 
-/** Whether the file is the `srcdoc` of an iframe. It then has no URL that could hold the time or the language. */
+/**
+ * Whether the file is the `srcdoc` of an iframe.
+ * It then has no URL that could hold the time or the language.
+ */
 export const isInline = location.protocol === "about:";
 
-/** Calls `start` when the frame first becomes visible. Whenever it is not, animation frames are held back, which stops playback. */
+/**
+ * Calls `start` when the frame first becomes visible.
+ * Whenever it is not, animation frames are held back, which stops playback.
+ */
 export function startInline(start) {
   const request = requestAnimationFrame;
   const cancel = cancelAnimationFrame;
@@ -28,13 +35,20 @@ export function startInline(start) {
   }).observe(document.documentElement);
 }
 
-/** The browser's own scrollIntoView would also scroll the notebook, for example each time the event log advances. */
+/**
+ * The browser's own scrollIntoView would also scroll the notebook, for example each time the
+ * event log advances.
+ */
 function scrollWithinFrame() {
   for (let parent = this.parentElement; parent; parent = parent.parentElement) {
     if (!/auto|scroll/.test(getComputedStyle(parent).overflowY)) continue;
     const inner = this.getBoundingClientRect();
     const outer = parent.getBoundingClientRect();
-    const above = inner.top - outer.top - (parseFloat(getComputedStyle(parent).scrollPaddingTop) || 0);
-    parent.scrollTop += above < 0 ? above : Math.max(0, Math.min(above, inner.bottom - outer.top - parent.clientHeight));
+    const above =
+      inner.top - outer.top - (parseFloat(getComputedStyle(parent).scrollPaddingTop) || 0);
+    parent.scrollTop +=
+      above < 0
+        ? above
+        : Math.max(0, Math.min(above, inner.bottom - outer.top - parent.clientHeight));
   }
 }

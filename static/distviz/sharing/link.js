@@ -1,4 +1,5 @@
-// Changes the visibility of the run or comparison on the stage, and copies the link to the current moment.
+// Changes the visibility of the run or comparison on the stage, and copies the link to the
+// current moment.
 
 import { copied } from "../lib/clipboard.js";
 import { askSure, backend } from "../lib/rest.js";
@@ -18,10 +19,15 @@ export function isOwn(desk) {
 /** The REST URL of the run or comparison on the stage. */
 export function apiOf(desk) {
   const comparison = desk.comparison.peek();
-  return comparison ? `/api/comparisons/${comparison.id}/` : `/api/runs/${desk.lanes.peek()[0].run.id}/`;
+  return comparison
+    ? `/api/comparisons/${comparison.id}/`
+    : `/api/runs/${desk.lanes.peek()[0].run.id}/`;
 }
 
-/** The address of the comparison's page, or of the run's if `comparison` is null. Both are ids, and `search` begins with "?". */
+/**
+ * The address of the comparison's page, or of the run's if `comparison` is null.
+ * Both are ids, and `search` begins with "?".
+ */
 export function pageOf(run, comparison, search = "") {
   return backend.pageOf(run, comparison).replace(/#|$/, (end) => search + end);
 }
@@ -56,15 +62,23 @@ export function storeVisibility(desk, visibility) {
   if (desk.comparison.peek()) desk.comparison.value = { ...desk.comparison.peek(), visibility };
 }
 
-/** Copies the link to this moment and makes it readable by link. On a loopback server, opens the dialog for saving a file instead. */
+/**
+ * Copies the link to this moment and makes it readable by link.
+ * On a loopback server, opens the dialog for saving a file instead.
+ */
 export async function share(desk) {
-  if (desk.loopback || (desk.sharing && location.protocol === "file:")) return void (desk.dialog.value = "share");
+  if (desk.loopback || (desk.sharing && location.protocol === "file:"))
+    return void (desk.dialog.value = "share");
   const done = copy(desk); // before any await: browsers allow copying only shortly after the click
-  const shown = visibilityOf(desk) === "private" && isOwn(desk) && (await setVisibility(desk, "unlisted"));
+  const shown =
+    visibilityOf(desk) === "private" && isOwn(desk) && (await setVisibility(desk, "unlisted"));
   if (!(await done)) return;
   if (!shown) return confirmCopied(desk);
   const also = { title: t("Make it private again"), run: () => makePrivate(desk) };
-  desk.toast(t("Anyone with the link can now view this run. A link to this moment has been copied."), { also });
+  desk.toast(
+    t("Anyone with the link can now view this run. A link to this moment has been copied."),
+    { also },
+  );
 }
 
 /** Makes the run or comparison private again. */
@@ -79,8 +93,10 @@ export async function copyLink(desk) {
 
 /** Resolves to whether the link was copied. If not, it is shown in a toast. */
 async function copy(desk) {
-  if (desk.sharing?.isProgram) return void (desk.dialog.value = "share"); // its link is read from storage, too late for the clipboard
-  if (desk.sharing && desk.workbench?.hasErrors) return void (desk.dialog.value = "share"); // it says what the link lacks
+  // its link is read from storage, too late for the clipboard
+  if (desk.sharing?.isProgram) return void (desk.dialog.value = "share");
+  // it says what the link lacks
+  if (desk.sharing && desk.workbench?.hasErrors) return void (desk.dialog.value = "share");
   const link = String(desk.sharing?.link() ?? desk.address());
   desk.workbench?.runner.keep();
   const done = await copied(link);
@@ -90,11 +106,13 @@ async function copy(desk) {
 
 /** Confirms the copy, and offers to make a private run unlisted. */
 function confirmCopied(desk) {
-  if (visibilityOf(desk) !== "private" || !isOwn(desk)) return desk.toast(t("A link to this moment has been copied."));
+  if (visibilityOf(desk) !== "private" || !isOwn(desk))
+    return desk.toast(t("A link to this moment has been copied."));
   const also = { title: t("Share with anyone who has the link"), run: () => unlist(desk) };
   desk.toast(t("A link to this moment has been copied. Currently only you can open it."), { also });
 }
 
 async function unlist(desk) {
-  if (await setVisibility(desk, "unlisted")) desk.toast(t("Anyone with the link can now see this run. You can change that under My work."));
+  if (await setVisibility(desk, "unlisted"))
+    desk.toast(t("Anyone with the link can now see this run. You can change that under My work."));
 }

@@ -9,7 +9,10 @@ import { Slide, titleOf } from "./slide.js";
 
 const WIDTH = 1280;
 
-/** The SVG source of the current view: the pictures of all lanes, or the space-time diagram if that is open. */
+/**
+ * The SVG source of the current view: the pictures of all lanes, or the space-time diagram
+ * if that is open.
+ */
 export function momentSvg(desk) {
   return desk.kernel.svg?.(desk) ?? pictures(desk);
 }
@@ -30,7 +33,16 @@ function pictures(desk) {
     const drawn = canvases.map(({ context }) => context.done()).join("\n");
     target.parts.push(`<g transform="translate(${x} ${y})">\n${drawn}\n</g>`);
   });
-  const text = t("{title}, at {time}", { title: titleOf(desk), time: moment(t_ns, desk.duration_ns) });
+  const text = t("{title}, at {time}", {
+    title: titleOf(desk),
+    time: moment(t_ns, desk.duration_ns),
+  });
   const size = `width="${slide.width}" height="${slide.height}" viewBox="0 0 ${slide.width} ${slide.height}"`;
-  return [`<svg xmlns="http://www.w3.org/2000/svg" ${size} role="img">`, `<title>${escaped(text)}</title>`, target.done(), "</svg>", ""].join("\n");
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" ${size} role="img">`,
+    `<title>${escaped(text)}</title>`,
+    target.done(),
+    "</svg>",
+    "",
+  ].join("\n");
 }

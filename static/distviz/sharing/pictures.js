@@ -8,7 +8,8 @@ import { momentSvg } from "./moment_picture.js";
 
 /** `wanted`: "moment" or "animation". The dialog is rendered into `root`. */
 export function start(root, { desk, wanted }) {
-  if (wanted === "moment") return saveText(fileName(desk, desk.cursor.peek(), "svg"), momentSvg(desk), "image/svg+xml");
+  if (wanted === "moment")
+    return saveText(fileName(desk, desk.cursor.peek(), "svg"), momentSvg(desk), "image/svg+xml");
   desk.dialog.value = "animation";
   return render(html`<${AnimationDialog} desk=${desk} />`, root);
 }

@@ -1,4 +1,5 @@
-// Renders one moment as a slide: title, time, status line and the picture of each lane. Used for both SVG and GIF export.
+// Renders one moment as a slide: title, time, status line and the picture of each lane.
+// Used for both SVG and GIF export.
 
 import { fitText, roundRect } from "../lib/canvas.js";
 import { moment } from "../lib/format.js";
@@ -30,8 +31,10 @@ export class Slide {
     });
   }
 
-  /** Draws the moment `t_ns` on `context`. `pace_ns`: simulated ns per second of playback. `lay(canvases, box)` composites a lane's
-   *  layers. */
+  /**
+   * Draws the moment `t_ns` on `context`. `pace_ns`: simulated ns per second of playback.
+   * `lay(canvases, box)` composites a lane's layers.
+   */
   draw(context, t_ns, pace_ns, lay) {
     const { desk, theme, width, height } = this;
     const lanes = desk.lanes.peek();
@@ -56,7 +59,12 @@ export class Slide {
     const { desk } = this;
     return this.pictures[index].picture.draw({
       stores: desk.lanes.peek().map((lane) => lane.store),
-      store, run, t_ns, linger_ns: LINGER_S * pace_ns, hovered: null, ...desk.kernel.marks(desk.selection.peek(), index),
+      store,
+      run,
+      t_ns,
+      linger_ns: LINGER_S * pace_ns,
+      hovered: null,
+      ...desk.kernel.marks(desk.selection.peek(), index),
       dots_at_most: MAX_DOTS / this.boxes.length,
     });
   }
@@ -71,18 +79,40 @@ export class Slide {
     const found = desk.statusAt(t_ns);
     if (!found) return;
     context.font = `500 13px ${theme.font}`;
-    write(context, fitText(context, found.words, width - 2 * MARGIN), MARGIN, 43, context.font, found.tone === "ok" ? theme.ink2 : theme[found.tone] ?? theme.ink2);
+    write(
+      context,
+      fitText(context, found.words, width - 2 * MARGIN),
+      MARGIN,
+      43,
+      context.font,
+      found.tone === "ok" ? theme.ink2 : (theme[found.tone] ?? theme.ink2),
+    );
   }
 
   #title(context, title, { x, y, width }, colour) {
     context.fillStyle = colour;
     context.fillRect(x + 1, y - LANE_HEAD + 8, 12, 12);
     context.font = `600 14px ${this.theme.font}`;
-    write(context, fitText(context, title, width - 24), x + 20, y - LANE_HEAD + 14, context.font, this.theme.ink);
+    write(
+      context,
+      fitText(context, title, width - 24),
+      x + 20,
+      y - LANE_HEAD + 14,
+      context.font,
+      this.theme.ink,
+    );
   }
 
   #missing(context, { x, y, width, height }) {
-    write(context, t("Data for this time has not loaded yet."), x + width / 2, y + height / 2, `400 13px ${this.theme.font}`, this.theme.ink3, "center");
+    write(
+      context,
+      t("Data for this time has not loaded yet."),
+      x + width / 2,
+      y + height / 2,
+      `400 13px ${this.theme.font}`,
+      this.theme.ink3,
+      "center",
+    );
   }
 }
 
@@ -99,7 +129,10 @@ function laneBoxes(count, width, height) {
   const across = Math.floor((width - 2 * MARGIN - (columns - 1) * GAP) / columns);
   const down = Math.floor((height - HEAD - MARGIN - (rows - 1) * GAP) / rows);
   return Array.from({ length: count }, (_, box) => ({
-    x: MARGIN + (box % columns) * (across + GAP), y: HEAD + Math.floor(box / columns) * (down + GAP) + head, width: across, height: down - head,
+    x: MARGIN + (box % columns) * (across + GAP),
+    y: HEAD + Math.floor(box / columns) * (down + GAP) + head,
+    width: across,
+    height: down - head,
   }));
 }
 

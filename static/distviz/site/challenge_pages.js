@@ -1,4 +1,5 @@
-// The list of challenges and the page of one on an interactive site, where the progress is in the browser and no server takes the form.
+// The list of challenges and the page of one on an interactive site, where the progress is in the
+// browser and no server takes the form.
 
 import { refreshOnReturn } from "../course/marks.js";
 import { openProgress } from "../course/progress.js";
@@ -10,7 +11,8 @@ import { useEngine } from "./backend.js";
 /** `challenge`: {key, system, options}, except on the list. */
 export function start(root, { challenge }) {
   const mark = ({ challenges }) => {
-    for (const part of root.querySelectorAll("[data-solved]")) part.hidden = !challenges.includes(part.dataset.solved);
+    for (const part of root.querySelectorAll("[data-solved]"))
+      part.hidden = !challenges.includes(part.dataset.solved);
     if (!challenge) countSolved(root);
   };
   mark(openProgress(null));
@@ -21,9 +23,14 @@ export function start(root, { challenge }) {
 
 function countSolved(root) {
   const cards = [...root.querySelectorAll(".card")];
-  const solved = cards.filter((card) => card.classList.toggle("solved", !card.querySelector("[data-solved]").hidden)).length;
+  const solved = cards.filter((card) =>
+    card.classList.toggle("solved", !card.querySelector("[data-solved]").hidden),
+  ).length;
   root.querySelector(".challenge-progress progress").value = solved;
-  root.querySelector(".challenge-progress span").textContent = t("{solved} of {count} solved", { solved, count: cards.length });
+  root.querySelector(".challenge-progress span").textContent = t("{solved} of {count} solved", {
+    solved,
+    count: cards.length,
+  });
 }
 
 function filter(root, system) {
@@ -33,14 +40,16 @@ function filter(root, system) {
   all.removeAttribute("aria-current");
   chosen.setAttribute("aria-current", "true");
   for (const card of root.querySelectorAll(".card")) card.hidden = card.dataset.system !== system;
-  for (const level of root.querySelectorAll(".challenge-level")) level.hidden = !level.querySelector(".card:not([hidden])");
+  for (const level of root.querySelectorAll(".challenge-level"))
+    level.hidden = !level.querySelector(".card:not([hidden])");
 }
 
 function startForm(form, { key, system, options }) {
   const engine = useEngine(system);
   const [button, alert] = [form.querySelector("button"), form.querySelector("[role=alert]")];
   const label = button.textContent;
-  const setBusy = (isBusy) => Object.assign(button, { disabled: isBusy, textContent: isBusy ? t("Starting…") : label });
+  const setBusy = (isBusy) =>
+    Object.assign(button, { disabled: isBusy, textContent: isBusy ? t("Starting…") : label });
   fill(form, options, new URLSearchParams(location.hash.slice(1)));
   engine.resume();
   form.addEventListener("input", () => engine.expect(), { once: true });
@@ -49,7 +58,10 @@ function startForm(form, { key, system, options }) {
     alert.hidden = true;
     setBusy(true);
     try {
-      await visit((await ask("POST", `/api/challenges/${key}/runs/`, { options: changed(form, options) })).url);
+      await visit(
+        (await ask("POST", `/api/challenges/${key}/runs/`, { options: changed(form, options) }))
+          .url,
+      );
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       Object.assign(alert, { hidden: false, textContent: error.message });
@@ -72,6 +84,13 @@ function fill(form, options, earlier) {
 
 /** The values that differ from the challenge's own, by path. */
 function changed(form, options) {
-  const valueOf = ({ path, choices }) => (choices.length ? choices[form.elements[path].selectedIndex].value : form.elements[path].valueAsNumber);
-  return Object.fromEntries(options.filter((option) => valueOf(option) !== option.value).map((option) => [option.path, valueOf(option)]));
+  const valueOf = ({ path, choices }) =>
+    choices.length
+      ? choices[form.elements[path].selectedIndex].value
+      : form.elements[path].valueAsNumber;
+  return Object.fromEntries(
+    options
+      .filter((option) => valueOf(option) !== option.value)
+      .map((option) => [option.path, valueOf(option)]),
+  );
 }

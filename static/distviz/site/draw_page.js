@@ -1,4 +1,5 @@
-// Starts the empty workbench of an interactive site. It has nothing to play, so the engine loads while the reader draws.
+// Starts the empty workbench of an interactive site.
+// It has nothing to play, so the engine loads while the reader draws.
 
 import { startIn } from "../lib/visit.js";
 import { useEngine } from "./backend.js";

@@ -1,4 +1,5 @@
-// Starts a scenario's setup or comparison form on an interactive site (simulator/web/site/forms.py).
+// Starts a scenario's setup or comparison form on an interactive site
+// (simulator/web/site/forms.py).
 
 import { html, render } from "../lib/html.js";
 import { Refusal, ask } from "../lib/rest.js";
@@ -21,18 +22,31 @@ async function start(root, { system, files }, form) {
   keepFragment();
   addEventListener("hashchange", reload);
   const texts = root.querySelectorAll("h1, .setup-text");
-  for (const text of id ? texts : []) text.style.visibility = "hidden"; // they may not describe the run
+  // they may not describe the run
+  for (const text of id ? texts : []) text.style.visibility = "hidden";
   if (id) render(html`<p class="note" role="status">${t("Reading the run's options…")}</p>`, place);
   try {
     const data = Object.assign({}, ...(await Promise.all(files.map(dataFile))));
     const linked = id && (await fromRun(root, data, id));
     render(null, place);
-    form.start(root, { ...data, document: data.scenario.document, based_on: data.scenario.unsaved ? undefined : data.scenario.key, ...linked });
+    form.start(root, {
+      ...data,
+      document: data.scenario.document,
+      based_on: data.scenario.unsaved ? undefined : data.scenario.key,
+      ...linked,
+    });
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
-    if (error.status === 503) engine.listeners.add(({ is }) => is === "ready" && reload()); // after Retry in the engine's notice
-    return render(html`<p class="note warning" role="alert">${error.message}${" "}
-      ${id && html`<a href=${location.pathname}>${t("Use the scenario's own options")}</a>`}</p>`, place);
+    // after Retry in the engine's notice
+    if (error.status === 503) engine.listeners.add(({ is }) => is === "ready" && reload());
+    return render(
+      html`<p class="note warning" role="alert">
+        ${error.message}
+        ${" "}
+        ${id && html`<a href=${location.pathname}>${t("Use the scenario's own options")}</a>`}
+      </p>`,
+      place,
+    );
   } finally {
     for (const text of texts) text.style.visibility = "";
   }
@@ -42,11 +56,17 @@ async function start(root, { system, files }, form) {
 /** The part of the page data that fills the form in from the run or comparison `id`. */
 async function fromRun(root, { scenario, system }, id) {
   const { setup, runs } = await ask("GET", `/api/stages/${id}/`);
-  if (setup?.document.system !== system.key) throw new Refusal(t("This link is not a run or comparison of {system}.", { system: system.title }));
+  if (setup?.document.system !== system.key)
+    throw new Refusal(
+      t("This link is not a run or comparison of {system}.", { system: system.title }),
+    );
   const { document: edited, lanes: edited_lanes } = setup;
-  if (!scenario.unsaved && same(edited.title, scenario.document.title)) return { edited, edited_lanes };
-  // A run with its own title, such as a playground's, only borrows this form. The scenario's texts do not describe it.
-  [edited.title] = runs[0].title.split(" · "); // without the values of the playground's controls, which the form may change
+  if (!scenario.unsaved && same(edited.title, scenario.document.title))
+    return { edited, edited_lanes };
+  // A run with its own title, such as a playground's, only borrows this form.
+  // The scenario's texts do not describe it.
+  // without the values of the playground's controls, which the form may change
+  [edited.title] = runs[0].title.split(" · ");
   root.querySelector("h1").textContent = edited.title;
   document.title = `${edited.title} · distviz`;
   for (const text of root.querySelectorAll(".setup-text > :has(~ .sketch)")) text.remove();

@@ -18,12 +18,18 @@ export function start(root, { comparison }) {
     note.hidden = true;
     const at_ns = Math.floor(clicked_ns / 1e3) * 1e3; // a time that the URL can hold
     try {
-      const branch = await ask("POST", `/api/comparisons/${comparison}/branch/`, { at_ns, action: { kind: "crash", target } }, { signal: request.signal });
+      const branch = await ask(
+        "POST",
+        `/api/comparisons/${comparison}/branch/`,
+        { at_ns, action: { kind: "crash", target } },
+        { signal: request.signal },
+      );
       await visit(pageOf(null, branch.id, `?t=${urlSeconds(at_ns)}&play=1`));
     } catch (error) {
       if (error.name === "AbortError") return;
       if (!(error instanceof Refusal)) throw error;
-      Object.assign(note, { textContent: error.message, hidden: error.status === 503 }); // the engine's notice reports its own failure
+      // the engine's notice reports its own failure
+      Object.assign(note, { textContent: error.message, hidden: error.status === 503 });
       return false;
     }
   });

@@ -1,4 +1,5 @@
-// Starts the stage of a scenario on an interactive site. It plays its recording, and loads the engine only for what the reader does.
+// Starts the stage of a scenario on an interactive site.
+// It plays its recording, and loads the engine only for what the reader does.
 
 import { fetchTrace } from "../course/trace_file.js";
 import { useEngine } from "./backend.js";
@@ -12,6 +13,14 @@ export function starter(stage) {
 function prepared(data) {
   useEngine(data.system.key);
   const concept = new URLSearchParams(location.search).get("concept");
-  const recording = { page_data: data, traces: [() => fetchTrace(data.trace)], explanations: [data.explanations], verdicts: [data.verdicts] };
-  return withEngine({ ...data, ...data.offers[Object.hasOwn(data.offers, concept) ? concept : ""] }, recording);
+  const recording = {
+    page_data: data,
+    traces: [() => fetchTrace(data.trace)],
+    explanations: [data.explanations],
+    verdicts: [data.verdicts],
+  };
+  return withEngine(
+    { ...data, ...data.offers[Object.hasOwn(data.offers, concept) ? concept : ""] },
+    recording,
+  );
 }

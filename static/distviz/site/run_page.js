@@ -9,25 +9,34 @@ import { dataFile } from "./data_file.js";
 import { keepFragment } from "./fragment.js";
 import { withEngine } from "./stage_page.js";
 
-/** `systems`: by key, {kernel, stage, workbench}; the last two are {module, styles}. See simulator/web/site/stages.py. */
+/**
+ * `systems`: by key, {kernel, stage, workbench}; the last two are {module, styles}.
+ * See simulator/web/site/stages.py.
+ */
 export async function start(root, { systems }) {
   const id = linkedId();
   const [key] = id.split(".");
   const reload = () => location.reload();
   keepFragment();
   addEventListener("hashchange", reload);
-  if (!Object.hasOwn(systems, key)) return showRefusal(root, new Refusal(t("This link is incomplete or damaged. Check that all of it was copied.")));
+  if (!Object.hasOwn(systems, key))
+    return showRefusal(
+      root,
+      new Refusal(t("This link is incomplete or damaged. Check that all of it was copied.")),
+    );
   const system = systems[key];
   const engine = useEngine(key);
   expect("stage", { system, system_module: system.stage.module });
-  const stories = dataFile(`stories-${key}.json`).catch(() => ({ offers: {}, lessons: [] })); // the stage works without them
+  // the stage works without them
+  const stories = dataFile(`stories-${key}.json`).catch(() => ({ offers: {}, lessons: [] }));
   let data;
   try {
     if (key === "maelstrom") await (await import("../programs/recordings.js")).restoreRecording(id);
     data = await ask("GET", `/api/stages/${id}/`);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
-    if (error.status === 503) engine.listeners.add(({ is }) => is === "ready" && reload()); // after Retry in the engine's notice
+    // after Retry in the engine's notice
+    if (error.status === 503) engine.listeners.add(({ is }) => is === "ready" && reload());
     return showRefusal(root, error, key === "maelstrom");
   }
   if (key === "maelstrom") markSection("index.html");
@@ -35,7 +44,11 @@ export async function start(root, { systems }) {
   const { module, styles } = data.editable ? system.workbench : system.stage;
   await Promise.all(styles.map(addStylesheet));
   removeEventListener("hashchange", reload); // the stage follows its own addresses
-  await startIn(root, "stage", withEngine({ ...data, ...offerOf(await stories, data.story_of), system_module: module }));
+  await startIn(
+    root,
+    "stage",
+    withEngine({ ...data, ...offerOf(await stories, data.story_of), system_module: module }),
+  );
 }
 
 /** One file shows every run, so its navigation cannot know where a program or a diagram belongs. */
@@ -45,18 +58,30 @@ function markSection(file) {
   link.setAttribute("aria-current", "true");
 }
 
-/** The story's next step, and the way back to the concept or lesson in the query. See simulator/web/site/stories.py. */
+/**
+ * The story's next step, and the way back to the concept or lesson in the query.
+ * See simulator/web/site/stories.py.
+ */
 function offerOf({ offers, lessons }, scenario) {
   const from = new URLSearchParams(location.search).get("concept");
   const own = offers[scenario];
-  return own ? own[Object.hasOwn(own, from) ? from : ""] : { concept: lessons.find(({ key }) => key === from) };
+  return own
+    ? own[Object.hasOwn(own, from) ? from : ""]
+    : { concept: lessons.find(({ key }) => key === from) };
 }
 
 function showRefusal(root, { message }, isProgram = false) {
   root.textContent = "";
-  render(html`<div class="page stack">
-    <h1>${t("This run cannot be opened")}</h1>
-    <p class="note warning" role="alert">${message}</p>
-    <p><a class="button" href=${isProgram ? "index.html" : "home.html#find"}>${isProgram ? t("Go to the course") : t("Choose a scenario")}</a></p>
-  </div>`, root);
+  render(
+    html`<div class="page stack">
+      <h1>${t("This run cannot be opened")}</h1>
+      <p class="note warning" role="alert">${message}</p>
+      <p>
+        <a class="button" href=${isProgram ? "index.html" : "home.html#find"}>
+          ${isProgram ? t("Go to the course") : t("Choose a scenario")}
+        </a>
+      </p>
+    </div>`,
+    root,
+  );
 }

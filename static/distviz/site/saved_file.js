@@ -1,5 +1,6 @@
-// Starts the stage in an interactive HTML file (browser_engine/interactive_file.py). It plays its recording, and unpacks the engine
-// for what the reader does. Its addresses are those of run.html, with the language as the fragment's last field.
+// Starts the stage in an interactive HTML file (browser_engine/interactive_file.py). It plays its
+// recording, and unpacks the engine for what the reader does. Its addresses are those of run.html,
+// with the language as the fragment's last field.
 
 import { html, render } from "../lib/html.js";
 import { Refusal, ask, backend } from "../lib/rest.js";
@@ -14,7 +15,11 @@ const reload = () => location.reload();
 /** See sharing/opened_file.js. */
 export async function open(start, own) {
   const file = globalThis.distvizFile;
-  const { runs: [recorded], reports, system } = file.page_data;
+  const {
+    runs: [recorded],
+    reports,
+    system,
+  } = file.page_data;
   const root = document.getElementById("stage");
   moveTimeToQuery();
   const id = linkedId() || recorded.id;
@@ -23,28 +28,48 @@ export async function open(start, own) {
   addEventListener("hashchange", reload);
   let data;
   try {
-    if (!id.startsWith(`${system.key}.`)) throw new Refusal(t("This link is incomplete or damaged. Check that all of it was copied."));
-    data = id === recorded.id ? { ...file.page_data, t_ns: file.at_ns } : await ask("GET", `/api/stages/${id}/`);
+    if (!id.startsWith(`${system.key}.`))
+      throw new Refusal(t("This link is incomplete or damaged. Check that all of it was copied."));
+    data =
+      id === recorded.id
+        ? { ...file.page_data, t_ns: file.at_ns }
+        : await ask("GET", `/api/stages/${id}/`);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
-    if (error.status === 503) engine.listeners.add(({ is }) => is === "ready" && reload()); // after Retry in the engine's notice
+    // after Retry in the engine's notice
+    if (error.status === 503) engine.listeners.add(({ is }) => is === "ready" && reload());
     return showRefusal(root, error, pageOf(recorded.id));
   }
   removeEventListener("hashchange", reload); // the stage follows its own addresses
   addEventListener("popstate", () => moveTimeToQuery() && reload());
   const { text, watch_for } = data.scenario; // without its pages, which a file does not have
-  const page = withEngine({ ...data, reports, system, scenario: { text, watch_for }, challenge: null }, file);
+  const page = withEngine(
+    { ...data, reports, system, scenario: { text, watch_for }, challenge: null },
+    file,
+  );
   backend.pageOf = pageOf;
-  history.replaceState({}, "", pageOf(id).replace(/#|$/, (end) => location.search + end)); // the stage knows each run by one address
+  // the stage knows each run by one address
+  history.replaceState(
+    {},
+    "",
+    pageOf(id).replace(/#|$/, (end) => location.search + end),
+  );
   loadWith(loadPictures);
   const onStart = (desk, acting) => {
-    desk.file = { languages: file.languages, language: file.language, commands: [{ title: t("Save the licences"), about: t("This file"), run: saveLicences }] };
+    desk.file = {
+      languages: file.languages,
+      language: file.language,
+      commands: [{ title: t("Save the licences"), about: t("This file"), run: saveLicences }],
+    };
     page.onStart(desk, acting);
   };
   start(root, { ...page, onStart }, own);
 }
 
-/** A plain file has its time in the fragment, and that works here too. Returns whether there was one. */
+/**
+ * A plain file has its time in the fragment, and that works here too.
+ * Returns whether there was one.
+ */
 function moveTimeToQuery() {
   const fields = new URLSearchParams(location.hash.slice(1));
   if (!fields.has("t")) return false;
@@ -58,14 +83,20 @@ function addresses(recordedId) {
   const lang = new URLSearchParams(location.hash.slice(1)).get("lang");
   return (run, comparison) => {
     const id = comparison ?? run;
-    const fragment = String(new URLSearchParams({ ...(id !== recordedId && { run: id }), ...(lang && { lang }) }));
+    const fragment = String(
+      new URLSearchParams({ ...(id !== recordedId && { run: id }), ...(lang && { lang }) }),
+    );
     return location.pathname + (fragment && `#${fragment}`);
   };
 }
 
-/** Like `siteFiles` of engine/files.js. They come last in the file, so that playback does not wait for the parser. */
+/**
+ * Like `siteFiles` of engine/files.js.
+ * They come last in the file, so that playback does not wait for the parser.
+ */
 async function embeddedFiles() {
-  if (document.readyState === "loading") await new Promise((done) => document.addEventListener("DOMContentLoaded", done));
+  if (document.readyState === "loading")
+    await new Promise((done) => document.addEventListener("DOMContentLoaded", done));
   const manifest = async () => JSON.parse(new TextDecoder().decode(embedded("manifest.json")));
   return { manifest, read: async (name) => embedded(name, (await manifest()).files[name]) };
 }
@@ -94,9 +125,12 @@ function saveLicences() {
 
 function showRefusal(root, { message }, address) {
   root.textContent = "";
-  render(html`<div class="page stack">
-    <h1>${t("This run cannot be opened")}</h1>
-    <p class="note warning" role="alert">${message}</p>
-    <p><a class="button" href=${address}>${t("Play the saved run")}</a></p>
-  </div>`, root);
+  render(
+    html`<div class="page stack">
+      <h1>${t("This run cannot be opened")}</h1>
+      <p class="note warning" role="alert">${message}</p>
+      <p><a class="button" href=${address}>${t("Play the saved run")}</a></p>
+    </div>`,
+    root,
+  );
 }

@@ -1,5 +1,6 @@
-// Computes the stress test in the URL's fragment, on an interactive site's stress.html. `run` is the link of a run or comparison, and
-// `stress` the request; see simulator/browser_engine/stress/links.py. Without a request, the page starts the default one.
+// Computes the stress test in the URL's fragment, on an interactive site's stress.html. `run` is
+// the link of a run or comparison, and `stress` the request; see
+// simulator/browser_engine/stress/links.py. Without a request, the page starts the default one.
 
 import { html, render } from "../lib/html.js";
 import { Refusal, ask } from "../lib/rest.js";
@@ -21,7 +22,11 @@ export async function start(root) {
   };
   keepFragment();
   addEventListener("hashchange", () => readLink() !== shownLink && reload());
-  if (!linkedId()) return showRefusal(place, t("This link is incomplete or damaged. Check that all of it was copied."));
+  if (!linkedId())
+    return showRefusal(
+      place,
+      t("This link is incomplete or damaged. Check that all of it was copied."),
+    );
   afterRetry(useEngine(linkedId().split(".")[0]), reload);
   try {
     show(await restoreResults(await openLinked()));
@@ -58,9 +63,12 @@ async function openLinked() {
 
 function showRefusal(place, message) {
   place.replaceChildren();
-  render(html`<div class="stack">
-    <h1>${t("This stress test cannot be opened")}</h1>
-    <p class="note warning" role="alert">${message}</p>
-    <p><a class="button" href="home.html#stress-test">${t("Start a new stress test")}</a></p>
-  </div>`, place);
+  render(
+    html`<div class="stack">
+      <h1>${t("This stress test cannot be opened")}</h1>
+      <p class="note warning" role="alert">${message}</p>
+      <p><a class="button" href="home.html#stress-test">${t("Start a new stress test")}</a></p>
+    </div>`,
+    place,
+  );
 }

@@ -1,4 +1,5 @@
-// Keeps the results of the tab's last stress test, so that Back from the stage, or the other language, does not compute them again.
+// Keeps the results of the tab's last stress test, so that Back from the stage, or the other
+// language, does not compute them again.
 
 import { ask, backend } from "../lib/rest.js";
 

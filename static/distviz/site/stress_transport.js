@@ -1,4 +1,5 @@
-// What stress/transport.js asks of a server, asked of the engine in the browser (simulator/browser_engine/stress/routes.py).
+// What stress/transport.js asks of a server, asked of the engine in the browser
+// (simulator/browser_engine/stress/routes.py).
 
 import { saveBlob } from "../controls/file_transfer.js";
 import { Refusal, ask, backend } from "../lib/rest.js";
@@ -10,7 +11,10 @@ import { keepResults } from "./stress_results.js";
 export const STRESS_TESTS = "/api/stress-tests/";
 const FILES = { json: "results.json", csv: "results.csv", html: "report.html" };
 
-/** The transport for one stress test in the element `place`. showNext(test): replaces it, without restarting the engine. */
+/**
+ * The transport for one stress test in the element `place`. showNext(test): replaces it, without
+ * restarting the engine.
+ */
 export function createTransport(place, showNext) {
   let isReplaced = false;
   const isShown = () => place.isConnected && !isReplaced;
@@ -28,7 +32,11 @@ export function createTransport(place, showNext) {
       const source = document ? { document } : { stress_test: test.id };
       const started = await ask("POST", STRESS_TESTS, { ...request, ...source }, { signal });
       isReplaced = true;
-      history[started.id === test.id ? "replaceState" : "pushState"]({}, "", [started.url, view].filter(Boolean).join("&"));
+      history[started.id === test.id ? "replaceState" : "pushState"](
+        {},
+        "",
+        [started.url, view].filter(Boolean).join("&"),
+      );
       showNext(started);
     },
 

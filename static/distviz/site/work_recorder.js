@@ -1,4 +1,5 @@
-// Adds the runs and comparisons on the stage to My work. Rows are formed as on a server (simulator/runs/my_work/grouping.py).
+// Adds the runs and comparisons on the stage to My work.
+// Rows are formed as on a server (simulator/runs/my_work/grouping.py).
 
 import { t } from "../lib/text.js";
 import { actionAt } from "../stage/actions.js";
@@ -12,7 +13,10 @@ const MAX_CARD_LENGTH = 20000;
 export class Recorder {
   #link = null;
   #headline = "";
-  /** The entry that an edit on this page made. The next edit replaces it, unless the reader has gone elsewhere meanwhile. */
+  /**
+   * The entry that an edit on this page made.
+   * The next edit replaces it, unless the reader has gone elsewhere meanwhile.
+   */
   #transient = null;
   /** What Undo and Back lead to is no new work. */
   #passed = new Set();
@@ -27,13 +31,21 @@ export class Recorder {
   record(runs, comparison, report) {
     const { id, parent, title } = comparison ?? runs[0];
     try {
-      if (id !== this.#link) this.#enter({ link: id, title, ...this.#described(runs, comparison) }, parent);
+      if (id !== this.#link)
+        this.#enter({ link: id, title, ...this.#described(runs, comparison) }, parent);
       const headline = report && `${report.headline} ${report.conditions}`.trim();
-      if (headline && headline !== this.#headline) updateEntry(id, { headline: (this.#headline = headline), severity: report.severity });
+      if (headline && headline !== this.#headline)
+        updateEntry(id, { headline: (this.#headline = headline), severity: report.severity });
     } catch (error) {
       if (!(error instanceof DOMException)) throw error;
       const also = { title: t("Share"), run: () => (this.desk.dialog.value = "share") };
-      if (!this.#hasWarned) this.desk.toast(t("Your work is not being saved: this browser's storage is full or blocked. Copy the link to keep this run."), { also, bad: true });
+      if (!this.#hasWarned)
+        this.desk.toast(
+          t(
+            "Your work is not being saved: this browser's storage is full or blocked. Copy the link to keep this run.",
+          ),
+          { also, bad: true },
+        );
       this.#hasWarned = true;
     }
   }
@@ -44,45 +56,92 @@ export class Recorder {
   }
 
   #enter(entry, parent) {
-    const [before, transient, wasPassed] = [this.#link, this.#transient, this.#passed.has(entry.link)];
+    const [before, transient, wasPassed] = [
+      this.#link,
+      this.#transient,
+      this.#passed.has(entry.link),
+    ];
     [this.#link, this.#transient, this.#headline] = [entry.link, null, ""];
     this.#passed.add(parent);
     const known = loadEntry(entry.link);
     if (!known && wasPassed) return;
-    const { row, label, category } = known ?? this.#placed(entry, loadEntry(parent) ?? this.#previous(entry, before));
-    const wording = known?.name && { title: known.title, name: known.name }; // viewing it in the other language does not rename it
-    saveEntry({ site: sitePath(), ...known, ...entry, ...wording, row, label, category, touched: Date.now() });
-    if (!known && this.desk.workbench && entry.link !== this.first?.id && parent !== (before ?? this.first?.id ?? "")) {
+    const { row, label, category } =
+      known ?? this.#placed(entry, loadEntry(parent) ?? this.#previous(entry, before));
+    // viewing it in the other language does not rename it
+    const wording = known?.name && { title: known.title, name: known.name };
+    saveEntry({
+      site: sitePath(),
+      ...known,
+      ...entry,
+      ...wording,
+      row,
+      label,
+      category,
+      touched: Date.now(),
+    });
+    if (
+      !known &&
+      this.desk.workbench &&
+      entry.link !== this.first?.id &&
+      parent !== (before ?? this.first?.id ?? "")
+    ) {
       if (transient && loadEntry(transient)?.row === row) removeEntry(transient);
       this.#transient = entry.link;
     }
     sessionStorage.setItem(LAST, entry.link);
   }
 
-  /** The entry from which the reader came here. Comparing and changing options lead to another page, and keep the title. */
+  /**
+   * The entry from which the reader came here.
+   * Comparing and changing options lead to another page, and keep the title.
+   */
   #previous({ link, title }, before) {
     const last = loadEntry(sessionStorage.getItem(LAST));
-    const isContinued = this.first?.id && last?.title === title && last.link.split(".")[0] === link.split(".")[0];
+    const isContinued =
+      this.first?.id && last?.title === title && last.link.split(".")[0] === link.split(".")[0];
     return loadEntry(before) ?? (isContinued && (before || !this.desk.scenario?.key) ? last : null);
   }
 
   #placed({ title, challenge, card }, origin) {
     const { scenario, system } = this.desk;
     const key = title === this.first?.title ? scenario?.key : null;
-    const category = challenge ? "challenge" : system.key === DIAGRAMS && !key ? "diagram" : "scenario";
-    if (origin?.category === category && isSimilar(origin.card, card)) return { ...origin, label: origin.title === title ? origin.label : "" };
-    return { category, row: category === "diagram" ? newRow() : `${category}:${challenge || key || `${system.key}:${title}`}` };
+    const category = challenge
+      ? "challenge"
+      : system.key === DIAGRAMS && !key
+        ? "diagram"
+        : "scenario";
+    if (origin?.category === category && isSimilar(origin.card, card))
+      return { ...origin, label: origin.title === title ? origin.label : "" };
+    return {
+      category,
+      row:
+        category === "diagram"
+          ? newRow()
+          : `${category}:${challenge || key || `${system.key}:${title}`}`,
+    };
   }
 
   #described(runs, comparison) {
     const [run] = runs;
     const { system, challenge } = this.desk;
-    const lanes = comparison && t("Comparison: {lanes}", { lanes: runs.map((lane) => lane.lane_label ?? lane.lane_title).join(", ") });
+    const lanes =
+      comparison &&
+      t("Comparison: {lanes}", {
+        lanes: runs.map((lane) => lane.lane_label ?? lane.lane_title).join(", "),
+      });
     const action = run.journal.length > 0 && actionAt(system, run.journal.at(-1), run.duration_ns);
-    const earlier = run.journal.length > 1 && t("and {count} earlier", { count: run.journal.length - 1 });
-    const plain = system.key === DIAGRAMS ? t("Diagram with {count} components", { count: run.config.parts.length }) : t("Run with seed {seed}", { seed: run.seed });
+    const earlier =
+      run.journal.length > 1 && t("and {count} earlier", { count: run.journal.length - 1 });
+    const plain =
+      system.key === DIAGRAMS
+        ? t("Diagram with {count} components", { count: run.config.parts.length })
+        : t("Run with seed {seed}", { seed: run.seed });
     const card = {
-      system: system.key, config: run.config, nodes: (run.nodes ?? []).slice(0, SKETCHED_NODES), actions: [...run.actions, ...run.journal], duration_s: run.duration_ns / 1e9,
+      system: system.key,
+      config: run.config,
+      nodes: (run.nodes ?? []).slice(0, SKETCHED_NODES),
+      actions: [...run.actions, ...run.journal],
+      duration_s: run.duration_ns / 1e9,
     };
     return {
       kind: action ? "branch" : comparison ? "comparison" : "run",
@@ -93,9 +152,18 @@ export class Recorder {
   }
 }
 
-/** False for two diagrams that share less than half their components, such as a drawing and the template that replaced it. */
+/**
+ * False for two diagrams that share less than half their components, such as a drawing and the
+ * template that replaced it.
+ */
 function isSimilar(...cards) {
-  const [before, after] = cards.map((card) => card?.config?.parts?.filter(({ kind }) => kind !== "clients").map(({ name }) => name) ?? []);
+  const [before, after] = cards.map(
+    (card) =>
+      card?.config?.parts?.filter(({ kind }) => kind !== "clients").map(({ name }) => name) ?? [],
+  );
   const shared = before.filter((name) => after.includes(name)).length;
-  return 2 * shared >= Math.min(before.length, after.length) || Math.max(before.length, after.length) === 1;
+  return (
+    2 * shared >= Math.min(before.length, after.length) ||
+    Math.max(before.length, after.length) === 1
+  );
 }

@@ -1,6 +1,8 @@
-// The reader's runs and comparisons in localStorage. Each ENTRY (my_work/work_file.js) has a key of its own, so that tabs do not overwrite
-// each other's work and damage stays in one entry. Nothing is evicted. Like drafts and course progress, entries are shared by all sites of
-// an origin, and so survive a site's move to another folder. Every function throws DOMException if storage is blocked or full.
+// The reader's runs and comparisons in localStorage. Each ENTRY (my_work/work_file.js) has a key
+// of its own, so that tabs do not overwrite each other's work and damage stays in one entry.
+// Nothing is evicted. Like drafts and course progress, entries are shared by all sites of an
+// origin, and so survive a site's move to another folder. Every function throws DOMException if
+// storage is blocked or full.
 
 import { requestPersistence } from "../lib/persistent_storage.js";
 import { FORMAT, asEntry } from "../my_work/work_file.js";
@@ -12,7 +14,10 @@ export function sitePath() {
   return new URL("..", location.href).pathname;
 }
 
-/** The ENTRY with the `card` for its thumbnail, if it has one. Null if there is none, or it cannot be read. */
+/**
+ * The ENTRY with the `card` for its thumbnail, if it has one.
+ * Null if there is none, or it cannot be read.
+ */
 export function loadEntry(link) {
   const text = localStorage.getItem(PREFIX + link);
   try {
@@ -39,12 +44,22 @@ export function removeEntry(link) {
   localStorage.removeItem(PREFIX + link);
 }
 
-/** {entries: newest first, unreadable: {key: text} of those that are damaged or of another format}. */
+/**
+ * {entries: newest first, unreadable: {key: text} of those that are damaged or of another format}.
+ */
 export function allEntries() {
-  const found = Object.keys(localStorage).filter((key) => key.startsWith(PREFIX)).sort().map((key) => [key, loadEntry(key.slice(PREFIX.length))]);
+  const found = Object.keys(localStorage)
+    .filter((key) => key.startsWith(PREFIX))
+    .sort()
+    .map((key) => [key, loadEntry(key.slice(PREFIX.length))]);
   return {
-    entries: found.map(([, entry]) => entry).filter(Boolean).sort((a, b) => b.touched - a.touched),
-    unreadable: Object.fromEntries(found.filter(([, entry]) => !entry).map(([key]) => [key, localStorage.getItem(key)])),
+    entries: found
+      .map(([, entry]) => entry)
+      .filter(Boolean)
+      .sort((a, b) => b.touched - a.touched),
+    unreadable: Object.fromEntries(
+      found.filter(([, entry]) => !entry).map(([key]) => [key, localStorage.getItem(key)]),
+    ),
   };
 }
 
@@ -52,9 +67,13 @@ export function newRow() {
   return crypto.getRandomValues(new Uint32Array(2)).join("-");
 }
 
-/** A later run of the same scenario has the old title, so the row moves out of its way, as on a server. */
+/**
+ * A later run of the same scenario has the old title, so the row moves out of its way,
+ * as on a server.
+ */
 export function renameRow(row, label) {
   const renamed = newRow();
-  for (const entry of allEntries().entries) if (entry.row === row) saveEntry({ ...entry, label, row: renamed });
+  for (const entry of allEntries().entries)
+    if (entry.row === row) saveEntry({ ...entry, label, row: renamed });
   return renamed;
 }

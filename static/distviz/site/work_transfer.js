@@ -1,10 +1,19 @@
-// All that this browser holds of the reader's work, and its way into and out of a file (my_work/work_file.js).
+// All that this browser holds of the reader's work, and its way into and out of a file
+// (my_work/work_file.js).
 
 import { download } from "../controls/file_transfer.js";
 import { mergeProgress, openProgress } from "../course/progress.js";
 import { Refusal } from "../lib/rest.js";
 import { t } from "../lib/text.js";
-import { FORMAT, asEntry, asProgress, asTime, fullName, notImported, readWork } from "../my_work/work_file.js";
+import {
+  FORMAT,
+  asEntry,
+  asProgress,
+  asTime,
+  fullName,
+  notImported,
+  readWork,
+} from "../my_work/work_file.js";
 import { asProgram } from "../programs/code_link.js";
 import { PREFIX as DRAFTS, allDrafts, loadDraft, saveDraft } from "../programs/drafts.js";
 import { allEntries, loadEntry, saveEntry, sitePath } from "./work_store.js";
@@ -13,7 +22,8 @@ import { allEntries, loadEntry, saveEntry, sitePath } from "./work_store.js";
 export function storedWork() {
   try {
     const { entries, unreadable } = allEntries();
-    for (const [key, text] of Object.entries(localStorage)) if (key.startsWith(DRAFTS) && !loadDraft(key.slice(DRAFTS.length))) unreadable[key] = text;
+    for (const [key, text] of Object.entries(localStorage))
+      if (key.startsWith(DRAFTS) && !loadDraft(key.slice(DRAFTS.length))) unreadable[key] = text;
     return { entries, unreadable, programs: allDrafts(), progress: asProgress(openProgress(null)) };
   } catch {
     return null;
@@ -28,17 +38,42 @@ export function progressCount({ answers, scenarios, challenges }) {
 export function exportWork() {
   const { entries, ...rest } = storedWork();
   const exported = new Date().toISOString();
-  download(`distviz-work-${exported.slice(0, 10)}.json`, { format: FORMAT, exported, runs: entries.map(asEntry), ...rest });
+  download(`distviz-work-${exported.slice(0, 10)}.json`, {
+    format: FORMAT,
+    exported,
+    runs: entries.map(asEntry),
+    ...rest,
+  });
 }
 
-/** Adds the work in `file`, and overwrites nothing. Resolves to [summary, notes]. Throws Refusal. */
+/**
+ * Adds the work in `file`, and overwrites nothing. Resolves to [summary, notes]. Throws Refusal.
+ */
 export async function importWork(file) {
   const work = await readWork(file);
-  if (!work) throw new Refusal(t("{name} was not exported from My work on a distviz site. Importing a single run or a log needs an installed distviz.", { name: file.name }));
-  const results = [...work.runs.map((entry) => [fullName(entry), addEntry(entry)]), ...work.programs.map((program) => [program.title, addProgram(program)])];
-  if (progressCount(work.progress)) results.push([t("Course progress"), (await mergeProgress(work.progress)) ? "" : noRoom()]);
-  const refused = results.filter(([, reason]) => reason).map(([name, reason]) => notImported(name, reason));
-  return [t("Imported entries: {count} of {total}.", { count: results.length - refused.length, total: results.length }), [...refused, ...work.notes]];
+  if (!work)
+    throw new Refusal(
+      t(
+        "{name} was not exported from My work on a distviz site. Importing a single run or a log needs an installed distviz.",
+        { name: file.name },
+      ),
+    );
+  const results = [
+    ...work.runs.map((entry) => [fullName(entry), addEntry(entry)]),
+    ...work.programs.map((program) => [program.title, addProgram(program)]),
+  ];
+  if (progressCount(work.progress))
+    results.push([t("Course progress"), (await mergeProgress(work.progress)) ? "" : noRoom()]);
+  const refused = results
+    .filter(([, reason]) => reason)
+    .map(([name, reason]) => notImported(name, reason));
+  return [
+    t("Imported entries: {count} of {total}.", {
+      count: results.length - refused.length,
+      total: results.length,
+    }),
+    [...refused, ...work.notes],
+  ];
 }
 
 /** Like `addProgram`, returns "" or the reason for a failure. */
@@ -54,8 +89,13 @@ function addEntry(entry) {
 function addProgram(draft) {
   const [program, own] = [asProgram(draft), loadDraft(draft.exercise)];
   if (!program) return t("The entry is damaged.");
-  if (own) return own.source === program.source ? "" : t("This browser has another program for the exercise. Delete that one first.");
-  return saveDraft(draft.exercise, draft.title, program, asTime(draft.saved_at) || Date.now()) ? "" : noRoom();
+  if (own)
+    return own.source === program.source
+      ? ""
+      : t("This browser has another program for the exercise. Delete that one first.");
+  return saveDraft(draft.exercise, draft.title, program, asTime(draft.saved_at) || Date.now())
+    ? ""
+    : noRoom();
 }
 
 function noRoom() {

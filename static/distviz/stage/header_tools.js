@@ -21,16 +21,46 @@ export function Tools({ desk, acting }) {
     ${desk.kernel.Tool && html`<${desk.kernel.Tool} desk=${desk} />`}
     ${stress && html`<${Tool} ...${stress} />`}
     ${configure && html`<${Tool} ...${configure} />`}
-    ${desk.reader ? html`<${ReaderTools} desk=${desk} />`
-      : html`<${MenuButton} desk=${desk} title=${t("Share")} commands=${() => shareCommands(desk)}>${icon("link")}${t("Share")}</${MenuButton}>`}
+    ${
+      desk.reader
+        ? html`<${ReaderTools} desk=${desk} />`
+        : html`<${MenuButton}
+            desk=${desk}
+            title=${t("Share")}
+            commands=${() => shareCommands(desk)}
+          >
+            ${icon("link")}
+            ${t("Share")}
+          </${MenuButton}>`
+    }
     ${desk.file && html`<${ReaderTools} desk=${desk} />`}
-    <${MenuButton} desk=${desk} title=${t("More")} look="stage-more" commands=${() => moreCommands(desk, acting)}>${t("More")}${icon("down")}</${MenuButton}>
-    <button type="button" class="button quiet icon" aria-label=${t("Help")} title=${`${t("Help")} (?)`} onClick=${() => (desk.dialog.value = "help")}>${icon("help")}</button>
+    <${MenuButton}
+      desk=${desk}
+      title=${t("More")}
+      look="stage-more"
+      commands=${() => moreCommands(desk, acting)}
+    >
+      ${t("More")}
+      ${icon("down")}
+    </${MenuButton}>
+    <button
+      type="button"
+      class="button quiet icon"
+      aria-label=${t("Help")}
+      title=${`${t("Help")} (?)`}
+      onClick=${() => (desk.dialog.value = "help")}
+    >
+      ${icon("help")}
+    </button>
   </div>`;
 }
 
 function Tool({ title, hint, href, run }) {
-  return href ? html`<a class="button small" href=${href} title=${hint}>${title}</a>` : html`<button type="button" class="button small" title=${hint} onClick=${run}>${title}</button>`;
+  return href
+    ? html`<a class="button small" href=${href} title=${hint}>${title}</a>`
+    : html`<button type="button" class="button small" title=${hint} onClick=${run}>
+        ${title}
+      </button>`;
 }
 
 function MenuButton({ desk, title, look = "", commands, children }) {
@@ -38,15 +68,32 @@ function MenuButton({ desk, title, look = "", commands, children }) {
   const toggle = ({ currentTarget: button }) => {
     const { left, bottom } = button.getBoundingClientRect();
     button.focus(); // Safari does not focus a clicked button, and the menu returns the focus to it
-    desk.menu.value = isOpen ? null : { target: null, title, button, x: left, y: bottom + 4, commands: commands() };
+    desk.menu.value = isOpen
+      ? null
+      : { target: null, title, button, x: left, y: bottom + 4, commands: commands() };
   };
-  return html`<button type="button" class=${`button small ${look}`} aria-haspopup="menu" aria-expanded=${String(isOpen)} onClick=${toggle}>${children}</button>`;
+  return html`<button
+    type="button"
+    class=${`button small ${look}`}
+    aria-haspopup="menu"
+    aria-expanded=${String(isOpen)}
+    onClick=${toggle}
+  >
+    ${children}
+  </button>`;
 }
 
 function compareCommand(desk) {
   const [other] = alternatives(desk);
-  if (other) return { title: t("Compare"), hint: t("Compare side by side with: {choice}", { choice: other.title }), run: () => compareWith(desk, other) };
-  return desk.lanes.value.length === 1 && desk.scenario?.compare_url ? { title: t("Compare"), href: desk.scenario.compare_url } : null;
+  if (other)
+    return {
+      title: t("Compare"),
+      hint: t("Compare side by side with: {choice}", { choice: other.title }),
+      run: () => compareWith(desk, other),
+    };
+  return desk.lanes.value.length === 1 && desk.scenario?.compare_url
+    ? { title: t("Compare"), href: desk.scenario.compare_url }
+    : null;
 }
 
 /** A diagram has it among its questions. */
@@ -61,17 +108,34 @@ function moreCommands(desk, acting) {
   const isFolded = isSmall && !desk.moreControls.value;
   const toggle = (flag) => () => (flag.value = !flag.value);
   const view = [
-    desk.tab.value !== "results" && { title: desk.inspecting.value ? t("Hide the inspector") : t("Show the inspector"), run: toggle(desk.inspecting) },
-    isSmall && { title: isFolded ? t("More controls") : t("Fewer controls"), run: toggle(desk.moreControls) },
+    desk.tab.value !== "results" && {
+      title: desk.inspecting.value ? t("Hide the inspector") : t("Show the inspector"),
+      run: toggle(desk.inspecting),
+    },
+    isSmall && {
+      title: isFolded ? t("More controls") : t("Fewer controls"),
+      run: toggle(desk.moreControls),
+    },
     { title: t("Find a command"), shortcut: "Ctrl+K", run: () => (desk.dialog.value = "palette") },
     isFolded && { title: t("Help"), shortcut: "?", run: () => (desk.dialog.value = "help") },
   ];
   return [
-    ...(isFolded ? [compareCommand(desk), configure] : []), (isFolded || !hasStressButton(desk)) && stressCommand(desk), fixCommand(desk),
-    experiment, hunt,
-    cutAllowed(desk) && { title: desk.cutting.value ? t("Cancel the network partition tool") : t("Draw a network partition"), shortcut: "P", run: () => partition(desk, acting, []) },
+    ...(isFolded ? [compareCommand(desk), configure] : []),
+    (isFolded || !hasStressButton(desk)) && stressCommand(desk),
+    fixCommand(desk),
+    experiment,
+    hunt,
+    cutAllowed(desk) && {
+      title: desk.cutting.value
+        ? t("Cancel the network partition tool")
+        : t("Draw a network partition"),
+      shortcut: "P",
+      run: () => partition(desk, acting, []),
+    },
     ...view.filter(Boolean).map((command) => ({ ...command, about: t("View") })),
-    ...(isFolded && !desk.reader ? shareCommands(desk).map((command) => ({ ...command, about: t("Share") })) : []),
+    ...(isFolded && !desk.reader
+      ? shareCommands(desk).map((command) => ({ ...command, about: t("Share") }))
+      : []),
     ...(desk.file?.commands ?? []),
   ].filter(Boolean);
 }

@@ -18,16 +18,39 @@ export function KeyValue({ desk }) {
   for (const { store } of lanes) store.revision.value;
   const { title, say, read } = desk.kernel.keyMeasure(lanes[0].store, desk.system);
   const values = desk.frames().map((frame, lane) => say(frame && read(frame, lanes[lane].store)));
-  return html`<p class="transport-key" id="transport-key" title=${t("Metric shown on the timeline: {title}", { title })}>
-    <span>${title}</span> ${values.map((value, lane) => html`<b key=${lane} title=${lanes.length > 1 ? lanes[lane].title : undefined}>
-      ${lanes.length > 1 && html`<i class=${`lane-swatch lane-${lane + 1}`} aria-hidden="true"></i>`}${value}</b>`)}</p>`;
+  return html`<p
+    class="transport-key"
+    id="transport-key"
+    title=${t("Metric shown on the timeline: {title}", { title })}
+  >
+    <span>${title}</span>${" "}
+    ${values.map(
+      (value, lane) => html`<b
+        key=${lane}
+        title=${lanes.length > 1 ? lanes[lane].title : undefined}
+      >
+        ${
+          lanes.length > 1 &&
+          html`<i class=${`lane-swatch lane-${lane + 1}`} aria-hidden="true"></i>`
+        }
+        ${value}
+      </b>`,
+    )}
+  </p>`;
 }
 
-/** Draws the metric of each lane between `top` and `foot`. `x(t_ns)` maps time to pixels. One scale serves all lanes and the whole run. */
+/**
+ * Draws the metric of each lane between `top` and `foot`. `x(t_ns)` maps time to pixels.
+ * One scale serves all lanes and the whole run.
+ */
 export function drawKey(context, lanes, x, [top, foot], theme, { kernel, system, span }) {
   const { name, objective } = kernel.keyMeasure(lanes[0].store, system);
   const courses = lanes.map(({ store }) => courseOf(store, name));
-  const maximum = courses.reduce((found, { values }) => values.reduce((larger, value) => (value > larger ? value : larger), found), objective?.value ?? 1e-9);
+  const maximum = courses.reduce(
+    (found, { values }) =>
+      values.reduce((larger, value) => (value > larger ? value : larger), found),
+    objective?.value ?? 1e-9,
+  );
   const y = (value) => foot - 1 - (HEADROOM * (foot - top) * value) / maximum;
   courses.forEach((course, lane) => {
     const steps = stepsOf(course, span.peek(), x, y);
@@ -35,7 +58,15 @@ export function drawKey(context, lanes, x, [top, foot], theme, { kernel, system,
     if (lanes.length === 1) fill(context, steps, foot, colour);
     line(context, steps, colour);
   });
-  if (objective) threshold(context, objective.title, [x(span.peek().from_ns), x(span.peek().until_ns)], y(objective.value), top, theme);
+  if (objective)
+    threshold(
+      context,
+      objective.title,
+      [x(span.peek().from_ns), x(span.peek().until_ns)],
+      y(objective.value),
+      top,
+      theme,
+    );
 }
 
 /** A dashed line at height `y`, with its title above it, or below where there is no room. */
@@ -55,12 +86,16 @@ function threshold(context, title, [from, until], y, top, theme) {
   context.restore();
 }
 
-/** [[from x, until x, y], ...] for the visible samples, each extending to the next. Unknown values are skipped. */
+/**
+ * [[from x, until x, y], ...] for the visible samples, each extending to the next.
+ * Unknown values are skipped.
+ */
 function stepsOf({ t_ns: times, values }, { from_ns, until_ns }, x, y) {
   const steps = [];
   for (let index = 0; index < times.length; index += 1) {
     const next_ns = times[index + 1] ?? times[index];
-    if (next_ns >= from_ns && times[index] <= until_ns && !Number.isNaN(values[index])) steps.push([x(times[index]), x(next_ns), y(values[index])]);
+    if (next_ns >= from_ns && times[index] <= until_ns && !Number.isNaN(values[index]))
+      steps.push([x(times[index]), x(next_ns), y(values[index])]);
   }
   return steps;
 }

@@ -15,7 +15,9 @@ export function errorTimeTitle(value) {
   return value === "after_work" ? t("after the work") : undefined;
 }
 
-/** An action that starts or ends such a fault, in words; "" for any other. `spec` has the defaults. */
+/**
+ * An action that starts or ends such a fault, in words; "" for any other. `spec` has the defaults.
+ */
 export function faultActionWords(spec, { kind, target, params }) {
   if (kind === "unreachable") return t("Make {node} unreachable", { node: target });
   if (kind === "reachable") return t("Make {node} reachable", { node: target });
@@ -24,6 +26,7 @@ export function faultActionWords(spec, { kind, target, params }) {
   const { share, status, when } = { ...defaults, ...params };
   const values = { node: target || t("all servers"), share: errorShare(share), status };
   if (share === 0) return t("Stop errors on {node}", values);
-  if (when === "after_work") return t("{share} errors on {node} (HTTP {status}, after the work)", values);
+  if (when === "after_work")
+    return t("{share} errors on {node} (HTTP {status}, after the work)", values);
   return t("{share} errors on {node} (HTTP {status})", values);
 }

@@ -1,4 +1,5 @@
-// Status line logic shared by both kernels: service failures, several lanes, and the verdict at the end.
+// Status line logic shared by both kernels: service failures, several lanes, and the
+// verdict at the end.
 
 import { number, span } from "../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, finding, quoted, sentences } from "../lib/status.js";
@@ -6,42 +7,93 @@ import { t } from "../lib/text.js";
 import { MIN_FAILURES, SERIOUS_REQUESTS } from "../lib/thresholds.js";
 import { latched, switched } from "../trace/progress.js";
 
-const STREAK = 5; // consecutive results that change the status during playback, so that it does not flap
+// consecutive results that change the status during playback, so that it does not flap
+const STREAK = 5;
 const TONES = { violation: "failed", failure: "failed", warning: "unknown", ok: "ok" };
 
-/** The finding, if any, that clients are not being served. `progress`: from `progressAt`; `faulty`: whether a fault is known. The
- *  workload provides the clauses never(), stalled(values), failed(values) and, if it has no individual requests, pending(values). It
- *  may set the `tolerated` failure rate and `few`, the smallest number of failures that counts. */
-export function serviceFindings(store, t_ns, progress, faulty, { tolerated = SERIOUS_REQUESTS, few = MIN_FAILURES, ...phrases }) {
+/**
+ * The finding, if any, that clients are not being served. `progress`: from `progressAt`; `faulty`:
+ * whether a fault is known. The workload provides the clauses never(), stalled(values),
+ * failed(values) and, if it has no individual requests, pending(values). It may set the `tolerated`
+ * failure rate and `few`, the smallest number of failures that counts.
+ */
+export function serviceFindings(
+  store,
+  t_ns,
+  progress,
+  faulty,
+  { tolerated = SERIOUS_REQUESTS, few = MIN_FAILURES, ...phrases },
+) {
   const { stall, ok, failed, streak, between, window_ns, latency_limit_ns } = progress;
   if (stall && (faulty || stall.count >= STREAK || stall.length_ns >= 3 * latency_limit_ns)) {
-    return [finding(OUTAGE, stall.since_ns === null ? phrases.never() : phrases.stalled({ time: span(t_ns - stall.since_ns) }))];
+    return [
+      finding(
+        OUTAGE,
+        stall.since_ns === null
+          ? phrases.never()
+          : phrases.stalled({ time: span(t_ns - stall.since_ns) }),
+      ),
+    ];
   }
-  const above = (least, on, off) => latched(store, t_ns, (at_ns) => {
-    const counts = between(at_ns - window_ns, at_ns);
-    const share = counts.failed / Math.max(1, counts.ok + counts.failed);
-    return switched(counts.failed >= least && share >= on, share < off);
-  });
+  const above = (least, on, off) =>
+    latched(store, t_ns, (at_ns) => {
+      const counts = between(at_ns - window_ns, at_ns);
+      const share = counts.failed / Math.max(1, counts.ok + counts.failed);
+      return switched(counts.failed >= least && share >= on, share < off);
+    });
   const share = failed / (ok + failed);
-  if (!failed || !(above(few, tolerated, tolerated / 4) || (failed >= MIN_FAILURES && share >= Math.min(0.75, 5 * tolerated)))) return phrases.pending ? piledUp(store, t_ns, progress, phrases) : [];
+  if (
+    !failed ||
+    !(
+      above(few, tolerated, tolerated / 4) ||
+      (failed >= MIN_FAILURES && share >= Math.min(0.75, 5 * tolerated))
+    )
+  )
+    return phrases.pending ? piledUp(store, t_ns, progress, phrases) : [];
   const recovered = streak >= Math.max(2 * STREAK, (ok + failed) / 8);
-  const most = !recovered && failed >= STREAK && ((failed >= 2 * STREAK && share >= 0.55 + tolerated) || above(2 * STREAK, 0.5 + tolerated, 0.3 + tolerated));
-  return [finding(most ? (ok ? FAILED : OUTAGE) : DEGRADED, phrases.failed(recentValues(progress)))];
+  const most =
+    !recovered &&
+    failed >= STREAK &&
+    ((failed >= 2 * STREAK && share >= 0.55 + tolerated) ||
+      above(2 * STREAK, 0.5 + tolerated, 0.3 + tolerated));
+  return [
+    finding(most ? (ok ? FAILED : OUTAGE) : DEGRADED, phrases.failed(recentValues(progress))),
+  ];
 }
 
-/** By Little's law, if more requests are pending than complete within the latency limit, requests hang or take far too long. */
-function piledUp(store, t_ns, { pending, pendingAt, between, window_ns, latency_limit_ns }, phrases) {
-  const excess = (at_ns) => pendingAt(at_ns) / Math.max(4 * STREAK, (between(at_ns - window_ns, at_ns).ok * latency_limit_ns) / window_ns);
-  const piled = pending > 1 && latched(store, t_ns, (at_ns) => switched(excess(at_ns) >= 1.5, excess(at_ns) < 0.75));
-  return piled ? [finding(DEGRADED, phrases.pending({ count: number(pending) }), { isSlowness: true })] : [];
+/**
+ * By Little's law, if more requests are pending than complete within the latency limit, requests
+ * hang or take far too long.
+ */
+function piledUp(
+  store,
+  t_ns,
+  { pending, pendingAt, between, window_ns, latency_limit_ns },
+  phrases,
+) {
+  const excess = (at_ns) =>
+    pendingAt(at_ns) /
+    Math.max(4 * STREAK, (between(at_ns - window_ns, at_ns).ok * latency_limit_ns) / window_ns);
+  const piled =
+    pending > 1 &&
+    latched(store, t_ns, (at_ns) => switched(excess(at_ns) >= 1.5, excess(at_ns) < 0.75));
+  return piled
+    ? [finding(DEGRADED, phrases.pending({ count: number(pending) }), { isSlowness: true })]
+    : [];
 }
 
 /** Mentions failures that are too few to degrade the status. */
 export function fewFailures(progress, { failed }) {
-  return progress.failed > 0 && finding(HEALTHY, failed(recentValues(progress)), { ifHealthy: true });
+  return (
+    progress.failed > 0 && finding(HEALTHY, failed(recentValues(progress)), { ifHealthy: true })
+  );
 }
 
-const recentValues = ({ ok, failed, window_ns }) => ({ count: number(failed), all: number(ok + failed), time: span(window_ns) });
+const recentValues = ({ ok, failed, window_ns }) => ({
+  count: number(failed),
+  all: number(ok + failed),
+  time: span(window_ns),
+});
 
 /** The clauses of a `workload` of requests. */
 export const REQUESTS = {
@@ -50,20 +102,41 @@ export const REQUESTS = {
   failed: (values) => t("{count} of {all} requests failed in the last {time}", values),
 };
 
-/** The status line of the lanes on the stage. It depends on the past, so there is none while earlier segments are still loading.
- *  At the end it is the report's headline and assumptions, and the next step is to view the results. */
+/**
+ * The status line of the lanes on the stage.
+ * It depends on the past, so there is none while earlier segments are still loading.
+ * At the end it is the report's headline and assumptions, and the next step is to view the results.
+ */
 export function statusAt(lanes, t_ns, desk) {
-  const status = lanes.length === 1 ? desk.kernel.standing(lanes[0], t_ns, desk) : comparisonStatus(lanes, t_ns, desk);
+  const status =
+    lanes.length === 1
+      ? desk.kernel.standing(lanes[0], t_ns, desk)
+      : comparisonStatus(lanes, t_ns, desk);
   const loading = lanes.some(({ store }) => store.contiguous < store.shownAt(t_ns));
   if (status && (t_ns >= desk.duration_ns || status.hasEnded)) {
     const { report, loading: request } = desk.report(lanes);
-    if (report) return { ...status, tone: TONES[report.severity] ?? "", words: report.headline, more: report.conditions, impact: "", level: DEGRADED, remedy: null, report };
+    if (report)
+      return {
+        ...status,
+        tone: TONES[report.severity] ?? "",
+        words: report.headline,
+        more: report.conditions,
+        impact: "",
+        level: DEGRADED,
+        remedy: null,
+        report,
+      };
     if (request) return { tone: "", words: t("Loading the results…"), loading: request };
   }
-  return status && loading ? { tone: "", words: t("Loading the run up to this moment…"), loading } : status;
+  return status && loading
+    ? { tone: "", words: t("Loading the run up to this moment…"), loading }
+    : status;
 }
 
-/** The status of several lanes: the worst with its facts, then the state of the others, then the figures in which they differ. */
+/**
+ * The status of several lanes: the worst with its facts, then the state of the others, then the
+ * figures in which they differ.
+ */
 export function comparisonStatus(lanes, t_ns, desk) {
   const states = lanes.map((lane) => desk.kernel.standing(lane, t_ns, desk));
   if (states.includes(null)) return null;
@@ -72,11 +145,19 @@ export function comparisonStatus(lanes, t_ns, desk) {
   if (own) return { tone: worst.tone, ...own };
   const figures = desk.kernel.figures(lanes, t_ns);
   const { caveat, tone } = states.find((state) => state.caveat) ?? worst;
-  if (worst.level === HEALTHY) return { tone, words: sentences(t("All runs are healthy."), caveat, figures) };
+  if (worst.level === HEALTHY)
+    return { tone, words: sentences(t("All runs are healthy."), caveat, figures) };
   const where = (fits) => lanes.filter((_, index) => fits(states[index]));
   const others = states.filter(({ words }) => words !== worst.words);
   const rest = [...new Set(others.map(({ label }) => label))].map((label) =>
-    t("{label} in {lanes}.", { label, lanes: quoted(where((state) => others.includes(state) && state.label === label)) }));
-  const first = t("{label} in {lanes}: {facts}.", { ...worst, lanes: others.length ? quoted(where((state) => !others.includes(state))) : t("all lanes") });
+    t("{label} in {lanes}.", {
+      label,
+      lanes: quoted(where((state) => others.includes(state) && state.label === label)),
+    }),
+  );
+  const first = t("{label} in {lanes}: {facts}.", {
+    ...worst,
+    lanes: others.length ? quoted(where((state) => !others.includes(state))) : t("all lanes"),
+  });
   return { tone: worst.tone, words: first, more: sentences(...rest, figures) };
 }

@@ -26,7 +26,10 @@ export function momentAt({ from_ns, until_ns }, share) {
 
 /** The span zoomed in by `factor` around `t_ns`. */
 export function zoomed(span, factor, t_ns, duration_ns) {
-  const length = Math.max(duration_ns / MAX_ZOOM, Math.min(duration_ns, (span.until_ns - span.from_ns) / factor));
+  const length = Math.max(
+    duration_ns / MAX_ZOOM,
+    Math.min(duration_ns, (span.until_ns - span.from_ns) / factor),
+  );
   return placed(t_ns - shareOf(span, t_ns) * length, length, duration_ns);
 }
 
@@ -48,7 +51,10 @@ function placed(from_ns, length, duration_ns) {
   return { from_ns: from, until_ns: from + length };
 }
 
-/** Zooms in by `factor` (out if below 1) around the cursor or `t_ns`. During playback the cursor stays in view. */
+/**
+ * Zooms in by `factor` (out if below 1) around the cursor or `t_ns`.
+ * During playback the cursor stays in view.
+ */
 export function zoom(desk, factor, t_ns = undefined) {
   const now = desk.cursor.peek();
   const span = following(desk.span.peek(), t_ns ?? now, desk.duration_ns);
@@ -75,7 +81,11 @@ export function zoomCommands(desk) {
 
 /** Handles the usual zoom keys while the timeline has the focus. */
 export function zoomKeys(desk, event) {
-  const handler = { "+": () => zoom(desk, STEP), "=": () => zoom(desk, STEP), "-": () => zoom(desk, 1 / STEP) }[event.key];
+  const handler = {
+    "+": () => zoom(desk, STEP),
+    "=": () => zoom(desk, STEP),
+    "-": () => zoom(desk, 1 / STEP),
+  }[event.key];
   if (!handler || event.ctrlKey || event.metaKey || event.altKey) return;
   event.preventDefault(); // some systems bind actions to these keys
   handler();
@@ -83,13 +93,33 @@ export function zoomKeys(desk, event) {
 
 export function ZoomButtons({ desk }) {
   const whole = isWhole(desk);
-  const closest = (desk.span.value.until_ns - desk.span.value.from_ns) * MAX_ZOOM <= desk.duration_ns * 1.001;
-  const press = (name, label, hint, act, disabled) => html`<button type="button" class="button quiet icon" aria-label=${label} title=${`${label} (${hint})`}
-    aria-disabled=${disabled ? "true" : undefined} onClick=${() => !disabled && act()}>${icon(name)}</button>`;
+  const closest =
+    (desk.span.value.until_ns - desk.span.value.from_ns) * MAX_ZOOM <= desk.duration_ns * 1.001;
+  const press = (name, label, hint, act, disabled) => html`<button
+    type="button"
+    class="button quiet icon"
+    aria-label=${label}
+    title=${`${label} (${hint})`}
+    aria-disabled=${disabled ? "true" : undefined}
+    onClick=${() => !disabled && act()}
+  >
+    ${icon(name)}
+  </button>`;
   return html`<div class="transport-zoom" role="group" aria-label=${t("Timeline")}>
     ${press("less", t("Zoom out of the timeline"), "Shift+M", () => zoom(desk, 1 / STEP), whole)}
     ${press("closer", t("Zoom in on the timeline"), "M", () => zoom(desk, STEP), closest)}
-    ${!whole && html`<button type="button" class="button small" title=${`${t("Timeline: show the whole run")} (0)`} onClick=${() => showWhole(desk)}>${icon("fit")}<span>${t("Whole run")}</span></button>`}
+    ${
+      !whole &&
+      html`<button
+        type="button"
+        class="button small"
+        title=${`${t("Timeline: show the whole run")} (0)`}
+        onClick=${() => showWhole(desk)}
+      >
+        ${icon("fit")}
+        <span>${t("Whole run")}</span>
+      </button>`
+    }
   </div>`;
 }
 
@@ -98,31 +128,49 @@ export function SpanBar({ desk }) {
   if (isWhole(desk)) return null;
   const { from_ns, until_ns } = desk.span.value;
   const left = `${(100 * from_ns) / desk.duration_ns}%`;
-  return html`<div class="timeline-part" aria-hidden="true"><span style=${{ left, width: `${(100 * (until_ns - from_ns)) / desk.duration_ns}%` }}></span></div>`;
+  return html`<div class="timeline-part" aria-hidden="true">
+    <span style=${{ left, width: `${(100 * (until_ns - from_ns)) / desk.duration_ns}%` }}></span>
+  </div>`;
 }
 
-/** Keeps the cursor in view. The wheel over `area` zooms at the pointer, and pans with Shift or horizontal scrolling. */
+/**
+ * Keeps the cursor in view.
+ * The wheel over `area` zooms at the pointer, and pans with Shift or horizontal scrolling.
+ */
 export function useSpan(desk, area) {
-  useEffect(() => desk.cursor.subscribe((t_ns) => {
-    desk.span.value = following(desk.span.peek(), t_ns, desk.duration_ns);
-  }), []);
+  useEffect(
+    () =>
+      desk.cursor.subscribe((t_ns) => {
+        desk.span.value = following(desk.span.peek(), t_ns, desk.duration_ns);
+      }),
+    [],
+  );
   useEffect(() => {
     const wheel = (event) => {
       event.preventDefault();
       const { left, width } = area.current.getBoundingClientRect();
       const px = event.deltaMode === 1 ? LINE_PX : event.deltaMode === 2 ? width : 1;
       const aside = event.deltaX || (event.shiftKey ? event.deltaY : 0);
-      if (Math.abs(aside) >= Math.abs(event.deltaY) && aside) desk.span.value = panned(desk.span.peek(), (aside * px) / width, desk.duration_ns);
-      else zoom(desk, Math.exp(-event.deltaY * px * WHEEL * (event.ctrlKey ? 4 : 1)), momentAt(desk.span.peek(), (event.clientX - left) / width));
+      if (Math.abs(aside) >= Math.abs(event.deltaY) && aside)
+        desk.span.value = panned(desk.span.peek(), (aside * px) / width, desk.duration_ns);
+      else
+        zoom(
+          desk,
+          Math.exp(-event.deltaY * px * WHEEL * (event.ctrlKey ? 4 : 1)),
+          momentAt(desk.span.peek(), (event.clientX - left) / width),
+        );
     };
     const element = area.current;
-    element.addEventListener("wheel", wheel, { passive: false }); // the page must not scroll or zoom here
+    // the page must not scroll or zoom here
+    element.addEventListener("wheel", wheel, { passive: false });
     return () => element.removeEventListener("wheel", wheel);
   }, []);
 }
 
-/** Pinch to zoom. down(event), move(event) and up(event) return whether they consumed the event, which they do until both fingers are
- *  lifted. */
+/**
+ * Pinch to zoom. down(event), move(event) and up(event) return whether they consumed the event,
+ * which they do until both fingers are lifted.
+ */
 export function usePinch(desk, area) {
   const fingers = useRef(new Map()).current;
   const pinching = useRef(false);
@@ -135,8 +183,16 @@ export function usePinch(desk, area) {
     const before = fingers.get(id);
     const distance = (from) => Math.max(MIN_PINCH_PX, Math.abs(from - still));
     fingers.set(id, x);
-    zoom(desk, distance(x) / distance(before), momentAt(desk.span.peek(), shareAt((before + still) / 2)));
-    desk.span.value = panned(desk.span.peek(), (shareAt(before) - shareAt(x)) / 2, desk.duration_ns);
+    zoom(
+      desk,
+      distance(x) / distance(before),
+      momentAt(desk.span.peek(), shareAt((before + still) / 2)),
+    );
+    desk.span.value = panned(
+      desk.span.peek(),
+      (shareAt(before) - shareAt(x)) / 2,
+      desk.duration_ns,
+    );
   };
   return {
     down({ pointerType, pointerId, clientX }) {

@@ -9,11 +9,21 @@ export function possible(desk, { view }) {
   return view !== "hunt" || Boolean(desk.scenario?.hunt_url);
 }
 
-/** Performs the call to action of `beat`. An action is applied at its own time, and playback continues from there. */
+/**
+ * Performs the call to action of `beat`.
+ * An action is applied at its own time, and playback continues from there.
+ */
 export async function perform(desk, acting, beat) {
   const { action, compare, view } = beat.turn;
   const concept = desk.story.concept?.key;
-  if (compare) return location.assign(pageOf(null, (await createComparison(desk, compare)).id, concept ? `?concept=${concept}` : ""));
+  if (compare)
+    return location.assign(
+      pageOf(
+        null,
+        (await createComparison(desk, compare)).id,
+        concept ? `?concept=${concept}` : "",
+      ),
+    );
   if (view === "hunt") return location.assign(desk.scenario.hunt_url);
   if (view) return (desk.tab.value = view);
   desk.pause();

@@ -20,9 +20,21 @@ export function Dialog({ title, size = "", close, children }) {
     event.preventDefault();
     close();
   };
-  return html`<dialog class=${`dialog stress-dialog ${size}`} ref=${dialog} onCancel=${cancel} aria-labelledby="stress-dialog-title">
+  return html`<dialog
+    class=${`dialog stress-dialog ${size}`}
+    ref=${dialog}
+    onCancel=${cancel}
+    aria-labelledby="stress-dialog-title"
+  >
     <h2 id="stress-dialog-title">${title}</h2>
     ${children}
-    <button type="button" class="button quiet icon stress-close" aria-label=${t("Close")} onClick=${close}>${icon("close")}</button>
+    <button
+      type="button"
+      class="button quiet icon stress-close"
+      aria-label=${t("Close")}
+      onClick=${close}
+    >
+      ${icon("close")}
+    </button>
   </dialog>`;
 }

@@ -1,4 +1,5 @@
-// The dialogs that start a stress test again with a change. They are loaded when one is first opened.
+// The dialogs that start a stress test again with a change.
+// They are loaded when one is first opened.
 
 import { html, useEffect, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
@@ -10,28 +11,57 @@ const EDITORS = {
   slo: { Form: SloForm, title: () => t("Edit the SLO") },
   faults: { Form: FaultsForm, title: () => t("Edit faults"), size: "wide", needsSystem: true },
   settings: { Form: SettingsForm, title: () => t("Configure"), size: "wide", needsSystem: true },
-  scenario: { Form: ScenarioForm, title: () => t("Edit the scenario"), size: "widest", needsSystem: true },
+  scenario: {
+    Form: ScenarioForm,
+    title: () => t("Edit the scenario"),
+    size: "widest",
+    needsSystem: true,
+  },
 };
 
 function describeStressTest() {
   return { label: t("Run the stress test"), busyLabel: t("Starting the stress test") };
 }
 
-/** name: a key of EDITORS. result: the table. startAgain(change of the request, options of `transport.startAgain`).
- *  open(name): shows another dialog. labels, editors: replace those of a stress test. */
-export function Editor({ name, test, result, transport, startAgain, close, open, labels = describeStressTest(), editors = {} }) {
+/**
+ * name: a key of EDITORS. result: the table. startAgain(change of the request, options of
+ *   `transport.startAgain`).
+ * open(name): shows another dialog. labels, editors: replace those of a stress test.
+ */
+export function Editor({
+  name,
+  test,
+  result,
+  transport,
+  startAgain,
+  close,
+  open,
+  labels = describeStressTest(),
+  editors = {},
+}) {
   const { Form, title, size, needsSystem } = { ...EDITORS[name], ...editors[name] };
   const [{ system, refusal }, setLoaded] = useState({});
   useEffect(() => {
     if (!needsSystem) return;
-    transport.getSystem(test).then((found) => setLoaded({ system: found }), (error) => {
-      if (error.field === undefined) throw error;
-      setLoaded({ refusal: error.message });
-    });
+    transport.getSystem(test).then(
+      (found) => setLoaded({ system: found }),
+      (error) => {
+        if (error.field === undefined) throw error;
+        setLoaded({ refusal: error.message });
+      },
+    );
   }, []);
   if (needsSystem && !system && !refusal) return null;
   return html`<${Dialog} title=${title()} size=${size} close=${close}>
-    ${refusal ? html`<div class="stress-dialog-body"><p class="note error" role="alert">${refusal}</p></div>`
-      : html`<${Form} ...${{ test, result, system, startAgain, open }} frame=${{ close, ...labels }} />`}
+    ${
+      refusal
+        ? html`<div class="stress-dialog-body">
+            <p class="note error" role="alert">${refusal}</p>
+          </div>`
+        : html`<${Form}
+            ...${{ test, result, system, startAgain, open }}
+            frame=${{ close, ...labels }}
+          />`
+    }
   </${Dialog}>`;
 }

@@ -28,41 +28,81 @@ function describeParam(param) {
   const { title, least, most, unit, is_integer } = param;
   if (unit === "yes") return { type: "boolean", title };
   const limits = { minimum: toShown(param, least), maximum: toShown(param, most) };
-  return { type: is_integer ? "integer" : "number", title, unit: unit === "share" ? "%" : unit, ...limits };
+  return {
+    type: is_integer ? "integer" : "number",
+    title,
+    unit: unit === "share" ? "%" : unit,
+    ...limits,
+  };
 }
 
 function describeDuration({ fault_s }) {
   return {
-    type: "number", title: t("Fault duration"), unit: "s", minimum: 0.1, maximum: 86_400,
+    type: "number",
+    title: t("Fault duration"),
+    unit: "s",
+    minimum: 0.1,
+    maximum: 86_400,
     empty: fault_s ? t("automatic: {seconds}", { seconds: number(fault_s, 1) }) : t("automatic"),
-    description: t("By default a fault lasts long enough for the setup's timeouts and health checks to act."),
+    description: t(
+      "By default a fault lasts long enough for the setup's timeouts and health checks to act.",
+    ),
   };
 }
 
-/** The form's entry for a column. `given`: its parameters in the request. Others are sent only if edited, so that they keep scaling. */
+/**
+ * The form's entry for a column. `given`: its parameters in the request.
+ * Others are sent only if edited, so that they keep scaling.
+ */
 function draftTest(column, request, isOn) {
   const chosen = request.tests?.find((test) => test.key === column.key) ?? {};
-  const params = Object.fromEntries(column.params.map((param) => [param.key, toShown(param, param.value)]));
-  return { key: column.key, isOn, column, params, given: chosen.params ?? {}, title: column.title, actions: column.is_custom ? chosen.actions : null };
+  const params = Object.fromEntries(
+    column.params.map((param) => [param.key, toShown(param, param.value)]),
+  );
+  return {
+    key: column.key,
+    isOn,
+    column,
+    params,
+    given: chosen.params ?? {},
+    title: column.title,
+    actions: column.is_custom ? chosen.actions : null,
+  };
 }
 
 function toChosenTest({ key, column, params, given, title, actions }) {
   if (actions) return { key, title, actions: [...actions].sort((a, b) => a.at_ns - b.at_ns) };
-  const edited = column.params.filter((param) => param.key in given || params[param.key] !== toShown(param, param.value));
-  return { key, params: Object.fromEntries(edited.map((param) => [param.key, fromShown(param, params[param.key])])) };
+  const edited = column.params.filter(
+    (param) => param.key in given || params[param.key] !== toShown(param, param.value),
+  );
+  return {
+    key,
+    params: Object.fromEntries(
+      edited.map((param) => [param.key, fromShown(param, params[param.key])]),
+    ),
+  };
 }
 
 function findTestProblems({ column, params, title, actions }, path, specs) {
-  if (!actions) return column.params.flatMap((param) => problems(describeParam(param), {}, params[param.key], `${path}.params.${param.key}`));
-  const found = actions.flatMap((action, index) => problemsOfOne({ duration_s: Infinity }, action, specs, `${path}.actions.${index}`));
+  if (!actions)
+    return column.params.flatMap((param) =>
+      problems(describeParam(param), {}, params[param.key], `${path}.params.${param.key}`),
+    );
+  const found = actions.flatMap((action, index) =>
+    problemsOfOne({ duration_s: Infinity }, action, specs, `${path}.actions.${index}`),
+  );
   if (!title.trim()) found.push({ path: `${path}.title`, sentence: t("This must not be empty.") });
-  if (actions.length === 0) found.push({ path: `${path}.actions`, sentence: t("Add at least one action.") });
+  if (actions.length === 0)
+    found.push({ path: `${path}.actions`, sentence: t("Add at least one action.") });
   return found;
 }
 
 function findProblems({ tests, fault_s }, duration, specs) {
-  const found = tests.flatMap((test, index) => (test.isOn ? findTestProblems(test, `tests.${index}`, specs) : []));
-  if (!tests.some(({ isOn }) => isOn)) found.push({ path: "tests", sentence: t("Select at least one test.") });
+  const found = tests.flatMap((test, index) =>
+    test.isOn ? findTestProblems(test, `tests.${index}`, specs) : [],
+  );
+  if (!tests.some(({ isOn }) => isOn))
+    found.push({ path: "tests", sentence: t("Select at least one test.") });
   return fault_s === null ? found : [...found, ...problems(duration, {}, fault_s, "fault_s")];
 }
 
@@ -70,7 +110,9 @@ function findProblems({ tests, fault_s }, duration, specs) {
 function renumber(error, tests) {
   const sent = tests.flatMap(({ isOn }, index) => (isOn ? [index] : []));
   const inForm = (text) => text.replace(/\btests\.(\d+)/g, (_, index) => `tests.${sent[index]}`);
-  return error.field ? Object.assign(error, { field: inForm(error.field), message: inForm(error.message) }) : error;
+  return error.field
+    ? Object.assign(error, { field: inForm(error.field), message: inForm(error.message) })
+    : error;
 }
 
 export function FaultsForm({ test: { document }, result, system, startAgain, frame }) {
@@ -79,28 +121,52 @@ export function FaultsForm({ test: { document }, result, system, startAgain, fra
   const form = useForm(() => ({
     document: {
       fault_s: result.request.fault_s ?? null,
-      tests: [...result.tests, ...result.unused_tests].map((column) => draftTest(column, result.request, result.tests.includes(column))),
+      tests: [...result.tests, ...result.unused_tests].map((column) =>
+        draftTest(column, result.request, result.tests.includes(column)),
+      ),
     },
     check: (now) => findProblems(now, duration, specs),
   }));
   const { tests, fault_s } = form.document.value;
-  const submit = (signal) => startAgain({ fault_s, tests: tests.filter(({ isOn }) => isOn).map(toChosenTest) }, { signal }).catch((error) => {
-    throw renumber(error, tests);
-  });
+  const submit = (signal) =>
+    startAgain(
+      { fault_s, tests: tests.filter(({ isOn }) => isOn).map(toChosenTest) },
+      { signal },
+    ).catch((error) => {
+      throw renumber(error, tests);
+    });
   const add = () => {
     let count = 1;
     while (tests.some(({ key }) => key === `custom-${count}`)) count += 1;
     const actions = [fresh(specs[0], targets, FIRST_ACTION_S * SECOND)];
-    form.set("tests", [...tests, { key: `custom-${count}`, isOn: true, title: t("Custom {number}", { number: count }), actions }]);
+    form.set("tests", [
+      ...tests,
+      {
+        key: `custom-${count}`,
+        isOn: true,
+        title: t("Custom {number}", { number: count }),
+        actions,
+      },
+    ]);
   };
   return html`<${RequestForm} form=${form} submit=${submit} frame=${frame}>
-    <ul class="stress-tests" data-path="tests">${tests.map((test, index) => html`<li key=${test.key}>
-      <${test.actions ? CustomTest : SuiteTest} ...${{ form, test, specs, targets }} path=${`tests.${index}`} />
-      <${ErrorAt} form=${form} path=${`tests.${index}`} />
-    </li>`)}</ul>
+    <ul class="stress-tests" data-path="tests">
+      ${tests.map(
+        (test, index) => html`<li key=${test.key}>
+          <${test.actions ? CustomTest : SuiteTest}
+            ...${{ form, test, specs, targets }}
+            path=${`tests.${index}`}
+          />
+          <${ErrorAt} form=${form} path=${`tests.${index}`} />
+        </li>`,
+      )}
+    </ul>
     <${ErrorAt} form=${form} path="tests" />
     <div class="stress-tests-end">
-      <button type="button" class="button" onClick=${add}>${icon("plus")}${t("Add a custom test")}</button>
+      <button type="button" class="button" onClick=${add}>
+        ${icon("plus")}
+        ${t("Add a custom test")}
+      </button>
       <${Field} form=${form} node=${duration} path="fault_s" value=${fault_s} nullable />
     </div>
   </${RequestForm}>`;
@@ -111,27 +177,87 @@ function ErrorAt({ form, path }) {
 }
 
 function Switch({ form, test, path }) {
-  return html`<label class="check"><input type="checkbox" id=${idOf(path)} checked=${test.isOn}
-    onChange=${() => form.set(`${path}.isOn`, !test.isOn)} /><b>${test.title}</b></label>`;
+  return html`<label class="check">
+    <input
+      type="checkbox"
+      id=${idOf(path)}
+      checked=${test.isOn}
+      onChange=${() => form.set(`${path}.isOn`, !test.isOn)}
+    />
+    <b>${test.title}</b>
+  </label>`;
 }
 
 function SuiteTest({ form, test, path }) {
-  return html`<div><${Switch} form=${form} test=${test} path=${path} /><p class="field-help">${test.column.reason}</p></div>
-    ${test.isOn && test.column.params.length > 0 && html`<div class="stress-params" role="group" aria-label=${test.title}>${test.column.params.map((param) => html`
-      <${Field} key=${param.key} form=${form} node=${describeParam(param)} path=${`${path}.params.${param.key}`} value=${test.params[param.key]} />`)}</div>`}`;
+  return html`
+    <div>
+      <${Switch} form=${form} test=${test} path=${path} />
+      <p class="field-help">${test.column.reason}</p>
+    </div>
+    ${
+      test.isOn &&
+      test.column.params.length > 0 &&
+      html`<div class="stress-params" role="group" aria-label=${test.title}>
+        ${test.column.params.map(
+          (param) => html`<${Field}
+            key=${param.key}
+            form=${form}
+            node=${describeParam(param)}
+            path=${`${path}.params.${param.key}`}
+            value=${test.params[param.key]}
+          />`,
+        )}
+      </div>`
+    }
+  `;
 }
 
 function CustomTest({ form, test, path, specs, targets }) {
   const { actions, title } = test;
   const setActions = (next) => form.set(`${path}.actions`, next);
-  const add = () => setActions([...actions, fresh(specs[0], targets, Math.max(0, ...actions.map(({ at_ns }) => Number(at_ns) || 0)) + FIRST_ACTION_S * SECOND)]);
-  return html`<div><${Switch} form=${form} test=${test} path=${path} /><p class="field-help">${t("Times count from the start of the run.")}</p></div>
-    ${test.isOn && html`<div class="stress-params">
-        <${Field} form=${form} node=${{ type: "string", title: t("Title"), maxLength: 40 }} path=${`${path}.title`} value=${title} /></div>
-      <div class="stress-actions" role="group" aria-label=${title}>
-        <ol class="action-rows">${actions.map((action, index) => html`<${ActionRow} key=${index} ...${{ form, specs, targets, action, index }}
-          path=${`${path}.actions.${index}`} remove=${() => setActions(actions.filter((other) => other !== action))} />`)}</ol>
-        <${ErrorAt} form=${form} path=${`${path}.actions`} />
-        <button type="button" class="button small" id=${idOf(`${path}.actions`)} onClick=${add}>${icon("plus")}${t("Add an action")}</button>
-      </div>`}`;
+  const add = () =>
+    setActions([
+      ...actions,
+      fresh(
+        specs[0],
+        targets,
+        Math.max(0, ...actions.map(({ at_ns }) => Number(at_ns) || 0)) + FIRST_ACTION_S * SECOND,
+      ),
+    ]);
+  return html`
+    <div>
+      <${Switch} form=${form} test=${test} path=${path} />
+      <p class="field-help">${t("Times count from the start of the run.")}</p>
+    </div>
+    ${
+      test.isOn &&
+      html`
+        <div class="stress-params">
+          <${Field}
+            form=${form}
+            node=${{ type: "string", title: t("Title"), maxLength: 40 }}
+            path=${`${path}.title`}
+            value=${title}
+          />
+        </div>
+        <div class="stress-actions" role="group" aria-label=${title}>
+          <ol class="action-rows">
+            ${actions.map(
+              (action, index) => html`<${ActionRow}
+                key=${index}
+                ...${{ form, specs, targets, action, index }}
+                path=${`${path}.actions.${index}`}
+                remove=${() => setActions(actions.filter((other) => other !== action))}
+              />`,
+            )}
+          </ol>
+          <${ErrorAt} form=${form} path=${`${path}.actions`} />
+          <button type="button" class="button small" id=${idOf(`${path}.actions`)} onClick=${add}>
+            ${icon("plus")}
+            ${t("Add an action")}
+          </button>
+        </div>
+      `
+    }
+  `;
 }

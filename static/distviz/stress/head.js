@@ -1,4 +1,5 @@
-// The head of a stress test and of its search for a fix: the title, the SLO, the tabs between the two, and the tools.
+// The head of a stress test and of its search for a fix: the title, the SLO, the tabs between the
+// two, and the tools.
 
 import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
@@ -6,27 +7,59 @@ import { t } from "../lib/text.js";
 
 const PENCIL = html`<path d="M3.5 16.5l1-4 9-9 3 3-9 9zM11.5 5.5l3 3" />`;
 
-/** result: a StressResult or FixResult. open(name): shows a dialog. preload(): loads the dialogs. tabs: see `Tabs`; false for none. */
+/**
+ * result: a StressResult or FixResult. open(name): shows a dialog. preload(): loads the dialogs.
+ * tabs: see `Tabs`; false for none.
+ */
 export function Head({ result, open, preload, requests, tabs, hasFaults = true }) {
-  const button = (name, label) => html`<button type="button" class="button" aria-haspopup="dialog" onClick=${() => open(name)}>${label}</button>`;
+  const button = (name, label) =>
+    html`<button type="button" class="button" aria-haspopup="dialog" onClick=${() => open(name)}>
+      ${label}
+    </button>`;
   const refusal = requests.refusalAt("tabs");
   return html`<header class="stress-head" onPointerEnter=${preload}>
     <h1>${result.title}</h1>
-    ${result.slo && html`<button type="button" class="stress-slo" aria-haspopup="dialog" title=${t("Edit the SLO")} onClick=${() => open("slo")}>
-      ${result.slo.text}${icon("pencil", PENCIL)}</button>`}
-    ${tabs && html`<${Tabs} ...${tabs} subject=${result.subject} isBusy=${requests.busy === "tabs"} />`}
+    ${
+      result.slo &&
+      html`<button
+        type="button"
+        class="stress-slo"
+        aria-haspopup="dialog"
+        title=${t("Edit the SLO")}
+        onClick=${() => open("slo")}
+      >
+        ${result.slo.text}
+        ${icon("pencil", PENCIL)}
+      </button>`
+    }
+    ${
+      tabs &&
+      html`<${Tabs} ...${tabs} subject=${result.subject} isBusy=${requests.busy === "tabs"} />`
+    }
     <span class="row stress-tools">
-      ${hasFaults && button("faults", t("Edit faults"))}${button("settings", t("Configure"))}${button("share", t("Share"))}</span>
+      ${hasFaults && button("faults", t("Edit faults"))}
+      ${button("settings", t("Configure"))}
+      ${button("share", t("Share"))}
+    </span>
     ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
   </header>`;
 }
 
-/** current: "stress" or "fix". other: the address of the other tab, if it exists. openOther(): starts it. */
+/**
+ * current: "stress" or "fix". other: the address of the other tab, if it exists.
+ * openOther(): starts it.
+ */
 function Tabs({ subject, current, other, openOther, isBusy }) {
   const isDiagram = subject === "components" || subject === "diagram";
   const titles = { stress: isDiagram ? t("Components") : t("Strategies"), fix: t("Fixes") };
-  return html`<nav class="stress-tabs" aria-label=${t("Stress test")}>${Object.entries(titles).map(([key, title]) => {
-    if (key === current) return html`<span aria-current="page">${title}</span>`;
-    return other ? html`<a href=${other}>${title}</a>` : html`<button type="button" aria-disabled=${isBusy} onClick=${openOther}>${title}</button>`;
-  })}</nav>`;
+  return html`<nav class="stress-tabs" aria-label=${t("Stress test")}>
+    ${Object.entries(titles).map(([key, title]) => {
+      if (key === current) return html`<span aria-current="page">${title}</span>`;
+      return other
+        ? html`<a href=${other}>${title}</a>`
+        : html`<button type="button" aria-disabled=${isBusy} onClick=${openOther}>
+            ${title}
+          </button>`;
+    })}
+  </nav>`;
 }

@@ -1,4 +1,5 @@
-// The page of a stress test. It renders a StressResult (simulator/reports/stress/model.py) and decides nothing.
+// The page of a stress test.
+// It renders a StressResult (simulator/reports/stress/model.py) and decides nothing.
 
 import { Guard } from "../controls/error_boundary.js";
 import { LazyModule } from "../controls/lazy.js";
@@ -23,11 +24,18 @@ function Page({ first, transport, mayCreate }) {
   const requests = useRequests();
   const panel = useRef(null);
   const { stress } = test;
-  const selected = findCell(stress, view.row, view.test) ?? (stress.focus && findCell(stress, ...stress.focus));
+  const selected =
+    findCell(stress, view.row, view.test) ?? (stress.focus && findCell(stress, ...stress.focus));
   const colourOf = (key) => test.colours?.[key] && `var(${test.colours[key]})`;
-  const startAgain = (change, options = {}) => transport.startAgain(test, { ...stress.request, ...change }, {
-    view: encodeView({ measure: view.measure, rows: view.rows }), ...options,
-  });
+  const startAgain = (change, options = {}) =>
+    transport.startAgain(
+      test,
+      { ...stress.request, ...change },
+      {
+        view: encodeView({ measure: view.measure, rows: view.rows }),
+        ...options,
+      },
+    );
   const hasSearch = Boolean(transport.openCounterpart && (mayCreate || test.counterpart));
   const findFix = (place) => requests.attempt(place, () => transport.openCounterpart(test, {}));
   const actions = {
@@ -36,21 +44,69 @@ function Page({ first, transport, mayCreate }) {
     needsInstallation: !transport.openCounterpart,
     cancel: () => requests.attempt("verdict", async () => show(await transport.cancel(test))),
     accept: (change) => requests.attempt("verdict", () => startAgain(change)),
-    computeMore: () => requests.attempt("more", () => startAgain(stress.more.change, { view: encodeView({ ...view, rows: "all" }) })),
-    watch: (place, { row, column }) => requests.attempt(place, () => transport.watch(test, row.key, column.key)),
+    computeMore: () =>
+      requests.attempt("more", () =>
+        startAgain(stress.more.change, { view: encodeView({ ...view, rows: "all" }) }),
+      ),
+    watch: (place, { row, column }) =>
+      requests.attempt(place, () => transport.watch(test, row.key, column.key)),
   };
   const close = () => setDialog("");
-  return html`<${Head} result=${stress} open=${setDialog} preload=${Editor.load} requests=${requests}
-      tabs=${hasSearch && { current: "stress", other: test.counterpart, openOther: () => findFix("tabs") }} />
+  return html`
+    <${Head}
+      result=${stress}
+      open=${setDialog}
+      preload=${Editor.load}
+      requests=${requests}
+      tabs=${
+        hasSearch && {
+          current: "stress",
+          other: test.counterpart,
+          openOther: () => findFix("tabs"),
+        }
+      }
+    />
     <div class="stress-cards">
       <${Verdict} test=${test} colourOf=${colourOf} actions=${actions} />
-      <${TableCard} ...${{ stress, view, changeView, selected, colourOf, actions }} isRunning=${isRunning(test)} reveal=${() => reveal(panel.current)} />
-      <${CellPanel} ...${{ stress, selected, colourOf, actions }} isRunning=${isRunning(test)} element=${panel} />
+      <${TableCard}
+        ...${{ stress, view, changeView, selected, colourOf, actions }}
+        isRunning=${isRunning(test)}
+        reveal=${() => reveal(panel.current)}
+      />
+      <${CellPanel}
+        ...${{ stress, selected, colourOf, actions }}
+        isRunning=${isRunning(test)}
+        element=${panel}
+      />
       ${stress.report && html`<${Notes} report=${stress.report} />`}
     </div>
-    ${dialog === "share" && html`<${ShareDialog} ...${{ test, transport, show, close, requests }} texts=${describeSharing()} formats=${["html", "csv", "json"]} />`}
-    ${dialog && dialog !== "share" && html`<${Guard} key=${dialog} View=${Editor} title=${t("Configure")}
-      given=${{ name: dialog, test, result: stress, transport, startAgain, close, open: setDialog }} />`}`;
+    ${
+      dialog === "share" &&
+      html`<${ShareDialog}
+        ...${{ test, transport, show, close, requests }}
+        texts=${describeSharing()}
+        formats=${["html", "csv", "json"]}
+      />`
+    }
+    ${
+      dialog &&
+      dialog !== "share" &&
+      html`<${Guard}
+        key=${dialog}
+        View=${Editor}
+        title=${t("Configure")}
+        given=${{
+          name: dialog,
+          test,
+          result: stress,
+          transport,
+          startAgain,
+          close,
+          open: setDialog,
+        }}
+      />`
+    }
+  `;
 }
 
 function describeSharing() {

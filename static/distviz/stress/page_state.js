@@ -1,9 +1,13 @@
-// What the pages of a stress test and of a search for a fix keep track of: the experiment, and the reader's requests.
+// What the pages of a stress test and of a search for a fix keep track of: the experiment, and the
+// reader's requests.
 
 import { useEffect, useState } from "../lib/html.js";
 import { isRunning } from "./transport.js";
 
-/** {attempt(place, work), busy, refusal}: one request at a time. `busy` and `refusal.place` name the button that made it. */
+/**
+ * {attempt(place, work), busy, refusal}: one request at a time.
+ * `busy` and `refusal.place` name the button that made it.
+ */
 export function useRequests() {
   const [busy, setBusy] = useState("");
   const [refusal, setRefusal] = useState(null);

@@ -1,4 +1,5 @@
-// A form that starts a stress test or a search again. Its paths are those of the request, so that errors appear at their fields.
+// A form that starts a stress test or a search again.
+// Its paths are those of the request, so that errors appear at their fields.
 
 import { Busy, Refusal } from "../controls/progress_button.js";
 import { useAttempt } from "../controls/submit.js";
@@ -11,7 +12,10 @@ export function useForm(describe) {
   return useState(() => new FormState({ root: {}, ...describe() }))[0];
 }
 
-/** submit(signal): sends the form once it has no errors. extra: a further button. frame: {close, label, busyLabel}. */
+/**
+ * submit(signal): sends the form once it has no errors. extra: a further button. frame: {close,
+ * label, busyLabel}.
+ */
 export function RequestForm({ form, submit, frame: { close, label, busyLabel }, extra, children }) {
   const { task, refusal, attempt } = useAttempt(form);
   const send = (event) => {
@@ -27,7 +31,9 @@ export function RequestForm({ form, submit, frame: { close, label, busyLabel }, 
       <${Refusal} text=${refusal} />
       <${Busy} task=${task} />
       <div class="row">
-        <button type="submit" class="button primary" aria-disabled=${Boolean(task)}>${label}</button>
+        <button type="submit" class="button primary" aria-disabled=${Boolean(task)}>
+          ${label}
+        </button>
         <button type="button" class="button" onClick=${close}>${t("Cancel")}</button>
         ${extra}
       </div>

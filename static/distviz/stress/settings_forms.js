@@ -9,13 +9,22 @@ import { documentProblems, inOrder, whole } from "../setup/scenario_document.js"
 import { ScenarioFields } from "../setup/scenario_fields.js";
 import { RequestForm, useForm } from "./request_form.js";
 
-const PROXIES = { nginx: "NGINX", haproxy: "HAProxy", envoy: "Envoy", caddy: "Caddy", traefik: "Traefik" };
+const PROXIES = {
+  nginx: "NGINX",
+  haproxy: "HAProxy",
+  envoy: "Envoy",
+  caddy: "Caddy",
+  traefik: "Traefik",
+};
 
 export function SloForm({ result, startAgain, frame }) {
   const fields = sloFields(result.slo.objective);
   const form = useForm(() => ({
     document: { objective: result.slo.objective },
-    check: ({ objective }) => (objective.below_ms === null ? [] : problems(fields.below_ms, {}, objective.below_ms, "objective.below_ms")),
+    check: ({ objective }) =>
+      objective.below_ms === null
+        ? []
+        : problems(fields.below_ms, {}, objective.below_ms, "objective.below_ms"),
   }));
   const restore = () => form.set("isRestored", true);
   const submit = (signal) => {
@@ -23,11 +32,25 @@ export function SloForm({ result, startAgain, frame }) {
     form.set("isRestored", false);
     return startAgain({ objective }, { signal });
   };
-  const extra = result.request.objective && html`<button type="submit" class="button quiet" onClick=${restore}>${t("Use the original SLO")}</button>`;
+  const extra =
+    result.request.objective &&
+    html`<button type="submit" class="button quiet" onClick=${restore}>
+      ${t("Use the original SLO")}
+    </button>`;
   return html`<${RequestForm} form=${form} submit=${submit} frame=${frame} extra=${extra}>
     <p>${t("A cell passes if its requests meet this service level objective (SLO).")}</p>
-    <div class="fields">${Object.entries(fields).map(([key, node]) => html`
-      <${Field} key=${key} form=${form} node=${node} path=${`objective.${key}`} value=${form.get(`objective.${key}`)} nullable=${key === "below_ms"} />`)}</div>
+    <div class="fields">
+      ${Object.entries(fields).map(
+        ([key, node]) => html`<${Field}
+          key=${key}
+          form=${form}
+          node=${node}
+          path=${`objective.${key}`}
+          value=${form.get(`objective.${key}`)}
+          nullable=${key === "below_ms"}
+        />`,
+      )}
+    </div>
   </${RequestForm}>`;
 }
 
@@ -35,12 +58,22 @@ export function SloForm({ result, startAgain, frame }) {
 export function describeSharedSettings() {
   return {
     load: {
-      type: "number", title: t("Load factor"), minimum: 0.001, maximum: 1000, default: 1,
+      type: "number",
+      title: t("Load factor"),
+      minimum: 0.001,
+      maximum: 1000,
+      default: 1,
       description: t("Multiplies the scenario's request rate in every test."),
     },
     seeds: {
-      type: "integer", title: t("Seeds"), minimum: 2, maximum: 100, empty: t("automatic"),
-      description: t("The number of runs in each cell. More seeds give narrower confidence intervals and take longer."),
+      type: "integer",
+      title: t("Seeds"),
+      minimum: 2,
+      maximum: 100,
+      empty: t("automatic"),
+      description: t(
+        "The number of runs in each cell. More seeds give narrower confidence intervals and take longer.",
+      ),
     },
   };
 }
@@ -49,16 +82,31 @@ export function describeSharedSettings() {
 export function useSettings(fields, request, others) {
   return useForm(() => ({
     document: { load: request.load ?? 1, seeds: request.seeds ?? null, ...others },
-    check: ({ load, seeds }) => [...problems(fields.load, {}, load, "load"), ...(seeds === null ? [] : problems(fields.seeds, {}, seeds, "seeds"))],
+    check: ({ load, seeds }) => [
+      ...problems(fields.load, {}, load, "load"),
+      ...(seeds === null ? [] : problems(fields.seeds, {}, seeds, "seeds")),
+    ],
   }));
 }
 
 /** "Configure": the `fields`, then the children, and the way to the scenario. */
 export function Settings({ form, fields, submit, frame, open, children }) {
-  const extra = html`<button type="button" class="button quiet" onClick=${() => open("scenario")}>${t("Edit the scenario…")}</button>`;
+  const extra = html`<button type="button" class="button quiet" onClick=${() => open("scenario")}>
+    ${t("Edit the scenario…")}
+  </button>`;
   return html`<${RequestForm} form=${form} submit=${submit} frame=${frame} extra=${extra}>
-    <div class="fields">${Object.entries(fields).map(([key, node]) => html`
-      <${Field} key=${key} form=${form} node=${node} path=${key} value=${form.get(key)} nullable=${key === "seeds"} />`)}</div>
+    <div class="fields">
+      ${Object.entries(fields).map(
+        ([key, node]) => html`<${Field}
+          key=${key}
+          form=${form}
+          node=${node}
+          path=${key}
+          value=${form.get(key)}
+          nullable=${key === "seeds"}
+        />`,
+      )}
+    </div>
     ${children}
   </${RequestForm}>`;
 }
@@ -66,18 +114,40 @@ export function Settings({ form, fields, submit, frame, open, children }) {
 function describeProxy(document) {
   const ownProxy = PROXIES[document.proxy?.product];
   return {
-    type: "string", title: t("Proxy"), enum: ["", ...Object.keys(PROXIES)],
-    labels: { "": ownProxy ? t("As in the scenario ({proxy})", { proxy: ownProxy }) : t("Any proxy"), ...PROXIES },
+    type: "string",
+    title: t("Proxy"),
+    enum: ["", ...Object.keys(PROXIES)],
+    labels: {
+      "": ownProxy ? t("As in the scenario ({proxy})", { proxy: ownProxy }) : t("Any proxy"),
+      ...PROXIES,
+    },
     description: t("Only strategies that this proxy offers are recommended."),
   };
 }
 
-export function SettingsForm({ test, result: { request, subject, rows }, system, startAgain, frame, open }) {
-  const fields = { ...describeSharedSettings(), ...(subject === "strategies" && { proxy: describeProxy(test.document) }) };
-  const form = useSettings(fields, request, { proxy: request.proxy ?? "", strategies: request.strategies ?? [] });
-  const submit = (signal) => startAgain({ ...form.document.value, proxy: form.get("proxy") || null }, { signal });
+export function SettingsForm({
+  test,
+  result: { request, subject, rows },
+  system,
+  startAgain,
+  frame,
+  open,
+}) {
+  const fields = {
+    ...describeSharedSettings(),
+    ...(subject === "strategies" && { proxy: describeProxy(test.document) }),
+  };
+  const form = useSettings(fields, request, {
+    proxy: request.proxy ?? "",
+    strategies: request.strategies ?? [],
+  });
+  const submit = (signal) =>
+    startAgain({ ...form.document.value, proxy: form.get("proxy") || null }, { signal });
   return html`<${Settings} ...${{ form, fields, submit, frame, open }}>
-    ${subject === "strategies" && html`<${Strategies} form=${form} schema=${system.schema} rows=${rows} />`}
+    ${
+      subject === "strategies" &&
+      html`<${Strategies} form=${form} schema=${system.schema} rows=${rows} />`
+    }
   </${Settings}>`;
 }
 
@@ -90,34 +160,61 @@ export function toggleItem(form, path, item) {
 /** A checkbox for each strategy that the table does not show by itself. */
 function Strategies({ form, schema, rows }) {
   const chosen = form.get("strategies");
-  const isShown = (name) => !form.baseAt("strategies").includes(name) && rows.some((row) => row.strategy === name && !row.is_folded);
+  const isShown = (name) =>
+    !form.baseAt("strategies").includes(name) &&
+    rows.some((row) => row.strategy === name && !row.is_folded);
   const { choices } = union(unwrap(schema.properties.strategy, schema).node, schema);
   const error = form.errorAt("strategies");
   return html`<fieldset class="stress-strategies" id=${idOf("strategies")} tabindex="-1">
     <legend>${t("Further strategies")}</legend>
     ${error && html`<p class="field-error" role="alert">${error}</p>`}
-    <div>${families(choices.filter(({ name }) => !isShown(name))).map((group) => html`<div key=${group.family}>
-      ${group.family && html`<h3>${group.family}</h3>`}
-      ${group.choices.map((choice) => html`<label class="check" key=${choice.name}>
-        <input type="checkbox" checked=${chosen.includes(choice.name)} onChange=${() => toggleItem(form, "strategies", choice.name)} />${choiceTitle(choice)}</label>`)}
-    </div>`)}</div>
+    <div>
+      ${families(choices.filter(({ name }) => !isShown(name))).map(
+        (group) => html`<div key=${group.family}>
+          ${group.family && html`<h3>${group.family}</h3>`}
+          ${group.choices.map(
+            (choice) => html`<label class="check" key=${choice.name}>
+              <input
+                type="checkbox"
+                checked=${chosen.includes(choice.name)}
+                onChange=${() => toggleItem(form, "strategies", choice.name)}
+              />
+              ${choiceTitle(choice)}
+            </label>`,
+          )}
+        </div>`,
+      )}
+    </div>
   </fieldset>`;
 }
 
 /** A scenario may have a title for each language. */
 function readTitle(title) {
-  return typeof title === "string" ? title : title[document.documentElement.lang.toLowerCase()] ?? title.en;
+  return typeof title === "string"
+    ? title
+    : (title[document.documentElement.lang.toLowerCase()] ?? title.en);
 }
 
 export function ScenarioForm({ test, system, startAgain, frame }) {
-  const form = useForm(() => ({ root: system.schema, document: whole(test.document, system), check: (now) => documentProblems(now, system) }));
+  const form = useForm(() => ({
+    root: system.schema,
+    document: whole(test.document, system),
+    check: (now) => documentProblems(now, system),
+  }));
   const submit = (signal) => {
     const document = inOrder(form.document.value);
     const hasNewSlo = !same(document.objective, form.baseAt("objective"));
     return startAgain(hasNewSlo ? { objective: null } : {}, { document, signal });
   };
   return html`<${RequestForm} form=${form} submit=${submit} frame=${frame}>
-    <${Field} form=${form} node=${{ type: "string", title: t("Title") }} path="title" value=${readTitle(form.get("title"))} />
-    <div class="setup-sheet"><${ScenarioFields} form=${form} system=${system} scenario=${{}} /></div>
+    <${Field}
+      form=${form}
+      node=${{ type: "string", title: t("Title") }}
+      path="title"
+      value=${readTitle(form.get("title"))}
+    />
+    <div class="setup-sheet">
+      <${ScenarioFields} form=${form} system=${system} scenario=${{}} />
+    </div>
   </${RequestForm}>`;
 }

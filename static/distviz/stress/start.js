@@ -3,7 +3,10 @@
 import { Refusal, ask } from "../lib/rest.js";
 import { visit } from "../lib/visit.js";
 
-/** The responses to this page's requests, by their body. The next page may take a while, and the user may click again meanwhile. */
+/**
+ * The responses to this page's requests, by their body.
+ * The next page may take a while, and the user may click again meanwhile.
+ */
 const started = new Map();
 window.addEventListener("pagehide", () => started.clear());
 document.addEventListener("distviz:shown", () => started.clear());
@@ -21,9 +24,15 @@ export async function startStressTest(body, route = "/api/stress-tests/") {
   }
 }
 
-/** Makes a button of a template start the stress test of `getBody()`. A refusal appears after the button. */
+/**
+ * Makes a button of a template start the stress test of `getBody()`.
+ * A refusal appears after the button.
+ */
 export function bindStressButton(button, getBody) {
-  const note = Object.assign(document.createElement("span"), { className: "field-error", role: "alert" });
+  const note = Object.assign(document.createElement("span"), {
+    className: "field-error",
+    role: "alert",
+  });
   button.addEventListener("click", async () => {
     note.remove();
     button.setAttribute("aria-disabled", "true");

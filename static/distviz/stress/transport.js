@@ -1,5 +1,7 @@
-// Everything that the page of a stress test asks of a server. The interactive site passes an object of the same shape to `mount`.
-// `test` is a stress test or a search for a fix, as the REST API returns it. A method rejects with a Refusal (lib/rest.js).
+// Everything that the page of a stress test asks of a server.
+// The interactive site passes an object of the same shape to `mount`.
+// `test` is a stress test or a search for a fix, as the REST API returns it.
+// A method rejects with a Refusal (lib/rest.js).
 
 import { savePage } from "../controls/file_transfer.js";
 import { ask, askSure, Refusal } from "../lib/rest.js";
@@ -14,7 +16,9 @@ export function isRunning({ state }) {
   return state === "queued" || state === "running";
 }
 
-/** Calls `show` with each new state until the test has ended. Outlasts a server that is restarting. */
+/**
+ * Calls `show` with each new state until the test has ended. Outlasts a server that is restarting.
+ */
 async function follow(fetchAgain, test, show) {
   for (let wait = FIRST_POLL_MS; isRunning(test); wait = Math.min(LAST_POLL_MS, wait * 1.2)) {
     await new Promise((done) => setTimeout(done, wait));
@@ -28,25 +32,37 @@ async function follow(fetchAgain, test, show) {
   }
 }
 
-/** route: STRESS_TESTS or FIXES. sourceName: the field that names one of them as a source. otherRoute: the other of the two. */
+/**
+ * route: STRESS_TESTS or FIXES. sourceName: the field that names one of them as a source.
+ * otherRoute: the other of the two.
+ */
 export function connect(route, sourceName, otherRoute) {
   const fetchAgain = ({ id }) => ask("GET", `${route}${id}/`);
   const requestCancellation = ({ id }) => ask("POST", `/api/experiments/${id}/cancel/`);
   return {
     follow: (test, show) => follow(fetchAgain, test, show),
 
-    /** Starts another one with `request` and opens it. document: another scenario. view: the fragment to open it with (view.js). */
+    /**
+     * Starts another one with `request` and opens it. document: another scenario. view: the
+     * fragment to open it with (view.js).
+     */
     async startAgain(test, request, { document, view = "", signal } = {}) {
       const source = document ? { document } : { [sourceName]: test.id };
       const started = await ask("POST", route, { ...request, ...source }, { signal });
-      if (isRunning(test) && test.mine) await requestCancellation(test).catch(ignoreRefusal); // it would hold up the new one
+      // it would hold up the new one
+      if (isRunning(test) && test.mine) await requestCancellation(test).catch(ignoreRefusal);
       location.assign(view ? `${started.url}#${view}` : started.url);
     },
 
-    /** Opens the other tab, and starts it with `request` if it does not exist. It may have been started since this page was loaded. */
+    /**
+     * Opens the other tab, and starts it with `request` if it does not exist.
+     * It may have been started since this page was loaded.
+     */
     async openCounterpart(test, request) {
       const { counterpart } = await fetchAgain(test);
-      location.assign(counterpart ?? (await ask("POST", otherRoute, { ...request, [sourceName]: test.id })).url);
+      location.assign(
+        counterpart ?? (await ask("POST", otherRoute, { ...request, [sourceName]: test.id })).url,
+      );
     },
 
     /** Opens a run of the cell with these keys. */
@@ -61,7 +77,10 @@ export function connect(route, sourceName, otherRoute) {
       return fetchAgain(test);
     },
 
-    /** Lets anyone with the link see it, unless the user declines a warning. Resolves to the new state. */
+    /**
+     * Lets anyone with the link see it, unless the user declines a warning.
+     * Resolves to the new state.
+     */
     async share(test) {
       await askSure("PATCH", `/api/experiments/${test.id}/`, { visibility: "unlisted" });
       return fetchAgain(test);
@@ -81,8 +100,10 @@ export const server = connect(STRESS_TESTS, "stress_test", FIXES);
 
 /** format: "json", "csv" or "html". */
 async function download(href, format) {
-  if (format !== "html") return Object.assign(document.createElement("a"), { href, download: "" }).click();
-  const refusal = await savePage(href); // the server may ask for a confirmation, which a plain link cannot give
+  if (format !== "html")
+    return Object.assign(document.createElement("a"), { href, download: "" }).click();
+  // the server may ask for a confirmation, which a plain link cannot give
+  const refusal = await savePage(href);
   if (refusal) throw new Refusal(refusal);
 }
 

@@ -1,4 +1,5 @@
-// What the reader has chosen to see, kept in the fragment of the address: {row, test, measure, rows}. `rows` is "all" if unfolded.
+// What the reader has chosen to see, kept in the fragment of the address: {row, test, measure,
+// rows}. `rows` is "all" if unfolded.
 
 import { useEffect, useState } from "../lib/html.js";
 
@@ -16,9 +17,16 @@ export function encodeView(view) {
 
 /** Other parts of the fragment stay as they are: the interactive site keeps the scenario there. */
 function writeView(view) {
-  const others = location.hash.slice(1).split("&").filter((part) => !KEYS.includes(part.split("=")[0]));
+  const others = location.hash
+    .slice(1)
+    .split("&")
+    .filter((part) => !KEYS.includes(part.split("=")[0]));
   const fragment = [...others, encodeView(view)].filter(Boolean).join("&");
-  history.replaceState(history.state, "", `${location.pathname}${location.search}${fragment && "#"}${fragment}`);
+  history.replaceState(
+    history.state,
+    "",
+    `${location.pathname}${location.search}${fragment && "#"}${fragment}`,
+  );
 }
 
 /** [view, change(part of a view)]. */

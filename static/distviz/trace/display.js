@@ -5,7 +5,10 @@ import { lowerRow } from "./sorted.js";
 const NONE = new Map();
 const latest = new WeakMap(); // segment -> {count, values}
 
-/** A Map from key to value at `t_ns`. It is the same object until a value changes, and empty for a run without a `display` table. */
+/**
+ * A Map from key to value at `t_ns`.
+ * It is the same object until a value changes, and empty for a run without a `display` table.
+ */
 export function displayAt(store, t_ns) {
   const segment = store.segment(store.shownAt(t_ns));
   const rows = segment?.tables.display;

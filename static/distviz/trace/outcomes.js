@@ -5,68 +5,144 @@ import { t } from "../lib/text.js";
 /** The ways in which a request ends, by their number in a trace. */
 export const DECLARED = [
   {
-    key: "in_system", ends_at: "server", label: () => t("in the system"),
-    explanation: (values) => t("This request is still in flight at the end of the data loaded so far.", values),
+    key: "in_system",
+    ends_at: "server",
+    label: () => t("in the system"),
+    explanation: (values) =>
+      t("This request is still in flight at the end of the data loaded so far.", values),
   },
   {
-    key: "ok", ends_at: "server", label: () => t("ok"),
-    explanation: (values) => t("Completed in {whole}: {waited} queued, {served} in service.", values),
+    key: "ok",
+    ends_at: "server",
+    label: () => t("ok"),
+    explanation: (values) =>
+      t("Completed in {whole}: {waited} queued, {served} in service.", values),
   },
   {
-    key: "timeout", ends_at: "client", label: () => t("timed out"), title: () => t("timed out"),
-    explanation: (values) => t("The client timed out after {whole}, while the request was {place}.", values),
+    key: "timeout",
+    ends_at: "client",
+    label: () => t("timed out"),
+    title: () => t("timed out"),
+    explanation: (values) =>
+      t("The client timed out after {whole}, while the request was {place}.", values),
   },
   {
-    key: "crashed", ends_at: "server", label: () => t("crashed"), title: () => t("lost in a crash"),
-    explanation: (values) => t("Failed when {server} went down at {time}, while the request was {place}.", values),
+    key: "crashed",
+    ends_at: "server",
+    label: () => t("crashed"),
+    title: () => t("lost in a crash"),
+    explanation: (values) =>
+      t("Failed when {server} went down at {time}, while the request was {place}.", values),
   },
   {
-    key: "refused", ends_at: "server", label: () => t("refused"), title: () => t("sent to a crashed server"),
-    explanation: (values) => t("{server} was down when the request arrived; the balancer had not detected the failure yet.", values),
+    key: "refused",
+    ends_at: "server",
+    label: () => t("refused"),
+    title: () => t("sent to a crashed server"),
+    explanation: (values) =>
+      t(
+        "{server} was down when the request arrived; the balancer had not detected the failure yet.",
+        values,
+      ),
   },
   {
-    key: "rejected", ends_at: "server", label: () => t("rejected"), title: () => t("rejected (queue full)"),
+    key: "rejected",
+    ends_at: "server",
+    label: () => t("rejected"),
+    title: () => t("rejected (queue full)"),
     explanation: (values) => t("Rejected by {server}: its queue was full.", values),
   },
   {
-    key: "no_server", ends_at: "balancer", label: () => t("no server"), title: () => t("with no server available"),
+    key: "no_server",
+    ends_at: "balancer",
+    label: () => t("no server"),
+    title: () => t("with no server available"),
     explanation: (values) => t("The balancer had no available server.", values),
   },
   {
-    key: "overflow", ends_at: "balancer", label: () => t("breaker open"), title: () => t("over the concurrency limit"),
-    explanation: (values) => t("Rejected by the balancer: too many requests were in flight.", values),
+    key: "overflow",
+    ends_at: "balancer",
+    label: () => t("breaker open"),
+    title: () => t("over the concurrency limit"),
+    explanation: (values) =>
+      t("Rejected by the balancer: too many requests were in flight.", values),
   },
   {
-    key: "limited", ends_at: "balancer", label: () => t("rate limited"), title: () => t("over the rate limit"),
+    key: "limited",
+    ends_at: "balancer",
+    label: () => t("rate limited"),
+    title: () => t("over the rate limit"),
     explanation: (values) => t("Rate limited by the balancer: its token bucket was empty.", values),
   },
   {
-    key: "shed", ends_at: "server", label: () => t("shed"), title: () => t("shed by a server"),
+    key: "shed",
+    ends_at: "server",
+    label: () => t("shed"),
+    title: () => t("shed by a server"),
     explanation: (values) => t("Shed by {server}: the request had been queued too long.", values),
   },
   {
-    key: "cancelled", ends_at: "server", label: () => t("cancelled"), title: () => t("cancelled for another attempt"),
-    explanation: (values) => t("This attempt was cancelled in favour of another attempt at the same request, which then failed.", values),
+    key: "cancelled",
+    ends_at: "server",
+    label: () => t("cancelled"),
+    title: () => t("cancelled for another attempt"),
+    explanation: (values) =>
+      t(
+        "This attempt was cancelled in favour of another attempt at the same request, which then failed.",
+        values,
+      ),
   },
   {
-    key: "dropped", ends_at: "balancer", label: () => t("dropped"), title: () => t("dropped by a balancer"),
-    explanation: (values) => t("Dropped by {balancer}: a throughput limit was reached or its connection table was full.", values),
+    key: "dropped",
+    ends_at: "balancer",
+    label: () => t("dropped"),
+    title: () => t("dropped by a balancer"),
+    explanation: (values) =>
+      t(
+        "Dropped by {balancer}: a throughput limit was reached or its connection table was full.",
+        values,
+      ),
   },
   {
-    key: "lost", ends_at: "balancer", label: () => t("lost"), title: () => t("lost in a balancer crash"),
-    explanation: (values) => t("{balancer} was down when the request arrived, or crashed while the request was in flight.", values),
+    key: "lost",
+    ends_at: "balancer",
+    label: () => t("lost"),
+    title: () => t("lost in a balancer crash"),
+    explanation: (values) =>
+      t(
+        "{balancer} was down when the request arrived, or crashed while the request was in flight.",
+        values,
+      ),
   },
   {
-    key: "reset", ends_at: "server", label: () => t("connection reset"), title: () => t("reset on a closed keep-alive connection"),
-    explanation: (values) => t("Connection reset (502): {server} closed an idle keep-alive connection just as the balancer reused it.", values),
+    key: "reset",
+    ends_at: "server",
+    label: () => t("connection reset"),
+    title: () => t("reset on a closed keep-alive connection"),
+    explanation: (values) =>
+      t(
+        "Connection reset (502): {server} closed an idle keep-alive connection just as the balancer reused it.",
+        values,
+      ),
   },
   {
-    key: "error", ends_at: "server", label: () => t("5xx error"), title: () => t("answered with a 5xx error"),
-    explanation: (values) => t("{server} responded with HTTP {status}. The client got the error after {whole}.", values),
+    key: "error",
+    ends_at: "server",
+    label: () => t("5xx error"),
+    title: () => t("answered with a 5xx error"),
+    explanation: (values) =>
+      t("{server} responded with HTTP {status}. The client got the error after {whole}.", values),
   },
   {
-    key: "connect_timeout", ends_at: "balancer", label: () => t("connect timeout"), title: () => t("timed out while connecting"),
-    explanation: (values) => t("{server} was unreachable, so the balancer could not connect. The client got the error after {whole}.", values),
+    key: "connect_timeout",
+    ends_at: "balancer",
+    label: () => t("connect timeout"),
+    title: () => t("timed out while connecting"),
+    explanation: (values) =>
+      t(
+        "{server} was unreachable, so the balancer could not connect. The client got the error after {whole}.",
+        values,
+      ),
   },
 ];
 

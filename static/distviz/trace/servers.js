@@ -2,13 +2,16 @@
 
 const FAULTS = ["errors", "status", "unreachable"]; // a change has these only while they hold
 
-/** The servers at `t_ns`: the keyframe with the changes up to then. The list is cached until the next change, so an unchanged state is
- *  the same object. */
+/**
+ * The servers at `t_ns`: the keyframe with the changes up to then.
+ * The list is cached until the next change, so an unchanged state is the same object.
+ */
 export function serversAt(segment, t_ns) {
   const { changes } = segment.tables;
   let upto = 0;
   while (upto < changes.length && changes[upto].at_ns <= t_ns) upto += 1;
-  if (segment.folded?.upto !== upto) segment.folded = { upto, servers: fold(segment, changes.slice(0, upto)) };
+  if (segment.folded?.upto !== upto)
+    segment.folded = { upto, servers: fold(segment, changes.slice(0, upto)) };
   return segment.folded.servers;
 }
 
@@ -29,6 +32,17 @@ function fold(segment, changes) {
 
 /** A server that was added within the window, with the parameters of its action. */
 function addedServer(segment, index, at_ns) {
-  const action = segment.tables.actions.find((row) => row.kind === "add_server" && row.at_ns === at_ns);
-  return { id: `server-${index}`, state: "up", slow: 1, speed: 1, slots: 1, queue_limit: null, known_down: false, ...action?.params };
+  const action = segment.tables.actions.find(
+    (row) => row.kind === "add_server" && row.at_ns === at_ns,
+  );
+  return {
+    id: `server-${index}`,
+    state: "up",
+    slow: 1,
+    speed: 1,
+    slots: 1,
+    queue_limit: null,
+    known_down: false,
+    ...action?.params,
+  };
 }

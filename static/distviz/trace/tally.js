@@ -1,4 +1,5 @@
-// Counts sent, successful and failed requests and each server's occupancy. The counts are exact if all requests of the window are loaded.
+// Counts sent, successful and failed requests and each server's occupancy.
+// The counts are exact if all requests of the window are loaded.
 
 import { upTo } from "./flight.js";
 import { OUTCOMES } from "./outcomes.js";
@@ -7,33 +8,52 @@ const OK = 1;
 const FAILURES = OUTCOMES.slice(OK + 1);
 const NAMES = ["sent", "ok", "failed"];
 
-/** {totals: {sent, ok, failed}, exact} from the start of the run to `t_ns`. `requests`: those of the segment, or null; `current`,
- *  `share`: the sample whose interval contains `t_ns`, and the position within it. Without all requests, counts are interpolated
- *  linearly. */
+/**
+ * {totals: {sent, ok, failed}, exact} from the start of the run to `t_ns`. `requests`: those of the
+ * segment, or null; `current`, `share`: the sample whose interval contains `t_ns`, and the position
+ * within it. Without all requests, counts are interpolated linearly.
+ */
 export function tallied(segment, requests, t_ns, { current, share }) {
   const times = requests && timesOf(segment, requests);
   const begin = segment.keyframe.totals;
-  const before = { sent: begin.sent ?? 0, ok: begin.ok ?? 0, failed: FAILURES.reduce((sum, name) => sum + (begin[name] ?? 0), 0) };
-  const since = (name) => (times ? upTo(times[name], t_ns) : grown(segment.tables.samples[name], current, share));
+  const before = {
+    sent: begin.sent ?? 0,
+    ok: begin.ok ?? 0,
+    failed: FAILURES.reduce((sum, name) => sum + (begin[name] ?? 0), 0),
+  };
+  const since = (name) =>
+    times ? upTo(times[name], t_ns) : grown(segment.tables.samples[name], current, share);
   const totals = Object.fromEntries(NAMES.map((name) => [name, before[name] + since(name)]));
   return { totals, exact: Boolean(times) || share === 0 || share === 1 };
 }
 
-/** The sorted times at which this window's requests were sent, succeeded and failed; null if they were sampled. */
+/**
+ * The sorted times at which this window's requests were sent, succeeded and failed; null if
+ * they were sampled.
+ */
 function timesOf(segment, requests) {
-  if (segment.tallied?.requests !== requests) segment.tallied = { requests, times: collected(segment, requests) };
+  if (segment.tallied?.requests !== requests)
+    segment.tallied = { requests, times: collected(segment, requests) };
   return segment.tallied.times;
 }
 
-function collected({ from_ns, until_ns, number, tables: { samples } }, { sent_ns: sent, done, outcome }) {
+function collected(
+  { from_ns, until_ns, number, tables: { samples } },
+  { sent_ns: sent, done, outcome },
+) {
   const times = { sent: [], ok: [], failed: [] };
   const within = (at_ns) => at_ns <= until_ns && (at_ns > from_ns || (number === 0 && at_ns === 0));
   for (let row = 0; row < sent.length; row += 1) {
     if (within(sent[row])) times.sent.push(sent[row]);
-    if (within(sent[row] + done[row])) times[outcome[row] === OK ? "ok" : "failed"].push(sent[row] + done[row]);
+    if (within(sent[row] + done[row]))
+      times[outcome[row] === OK ? "ok" : "failed"].push(sent[row] + done[row]);
   }
-  const whole = NAMES.every((name) => times[name].length === samples[name].reduce((sum, count) => sum + count, 0));
-  return whole ? Object.fromEntries(NAMES.map((name) => [name, Float64Array.from(times[name]).sort()])) : null;
+  const whole = NAMES.every(
+    (name) => times[name].length === samples[name].reduce((sum, count) => sum + count, 0),
+  );
+  return whole
+    ? Object.fromEntries(NAMES.map((name) => [name, Float64Array.from(times[name]).sort()]))
+    : null;
 }
 
 function grown(column, current, share) {
@@ -42,11 +62,14 @@ function grown(column, current, share) {
   return Math.round(sum);
 }
 
-/** {queue, busy}: the queued and in-service requests at each of `servers` at `t_ns`. null unless the window's rows reproduce all of its
- *  samples. */
+/**
+ * {queue, busy}: the queued and in-service requests at each of `servers` at `t_ns`. null unless the
+ * window's rows reproduce all of its samples.
+ */
 export function occupancy(segment, requests, t_ns, servers) {
   if (!requests?.depart || segment.meta?.requests?.stride > 1) return null;
-  if (segment.visits?.requests !== requests) segment.visits = { requests, list: verifiedVisits(segment) };
+  if (segment.visits?.requests !== requests)
+    segment.visits = { requests, list: verifiedVisits(segment) };
   return segment.visits.list && countVisits(segment.visits.list, t_ns, servers.length, servers);
 }
 
@@ -55,13 +78,17 @@ function verifiedVisits({ keyframe, tables: { requests, attempts, samples, serve
   const visits = [];
   for (const rows of [requests, attempts].filter(Boolean)) {
     for (let row = 0; row < rows.k.length; row += 1) {
-      const [arrived, started, left] = [rows.at_server, rows.start, rows.depart].map((offsets) => rows.sent_ns[row] + offsets[row]);
+      const [arrived, started, left] = [rows.at_server, rows.start, rows.depart].map(
+        (offsets) => rows.sent_ns[row] + offsets[row],
+      );
       if (!Number.isNaN(arrived)) visits.push([rows.server[row], arrived, started, left]);
     }
   }
   const width = servers.queue.length / samples.t_ns.length;
-  const agrees = (at_ns, row) => Object.entries(countVisits(visits, at_ns, width, keyframe.servers))
-    .every(([name, counts]) => counts.every((count, server) => count === servers[name][row * width + server]));
+  const agrees = (at_ns, row) =>
+    Object.entries(countVisits(visits, at_ns, width, keyframe.servers)).every(([name, counts]) =>
+      counts.every((count, server) => count === servers[name][row * width + server]),
+    );
   return samples.t_ns.every(agrees) ? visits : null;
 }
 
@@ -69,7 +96,8 @@ function verifiedVisits({ keyframe, tables: { requests, attempts, samples, serve
 function countVisits(visits, t_ns, count, servers) {
   const [queue, busy] = [new Float32Array(count), new Float32Array(count)];
   for (const [server, arrived, started, left] of visits) {
-    if (arrived <= t_ns && !(left <= t_ns)) (started <= t_ns && !(busy[server] >= servers[server]?.slots) ? busy : queue)[server] += 1;
+    if (arrived <= t_ns && !(left <= t_ns))
+      (started <= t_ns && !(busy[server] >= servers[server]?.slots) ? busy : queue)[server] += 1;
   }
   return { queue, busy };
 }

@@ -1,10 +1,24 @@
-// A 2D context that paints nothing: it keeps the marks (shapes and texts) of its latest frame, and measures text by a fixed metric.
+// A 2D context that paints nothing: it keeps the marks (shapes and texts) of its latest frame, and
+// measures text by a fixed metric.
 
 import { checkText, round } from "./text.js";
 
 const STYLES = {
-  fillStyle: "#000000", strokeStyle: "#000000", font: "10px sans-serif", globalAlpha: 1, lineWidth: 1, lineCap: "butt", lineJoin: "miter", lineDashOffset: 0,
-  textAlign: "start", textBaseline: "alphabetic", globalCompositeOperation: "source-over", shadowBlur: 0, shadowColor: "", shadowOffsetX: 0, shadowOffsetY: 0,
+  fillStyle: "#000000",
+  strokeStyle: "#000000",
+  font: "10px sans-serif",
+  globalAlpha: 1,
+  lineWidth: 1,
+  lineCap: "butt",
+  lineJoin: "miter",
+  lineDashOffset: 0,
+  textAlign: "start",
+  textBaseline: "alphabetic",
+  globalCompositeOperation: "source-over",
+  shadowBlur: 0,
+  shadowColor: "",
+  shadowOffsetX: 0,
+  shadowOffsetY: 0,
 };
 const LETTER_EM = 0.53;
 const ASCENT_EM = { top: 0.1, middle: 0.6, alphabetic: 0.9, bottom: 1.1 };
@@ -38,7 +52,8 @@ class Path {
   }
 
   arc(x, y, radius, from, to) {
-    const kind = Math.abs(to - from) > 6.28 ? "circle" : `arc ${round(((to - from) * 180) / Math.PI)}°`;
+    const kind =
+      Math.abs(to - from) > 6.28 ? "circle" : `arc ${round(((to - from) * 180) / Math.PI)}°`;
     this.extend(kind, x - radius, y - radius, x + radius, y + radius);
   }
 
@@ -94,9 +109,23 @@ class Context extends Path {
 
   #mark(paint, { kinds, points }, text) {
     this.#beginFrame();
-    const { fillStyle, strokeStyle, globalAlpha, lineWidth, dash, font, textAlign, matrix } = this.style;
+    const { fillStyle, strokeStyle, globalAlpha, lineWidth, dash, font, textAlign, matrix } =
+      this.style;
     const colour = paint === "stroke" ? strokeStyle : fillStyle;
-    if (points.length) this.marks.push({ paint, kinds, points, text, colour, globalAlpha, lineWidth, dash, font, textAlign, matrix });
+    if (points.length)
+      this.marks.push({
+        paint,
+        kinds,
+        points,
+        text,
+        colour,
+        globalAlpha,
+        lineWidth,
+        dash,
+        font,
+        textAlign,
+        matrix,
+      });
   }
 
   save() {
@@ -159,7 +188,14 @@ class Context extends Path {
 
   transform(a, b, c, d, e, f) {
     const [A, B, C, D, E, F] = this.style.matrix;
-    this.setTransform(A * a + C * b, B * a + D * b, A * c + C * d, B * c + D * d, A * e + C * f + E, B * e + D * f + F);
+    this.setTransform(
+      A * a + C * b,
+      B * a + D * b,
+      A * c + C * d,
+      B * c + D * d,
+      A * e + C * f + E,
+      B * e + D * f + F,
+    );
   }
 
   translate(x, y) {
@@ -217,5 +253,6 @@ function getContext() {
   return contexts.get(this);
 }
 
-globalThis.HTMLCanvasElement.prototype.getContext = globalThis.OffscreenCanvas.prototype.getContext = getContext;
+globalThis.HTMLCanvasElement.prototype.getContext =
+  globalThis.OffscreenCanvas.prototype.getContext = getContext;
 globalThis.Path2D = Path;

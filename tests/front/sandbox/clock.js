@@ -1,4 +1,5 @@
-// Simulated time: timers, animation frames and asynchronous results happen only in `pass`, and always in the same order.
+// Simulated time: timers, animation frames and asynchronous results happen only in `pass`, and
+// always in the same order.
 
 const START_MS = Date.UTC(2026, 0, 1, 12);
 const timers = new Map();
@@ -10,7 +11,10 @@ let [now_ms, lastId, random] = [0, 0, 1];
 /** Functions that run in every frame, before those of the page. */
 export const everyFrame = [];
 
-/** A promise that settles like that of `begin()`, but only after all earlier ones. `begin` is called when it is their turn. */
+/**
+ * A promise that settles like that of `begin()`, but only after all earlier ones.
+ * `begin` is called when it is their turn.
+ */
 export function inOrder(begin) {
   return new Promise((resolve, reject) => results.push({ begin, resolve, reject }));
 }
@@ -52,20 +56,33 @@ async function drain() {
   await microtasks();
   while (results.length) {
     const outcomes = [];
-    for (const { begin, resolve, reject } of results.splice(0)) outcomes.push(await begin().then((value) => () => resolve(value), (error) => () => reject(error)));
-    for (const deliver of outcomes) deliver(); // together, so that the page renders once for all segments of a run
+    for (const { begin, resolve, reject } of results.splice(0))
+      outcomes.push(
+        await begin().then(
+          (value) => () => resolve(value),
+          (error) => () => reject(error),
+        ),
+      );
+    // together, so that the page renders once for all segments of a run
+    for (const deliver of outcomes) deliver();
     await microtasks();
   }
 }
 
 function nextTimer(until_ms) {
   let first = null;
-  for (const timer of timers.values()) if (timer.at_ms <= until_ms && (!first || timer.at_ms < first.at_ms)) first = timer;
+  for (const timer of timers.values())
+    if (timer.at_ms <= until_ms && (!first || timer.at_ms < first.at_ms)) first = timer;
   return first;
 }
 
 function schedule(callback, delay_ms, every_ms) {
-  timers.set((lastId += 1), { id: lastId, callback, at_ms: now_ms + Math.max(1, delay_ms || 0), every_ms });
+  timers.set((lastId += 1), {
+    id: lastId,
+    callback,
+    at_ms: now_ms + Math.max(1, delay_ms || 0),
+    every_ms,
+  });
   return lastId;
 }
 
@@ -79,6 +96,7 @@ Object.assign(globalThis, {
 });
 performance.now = () => now_ms;
 Date.now = () => START_MS + now_ms;
-Date.prototype.toLocaleString = Date.prototype.toISOString; // the wording depends on the browser's version
+// the wording depends on the browser's version
+Date.prototype.toLocaleString = Date.prototype.toISOString;
 Date.prototype.getTimezoneOffset = () => -60;
 Math.random = () => (random = (random * 48271) % 2147483647) / 2147483647;

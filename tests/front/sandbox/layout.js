@@ -1,11 +1,23 @@
-// Sizes, focus and dialogs for a document that is never rendered. No size depends on a font or a style sheet.
+// Sizes, focus and dialogs for a document that is never rendered.
+// No size depends on a font or a style sheet.
 
 import { everyFrame } from "./clock.js";
 import { nameOf } from "./outline.js";
 import { effect } from "./transcript.js";
 
 const PICTURES = ".lane-canvas, .spacetime-canvas, .spacetime-picture";
-const NOT_SYNCHRONOUS = ["toggle", "resize", "visibilitychange", "focus", "blur", "select", "selectionchange", "scroll", "pageshow", "online"];
+const NOT_SYNCHRONOUS = [
+  "toggle",
+  "resize",
+  "visibilitychange",
+  "focus",
+  "blur",
+  "select",
+  "selectionchange",
+  "scroll",
+  "pageshow",
+  "online",
+];
 const observers = new Set();
 const opened = new WeakSet();
 const captured = new WeakSet();
@@ -21,8 +33,14 @@ export function stopObservers() {
 
 function sizeOf(element) {
   if (!element.isConnected || element.closest("body [hidden]")) return [0, 0];
-  const usual = element.matches(PICTURES) ? screen.picture : element.matches(".menu, [class*=tip]") ? [200, 120] : [Math.min(720, screen.width - 32), 240];
-  return ["width", "height"].map((side, axis) => (/^[\d.]+px$/.test(element.style[side]) ? parseFloat(element.style[side]) : usual[axis]));
+  const usual = element.matches(PICTURES)
+    ? screen.picture
+    : element.matches(".menu, [class*=tip]")
+      ? [200, 120]
+      : [Math.min(720, screen.width - 32), 240];
+  return ["width", "height"].map((side, axis) =>
+    /^[\d.]+px$/.test(element.style[side]) ? parseFloat(element.style[side]) : usual[axis],
+  );
 }
 
 function getter(owner, name, get) {
@@ -72,11 +90,20 @@ Object.assign(globalThis.HTMLDialogElement.prototype, {
 
 globalThis.matchMedia = (query) => {
   const conditions = [...query.matchAll(/(min|max)-(width|height): (\d+)px/g)];
-  const fits = conditions.length > 0 && conditions.every(([, bound, side, px]) => (bound === "min" ? screen[side] >= px : screen[side] <= px));
-  return Object.assign(new EventTarget(), { matches: query.includes("reduced-motion") ? screen.reducedMotion : fits });
+  const fits =
+    conditions.length > 0 &&
+    conditions.every(([, bound, side, px]) =>
+      bound === "min" ? screen[side] >= px : screen[side] <= px,
+    );
+  return Object.assign(new EventTarget(), {
+    matches: query.includes("reduced-motion") ? screen.reducedMotion : fits,
+  });
 };
 
-/** Reports each element in the next frame, and again when its size changes. Whatever has a size is in the viewport. */
+/**
+ * Reports each element in the next frame, and again when its size changes.
+ * Whatever has a size is in the viewport.
+ */
 globalThis.ResizeObserver = globalThis.IntersectionObserver = class {
   #sizes = new Map();
 
@@ -98,9 +125,18 @@ globalThis.ResizeObserver = globalThis.IntersectionObserver = class {
   }
 
   check() {
-    const changed = [...this.#sizes].filter(([element, size]) => size !== String(sizeOf(element))).map(([element]) => element);
+    const changed = [...this.#sizes]
+      .filter(([element, size]) => size !== String(sizeOf(element)))
+      .map(([element]) => element);
     for (const element of changed) this.#sizes.set(element, String(sizeOf(element)));
-    if (changed.length) this.callback(changed.map((target) => ({ target, contentRect: target.getBoundingClientRect(), isIntersecting: sizeOf(target)[0] > 0 })));
+    if (changed.length)
+      this.callback(
+        changed.map((target) => ({
+          target,
+          contentRect: target.getBoundingClientRect(),
+          isIntersecting: sizeOf(target)[0] > 0,
+        })),
+      );
   }
 };
 
@@ -113,8 +149,14 @@ everyFrame.push(() => {
   }
 });
 
-for (const type of NOT_SYNCHRONOUS) addEventListener(type, (event) => event.isTrusted && event.stopImmediatePropagation(), true);
-addEventListener("invalid", (event) => {
-  event.preventDefault(); // the browser cannot focus a field that is not rendered, and would log an error
-  effect(`invalid: ${nameOf(event.target)}`);
-}, true);
+for (const type of NOT_SYNCHRONOUS)
+  addEventListener(type, (event) => event.isTrusted && event.stopImmediatePropagation(), true);
+addEventListener(
+  "invalid",
+  (event) => {
+    // the browser cannot focus a field that is not rendered, and would log an error
+    event.preventDefault();
+    effect(`invalid: ${nameOf(event.target)}`);
+  },
+  true,
+);

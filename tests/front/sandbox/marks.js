@@ -1,4 +1,5 @@
-// Describes a frame of a canvas: one line for all marks of the same style, with their number and the area that they span.
+// Describes a frame of a canvas: one line for all marks of the same style, with their number and
+// the area that they span.
 
 import { patternOf, round, stable } from "./text.js";
 
@@ -6,14 +7,20 @@ const OPAQUE = 0.999;
 const NUMBER = /\d+(\.\d+)?/g;
 const colourNames = readColourNames();
 
-/** A line for each style, in the order of painting. `isWanted(key)` selects styles and texts; keys ignore numbers and positions. */
+/**
+ * A line for each style, in the order of painting.
+ * `isWanted(key)` selects styles and texts; keys ignore numbers and positions.
+ */
 export function describeMarks(marks, isWanted) {
   const lines = [];
   for (const [key, group] of Map.groupBy(marks, styleKey)) {
     if (group[0].paint === "text") {
       const texts = Map.groupBy(new Set(group.map(({ text }) => stable(text))), patternOf);
       const wanted = [...texts].filter(([pattern]) => pattern && isWanted(`${key} ${pattern}`));
-      if (wanted.length) lines.push(`${describeGroup(group)}: ${wanted.map(([, series]) => describeSeries(series)).join(" | ")}`);
+      if (wanted.length)
+        lines.push(
+          `${describeGroup(group)}: ${wanted.map(([, series]) => describeSeries(series)).join(" | ")}`,
+        );
     } else if (isWanted(key)) {
       lines.push(describeGroup(group));
     }
@@ -23,7 +30,12 @@ export function describeMarks(marks, isWanted) {
 
 /** The corners of the bounding box of these points, in whole pixels. */
 export function describeArea(points) {
-  const corner = (pick) => [0, 1].map((axis) => round(points.reduce((best, point) => pick(best, point[axis]), points[0][axis]))).join();
+  const corner = (pick) =>
+    [0, 1]
+      .map((axis) =>
+        round(points.reduce((best, point) => pick(best, point[axis]), points[0][axis])),
+      )
+      .join();
   const [from, to] = [corner(Math.min), corner(Math.max)];
   return from === to ? `at ${from}` : `in ${from}..${to}`;
 }
@@ -34,7 +46,10 @@ function styleKey(mark) {
 
 function describeGroup(marks) {
   const count = marks.length > 1 ? `${marks.length} ×` : "";
-  const opacity = marks[0].globalAlpha < OPAQUE ? mergeNumbers(marks.map(({ globalAlpha }) => `${round(100 * globalAlpha)}%`)) : "";
+  const opacity =
+    marks[0].globalAlpha < OPAQUE
+      ? mergeNumbers(marks.map(({ globalAlpha }) => `${round(100 * globalAlpha)}%`))
+      : "";
   return `${count} ${mergeNumbers(marks.map(describeShape))} ${nameColour(marks[0])} ${opacity} ${describeArea(marks.flatMap(placePoints))}`;
 }
 
@@ -53,9 +68,11 @@ function describeSeries(texts) {
 }
 
 function describeShape({ paint, kinds, lineWidth, dash, font, textAlign }) {
-  if (paint === "text") return `text ${/.*?px/.exec(font)[0]}${["start", "left"].includes(textAlign) ? "" : ` ${textAlign}`}`;
+  if (paint === "text")
+    return `text ${/.*?px/.exec(font)[0]}${["start", "left"].includes(textAlign) ? "" : ` ${textAlign}`}`;
   const shape = [...kinds].slice(0, 3).join("+");
-  if (paint === "stroke") return `${shape} ${dash.length ? "dashed" : "stroke"} ${round(lineWidth, 1)}`;
+  if (paint === "stroke")
+    return `${shape} ${dash.length ? "dashed" : "stroke"} ${round(lineWidth, 1)}`;
   return `${shape} ${paint}`;
 }
 

@@ -1,4 +1,5 @@
-// Requests, the socket, navigation and downloads. Each is noted as a side effect; requests go to server.py, one at a time.
+// Requests, the socket, navigation and downloads.
+// Each is noted as a side effect; requests go to server.py, one at a time.
 
 import { decode } from "../../../static/vendor/msgpack.js";
 import { inOrder } from "./clock.js";
@@ -10,7 +11,9 @@ const real = { fetch: fetch.bind(globalThis), text: Blob.prototype.text };
 
 /** Stands in for `location` in the product's modules, since the real one cannot be replaced. */
 export const address = Object.assign(new URL(ORIGIN), {
-  assign: (url) => effect(`go to ${url}`), replace: (url) => effect(`go to ${url}`), reload: () => effect("reload"),
+  assign: (url) => effect(`go to ${url}`),
+  replace: (url) => effect(`go to ${url}`),
+  reload: () => effect("reload"),
 });
 
 /** Stands in for `import(url)`; `load` is the module's own `import`. */
@@ -26,24 +29,43 @@ async function relay(request) {
 async function fieldsOf(form) {
   const fields = [];
   for (const [name, value] of form) {
-    if (name !== "csrfmiddlewaretoken") fields.push([name, value instanceof File ? { name: value.name, text: await real.text.call(value) } : value]);
+    if (name !== "csrfmiddlewaretoken")
+      fields.push([
+        name,
+        value instanceof File ? { name: value.name, text: await real.text.call(value) } : value,
+      ]);
   }
   return fields;
 }
 
 async function request(method, url, body, headers = {}) {
-  const content = body instanceof FormData ? await fieldsOf(body) : body instanceof File ? await real.text.call(body) : body ?? null;
+  const content =
+    body instanceof FormData
+      ? await fieldsOf(body)
+      : body instanceof File
+        ? await real.text.call(body)
+        : (body ?? null);
   const { pathname, search } = new URL(url, address);
-  const response = await relay({ method, path: pathname + search, content, in_place: "Distviz-In-Place" in headers });
+  const response = await relay({
+    method,
+    path: pathname + search,
+    content,
+    in_place: "Distviz-In-Place" in headers,
+  });
   effect(`${method} ${pathname}${search} -> ${response.status}`, describeBody(pathname, content));
   return response;
 }
 
-globalThis.fetch = (url, { method = "GET", body, headers, signal } = {}) => inOrder(async () => {
-  signal?.throwIfAborted();
-  const { status, content, path, headers: given } = await request(method, url, body, headers);
-  return Object.defineProperty(new Response(status === 204 ? null : content, { status, headers: given }), "url", { value: ORIGIN + path });
-});
+globalThis.fetch = (url, { method = "GET", body, headers, signal } = {}) =>
+  inOrder(async () => {
+    signal?.throwIfAborted();
+    const { status, content, path, headers: given } = await request(method, url, body, headers);
+    return Object.defineProperty(
+      new Response(status === 204 ? null : content, { status, headers: given }),
+      "url",
+      { value: ORIGIN + path },
+    );
+  });
 
 globalThis.XMLHttpRequest = class {
   upload = {};
@@ -80,7 +102,8 @@ globalThis.WebSocket = class {
     const { tag, ...message } = JSON.parse(text);
     if (["ack", "ping"].includes(message.do)) return;
     effect(`socket ${JSON.stringify(message)}`);
-    for (const data of await inOrder(() => relay({ socket: { tag, ...message } }))) this.onmessage({ data: data.slice().buffer ?? data });
+    for (const data of await inOrder(() => relay({ socket: { tag, ...message } })))
+      this.onmessage({ data: data.slice().buffer ?? data });
   }
 
   close() {
@@ -88,7 +111,12 @@ globalThis.WebSocket = class {
   }
 };
 
-for (const [owner, name] of [[Response, "arrayBuffer"], [Response, "text"], [Response, "json"], [Blob, "text"]]) {
+for (const [owner, name] of [
+  [Response, "arrayBuffer"],
+  [Response, "text"],
+  [Response, "json"],
+  [Blob, "text"],
+]) {
   const read = owner.prototype[name];
   const relayed = (response) => response.type === "basic";
   owner.prototype[name] = function () {
@@ -111,11 +139,14 @@ URL.createObjectURL = ({ parts }) => {
   effect("create a file", describeFile(parts.join("")));
   return "blob:file";
 };
-history.pushState = (_state, _title, url) => effect(`address ${(address.href = new URL(url, address)).href.replace(ORIGIN, "")}`);
+history.pushState = (_state, _title, url) =>
+  effect(`address ${(address.href = new URL(url, address)).href.replace(ORIGIN, "")}`);
 history.replaceState = (_state, _title, url) => (address.href = new URL(url, address));
 history.back = () => effect("back");
 globalThis.confirm = (question) => !effect(`confirm: ${question}`);
-Object.defineProperty(navigator, "clipboard", { value: { writeText: async (text) => effect("copy", describeFile(text)) } });
+Object.defineProperty(navigator, "clipboard", {
+  value: { writeText: async (text) => effect("copy", describeFile(text)) },
+});
 
 function follow(link) {
   effect(`follow ${link.getAttribute("href")} ${link.download ?? ""}`);
@@ -133,4 +164,10 @@ addEventListener("click", (event) => {
   const link = event.target.closest("a[href]");
   if (link && !event.defaultPrevented) follow(link, event.preventDefault());
 });
-addEventListener("submit", (event) => event.defaultPrevented || event.target.method === "dialog" || event.target.submit(event.preventDefault()));
+addEventListener(
+  "submit",
+  (event) =>
+    event.defaultPrevented ||
+    event.target.method === "dialog" ||
+    event.target.submit(event.preventDefault()),
+);

@@ -12,7 +12,9 @@ const watched = new WeakSet();
 let desk = null;
 let drawn = null;
 
-/** Gives these steps access to the state of each stage that is started, and to its first picture. */
+/**
+ * Gives these steps access to the state of each stage that is started, and to its first picture.
+ */
 export function watchStages(Desk) {
   const { setSpeed } = Desk.prototype; // which the constructor calls
   Desk.prototype.setSpeed = function (speed) {
@@ -67,10 +69,16 @@ export async function sizes(list) {
     look(size.join("x"));
     hits(10, 6);
   }
-  await step(`pictures of ${list.map((size) => size.join("x")).join(" ")}`, () => (screen.picture = before));
+  await step(
+    `pictures of ${list.map((size) => size.join("x")).join(" ")}`,
+    () => (screen.picture = before),
+  );
 }
 
-/** Points at and clicks one thing of each kind in the picture, and presses a few of the inspector's controls for it. */
+/**
+ * Points at and clicks one thing of each kind in the picture, and presses a few of the inspector's
+ * controls for it.
+ */
 export async function selectEach(most, controls) {
   for (const [kind, point] of [...hits(36, 24)].slice(0, most)) {
     pointer(one(PICTURE), "pointermove", point);
@@ -78,7 +86,14 @@ export async function selectEach(most, controls) {
     look("hover");
     await step(`select ${kind}`, () => tap(one(PICTURE), point));
     const [at_ns, tab] = [desk.cursor.peek(), desk.tab.peek()];
-    if (!(await pressEach(".inspector", "^(Hide|Close|Overview|Actions|Remove|Rename|Clear|Return errors|Make unreachable)", controls))) continue;
+    if (
+      !(await pressEach(
+        ".inspector",
+        "^(Hide|Close|Overview|Actions|Remove|Rename|Clear|Return errors|Make unreachable)",
+        controls,
+      ))
+    )
+      continue;
     desk.seek(at_ns);
     desk.tab.value = tab;
     desk.menu.value = null;
@@ -88,28 +103,43 @@ export async function selectEach(most, controls) {
   await step("select nothing", () => desk.select(null));
 }
 
-/** Dispatches `type`, such as "dblclick", on the first thing in the picture whose kind contains `name`. */
+/**
+ * Dispatches `type`, such as "dblclick", on the first thing in the picture whose kind
+ * contains `name`.
+ */
 export function onThing(type, name) {
   const [kind, point] = [...hits(36, 24)].find(([key]) => key.includes(name));
-  return step(`${type} on ${kind}`, () => pointer(one(PICTURE), type, point, { button: type === "contextmenu" ? 2 : 0 }));
+  return step(`${type} on ${kind}`, () =>
+    pointer(one(PICTURE), type, point, { button: type === "contextmenu" ? 2 : 0 }),
+  );
 }
 
 /** Tests a grid for hits and their tips. Returns a point for each kind of thing. */
 function hits(columns, rows) {
   const { picture, shown } = drawn;
-  const tested = grid(one(PICTURE), columns, rows).map((point) => ({ point, hit: picture.hit(...point, shown, 8) }));
+  const tested = grid(one(PICTURE), columns, rows).map((point) => ({
+    point,
+    hit: picture.hit(...point, shown, 8),
+  }));
   const found = tested.filter(({ hit }) => hit);
   const kinds = [...Map.groupBy(found, ({ hit }) => kindOf(hit))];
-  const areas = kinds.map(([kind, group]) => `${group.length} × ${kind} ${describeArea(group.map(({ point }) => point))}`);
+  const areas = kinds.map(
+    ([kind, group]) => `${group.length} × ${kind} ${describeArea(group.map(({ point }) => point))}`,
+  );
   include(`hits on a grid of ${columns}x${rows}`, areas);
   const distinct = new Map(found.map(({ hit }) => [JSON.stringify(hit), hit]));
   const tips = [...distinct.values()].map((hit) => stable(desk.kernel.tip(drawn, hit, desk) || ""));
-  include("tips", tips.filter((tip) => tip && isNovel(tip)));
+  include(
+    "tips",
+    tips.filter((tip) => tip && isNovel(tip)),
+  );
   return new Map(kinds.map(([kind, [{ point }]]) => [kind, point]));
 }
 
 function kindOf(hit) {
   if (hit.link) return "link";
   if (hit.arrow) return "arrow";
-  return JSON.stringify(hit).replace(/[-\d.]+|["{}]/g, "").slice(0, 40);
+  return JSON.stringify(hit)
+    .replace(/[-\d.]+|["{}]/g, "")
+    .slice(0, 40);
 }

@@ -1,4 +1,5 @@
-// Writes down what each step changed: side effects, the lines of each region, and the marks on each canvas. __init__.py explains the format.
+// Writes down what each step changed: side effects, the lines of each region, and the marks on each
+// canvas. __init__.py explains the format.
 
 import { drawnOn } from "./canvas.js";
 import { describeMarks } from "./marks.js";
@@ -26,17 +27,26 @@ export function include(heading, details) {
   if (details.length > 1) step.push(`  ${heading}:`, ...details.map(indent));
 }
 
-/** Whether `text` differs by more than its numbers from all that this test has passed here before. */
+/**
+ * Whether `text` differs by more than its numbers from all that this test has passed here before.
+ */
 export function isNovel(text) {
   return addNew(`like ${patternOf(text)}`);
 }
 
-/** Takes in the present state of the page. A step may look several times, and names each `moment`. `whole`: with all marks and new numbers. */
+/**
+ * Takes in the present state of the page. A step may look several times, and names each `moment`.
+ * `whole`: with all marks and new numbers.
+ */
 export function look(moment, whole = false) {
   const start = step.length;
   const now = outlinePage();
-  for (const [name, outline] of now) include(name, describeChange(regions.get(name) ?? [], outline, moment === END, whole));
-  include("closed", [...regions.keys()].filter((name) => !now.has(name)));
+  for (const [name, outline] of now)
+    include(name, describeChange(regions.get(name) ?? [], outline, moment === END, whole));
+  include(
+    "closed",
+    [...regions.keys()].filter((name) => !now.has(name)),
+  );
   regions = now;
   for (const context of drawnOn) includeCanvas(context, whole);
   drawnOn.clear();
@@ -65,7 +75,10 @@ function addNew(key) {
   return isNew;
 }
 
-/** Novel lines in full, and lines with new numbers in brief. At the end of a step also those that are back or gone. */
+/**
+ * Novel lines in full, and lines with new numbers in brief.
+ * At the end of a step also those that are back or gone.
+ */
 function describeChange(before, after, isEnd, whole) {
   const added = subtract(after, before);
   const unseen = added.filter(addNew);
@@ -92,12 +105,21 @@ function subtract(texts, others) {
   return [...new Set(texts)].filter((text) => !known.has(text));
 }
 
-/** The whole frame when a canvas first has a size, and later the groups of marks that show something new. */
+/**
+ * The whole frame when a canvas first has a size, and later the groups of marks that show
+ * something new.
+ */
 function includeCanvas({ canvas, marks }, whole) {
-  const name = (canvas.closest("[class]:not(canvas)")?.classList[0] ?? "gone").replace("-canvas", "");
+  const name = (canvas.closest("[class]:not(canvas)")?.classList[0] ?? "gone").replace(
+    "-canvas",
+    "",
+  );
   const size = `${canvas.width / devicePixelRatio}x${canvas.height / devicePixelRatio}`;
   const sizes = canvasSizes.get(canvas) ?? new Set();
-  const groups = describeMarks(marks, (key) => addNew(`${name} ${key}`) || whole || !sizes.has(size));
+  const groups = describeMarks(
+    marks,
+    (key) => addNew(`${name} ${key}`) || whole || !sizes.has(size),
+  );
   const textChange = describeTextChange(canvas, marks);
   if (marks.length) canvasSizes.set(canvas, sizes.add(size));
   include(`canvas ${name} ${size}`, [...groups, ...textChange]);

@@ -1,4 +1,5 @@
-// Steps that work on any page: opening it, pressing, typing and pointing. Each ends with an entry in the transcript.
+// Steps that work on any page: opening it, pressing, typing and pointing.
+// Each ends with an entry in the transcript.
 
 import { microtasks, pass, stopTimers } from "./clock.js";
 import { screen, stopObservers } from "./layout.js";
@@ -6,8 +7,10 @@ import { address } from "./network.js";
 import { nameOf } from "./outline.js";
 import { effect, look, write } from "./transcript.js";
 
-const PRESSABLE = "button, summary, a[href], [role=tab], [role=option], input[type=checkbox], input[type=radio]";
-const FIELDS = "input:not([type=checkbox], [type=radio], [type=hidden], [type=file], [type=submit], [readonly]), select, textarea";
+const PRESSABLE =
+  "button, summary, a[href], [role=tab], [role=option], input[type=checkbox], input[type=radio]";
+const FIELDS =
+  "input:not([type=checkbox], [type=radio], [type=hidden], [type=file], [type=submit], [readonly]), select, textarea";
 const listeners = [];
 const done = new Set();
 
@@ -46,7 +49,9 @@ export function trackListeners() {
 }
 
 export function resize(width, height, picture) {
-  return step(`resize to ${width} x ${height}, pictures ${picture.join(" x ")}`, () => Object.assign(screen, { width, height, picture }));
+  return step(`resize to ${width} x ${height}, pictures ${picture.join(" x ")}`, () =>
+    Object.assign(screen, { width, height, picture }),
+  );
 }
 
 export function wait(seconds) {
@@ -55,13 +60,22 @@ export function wait(seconds) {
 
 /** The usable elements that match `selector`, inside `scope`. */
 export function usable(selector, scope = "body") {
-  const hidden = (element) => element.disabled || element.closest("body [hidden], [inert], dialog:not([open]), details:not([open]) > :not(summary)");
-  return [...document.querySelectorAll(`:is(${scope}) :is(${selector})`)].filter((element) => !hidden(element));
+  const hidden = (element) =>
+    element.disabled ||
+    element.closest(
+      "body [hidden], [inert], dialog:not([open]), details:not([open]) > :not(summary)",
+    );
+  return [...document.querySelectorAll(`:is(${scope}) :is(${selector})`)].filter(
+    (element) => !hidden(element),
+  );
 }
 
 export function one(selector, name = "", scope = "body") {
   const found = usable(selector, scope).find((element) => nameOf(element).startsWith(name));
-  if (!found) throw new Error(`There is no "${name}" among ${scope} ${selector}: ${usable(selector, scope).map(nameOf).join(" | ")}`);
+  if (!found)
+    throw new Error(
+      `There is no "${name}" among ${scope} ${selector}: ${usable(selector, scope).map(nameOf).join(" | ")}`,
+    );
   return found;
 }
 
@@ -70,24 +84,45 @@ export function press(name, scope) {
 }
 
 function click(element) {
-  return step(`press ${nameOf(element)}`, () => element.dispatchEvent(new globalThis.MouseEvent("click", { bubbles: true, cancelable: true })));
+  return step(`press ${nameOf(element)}`, () =>
+    element.dispatchEvent(new globalThis.MouseEvent("click", { bubbles: true, cancelable: true })),
+  );
 }
 
-/** Presses one control of each name in `scope`, also those that appear meanwhile. Leaves out names that match `skip` or had their turn in this test. */
+/**
+ * Presses one control of each name in `scope`, also those that appear meanwhile.
+ * Leaves out names that match `skip` or had their turn in this test.
+ */
 export function pressEach(scope, skip = "^$", most = 30) {
-  return each(() => usable(PRESSABLE, scope).filter((element) => !element.matches("a[href^='/'], a[href^=http]")), skip, most, click);
+  return each(
+    () =>
+      usable(PRESSABLE, scope).filter((element) => !element.matches("a[href^='/'], a[href^=http]")),
+    skip,
+    most,
+    click,
+  );
 }
 
-/** Changes one field of each name in `scope`: a number is raised, a text extended, the next option chosen. */
+/**
+ * Changes one field of each name in `scope`: a number is raised, a text extended, the next
+ * option chosen.
+ */
 export function changeEach(scope, skip = "^$", most = 30) {
-  return each(() => usable(FIELDS, scope), skip, most, (field) => enter(field, nextValue(field)));
+  return each(
+    () => usable(FIELDS, scope),
+    skip,
+    most,
+    (field) => enter(field, nextValue(field)),
+  );
 }
 
 /** Returns how many elements had their turn. */
 async function each(candidates, skip, most, take) {
   const kind = (element) => `${element.localName} ${nameOf(element).replace(/[\d.,]+/g, "0")}`;
   for (let count = 0; count < most; count += 1) {
-    const next = candidates().find((element) => !done.has(kind(element)) && !new RegExp(skip).test(nameOf(element)));
+    const next = candidates().find(
+      (element) => !done.has(kind(element)) && !new RegExp(skip).test(nameOf(element)),
+    );
     if (!next) return count;
     done.add(kind(next));
     await take(next);
@@ -97,7 +132,13 @@ async function each(candidates, skip, most, take) {
 
 function nextValue(field) {
   if (field.options) return field.options[(field.selectedIndex + 1) % field.length]?.value ?? "";
-  if (field.type === "number" || field.type === "range" || field.inputMode === "decimal" || /^[\d.]+$/.test(field.value)) return String(Number(field.value) + 1);
+  if (
+    field.type === "number" ||
+    field.type === "range" ||
+    field.inputMode === "decimal" ||
+    /^[\d.]+$/.test(field.value)
+  )
+    return String(Number(field.value) + 1);
   return `${field.value}x`;
 }
 
@@ -107,7 +148,8 @@ export function fill(name, value, scope) {
 
 /** Chooses every option of a list in turn. */
 export async function chooseEach(name, scope) {
-  for (const { value } of [...one("select", name, scope).options]) await enter(one("select", name, scope), value);
+  for (const { value } of [...one("select", name, scope).options])
+    await enter(one("select", name, scope), value);
 }
 
 function enter(field, value) {
@@ -126,15 +168,26 @@ export function upload(selector, name, text) {
   return step(`choose the file ${name}`, () => {
     const transfer = new globalThis.DataTransfer();
     transfer.items.add(new File([text], name, { lastModified: 0 }));
-    Object.assign(document.querySelector(selector), { files: transfer.files }).dispatchEvent(new Event("change", { bubbles: true }));
+    Object.assign(document.querySelector(selector), { files: transfer.files }).dispatchEvent(
+      new Event("change", { bubbles: true }),
+    );
   });
 }
 
-/** Presses keys such as "Shift+N" one after the other, on the element `selector` or the one with the focus. */
+/**
+ * Presses keys such as "Shift+N" one after the other, on the element `selector` or the one
+ * with the focus.
+ */
 export async function keys(names, selector = null) {
   for (const name of names) {
     const key = name.replace(/^(Ctrl\+|Shift\+)+/, "").replace("Space", " ");
-    const given = { key, shiftKey: name.includes("Shift+"), ctrlKey: name.includes("Ctrl+"), bubbles: true, cancelable: true };
+    const given = {
+      key,
+      shiftKey: name.includes("Shift+"),
+      ctrlKey: name.includes("Ctrl+"),
+      bubbles: true,
+      cancelable: true,
+    };
     const target = selector ? one(selector) : document.activeElement;
     const keepsDefault = target.dispatchEvent(new globalThis.KeyboardEvent("keydown", given));
     if (keepsDefault) effect("default action not prevented");
@@ -147,18 +200,32 @@ export async function keys(names, selector = null) {
 export function pointer(element, type, [x, y], more = {}) {
   const { left, top } = element.getBoundingClientRect();
   const Kind = type === "wheel" ? globalThis.WheelEvent : globalThis.PointerEvent;
-  element.dispatchEvent(new Kind(type, { clientX: left + x, clientY: top + y, pointerId: 1, pointerType: "mouse", bubbles: true, cancelable: true, ...more }));
+  element.dispatchEvent(
+    new Kind(type, {
+      clientX: left + x,
+      clientY: top + y,
+      pointerId: 1,
+      pointerType: "mouse",
+      bubbles: true,
+      cancelable: true,
+      ...more,
+    }),
+  );
 }
 
 export function tap(element, point, more) {
-  for (const type of ["pointermove", "pointerdown", "pointerup", "click"]) pointer(element, type, point, more);
+  for (const type of ["pointermove", "pointerdown", "pointerup", "click"])
+    pointer(element, type, point, more);
 }
 
 /** Points spread over `element`. */
 export function grid(element, columns, rows) {
   const { width, height } = element.getBoundingClientRect();
   const at = (index, count, size) => Math.floor(((index + 0.5) * size) / count);
-  return Array.from({ length: columns * rows }, (_, index) => [at(index % columns, columns, width), at(Math.floor(index / columns), rows, height)]);
+  return Array.from({ length: columns * rows }, (_, index) => [
+    at(index % columns, columns, width),
+    at(Math.floor(index / columns), rows, height),
+  ]);
 }
 
 /** Moves the pointer over an element, or clicks all over it, and looks at each point. */
@@ -170,7 +237,11 @@ export async function sweep(selector, columns, rows, clicks = false) {
     await pass(clicks ? 2 : 1, 16);
     look(String(point));
   }
-  await step(`${clicks ? "click" : "point"} all over ${selector}`, () => ["pointerleave", "mouseleave"].forEach((type) => pointer(element, type, [0, 0], { bubbles: false })));
+  await step(`${clicks ? "click" : "point"} all over ${selector}`, () =>
+    ["pointerleave", "mouseleave"].forEach((type) =>
+      pointer(element, type, [0, 0], { bubbles: false }),
+    ),
+  );
 }
 
 /** Drags through `points`, and looks at each. `more`: properties of the events. */

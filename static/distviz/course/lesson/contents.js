@@ -1,4 +1,5 @@
-// A lesson's navigation: the step being read, the count of finished steps, and the disclosure on narrow screens.
+// A lesson's navigation: the step being read, the count of finished steps, and the disclosure on
+// narrow screens.
 
 import { t } from "../../lib/text.js";
 
@@ -13,7 +14,10 @@ export function startContents(nav, sections) {
     nav.querySelector("#contents_list").scrollTop = nav.querySelector(".current").offsetTop - 60;
   });
   document.addEventListener("click", ({ target }) => toggle.contains(target) || setOpen(false));
-  nav.addEventListener("focusout", ({ relatedTarget }) => relatedTarget && !nav.contains(relatedTarget) && setOpen(false));
+  nav.addEventListener(
+    "focusout",
+    ({ relatedTarget }) => relatedTarget && !nav.contains(relatedTarget) && setOpen(false),
+  );
   nav.addEventListener("keydown", ({ key }) => {
     if (key !== "Escape" || !isOpen()) return;
     setOpen(false);
@@ -25,12 +29,18 @@ export function startContents(nav, sections) {
 
 /** Counts the ticks that marks.js has set. */
 export function countSteps(nav) {
-  const [done, total] = [".done", "[data-lesson-step]"].map((which) => nav.querySelectorAll(`.contents-step${which}`).length);
-  for (const counter of nav.querySelectorAll("[data-steps-done]")) counter.textContent = t("{done} of {total}", { done, total });
+  const [done, total] = [".done", "[data-lesson-step]"].map(
+    (which) => nav.querySelectorAll(`.contents-step${which}`).length,
+  );
+  for (const counter of nav.querySelectorAll("[data-steps-done]"))
+    counter.textContent = t("{done} of {total}", { done, total });
 }
 
 function markCurrent(nav, sections) {
-  const current = sections.findLast((section) => section.getBoundingClientRect().top <= READING_LINE * innerHeight) ?? sections[0];
+  const current =
+    sections.findLast(
+      (section) => section.getBoundingClientRect().top <= READING_LINE * innerHeight,
+    ) ?? sections[0];
   if (current.classList.contains("current")) return;
   for (const section of sections) section.classList.toggle("current", section === current);
   nav.querySelector("[aria-current=step]")?.removeAttribute("aria-current");

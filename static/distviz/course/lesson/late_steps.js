@@ -5,7 +5,10 @@ import { t } from "../../lib/text.js";
 import { Pending } from "./figure.js";
 import { fetchJson } from "./step.js";
 
-/** Loads the steps in order, so that none moves one that is in use. `add(data)` resolves when the step's figure is shown. */
+/**
+ * Loads the steps in order, so that none moves one that is in use.
+ * `add(data)` resolves when the step's figure is shown.
+ */
 export async function loadLateSteps(steps, add) {
   for (const step of steps) clear(placeOf(step));
   showPending(steps);
@@ -25,7 +28,8 @@ export async function loadLateSteps(steps, add) {
 
 function showPending(steps, error, retry) {
   const status = t("Simulating this step for the first time…");
-  for (const step of steps) render(html`<${Pending} status=${status} error=${error} retry=${retry} />`, placeOf(step));
+  for (const step of steps)
+    render(html`<${Pending} status=${status} error=${error} retry=${retry} />`, placeOf(step));
 }
 
 function placeOf(step) {

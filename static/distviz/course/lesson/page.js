@@ -1,4 +1,5 @@
-// A lesson's page: adds the figures and the learner's progress to the prose that the server rendered.
+// A lesson's page: adds the figures and the learner's progress to the prose that the
+// server rendered.
 
 import { effect, html, render } from "../../lib/html.js";
 import { markProgress, refreshOnReturn, showCurrentChapter } from "../marks.js";
@@ -47,7 +48,10 @@ function loadInOrder(steps) {
   for (const step of steps) turn = step.load(turn);
 }
 
-/** A new visitor's first answer creates their session; two at once would create two, and one answer would be lost. */
+/**
+ * A new visitor's first answer creates their session; two at once would create two, and one answer
+ * would be lost.
+ */
 function oneAtATime(send) {
   let last = Promise.resolve();
   return (...request) => (last = last.then(() => send(...request)));
@@ -61,11 +65,16 @@ function mount(step, data, retry) {
   effect(() => {
     section.querySelector("[data-after]").hidden = step.concealed.value;
     const run = step.run.value;
-    if (run) for (const fact of section.querySelectorAll("[data-fact]")) fact.textContent = run.facts[fact.dataset.fact];
+    if (run)
+      for (const fact of section.querySelectorAll("[data-fact]"))
+        fact.textContent = run.facts[fact.dataset.fact];
   });
 }
 
-/** Keeps the linked step in place while the figures above it get their heights, until the learner does anything. */
+/**
+ * Keeps the linked step in place while the figures above it get their heights, until the learner
+ * does anything.
+ */
 function holdDeepLink(root, sections) {
   const linked = sections.find((section) => `#${section.id}` === location.hash);
   if (!linked || performance.getEntriesByType("navigation")[0]?.type !== "navigate") return;
@@ -74,5 +83,6 @@ function holdDeepLink(root, sections) {
     if (!root.querySelector(".figure-pending")) observer.disconnect();
   });
   observer.observe(root);
-  for (const type of ["wheel", "pointerdown", "keydown"]) addEventListener(type, () => observer.disconnect(), { once: true, passive: true });
+  for (const type of ["wheel", "pointerdown", "keydown"])
+    addEventListener(type, () => observer.disconnect(), { once: true, passive: true });
 }

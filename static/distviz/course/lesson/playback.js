@@ -3,7 +3,8 @@
 import { signal } from "../../lib/html.js";
 import { paceOf, readingSeconds } from "./pace.js";
 
-const MAX_FRAME_S = 0.25; // a background tab gets no frames, and must not skip ahead when it returns
+// a background tab gets no frames, and must not skip ahead when it returns
+const MAX_FRAME_S = 0.25;
 const GLANCE_S = 0.4;
 const STILL_FRAME_MS = 4000;
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
@@ -23,10 +24,16 @@ export class Playback {
   /** `watched()` is called whenever the learner has seen the run's end. */
   constructor(watched) {
     this.#watched = watched;
-    reducedMotion.addEventListener("change", ({ matches }) => matches && this.run && this.#showStill());
+    reducedMotion.addEventListener(
+      "change",
+      ({ matches }) => matches && this.run && this.#showStill(),
+    );
   }
 
-  /** Shows the first frame of `run`, or with reduced motion the last. Nothing after `limit_ms` can be reached. */
+  /**
+   * Shows the first frame of `run`, or with reduced motion the last.
+   * Nothing after `limit_ms` can be reached.
+   */
   load(run, limit_ms = run.time.until_ms) {
     this.run = run;
     this.pace = paceOf(run);
@@ -46,7 +53,8 @@ export class Playback {
   setVisibility(visible, inView) {
     this.#visible = visible;
     clearTimeout(this.#timer);
-    if (inView && reducedMotion.matches) this.#timer = setTimeout(() => this.#reportEnd(), STILL_FRAME_MS);
+    if (inView && reducedMotion.matches)
+      this.#timer = setTimeout(() => this.#reportEnd(), STILL_FRAME_MS);
     if (inView && !this.#started) this.autoplay();
     this.#schedule();
   }
@@ -76,24 +84,36 @@ export class Playback {
 
   /** The time of the next caption, or the limit. */
   get next_ms() {
-    return Math.min(this.run.captions.find((caption) => caption.at_ms > this.t_ms.peek())?.at_ms ?? Infinity, this.limit_ms.peek());
+    return Math.min(
+      this.run.captions.find((caption) => caption.at_ms > this.t_ms.peek())?.at_ms ?? Infinity,
+      this.limit_ms.peek(),
+    );
   }
 
   /** The time of the last caption before now, or the start. */
   get previous_ms() {
-    return this.run.captions.findLast((caption) => caption.at_ms < this.t_ms.peek())?.at_ms ?? this.run.time.from_ms;
+    return (
+      this.run.captions.findLast((caption) => caption.at_ms < this.t_ms.peek())?.at_ms ??
+      this.run.time.from_ms
+    );
   }
 
   /** Moves on by `elapsed_s` of real time, but never past a caption. */
   advance(elapsed_s) {
     this.#rest_s -= elapsed_s;
     if (this.#rest_s > 0) return;
-    const t_ms = Math.min(this.next_ms, this.pace.timeAt(this.pace.secondsAt(this.t_ms.peek()) + elapsed_s));
+    const t_ms = Math.min(
+      this.next_ms,
+      this.pace.timeAt(this.pace.secondsAt(this.t_ms.peek()) + elapsed_s),
+    );
     if (t_ms >= this.limit_ms.peek()) this.seek(t_ms);
     else if (t_ms > this.t_ms.peek()) this.#arrive(t_ms);
   }
 
-  /** A caption that another run already had gets only a glance, so that trying a control's values is quick. */
+  /**
+   * A caption that another run already had gets only a glance, so that trying a control's
+   * values is quick.
+   */
   #arrive(t_ms) {
     const text = this.run.captions.find((caption) => caption.at_ms === t_ms)?.text;
     this.#rest_s = !text ? 0 : this.#read.has(text) ? GLANCE_S : readingSeconds(text);
@@ -120,7 +140,8 @@ export class Playback {
     if (!this.playing.peek() || !this.#visible) return;
     this.#frame ??= requestAnimationFrame((now_ms) => {
       this.#frame = null;
-      if (this.playing.peek()) this.advance(Math.min(MAX_FRAME_S, (now_ms - (last_ms ?? now_ms)) / 1000));
+      if (this.playing.peek())
+        this.advance(Math.min(MAX_FRAME_S, (now_ms - (last_ms ?? now_ms)) / 1000));
       this.#schedule(now_ms);
     });
   }

@@ -15,16 +15,30 @@ export class Step {
   playback = new Playback(() => this.#finish(DONE));
   #record;
 
-  /** `data`: see lesson_context.py. `record(key, choice)` resolves to whether the answer was stored. */
+  /**
+   * `data`: see lesson_context.py. `record(key, choice)` resolves to whether the answer was stored.
+   */
   constructor(data, record) {
     Object.assign(this, data);
     this.#record = record;
     this.values = signal(this.controls.map((control) => control.start));
-    this.index = computed(() => this.values.value.reduce((index, value, at) => index * this.controls[at].labels.length + value, 0));
+    this.index = computed(() =>
+      this.values.value.reduce(
+        (index, value, at) => index * this.controls[at].labels.length + value,
+        0,
+      ),
+    );
     this.run = computed(() => this.runs.value?.[this.index.value]);
     this.concealed = computed(() => this.question !== null && this.choice.value === null);
-    this.unwatched = computed(() => Boolean(this.progress_key) && this.choice.value === null && this.playback.t_ms.value < this.run.value.time.until_ms);
-    this.caption = computed(() => this.run.value.captions.findLast((caption) => caption.at_ms <= this.playback.t_ms.value));
+    this.unwatched = computed(
+      () =>
+        Boolean(this.progress_key) &&
+        this.choice.value === null &&
+        this.playback.t_ms.value < this.run.value.time.until_ms,
+    );
+    this.caption = computed(() =>
+      this.run.value.captions.findLast((caption) => caption.at_ms <= this.playback.t_ms.value),
+    );
   }
 
   /** Fetches the runs at once, and shows them when the promise `turn` has resolved. */
@@ -32,7 +46,11 @@ export class Step {
     this.error.value = null;
     const { value: runs, error } = await fetchJson(this.runs_url);
     await turn;
-    if (runs) this.playback.load(runs[this.start], this.concealed.peek() ? this.question.pause_ms : undefined);
+    if (runs)
+      this.playback.load(
+        runs[this.start],
+        this.concealed.peek() ? this.question.pause_ms : undefined,
+      );
     else this.error.value = error;
     this.runs.value = runs;
   }
@@ -40,7 +58,9 @@ export class Step {
   /** Sets the control at position `at` to its value with the index `value`, and replays. */
   select(at, value) {
     batch(() => {
-      this.values.value = this.values.peek().map((old, position) => (position === at ? value : old));
+      this.values.value = this.values
+        .peek()
+        .map((old, position) => (position === at ? value : old));
       this.playback.load(this.run.peek());
       this.playback.autoplay();
       this.#announceOutcome();
@@ -48,7 +68,10 @@ export class Step {
     this.#finish(DONE);
   }
 
-  /** Answers the question with a choice's key, or skips it with DONE. `verdict` is announced before the outcome. */
+  /**
+   * Answers the question with a choice's key, or skips it with DONE.
+   * `verdict` is announced before the outcome.
+   */
   answer(choice, verdict) {
     if (!this.concealed.peek()) return;
     batch(() => {
@@ -59,7 +82,9 @@ export class Step {
     });
   }
 
-  /** Takes over a stored answer, which counts as skipped if the question no longer has that choice. */
+  /**
+   * Takes over a stored answer, which counts as skipped if the question no longer has that choice.
+   */
   restore(choice) {
     if (choice === undefined) return;
     batch(() => {

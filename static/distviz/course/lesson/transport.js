@@ -13,11 +13,17 @@ export function Transport({ step }) {
   const t_ms = playback.t_ms.value;
   const ended = t_ms >= playback.limit_ms.value;
   const locked = playback.limit_ms.value === time.from_ms;
-  const [label, shape] = playback.playing.value ? [t("Pause"), icon("pause")] : ended && !locked ? [t("Replay"), icon("replay", REPLAY)] : [t("Play"), icon("play")];
-  const position = () => (100 * playback.pace.secondsAt(playback.t_ms.peek())) / playback.pace.seconds;
+  const [label, shape] = playback.playing.value
+    ? [t("Pause"), icon("pause")]
+    : ended && !locked
+      ? [t("Replay"), icon("replay", REPLAY)]
+      : [t("Play"), icon("play")];
+  const position = () =>
+    (100 * playback.pace.secondsAt(playback.t_ms.peek())) / playback.pace.seconds;
   const scrub = ({ target }) => {
     playback.seek(playback.pace.timeAt((target.value / 100) * playback.pace.seconds));
-    target.value = position(); // at the limit nothing changes, so no render would take the thumb back
+    // at the limit nothing changes, so no render would take the thumb back
+    target.value = position();
   };
   const jump = (to_ms) => {
     playback.seek(to_ms);
@@ -25,11 +31,45 @@ export function Transport({ step }) {
   };
   const captioned = step.runs.value.some((run) => run.captions.length);
   return html`<div class="figure-transport">
-    ${captioned && html`<${Button} label=${t("Previous caption")} aria-disabled=${t_ms <= time.from_ms} onClick=${() => jump(playback.previous_ms)}>${icon("back")}<//>`}
-    <${Button} label=${label} class="figure-play" aria-disabled=${locked} onClick=${() => playback.toggle()}>${shape}<//>
-    ${captioned && html`<${Button} label=${t("Next caption")} aria-disabled=${ended} onClick=${() => jump(playback.next_ms)}>${icon("forward")}<//>`}
-    <input type="range" min="0" max="100" step="any" value=${position()} style=${{ "--at": `${position()}%` }} onInput=${scrub}
-      aria-label=${t("Time")} aria-valuetext=${playback.playing.value ? t("Playing") : clock(t_ms, time)} />
+    ${
+      captioned &&
+      html`<${Button}
+        label=${t("Previous caption")}
+        aria-disabled=${t_ms <= time.from_ms}
+        onClick=${() => jump(playback.previous_ms)}
+      >
+        ${icon("back")}
+      <//>`
+    }
+    <${Button}
+      label=${label}
+      class="figure-play"
+      aria-disabled=${locked}
+      onClick=${() => playback.toggle()}
+    >
+      ${shape}
+    <//>
+    ${
+      captioned &&
+      html`<${Button}
+        label=${t("Next caption")}
+        aria-disabled=${ended}
+        onClick=${() => jump(playback.next_ms)}
+      >
+        ${icon("forward")}
+      <//>`
+    }
+    <input
+      type="range"
+      min="0"
+      max="100"
+      step="any"
+      value=${position()}
+      style=${{ "--at": `${position()}%` }}
+      onInput=${scrub}
+      aria-label=${t("Time")}
+      aria-valuetext=${playback.playing.value ? t("Playing") : clock(t_ms, time)}
+    />
     <span class="figure-time" aria-hidden="true">${clock(t_ms, time)}</span>
   </div>`;
 }

@@ -16,14 +16,21 @@ export function View({ step, width }) {
   useLayoutEffect(() => watchVisibility(hosts.current, playback), []);
   useLayoutEffect(() => {
     const pictures = draw(hosts.current, run, step.runs.peek());
-    const whileShown = (update) => effect(() => {
-      if (step.run.value === run) update({ concealed: step.concealed.value });
-    });
-    // A text that changed with every frame could not be read, so during playback it describes the last frame.
-    const described_ms = () => (playback.playing.value ? playback.limit_ms.value : playback.t_ms.value);
+    const whileShown = (update) =>
+      effect(() => {
+        if (step.run.value === run) update({ concealed: step.concealed.value });
+      });
+    // A text that changed with every frame could not be read, so during playback it describes
+    // the last frame.
+    const described_ms = () =>
+      playback.playing.value ? playback.limit_ms.value : playback.t_ms.value;
     const effects = [
-      whileShown((options) => pictures.forEach((picture) => picture.show(playback.t_ms.value, options))),
-      whileShown((options) => setState(pictures.map((picture) => picture.describe(described_ms(), options)).join(" "))),
+      whileShown((options) =>
+        pictures.forEach((picture) => picture.show(playback.t_ms.value, options)),
+      ),
+      whileShown((options) =>
+        setState(pictures.map((picture) => picture.describe(described_ms(), options)).join(" ")),
+      ),
     ];
     return () => effects.forEach((dispose) => dispose());
   }, [run, width]);
@@ -32,29 +39,57 @@ export function View({ step, width }) {
     <div class="figure-pictures" ref=${hosts} role="img" aria-label=${run.description}></div>
     <${Caption} step=${step} />
     <div class="visually-hidden">
-      ${revealed.length > 0 && html`<ol aria-label=${t("Captions")}>${revealed.map((caption) => html`<li>${clock(caption.at_ms, run.time)}: ${caption.text}</li>`)}</ol>`}
+      ${
+        revealed.length > 0 &&
+        html`<ol aria-label=${t("Captions")}>
+          ${revealed.map(
+            (caption) => html`<li>${clock(caption.at_ms, run.time)}: ${caption.text}</li>`,
+          )}
+        </ol>`
+      }
       <p data-state>${state}</p>
     </div>
   </div>`;
 }
 
 function Caption({ step }) {
-  const lines = step.runs.value.flatMap((run) => run.captions.map((caption) =>
-    html`<p aria-hidden=${caption !== step.caption.value || undefined}><small>${clock(caption.at_ms, run.time)}</small> ${caption.text}</p>`));
-  return lines.length > 0 && html`<div class="figure-caption figure-stack" aria-hidden="true">${lines}</div>`;
+  const lines = step.runs.value.flatMap((run) =>
+    run.captions.map(
+      (caption) =>
+        html`<p aria-hidden=${caption !== step.caption.value || undefined}>
+          <small>${clock(caption.at_ms, run.time)}</small> ${caption.text}
+        </p>`,
+    ),
+  );
+  return (
+    lines.length > 0 &&
+    html`<div class="figure-caption figure-stack" aria-hidden="true">${lines}</div>`
+  );
 }
 
 function draw(parent, run, runs) {
   const width = parent.clientWidth;
   parent.replaceChildren(...run.scenes.map(() => document.createElement("div")));
-  return run.scenes.map((scene, at) => drawPicture(parent.children[at], scene, { width, time: run.time, siblings: runs.map((other) => other.scenes[at]) }));
+  return run.scenes.map((scene, at) =>
+    drawPicture(parent.children[at], scene, {
+      width,
+      time: run.time,
+      siblings: runs.map((other) => other.scenes[at]),
+    }),
+  );
 }
 
 function watchVisibility(element, playback) {
-  const observer = new IntersectionObserver((entries) => {
-    const { isIntersecting, intersectionRatio, intersectionRect } = entries.at(-1);
-    playback.setVisibility(isIntersecting, intersectionRatio >= IN_VIEW || intersectionRect.height > innerHeight / 2);
-  }, { threshold: [0, 0.25, 0.5, IN_VIEW] });
+  const observer = new IntersectionObserver(
+    (entries) => {
+      const { isIntersecting, intersectionRatio, intersectionRect } = entries.at(-1);
+      playback.setVisibility(
+        isIntersecting,
+        intersectionRatio >= IN_VIEW || intersectionRect.height > innerHeight / 2,
+      );
+    },
+    { threshold: [0, 0.25, 0.5, IN_VIEW] },
+  );
   observer.observe(element);
   return () => observer.disconnect();
 }

@@ -3,12 +3,17 @@
 import { html } from "../../lib/html.js";
 import { around, clamp, largest, overlap } from "./geometry.js";
 
-export const NAME = { size: 13, weight: 700 }, STRONG = { size: 12, weight: 700 }, NOTE = { size: 12, weight: 400 };
-export const TAG = { size: 11, weight: 700 }, SMALL = { size: 11, weight: 400 };
+export const NAME = { size: 13, weight: 700 },
+  STRONG = { size: 12, weight: 700 },
+  NOTE = { size: 12, weight: 400 };
+export const TAG = { size: 11, weight: 700 },
+  SMALL = { size: 11, weight: 400 };
 export const LINE = 15;
 
-// What stays on one line: a short Chinese phrase with its punctuation, or a word with the small number after it ("term 3").
-const WORD = /[“（]?\p{sc=Han}{1,5}[，。、：；！？…”）]*\s*|[^\s\p{sc=Han}-]+(?:[ -]\d{1,2}(?=$|,),?|-)?\s*|./gsu;
+// What stays on one line: a short Chinese phrase with its punctuation, or a word with the small
+// number after it ("term 3").
+const WORD =
+  /[“（]?\p{sc=Han}{1,5}[，。、：；！？…”）]*\s*|[^\s\p{sc=Han}-]+(?:[ -]\d{1,2}(?=$|,),?|-)?\s*|./gsu;
 const widths = new Map();
 let context, family;
 
@@ -23,16 +28,24 @@ export function widthOf(words, { size, weight } = NOTE) {
   return widths.get(key);
 }
 
-export const widest = (texts, font) => largest([...new Set(texts)].map((words) => widthOf(words, font)));
-export const mostLines = (texts, width, font) => largest([...new Set(texts)].map((words) => wrap(words, width, font).length));
-export const widestWord = (texts, font) => widest([...new Set(texts)].flatMap((all) => all.match(WORD) ?? []).map((w) => w.trim()), font);
+export const widest = (texts, font) =>
+  largest([...new Set(texts)].map((words) => widthOf(words, font)));
+export const mostLines = (texts, width, font) =>
+  largest([...new Set(texts)].map((words) => wrap(words, width, font).length));
+export const widestWord = (texts, font) =>
+  widest(
+    [...new Set(texts)].flatMap((all) => all.match(WORD) ?? []).map((w) => w.trim()),
+    font,
+  );
 
 /** Lines of at most `width`. A word is broken only if it does not fit on a line of its own. */
 export function wrap(words, width, font) {
   const fits = (line) => widthOf(line.trim(), font) <= width;
   if (fits(words)) return words ? [words] : [];
   const lines = [];
-  for (const word of (words.match(WORD) ?? []).flatMap((whole) => (fits(whole) ? [whole] : [...whole]))) {
+  for (const word of (words.match(WORD) ?? []).flatMap((whole) =>
+    fits(whole) ? [whole] : [...whole],
+  )) {
     if (lines.length && fits(lines.at(-1) + word)) lines[lines.length - 1] += word;
     else lines.push(word);
   }
@@ -44,40 +57,99 @@ export function shortened(words, width, font) {
 }
 
 /** One line, centred on `y`. `look` is "halo" over lines, or "inverse" on a filled shape. */
-export function text(words, x, y, { font = NOTE, tone = "muted", anchor = "start", look = "plain" } = {}) {
-  return words ? html`<text class="lp-text lp-${look}" x=${x} y=${y + font.size * 0.35} font-size=${font.size} font-weight=${font.weight}
-    text-anchor=${anchor} data-tone=${tone}>${words}</text>` : null;
+export function text(
+  words,
+  x,
+  y,
+  { font = NOTE, tone = "muted", anchor = "start", look = "plain" } = {},
+) {
+  return words
+    ? html`<text
+        class="lp-text lp-${look}"
+        x=${x}
+        y=${y + font.size * 0.35}
+        font-size=${font.size}
+        font-weight=${font.weight}
+        text-anchor=${anchor}
+        data-tone=${tone}
+      >
+        ${words}
+      </text>`
+    : null;
 }
 
 /** Wrapped paragraphs [words, style], below each other and centred on `y` as a whole. */
 export function paragraphs(parts, x, y, width, shared = {}) {
-  const lines = parts.flatMap(([words, style]) => wrap(words, width, style?.font).map((line) => [line, { ...shared, ...style }]));
-  return lines.map(([line, style], index) => text(line, x, y + (index - (lines.length - 1) / 2) * LINE, style));
+  const lines = parts.flatMap(([words, style]) =>
+    wrap(words, width, style?.font).map((line) => [line, { ...shared, ...style }]),
+  );
+  return lines.map(([line, style], index) =>
+    text(line, x, y + (index - (lines.length - 1) / 2) * LINE, style),
+  );
 }
 
-/** A label near `point` that avoids `taken` and `avoided`, and is added to `taken`. Null if there is no room, or its twin is near. */
+/**
+ * A label near `point` that avoids `taken` and `avoided`, and is added to `taken`.
+ * Null if there is no room, or its twin is near.
+ */
 export function placeLabel({ label, tone }, point, taken, area, sides, avoided = []) {
-  if (!label || taken.some((box) => box.label === label && overlap(box, around(point, 44)))) return null;
-  const attempts = [1, 0.7, 0.5].map((share) => [share, sides]), obstacles = [...taken, ...avoided];
-  for (const [share, tried] of sides.includes(above) && !avoided.length ? [...attempts, [1, [farAbove]]] : attempts) {
-    const room = Math.max(widestWord([label], TAG), Math.min(widthOf(label, TAG), area.w - 12) * share);
-    const lines = wrap(label, room, TAG), w = widest(lines, TAG) + 6, h = lines.length * LINE;
-    const box = tried.flatMap((offsets) => offsets(w / 2 + 7, h / 2 + 7))
-      .map(([dx, dy]) => around({ x: clamp(point.x + dx, area.x + w / 2, area.x + area.w - w / 2), y: point.y + dy }, w, h))
-      .find((one) => one.y >= area.y && one.y + h <= area.y + area.h && !obstacles.some((other) => overlap(one, other)));
+  if (!label || taken.some((box) => box.label === label && overlap(box, around(point, 44))))
+    return null;
+  const attempts = [1, 0.7, 0.5].map((share) => [share, sides]),
+    obstacles = [...taken, ...avoided];
+  for (const [share, tried] of sides.includes(above) && !avoided.length
+    ? [...attempts, [1, [farAbove]]]
+    : attempts) {
+    const room = Math.max(
+      widestWord([label], TAG),
+      Math.min(widthOf(label, TAG), area.w - 12) * share,
+    );
+    const lines = wrap(label, room, TAG),
+      w = widest(lines, TAG) + 6,
+      h = lines.length * LINE;
+    const box = tried
+      .flatMap((offsets) => offsets(w / 2 + 7, h / 2 + 7))
+      .map(([dx, dy]) =>
+        around(
+          { x: clamp(point.x + dx, area.x + w / 2, area.x + area.w - w / 2), y: point.y + dy },
+          w,
+          h,
+        ),
+      )
+      .find(
+        (one) =>
+          one.y >= area.y &&
+          one.y + h <= area.y + area.h &&
+          !obstacles.some((other) => overlap(one, other)),
+      );
     if (!box) continue;
     taken.push({ ...box, label });
-    return html`<g class="lp-label"><rect x=${box.x} y=${box.y} width=${w} height=${h} rx="4" />
-      ${paragraphs([[label, { font: TAG, tone, anchor: "middle" }]], box.x + w / 2, box.y + h / 2, room)}</g>`;
+    return html`<g class="lp-label">
+      <rect x=${box.x} y=${box.y} width=${w} height=${h} rx="4" />
+      ${paragraphs(
+        [[label, { font: TAG, tone, anchor: "middle" }]],
+        box.x + w / 2,
+        box.y + h / 2,
+        room,
+      )}
+    </g>`;
   }
   return null;
 }
 
 // The `sides` of placeLabel: offsets to try, given those at which a label just clears its point.
-export const beside = (dx) => [0, -8, 8, -15, 15].flatMap((y) => [[dx, y], [-dx, y]]);
+export const beside = (dx) =>
+  [0, -8, 8, -15, 15].flatMap((y) => [
+    [dx, y],
+    [-dx, y],
+  ]);
 const farAbove = (dx, dy) => [10, 20, 30, 40].flatMap((extra) => above(dx, dy + extra));
 
 export function above(dx, dy) {
-  const sliding = (y) => Array.from({ length: Math.ceil(dx / 3) }, (_, step) => [[step * 3, y], [-step * 3, y]]).flat();
+  const sliding = (y) =>
+    Array.from({ length: Math.ceil(dx / 3) }, (_, step) => [
+      [step * 3, y],
+      [-step * 3, y],
+    ]).flat();
   return [...sliding(-dy), ...sliding(dy)];
 }

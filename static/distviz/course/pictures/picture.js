@@ -1,7 +1,8 @@
 // Draws a scene of a lesson (simulator/course/scenes.py) at any time.
 //
-// A kind of picture is a function (scene, {width, time, siblings}) that does the layout once and returns
-// {height, draw(t_ms, concealed), describe(t_ms, concealed)}. Neither function may reveal anything later than t_ms.
+// A kind of picture is a function (scene, {width, time, siblings}) that does the layout once and
+// returns {height, draw(t_ms, concealed), describe(t_ms, concealed)}. Neither function may reveal
+// anything later than t_ms.
 
 import { html, render } from "../../lib/html.js";
 import { t } from "../../lib/text.js";
@@ -19,7 +20,10 @@ import { timeline } from "./timeline.js";
 const KINDS = { queues, nodes, rows, timeline, chart, bars, dots, ring };
 const MIN_WIDTH = 260;
 
-/** Replaces the content of `host`. `siblings` are this picture's scenes in all runs of the figure, which share their sizes. */
+/**
+ * Replaces the content of `host`.
+ * `siblings` are this picture's scenes in all runs of the figure, which share their sizes.
+ */
 export function drawPicture(host, scene, { width: available, time, siblings = [] }) {
   const width = Math.max(MIN_WIDTH, Math.floor(available));
   const alike = [...new Set([...siblings, scene])].filter((other) => other.kind === scene.kind);
@@ -28,13 +32,20 @@ export function drawPicture(host, scene, { width: available, time, siblings = []
   const root = Object.assign(document.createElement("div"), { className: "lp" });
   root.dataset.kind = scene.kind;
   host.replaceChildren(root);
-  const legend = scene.legend.length > 0 && html`<ul class="lp-legend">${scene.legend.map(legendItem)}</ul>`;
+  const legend =
+    scene.legend.length > 0 && html`<ul class="lp-legend">${scene.legend.map(legendItem)}</ul>`;
 
   function show(t_ms, { concealed = false } = {}) {
-    render(html`
-      ${scene.title && html`<div class="lp-title">${scene.title}</div>`}
-      <svg width=${width} height=${height} viewBox="0 0 ${width} ${height}" aria-hidden="true">${picture.draw(t_ms, concealed)}</svg>
-      ${legend}`, root);
+    render(
+      html`
+        ${scene.title && html`<div class="lp-title">${scene.title}</div>`}
+        <svg width=${width} height=${height} viewBox="0 0 ${width} ${height}" aria-hidden="true">
+          ${picture.draw(t_ms, concealed)}
+        </svg>
+        ${legend}
+      `,
+      root,
+    );
   }
 
   function describe(t_ms, { concealed = false } = {}) {

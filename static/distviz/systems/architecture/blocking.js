@@ -1,15 +1,38 @@
-// The bottleneck with its demand and capacity, and the components that are blocked on it; see readings.js.
+// The bottleneck with its demand and capacity, and the components that are blocked on it;
+// see readings.js.
 
 import { drainRate, isUneven, startRate } from "./component_readings.js";
 import { ratio, total } from "./figures.js";
 
 /** The values of the column `bottleneck_resource`. */
-export const RESOURCES = ["cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down", "account", "memory", "streams", "single_flight", "slow", "errors", "network", "deadlock",
-  "connection_pool", "max_connections"];
+export const RESOURCES = [
+  "cores",
+  "threads",
+  "connections",
+  "concurrency",
+  "deliveries",
+  "rate_limit",
+  "scaling",
+  "paused",
+  "unreachable",
+  "down",
+  "account",
+  "memory",
+  "streams",
+  "single_flight",
+  "slow",
+  "errors",
+  "network",
+  "deadlock",
+  "connection_pool",
+  "max_connections",
+];
 const POOLS = ["threads", "connections", "concurrency", "deliveries", "memory"];
 const THROTTLES = ["rate_limit", "scaling", "streams", "account"];
 export const FULL = 0.9;
-/** The share of its threads that have to wait for something for a component to be blocked on that. */
+/**
+ * The share of its threads that have to wait for something for a component to be blocked on that.
+ */
 const BLOCKED = 1 / 3;
 
 /** The bottleneck, or null. Also sets `blocked_on` in `readings`, a Map by name. */
@@ -17,23 +40,42 @@ export function findBottleneck(row, components, readings) {
   const saturated = Boolean(row.diagnosis("saturated"));
   const found = row.meta && !row.window_ns ? undefined : components[row.diagnosis("bottleneck")];
   const leading = saturated && found ? callersOf(found) : new Set();
-  for (const component of components) readings.get(component.name).blocked_on = blockedOn(row, component, readings, found, leading);
+  for (const component of components)
+    readings.get(component.name).blocked_on = blockedOn(row, component, readings, found, leading);
   if (!found) return null;
   const resource = RESOURCES[row.diagnosis("bottleneck_resource")];
   const target = components[row.diagnosis("bottleneck_target") ?? -1];
-  const link = row.meta && found.outgoing.find((outgoing) => outgoing.target === target && row.count("link_pool_limit", outgoing.index) > 0);
-  const capacity = () => (link ? poolCapacity(row, link, resource, readings) : capacityOf(row, found, resource, readings.get(found.name)));
+  const link =
+    row.meta &&
+    found.outgoing.find(
+      (outgoing) => outgoing.target === target && row.count("link_pool_limit", outgoing.index) > 0,
+    );
+  const capacity = () =>
+    link
+      ? poolCapacity(row, link, resource, readings)
+      : capacityOf(row, found, resource, readings.get(found.name));
   return {
-    component: found.name, resource, saturated, target: link ? target.name : null, queued_at: components[row.diagnosis("queued_at")]?.name ?? null,
-    awaited: resource !== "deliveries" && [...callersOf(found)].some(({ kind }) => kind === "clients"),
-    demand: row.window_ns ? demandOf(row, found, link, readings) : null, capacity: row.window_ns ? capacity() : null,
+    component: found.name,
+    resource,
+    saturated,
+    target: link ? target.name : null,
+    queued_at: components[row.diagnosis("queued_at")]?.name ?? null,
+    awaited:
+      resource !== "deliveries" && [...callersOf(found)].some(({ kind }) => kind === "clients"),
+    demand: row.window_ns ? demandOf(row, found, link, readings) : null,
+    capacity: row.window_ns ? capacity() : null,
   };
 }
 
-/** A component and those that wait for it, directly or through others. Nobody waits for what is behind a queue, except the queue. */
+/**
+ * A component and those that wait for it, directly or through others.
+ * Nobody waits for what is behind a queue, except the queue.
+ */
 function callersOf(component) {
   const found = new Set([component]);
-  for (const callee of found) if (callee === component || callee.kind !== "queue") for (const { source } of callee.incoming) found.add(source);
+  for (const callee of found)
+    if (callee === component || callee.kind !== "queue")
+      for (const { source } of callee.incoming) found.add(source);
   return found;
 }
 
@@ -41,31 +83,71 @@ function blockedOn(row, component, readings, bottleneck, leading) {
   const { index, kind, outgoing } = component;
   const { stalled, threads, function: pool } = readings.get(component.name);
   if (kind === "clients") return null;
-  if (!row.meta) return leading.has(component) && component !== bottleneck && threads && threads.used >= FULL * threads.limit ? bottleneck.name : null;
-  const open = (link) => row.count("link_open", link.index) + row.count("link_pool_queued", link.index);
+  if (!row.meta)
+    return leading.has(component) &&
+      component !== bottleneck &&
+      threads &&
+      threads.used >= FULL * threads.limit
+      ? bottleneck.name
+      : null;
+  const open = (link) =>
+    row.count("link_open", link.index) + row.count("link_pool_queued", link.index);
   const used = threads?.used ?? pool?.busy ?? 0;
   const isFull = used > 0 && row.value("pool_utilisation", index) >= FULL;
-  const isDeadlocked = () => stalled && readings.get(bottleneck.name).stalled && callersOf(component).has(bottleneck);
-  const waiting = total(outgoing.filter(({ target }) => leading.has(target) && (target.kind !== "queue" || target === bottleneck)), open);
-  const lacksConnections = outgoing.some((link) => leading.has(link.target) && row.count("link_pool_queued", link.index) > 0 && row.value("link_pool_utilisation", link.index) >= FULL);
-  if (component !== bottleneck && (lacksConnections || ((isFull || stalled) && waiting > 0 && waiting >= BLOCKED * used)) && !isDeadlocked()) return bottleneck.name;
-  const [longest] = stalled ? outgoing.filter((link) => open(link) > 0 && readings.get(link.target.name).stalled).sort((a, b) => open(b) - open(a)) : [];
+  const isDeadlocked = () =>
+    stalled && readings.get(bottleneck.name).stalled && callersOf(component).has(bottleneck);
+  const waiting = total(
+    outgoing.filter(
+      ({ target }) => leading.has(target) && (target.kind !== "queue" || target === bottleneck),
+    ),
+    open,
+  );
+  const lacksConnections = outgoing.some(
+    (link) =>
+      leading.has(link.target) &&
+      row.count("link_pool_queued", link.index) > 0 &&
+      row.value("link_pool_utilisation", link.index) >= FULL,
+  );
+  if (
+    component !== bottleneck &&
+    (lacksConnections || ((isFull || stalled) && waiting > 0 && waiting >= BLOCKED * used)) &&
+    !isDeadlocked()
+  )
+    return bottleneck.name;
+  const [longest] = stalled
+    ? outgoing
+        .filter((link) => open(link) > 0 && readings.get(link.target.name).stalled)
+        .sort((a, b) => open(b) - open(a))
+    : [];
   return longest?.target.name ?? null;
 }
 
-/** The calls per second that would reach the bottleneck if the queues before it and the components that are blocked on it passed on
- *  all that they get. `link`: the one whose connection pool it is, if any. */
+/**
+ * The calls per second that would reach the bottleneck if the queues before it and the
+ * components that are blocked on it passed on all that they get. `link`: the one whose
+ * connection pool it is, if any.
+ */
 function demandOf(row, bottleneck, link, readings) {
   const factors = new Map();
-  // The growth of a pool's queue and the factor of its caller both estimate the calls that are held back.
-  const wanted = (column, index, times) => Math.max(row.rate(column, index) * times, column === "link_sent" ? row.rate(column, index) + row.rate("link_pool_growth", index) : 0);
-  const demand = ({ incoming }, column = "link_sent") => total(incoming, ({ index, source }) => wanted(column, index, factor(source)));
+  // The growth of a pool's queue and the factor of its caller both estimate the calls that
+  // are held back.
+  const wanted = (column, index, times) =>
+    Math.max(
+      row.rate(column, index) * times,
+      column === "link_sent" ? row.rate(column, index) + row.rate("link_pool_growth", index) : 0,
+    );
+  const demand = ({ incoming }, column = "link_sent") =>
+    total(incoming, ({ index, source }) => wanted(column, index, factor(source)));
   const factor = (component) => {
     if (!factors.has(component)) {
       factors.set(component, 1); // for calls back into it
       const { kind, rate, blocked_on, queued } = readings.get(component.name);
-      const passed = blocked_on === bottleneck.name || (kind === "queue" && queued > 0) ? startRate(row, component) : rate;
-      if (kind !== "clients" && component !== bottleneck && passed > 0) factors.set(component, Math.max(1, demand(component) / passed));
+      const passed =
+        blocked_on === bottleneck.name || (kind === "queue" && queued > 0)
+          ? startRate(row, component)
+          : rate;
+      if (kind !== "clients" && component !== bottleneck && passed > 0)
+        factors.set(component, Math.max(1, demand(component) / passed));
     }
     return factors.get(component);
   };
@@ -75,14 +157,28 @@ function demandOf(row, bottleneck, link, readings) {
 }
 
 function poolCapacity(row, { index, source }, resource, readings) {
-  const isEven = resource === "connection_pool" && !isUneven(row, source, readings.get(source.name).instances);
-  return isEven ? ratio(row.rate("link_pool_acquired", index) || null, row.value("link_pool_utilisation", index)) : null;
+  const isEven =
+    resource === "connection_pool" && !isUneven(row, source, readings.get(source.name).instances);
+  return isEven
+    ? ratio(
+        row.rate("link_pool_acquired", index) || null,
+        row.value("link_pool_utilisation", index),
+      )
+    : null;
 }
 
-/** By the utilisation law: what it completes, divided by the utilisation of the resource. Null for faults and for causes such as errors. */
+/**
+ * By the utilisation law: what it completes, divided by the utilisation of the resource.
+ * Null for faults and for causes such as errors.
+ */
 function capacityOf(row, component, resource, { instances }) {
-  const completed = resource === "deliveries" ? drainRate(row, component) : row.value("completed", component.index);
+  const completed =
+    resource === "deliveries" ? drainRate(row, component) : row.value("completed", component.index);
   if (!completed || isUneven(row, component, instances)) return null;
-  if (resource === "cores" || POOLS.includes(resource)) return ratio(completed, row.value(resource === "cores" ? "utilisation" : "pool_utilisation", component.index));
+  if (resource === "cores" || POOLS.includes(resource))
+    return ratio(
+      completed,
+      row.value(resource === "cores" ? "utilisation" : "pool_utilisation", component.index),
+    );
   return THROTTLES.includes(resource) ? completed : null;
 }

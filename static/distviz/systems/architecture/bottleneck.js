@@ -1,4 +1,5 @@
-// The findings of the status line about an architecture's bottleneck, its queues, and attacks on its resources.
+// The findings of the status line about an architecture's bottleneck, its queues, and attacks on
+// its resources.
 
 import { number, three } from "../../lib/format.js";
 import { DEGRADED, FAILED, cause, finding } from "../../lib/status.js";
@@ -13,7 +14,10 @@ const FAILING = ["slow", "errors", "network"];
 /** These fill up however many cores there are, as in guess_note.py. */
 const POOLS = ["threads", "connection_pool", "max_connections"];
 const BUSY = 0.9;
-/** Below this share of the capacity, demand cannot be called an overload, however long the queue still is. */
+/**
+ * Below this share of the capacity, demand cannot be called an overload, however long the
+ * queue still is.
+ */
 const EASED = 0.85;
 /** The share of a function's calls from which its throttling is worth a clause of its own. */
 const THROTTLED = 0.01;
@@ -27,7 +31,7 @@ export function componentsOf(nodes) {
   nodes.forEach(({ role, fields: { kind, asks, cores } }, index) => {
     if (!found.has(role)) found.set(role, { name: role, kind, asks, places: [], cores: 0 });
     found.get(role).places.push(index);
-    found.get(role).cores += kind === "function" || kind === "queue" ? 0 : cores ?? 0;
+    found.get(role).cores += kind === "function" || kind === "queue" ? 0 : (cores ?? 0);
   });
   return [...found.values()];
 }
@@ -35,33 +39,67 @@ export function componentsOf(nodes) {
 /** The sum of the columns `names` of `levels` over a component's instances, in one sample. */
 function levelOf({ samples, levels, row }, { places }, ...names) {
   const width = levels.busy.length / samples.t_ns.length;
-  return places.reduce((sum, index) => names.reduce((all, name) => all + levels[name][row * width + index], sum), 0);
+  return places.reduce(
+    (sum, index) => names.reduce((all, name) => all + levels[name][row * width + index], sum),
+    0,
+  );
 }
 
-/** {at: the component with the longest queue, count, depth: its length relative to the threshold for a long queue}. */
+/**
+ * {at: the component with the longest queue, count, depth: its length relative to the threshold for
+ * a long queue}.
+ */
 function longestQueue(sample, components) {
-  const queues = components.filter(({ kind }) => kind !== "clients").map((at) => ({ at, count: sample ? levelOf(sample, at, "waiting", "outside") : 0 }));
-  return queues.map((queue) => ({ ...queue, depth: queue.count / Math.max(LONG_AT_COMPONENT, LONG_PER_CORE * queue.at.cores) })).sort((a, b) => b.depth - a.depth)[0];
+  const queues = components
+    .filter(({ kind }) => kind !== "clients")
+    .map((at) => ({ at, count: sample ? levelOf(sample, at, "waiting", "outside") : 0 }));
+  return queues
+    .map((queue) => ({
+      ...queue,
+      depth: queue.count / Math.max(LONG_AT_COMPONENT, LONG_PER_CORE * queue.at.cores),
+    }))
+    .sort((a, b) => b.depth - a.depth)[0];
 }
 
-/** The saturated {component, resource, refused: rejection rate, queuedAt: where requests queue for it, target: of a pool}, or
- *  null. Older engines did not record it; for them it is the last component downstream of the queue whose cores were busy in all
- *  recent samples. */
+/**
+ * The saturated {component, resource, refused: rejection rate, queuedAt: where requests queue for
+ * it, target: of a pool}, or null. Older engines did not record it; for them it is the last
+ * component downstream of the queue whose cores were busy in all recent samples.
+ */
 function saturatedAt(store, t_ns, components, queue) {
   const { levels, row } = lastSample(store, t_ns) ?? {};
   if (levels?.saturated) {
-    return levels.saturated[row] ? { component: components[levels.bottleneck[row]], resource: RESOURCES[levels.bottleneck_resource[row]], refused: levels.refused_share[row],
-      queuedAt: components[levels.queued_at[row]], target: components[levels.bottleneck_target?.[row]] } : null;
+    return levels.saturated[row]
+      ? {
+          component: components[levels.bottleneck[row]],
+          resource: RESOURCES[levels.bottleneck_resource[row]],
+          refused: levels.refused_share[row],
+          queuedAt: components[levels.queued_at[row]],
+          target: components[levels.bottleneck_target?.[row]],
+        }
+      : null;
   }
-  const recent = Array.from({ length: 10 }, (_, back) => lastSample(store, t_ns - (back * windowOf(store)) / 20)).filter(Boolean);
+  const recent = Array.from({ length: 10 }, (_, back) =>
+    lastSample(store, t_ns - (back * windowOf(store)) / 20),
+  ).filter(Boolean);
   const behind = new Set([queue.at]);
-  for (const { asks } of behind) for (const component of components) if (asks.includes(component.name)) behind.add(component);
-  const component = [...behind].findLast((candidate) => candidate.cores > 0 && recent.length > 0 && recent.reduce((sum, sample) => sum + levelOf(sample, candidate, "busy"), 0) >= BUSY * candidate.cores * recent.length);
+  for (const { asks } of behind)
+    for (const component of components) if (asks.includes(component.name)) behind.add(component);
+  const component = [...behind].findLast(
+    (candidate) =>
+      candidate.cores > 0 &&
+      recent.length > 0 &&
+      recent.reduce((sum, sample) => sum + levelOf(sample, candidate, "busy"), 0) >=
+        BUSY * candidate.cores * recent.length,
+  );
   return component ? { component, resource: "cores", refused: 0, queuedAt: queue.at } : null;
 }
 
-/** {backlog: the finding about a long queue, or null; limits: the causes; unexplained: none of them makes requests fail}.
- *  `failing`: whether clients' requests fail. */
+/**
+ * {backlog: the finding about a long queue, or null; limits: the causes; unexplained: none of them
+ * makes requests fail}.
+ * `failing`: whether clients' requests fail.
+ */
 export function bottleneckFindings({ frame: { t_ns, nodes }, store }, readings, failing) {
   const components = componentsOf(nodes);
   const queue = longestQueue(lastSample(store, t_ns), components);
@@ -69,69 +107,161 @@ export function bottleneckFindings({ frame: { t_ns, nodes }, store }, readings, 
   const saturated = saturatedAt(store, t_ns, components, queue);
   const window_ns = windowOf(store);
   const depth = (at_ns) => longestQueue(lastSample(store, at_ns), components).depth;
-  const long = queue.count > 0 && (queue.depth >= 3 || latched(store, t_ns, (at_ns) => switched(Math.min(depth(at_ns), depth(at_ns - window_ns / 2)) >= 1 || depth(at_ns) >= 3, depth(at_ns) < 0.4)));
-  const [attacked] = failing || long ? [...readings.components].filter(([, { exhausted }]) => exhausted?.full) : [];
-  const limiting = saturated && (failing || long) && saturated.component.name !== attacked?.[0] && limit(saturated, readings, failing);
+  const long =
+    queue.count > 0 &&
+    (queue.depth >= 3 ||
+      latched(store, t_ns, (at_ns) =>
+        switched(
+          Math.min(depth(at_ns), depth(at_ns - window_ns / 2)) >= 1 || depth(at_ns) >= 3,
+          depth(at_ns) < 0.4,
+        ),
+      ));
+  const [attacked] =
+    failing || long ? [...readings.components].filter(([, { exhausted }]) => exhausted?.full) : [];
+  const limiting =
+    saturated &&
+    (failing || long) &&
+    saturated.component.name !== attacked?.[0] &&
+    limit(saturated, readings, failing);
   const isAside = Boolean(failing && limiting && readings.bottleneck?.awaited === false);
   const named = isAside ? t("behind a queue, {fact}", { fact: limiting }) : limiting;
-  const throttled = failing ? [...readings.components].filter(([name, reading]) => isThrottled(reading) && !(named && name === saturated.component.name)) : [];
+  const throttled = failing
+    ? [...readings.components].filter(
+        ([name, reading]) => isThrottled(reading) && !(named && name === saturated.component.name),
+      )
+    : [];
   return {
     unexplained: isAside && !attacked && !throttled.length,
     backlog: long ? backlog(store, t_ns, queue.at, readings, saturated, depth) : null,
-    limits: [attacked && attack(...attacked), named && withGuesses(named, saturated, store.config.parts), throttled.length > 0 && t("{component} is throttling calls", { component: throttled[0][0] })].filter(Boolean).map((fact) => cause(fact)),
+    limits: [
+      attacked && attack(...attacked),
+      named && withGuesses(named, saturated, store.config.parts),
+      throttled.length > 0 && t("{component} is throttling calls", { component: throttled[0][0] }),
+    ]
+      .filter(Boolean)
+      .map((fact) => cause(fact)),
   };
 }
 
-/** The clause about a bottleneck, which says so if its capacity or the load is a guess of an import. */
+/**
+ * The clause about a bottleneck, which says so if its capacity or the load is a guess of an import.
+ */
 function withGuesses(fact, { component: { name }, resource }, parts) {
-  const isGuessed = (part) => part.guessed?.some((option) => option !== "cores" || !POOLS.includes(resource));
+  const isGuessed = (part) =>
+    part.guessed?.some((option) => option !== "cores" || !POOLS.includes(resource));
   if (resource === "errors") return fact;
-  if (parts.some((part) => part.name === name && isGuessed(part))) return t("{fact} (based on guessed values for {component})", { fact, component: name });
-  return parts.some((part) => part.kind === "clients" && isGuessed(part)) ? t("{fact} (at a guessed load)", { fact }) : fact;
+  if (parts.some((part) => part.name === name && isGuessed(part)))
+    return t("{fact} (based on guessed values for {component})", { fact, component: name });
+  return parts.some((part) => part.kind === "clients" && isGuessed(part))
+    ? t("{fact} (at a guessed load)", { fact })
+    : fact;
 }
 
-const isThrottled = ({ kind, rate, rejected }) => kind === "function" && rejected > 0 && rejected >= THROTTLED * rate;
+const isThrottled = ({ kind, rate, rejected }) =>
+  kind === "function" && rejected > 0 && rejected >= THROTTLED * rate;
 
 /** A long queue. It counts as an overload from when it grows until it drains. */
 function backlog(store, t_ns, at, readings, saturated, depth) {
   const growing = latched(store, t_ns, (at_ns) => {
-    const [now, before, earlier, earliest] = [0, 1, 2, 3].map((windows) => sampled(store, "waiting", at_ns - windows * windowOf(store)) || 0);
-    const draining = now < 0.6 * earlier || (now < before && before < earlier && earlier < earliest);
-    return switched(depth(at_ns) >= 3 && now > before && before > earlier && now > 1.1 * earliest, depth(at_ns) < 1.5 || draining);
+    const [now, before, earlier, earliest] = [0, 1, 2, 3].map(
+      (windows) => sampled(store, "waiting", at_ns - windows * windowOf(store)) || 0,
+    );
+    const draining =
+      now < 0.6 * earlier || (now < before && before < earlier && earlier < earliest);
+    return switched(
+      depth(at_ns) >= 3 && now > before && before > earlier && now > 1.1 * earliest,
+      depth(at_ns) < 1.5 || draining,
+    );
   });
-  const working = [saturated?.component, saturated?.queuedAt].includes(at) && !["paused", "unreachable", "down", "deadlock", ...FAILING].includes(saturated.resource);
+  const working =
+    [saturated?.component, saturated?.queuedAt].includes(at) &&
+    !["paused", "unreachable", "down", "deadlock", ...FAILING].includes(saturated.resource);
   const { demand, capacity } = readings.bottleneck ?? {};
   const isWorse = growing && !(working && demand < EASED * capacity);
   const count = readings.components.get(at.name).queued;
   const values = { count: number(count), at: at.name };
-  const fact = saturated?.resource === "unreachable" && saturated.component === at ? tn("{count} request to {at} is hanging", "{count} requests to {at} are hanging", count, values)
-    : at.kind === "queue" ? tn("{count} message is queued in {at}", "{count} messages are queued in {at}", count, values)
-    : tn("{count} request is queued at {at}", "{count} requests are queued at {at}", count, values);
-  return finding(isWorse ? FAILED : DEGRADED, fact, { label: isWorse ? (working ? t("Overload") : t("Growing backlog")) : undefined });
+  const fact =
+    saturated?.resource === "unreachable" && saturated.component === at
+      ? tn(
+          "{count} request to {at} is hanging",
+          "{count} requests to {at} are hanging",
+          count,
+          values,
+        )
+      : at.kind === "queue"
+        ? tn(
+            "{count} message is queued in {at}",
+            "{count} messages are queued in {at}",
+            count,
+            values,
+          )
+        : tn(
+            "{count} request is queued at {at}",
+            "{count} requests are queued at {at}",
+            count,
+            values,
+          );
+  return finding(isWorse ? FAILED : DEGRADED, fact, {
+    label: isWorse ? (working ? t("Overload") : t("Growing backlog")) : undefined,
+  });
 }
 
 /** The clause about the bottleneck; none for a fault, which has its own. */
-function limit({ component: { name }, resource, refused, target }, { bottleneck, components }, failing) {
+function limit(
+  { component: { name }, resource, refused, target },
+  { bottleneck, components },
+  failing,
+) {
   const isKnown = bottleneck?.component === name && bottleneck.capacity !== null;
-  const values = { component: name, demand: isKnown && rateText(bottleneck.demand), capacity: isKnown && rateText(bottleneck.capacity) };
-  const short = (what) => (isKnown ? t("the bottleneck is {component}: demand {demand} req/s, capacity {capacity} req/s", { ...values, component: what })
-    : t("the bottleneck is {component}", { component: what }));
+  const values = {
+    component: name,
+    demand: isKnown && rateText(bottleneck.demand),
+    capacity: isKnown && rateText(bottleneck.capacity),
+  };
+  const short = (what) =>
+    isKnown
+      ? t("the bottleneck is {component}: demand {demand} req/s, capacity {capacity} req/s", {
+          ...values,
+          component: what,
+        })
+      : t("the bottleneck is {component}", { component: what });
   const refusing = failing && refused > 0;
   const facts = {
     cores: () => short(name),
     threads: () => short(t("the thread pool of {component}", values)),
     connections: () => short(t("the connection limit of {component}", values)),
-    connection_pool: () => short(t("the connection pool from {component} to {target}", { ...values, target: target.name })),
+    connection_pool: () =>
+      short(
+        t("the connection pool from {component} to {target}", { ...values, target: target.name }),
+      ),
     max_connections: () => {
       const { wanted, limit: allowed } = components.get(name).connections;
-      return t("{component} is out of connections: the pools want {wanted}, and max_connections is {limit}", { ...values, wanted: number(wanted), limit: number(allowed) });
+      return t(
+        "{component} is out of connections: the pools want {wanted}, and max_connections is {limit}",
+        { ...values, wanted: number(wanted), limit: number(allowed) },
+      );
     },
     memory: () => short(t("the memory of {component}", values)),
     deliveries: () => short(t("the delivery concurrency of {component}", values)),
-    concurrency: () => (refusing ? t("{component} is at its concurrency limit and is throttling calls", values) : short(t("the concurrency limit of {component}", values))),
-    account: () => (refusing ? t("the account concurrency limit has been reached, with {component} using the largest share, and invocations are being throttled", values) : short(name)),
-    scaling: () => (refusing ? t("{component} cannot scale fast enough and is throttling invocations", values) : short(name)),
-    rate_limit: () => (refusing ? t("{component} has hit a rate limit and is throttling calls", values) : short(name)),
+    concurrency: () =>
+      refusing
+        ? t("{component} is at its concurrency limit and is throttling calls", values)
+        : short(t("the concurrency limit of {component}", values)),
+    account: () =>
+      refusing
+        ? t(
+            "the account concurrency limit has been reached, with {component} using the largest share, and invocations are being throttled",
+            values,
+          )
+        : short(name),
+    scaling: () =>
+      refusing
+        ? t("{component} cannot scale fast enough and is throttling invocations", values)
+        : short(name),
+    rate_limit: () =>
+      refusing
+        ? t("{component} has hit a rate limit and is throttling calls", values)
+        : short(name),
     streams: () => t("{component} is at its stream limit and is rejecting calls", values),
     single_flight: () => short(name),
     slow: () => t("{component} is too slow, so calls time out", values),
@@ -143,13 +273,17 @@ function limit({ component: { name }, resource, refused, target }, { bottleneck,
 
 function attack(component, { exhausted: { type, resource, limit: all }, threads }) {
   const names = {
-    syn_flood: t("a SYN flood"), slowloris: t("a Slowloris attack"), rapid_reset: t("an HTTP/2 Rapid Reset attack"),
-    credential_stuffing: t("credential stuffing"), flood: t("attack traffic"),
+    syn_flood: t("a SYN flood"),
+    slowloris: t("a Slowloris attack"),
+    rapid_reset: t("an HTTP/2 Rapid Reset attack"),
+    credential_stuffing: t("credential stuffing"),
+    flood: t("attack traffic"),
   };
   const values = { attack: names[type], component, count: number(threads?.used), all: number(all) };
   return {
     syn_backlog: () => t("{attack} fills the backlog of {component} ({count} of {all})", values),
-    connections: () => t("{attack} exhausts the connections of {component} ({count} of {all})", values),
+    connections: () =>
+      t("{attack} exhausts the connections of {component} ({count} of {all})", values),
     threads: () => t("{attack} exhausts the threads of {component} ({count} of {all})", values),
     cpu: () => t("{attack} saturates the CPU of {component}", values),
   }[resource]();

@@ -1,4 +1,5 @@
-// The stage of an architecture that the viewer may edit: the diagram is drawn, run and broken on one canvas. See stage/adapters.js.
+// The stage of an architecture that the viewer may edit: the diagram is drawn, run and broken on
+// one canvas. See stage/adapters.js.
 
 import { adapt as adaptStage } from "./architecture.js";
 import { withBlankRun } from "./workbench/documents.js";
@@ -15,6 +16,11 @@ export function adapt(kernel) {
     ...adaptStage(kernel),
     prepare: withBlankRun,
     attach: (desk, acting) => (desk.workbench = new Workbench(desk, acting)),
-    panels: { Trail: Title, VerdictStrip: StatusStrip, Lane: WorkbenchLane, Inspector: WorkbenchInspector },
+    panels: {
+      Trail: Title,
+      VerdictStrip: StatusStrip,
+      Lane: WorkbenchLane,
+      Inspector: WorkbenchInspector,
+    },
   };
 }

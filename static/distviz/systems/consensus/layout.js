@@ -1,4 +1,5 @@
-// The layout of a protocol: tiers of cards, as columns or as rows, whichever allows the larger text.
+// The layout of a protocol: tiers of cards, as columns or as rows, whichever allows
+// the larger text.
 
 import { STEPS, way } from "../../layouts/ways.js";
 
@@ -11,29 +12,56 @@ const APART = 10;
 /** The share of the space between two tiers that the links within the first may take. */
 const ARC_SHARE = 0.6;
 
-/** Places `tiers`: [{places: of its nodes, width: of a card in font sizes, lines: of text in a card, minor: drawn smaller, peers: whether
- *  the last tier gets room for links between its nodes}]. `prefer`: "rows" or "columns".
- *  Returns {boxes: [{x, y, width, height, font, tier}], rows, arcs: px for the links between peers}, or null if the nodes do not fit. */
+/**
+ * Places `tiers`: [{places: of its nodes, width: of a card in font sizes, lines: of text in a card,
+ * minor: drawn smaller, peers: whether the last tier gets room for links between its nodes}].
+ * `prefer`: "rows" or "columns".
+ * Returns {boxes: [{x, y, width, height, font, tier}], rows, arcs: px for the links between peers},
+ * or null if the nodes do not fit.
+ */
 export function arrangeTiers(tiers, width, height, prefer) {
-  const plans = [true, false].map((rows) => planOf(tiers.filter(({ places }) => places.length), width, height, rows)).filter(Boolean);
-  const score = ({ font, rows }) => Math.min(font, FONT.most) * (rows === (prefer === "rows") ? 1.3 : 1);
+  const plans = [true, false]
+    .map((rows) =>
+      planOf(
+        tiers.filter(({ places }) => places.length),
+        width,
+        height,
+        rows,
+      ),
+    )
+    .filter(Boolean);
+  const score = ({ font, rows }) =>
+    Math.min(font, FONT.most) * (rows === (prefer === "rows") ? 1.3 : 1);
   return plans.sort((a, b) => score(b) - score(a))[0] ?? null;
 }
 
 /** `main` is the axis from tier to tier, and `cross` the axis along a tier. */
 function planOf(tiers, width, height, rows) {
   const margin = Math.min(width, height) < 380 ? 8 : 16;
-  const [main, cross] = (rows ? [height, width] : [width, height]).map((length) => length - 2 * margin);
+  const [main, cross] = (rows ? [height, width] : [width, height]).map(
+    (length) => length - 2 * margin,
+  );
   const sized = tiers.map((tier) => {
-    const size = [tier.lines * LINE + PADDING, tier.width].map((length) => length * (tier.minor ? FONT.minor : 1));
-    return { ...tier, along: size[rows ? 0 : 1], across: size[rows ? 1 : 0], slot: (cross + APART) / tier.places.length - APART };
+    const size = [tier.lines * LINE + PADDING, tier.width].map(
+      (length) => length * (tier.minor ? FONT.minor : 1),
+    );
+    return {
+      ...tier,
+      along: size[rows ? 0 : 1],
+      across: size[rows ? 1 : 0],
+      slot: (cross + APART) / tier.places.length - APART,
+    };
   });
   const arcs = tiers.at(-1)?.peers ? Math.min(130, main * (rows ? 0.17 : 0.06)) : 0;
   const gaps = (tiers.length - 1) * main * (rows ? 0.15 : 0.135);
   const fitting = (main - arcs - gaps) / sized.reduce((sum, { along }) => sum + along, 0);
-  const font = Math.min(fitting, ...sized.map(({ slot, across, minor }) => (slot / across) * (minor ? 1.5 : 1)));
+  const font = Math.min(
+    fitting,
+    ...sized.map(({ slot, across, minor }) => (slot / across) * (minor ? 1.5 : 1)),
+  );
   const cards = sized.map((tier) => cardSize(tier, font, fitting, rows));
-  if (!cards.length || cards.some((card) => card.width < LEAST.width || card.height < LEAST.height)) return null;
+  if (!cards.length || cards.some((card) => card.width < LEAST.width || card.height < LEAST.height))
+    return null;
   const extents = cards.map((card) => (rows ? card.height : card.width));
   const spare = main - arcs - extents.reduce((sum, extent) => sum + extent, 0);
   const gap = tiers.length > 1 ? Math.min(rows ? 190 : 300, spare / (tiers.length - 1)) : 0;
@@ -42,40 +70,64 @@ function planOf(tiers, width, height, rows) {
   cards.forEach((card, tier) => {
     const { places } = tiers[tier];
     const across = rows ? card.width : card.height;
-    const step = Math.min(across * 1.7, places.length > 1 ? (cross - across) / (places.length - 1) : 0);
+    const step = Math.min(
+      across * 1.7,
+      places.length > 1 ? (cross - across) / (places.length - 1) : 0,
+    );
     places.forEach((place, nth) => {
       const at = margin + (cross - across) / 2 + (nth - (places.length - 1) / 2) * step;
-      boxes[place] = { ...card, tier, x: Math.round(rows ? at : from), y: Math.round(rows ? from : at) };
+      boxes[place] = {
+        ...card,
+        tier,
+        x: Math.round(rows ? at : from),
+        y: Math.round(rows ? from : at),
+      };
     });
     from += extents[tier] + gap;
   });
   return { boxes, rows, font, arcs: arcs + (main - from + gap + margin - arcs) * 0.6 };
 }
 
-/** Below the least font size a card shrinks and shows fewer lines. A narrow card gets more height if there is any, for wrapped lines. */
+/**
+ * Below the least font size a card shrinks and shows fewer lines.
+ * A narrow card gets more height if there is any, for wrapped lines.
+ */
 function cardSize({ along, across, slot, minor }, wanted, fitting, rows) {
   const share = minor ? FONT.minor : 1;
   const font = Math.floor(Math.max(FONT.least, Math.min(FONT.most, wanted) * share));
-  const extent = Math.floor(along * Math.min(fitting, (font / share) * (rows && wanted >= FONT.least ? 1.02 : 1.3)));
-  const breadth = Math.floor(Math.min(slot, across * (font / share) * (rows || wanted < FONT.least ? 1.3 : 1.02)));
+  const extent = Math.floor(
+    along * Math.min(fitting, (font / share) * (rows && wanted >= FONT.least ? 1.02 : 1.3)),
+  );
+  const breadth = Math.floor(
+    Math.min(slot, across * (font / share) * (rows || wanted < FONT.least ? 1.3 : 1.02)),
+  );
   return rows ? { width: breadth, height: extent, font } : { width: extent, height: breadth, font };
 }
 
-/** The link between the places `a` < `b`, as in layouts/ways.js: straight between the facing sides of neighbouring tiers, and an arc
- *  between the nodes of one tier. `area`: [width, height]. */
+/**
+ * The link between the places `a` < `b`, as in layouts/ways.js: straight between the facing sides
+ * of neighbouring tiers, and an arc between the nodes of one tier. `area`: [width, height].
+ */
 export function tierWay({ boxes, rows, arcs }, a, b, area) {
   const [from, to] = [boxes[a], boxes[b]];
   const next = boxes.find(({ tier }) => tier === from.tier + 1);
-  const room = next ? (rows ? next.y - from.y - from.height : next.x - from.x - from.width) * ARC_SHARE : arcs - 4;
+  const room = next
+    ? (rows ? next.y - from.y - from.height : next.x - from.x - from.width) * ARC_SHARE
+    : arcs - 4;
   const peers = from.tier === to.tier && room > 4;
   if (!peers && Math.abs(from.tier - to.tier) !== 1) return way(boxes, a, b, area);
   const reach = area[rows ? 0 : 1];
   const [start, end] = [port(from, to, rows, reach), port(to, from, rows, reach)];
-  const depth = peers ? room * (0.35 + 0.65 * Math.min(1, Math.abs(end[1] - start[1]) / (0.7 * reach))) : 0;
+  const depth = peers
+    ? room * (0.35 + 0.65 * Math.min(1, Math.abs(end[1] - start[1]) / (0.7 * reach)))
+    : 0;
   const points = new Float32Array(2 * (STEPS + 1));
   for (let nth = 0; nth <= STEPS; nth += 1) {
     const share = nth / STEPS;
-    const point = [start[0] + (end[0] - start[0]) * share + depth * Math.sin(Math.PI * share) ** 0.8, start[1] + (end[1] - start[1]) * share];
+    const point = [
+      start[0] + (end[0] - start[0]) * share + depth * Math.sin(Math.PI * share) ** 0.8,
+      start[1] + (end[1] - start[1]) * share,
+    ];
     points.set(rows ? point.reverse() : point, 2 * nth);
   }
   return { a, b, points };
@@ -83,7 +135,11 @@ export function tierWay({ boxes, rows, arcs }, a, b, area) {
 
 /** [main, cross] of the point at which the link to `other` leaves `box`. */
 function port(box, other, rows, reach) {
-  const spans = ({ x, y, width, height }) => (rows ? [y, height, x + width / 2, width] : [x, width, y + height / 2, height]);
+  const spans = ({ x, y, width, height }) =>
+    rows ? [y, height, x + width / 2, width] : [x, width, y + height / 2, height];
   const [start, extent, middle, breadth] = spans(box);
-  return [other.tier < box.tier ? start - 1 : start + extent + 1, middle + ((spans(other)[2] - middle) / reach) * breadth * 0.5];
+  return [
+    other.tier < box.tier ? start - 1 : start + extent + 1,
+    middle + ((spans(other)[2] - middle) / reach) * breadth * 0.5,
+  ];
 }

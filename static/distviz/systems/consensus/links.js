@@ -17,8 +17,11 @@ export class TierWires extends Wires {
   }
 }
 
-/** The Set of the ids of those `nodes` that have no path to the largest connected group of `core` nodes. A link counts as long as one of
- *  its directions works, and a path leads only through core nodes. `cut`: [[src, dst]]. */
+/**
+ * The Set of the ids of those `nodes` that have no path to the largest connected group of `core`
+ * nodes. A link counts as long as one of its directions works, and a path leads only through core
+ * nodes. `cut`: [[src, dst]].
+ */
 export function cutOff(nodes, core, cut) {
   if (!cut.length) return new Set();
   const down = new Set(cut.map(([src, dst]) => `${src} ${dst}`));
@@ -28,8 +31,13 @@ export function cutOff(nodes, core, cut) {
   for (const first of left) {
     const group = [first];
     left.delete(first);
-    for (const member of group) for (const other of left) if (linked(member, other) && left.delete(other)) group.push(other);
+    for (const member of group)
+      for (const other of left) if (linked(member, other) && left.delete(other)) group.push(other);
     if (group.length > largest.length) largest = group;
   }
-  return new Set(nodes.map(({ id }) => id).filter((id) => !largest.some((member) => member === id || linked(id, member))));
+  return new Set(
+    nodes
+      .map(({ id }) => id)
+      .filter((id) => !largest.some((member) => member === id || linked(id, member))),
+  );
 }

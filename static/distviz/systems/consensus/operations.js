@@ -17,7 +17,8 @@ class Operations {
       for (const row of tables.operations ?? []) this.#add(row);
     }
     if (!added.length) return this;
-    for (const list of this.#byClient.values()) list.sort((a, b) => a.invoked_ns - b.invoked_ns || a.id - b.id);
+    for (const list of this.#byClient.values())
+      list.sort((a, b) => a.invoked_ns - b.invoked_ns || a.id - b.id);
     this.#newer.clear();
     return this;
   }
@@ -44,21 +45,39 @@ class Operations {
     return list.slice(Math.max(0, low - count), low).reverse();
   }
 
-  /** The write that makes a completed `read` stale, or null: it began after the returned value had been acknowledged, and was itself
-   *  acknowledged before the read began. Of several, the last one. */
+  /**
+   * The write that makes a completed `read` stale, or null: it began after the returned value had
+   * been acknowledged, and was itself acknowledged before the read began. Of several, the last one.
+   */
   missedBy(read) {
-    if (read.f !== "read" || read.outcome !== "ok" || (read.result !== null && typeof read.result === "object")) return null;
+    if (
+      read.f !== "read" ||
+      read.outcome !== "ok" ||
+      (read.result !== null && typeof read.result === "object")
+    )
+      return null;
     if (!this.#newer.has(read.id)) this.#newer.set(read.id, this.#findMissed(read));
     return this.#newer.get(read.id);
   }
 
   #findMissed({ key, result, invoked_ns, completed_ns }) {
-    const writes = (this.#writes.get(key) ?? []).filter((write) => write.invoked_ns <= completed_ns);
+    const writes = (this.#writes.get(key) ?? []).filter(
+      (write) => write.invoked_ns <= completed_ns,
+    );
     const sources = writes.filter(({ value, outcome }) => value === result && outcome !== "fail");
     if (result !== null && !sources.length) return null;
-    const written_ns = Math.max(-1, ...sources.map((write) => (write.outcome === "ok" ? write.completed_ns : Infinity)));
-    const missed = writes.filter((write) => write.outcome === "ok" && write.invoked_ns > written_ns && write.completed_ns < invoked_ns);
-    return missed.reduce((last, write) => (last && last.completed_ns > write.completed_ns ? last : write), null);
+    const written_ns = Math.max(
+      -1,
+      ...sources.map((write) => (write.outcome === "ok" ? write.completed_ns : Infinity)),
+    );
+    const missed = writes.filter(
+      (write) =>
+        write.outcome === "ok" && write.invoked_ns > written_ns && write.completed_ns < invoked_ns,
+    );
+    return missed.reduce(
+      (last, write) => (last && last.completed_ns > write.completed_ns ? last : write),
+      null,
+    );
   }
 }
 

@@ -6,7 +6,9 @@ import { t } from "../../lib/text.js";
 
 /** The `nodes` that are running and can exchange messages with `node` in both directions. */
 export function reachable(node, nodes, cut) {
-  const lost = new Set(cut.flatMap(([src, dst]) => (src === node.id ? [dst] : dst === node.id ? [src] : [])));
+  const lost = new Set(
+    cut.flatMap(([src, dst]) => (src === node.id ? [dst] : dst === node.id ? [src] : [])),
+  );
   return nodes.filter(({ id, state }) => state === "up" && !lost.has(id));
 }
 
@@ -14,5 +16,7 @@ export function reachable(node, nodes, cut) {
 export function noQuorum(candidates, voters, needed, cut) {
   const most = Math.max(0, ...candidates.map((node) => reachable(node, voters, cut).length));
   const values = { count: number(most), all: number(voters.length), needed: number(needed) };
-  return most >= needed ? null : finding(OUTAGE, t("no quorum ({count} of {all} reachable, {needed} needed)", values));
+  return most >= needed
+    ? null
+    : finding(OUTAGE, t("no quorum ({count} of {all} reachable, {needed} needed)", values));
 }

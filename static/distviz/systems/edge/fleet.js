@@ -11,8 +11,10 @@ const cutSets = new WeakMap(); // a frame's failed links -> a Set of their keys
 const fleets = new WeakMap(); // a frame's nodes -> their fleet
 const histories = new WeakMap(); // segment -> the result of `historyOf`
 
-/** {cloud, region, sites, devices, at: Map from site id to its devices, heard: the region's field, all, connected, installing, updated,
- *  broken: device counts, dropped: message count}. */
+/**
+ * {cloud, region, sites, devices, at: Map from site id to its devices, heard: the region's field,
+ * all, connected, installing, updated, broken: device counts, dropped: message count}.
+ */
 export function fleetOf(nodes) {
   if (!fleets.has(nodes)) fleets.set(nodes, gather(nodes));
   return fleets.get(nodes);
@@ -24,8 +26,17 @@ function gather(nodes) {
   const at = new Map(sites.map(({ id }) => [id, []]));
   for (const device of devices) at.get(device.fields.site)?.push(device);
   return {
-    cloud, region, sites, devices, at, heard: region.fields.heard ?? {}, all: sum(devices, sizeOf), connected: sum(devices, connectedOf),
-    installing: sum(devices, installingOf), updated: sum(devices, (device) => updatedOf(device, cloud)), broken: total(devices, "broken"),
+    cloud,
+    region,
+    sites,
+    devices,
+    at,
+    heard: region.fields.heard ?? {},
+    all: sum(devices, sizeOf),
+    connected: sum(devices, connectedOf),
+    installing: sum(devices, installingOf),
+    updated: sum(devices, (device) => updatedOf(device, cloud)),
+    broken: total(devices, "broken"),
     dropped: total(nodes, "dropped"),
   };
 }
@@ -50,16 +61,21 @@ export function connectedOf({ state, fields }) {
 
 /** A crash aborts an installation, but the field keeps its value until the restart. */
 export function installingOf(node) {
-  return isGone(node) ? 0 : node.fields.installing ?? 0;
+  return isGone(node) ? 0 : (node.fields.installing ?? 0);
 }
 
-/** Whether a site's spool is full. Its level is rounded down to whole percents, and the last bytes are too few for a message. */
+/**
+ * Whether a site's spool is full.
+ * Its level is rounded down to whole percents, and the last bytes are too few for a message.
+ */
 export function isFull({ spool }) {
   return spool >= 0.99;
 }
 
-/** The state of the link from `node` to the tier above: "up"; "cut"; "unnoticed": failed, but the node has not detected it; "down": the
- *  link is healthy, but there is no connection. */
+/**
+ * The state of the link from `node` to the tier above: "up"; "cut"; "unnoticed": failed, but the
+ * node has not detected it; "down": the link is healthy, but there is no connection.
+ */
 export function uplinkOf(node, above, cut) {
   const believed = RUNNING.includes(node.state) && node.fields.uplink === "up";
   if (isCut(cut, node.id, above.id)) return believed ? "unnoticed" : "cut";
@@ -77,7 +93,10 @@ export function valuesOf({ fields }) {
   return (fields.versions ?? []).map(({ value }) => value);
 }
 
-/** The device moves, [{at_ns, node, from, to}], and the ids of the nodes that dropped messages, in the `span_ns` up to `t_ns`. */
+/**
+ * The device moves, [{at_ns, node, from, to}], and the ids of the nodes that dropped messages, in
+ * the `span_ns` up to `t_ns`.
+ */
 export function recently(trace, t_ns, span_ns) {
   const found = { moves: [], dropping: new Set() };
   const within = ({ at_ns }) => at_ns <= t_ns && at_ns > t_ns - span_ns;
@@ -103,11 +122,18 @@ function historyOf(segment) {
 
 function search(segment) {
   const { nodes } = segment.keyframe;
-  const sites = new Map(nodes.filter(({ role }) => role === "device").map(({ id, fields }) => [id, fields.site]));
+  const sites = new Map(
+    nodes.filter(({ role }) => role === "device").map(({ id, fields }) => [id, fields.site]),
+  );
   const dropped = new Map(nodes.map(({ id, fields }) => [id, fields.dropped ?? 0]));
   const devicesBySite = new Map();
-  const enter = (site, by) => devicesBySite.set(site, (devicesBySite.get(site) ?? 0) + by).get(site);
-  const found = { moves: [], drops: [], most: Math.max(1, ...[...sites.values()].map((site) => enter(site, 1))) };
+  const enter = (site, by) =>
+    devicesBySite.set(site, (devicesBySite.get(site) ?? 0) + by).get(site);
+  const found = {
+    moves: [],
+    drops: [],
+    most: Math.max(1, ...[...sites.values()].map((site) => enter(site, 1))),
+  };
   for (const { at_ns, node: named, field, value } of segment.tables.changes ?? []) {
     if (field !== "site" && field !== "dropped") continue;
     const node = nodeIdOf(segment, named);
@@ -124,5 +150,8 @@ function search(segment) {
   return found;
 }
 
-/** Whether a broker has a long queue of connection requests. Short ones also occur in a healthy system. */
+/**
+ * Whether a broker has a long queue of connection requests.
+ * Short ones also occur in a healthy system.
+ */
 export const isSwamped = ({ knocking }) => knocking >= 10;

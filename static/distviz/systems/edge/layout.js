@@ -1,4 +1,5 @@
-// Layout of an edge system: the cloud above the region, the sites in one row below it, and each site's devices in a field below the site.
+// Layout of an edge system: the cloud above the region, the sites in one row below it, and each
+// site's devices in a field below the site.
 
 import { dotsIn } from "./devices.js";
 
@@ -13,9 +14,12 @@ const FIELD_WIDEST = 760;
 const LINE_BESIDE_FROM = 230;
 const STEPS = 24; // segments of a path; see layouts/ways.js
 
-/** The layout for `sites` sites, each with `seats` slots for nodes of up to `size` devices:
- *  {roomy: whether panels and tier names fit, key: the legend's box, panel: the second panel's box or null, bands: [{y, height}] per
- *  tier, cloud, region, sites: [box], fields: [box], column: the width per site, grid: the slots of a field, scale: the text scale}. */
+/**
+ * The layout for `sites` sites, each with `seats` slots for nodes of up to `size` devices:
+ * {roomy: whether panels and tier names fit, key: the legend's box, panel: the second panel's box
+ * or null, bands: [{y, height}] per tier, cloud, region, sites: [box], fields: [box], column: the
+ * width per site, grid: the slots of a field, scale: the text scale}.
+ */
 export function arrangeMap({ sites, seats, size }, width, height) {
   const roomy = width >= 820 && height >= 440;
   const scale = roomy ? Math.min(1.5, Math.max(1, Math.min(width / 960, height / 540))) : 1;
@@ -26,20 +30,47 @@ export function arrangeMap({ sites, seats, size }, width, height) {
   const stacked = roomy || height >= 500;
   const lone = sites * seats * size === 1;
   const widest = (lone ? LONE_SEAT_WIDEST : SEAT_WIDEST) * scale;
-  const rows = heightsOf({ column, stacked, scale, lone, devices: seats * size }, height - top - FOOT);
+  const rows = heightsOf(
+    { column, stacked, scale, lone, devices: seats * size },
+    height - top - FOOT,
+  );
   const hub = Math.min(214 * scale, stacked ? width - 2 * MARGIN : (width - 2 * MARGIN) * 0.44);
-  const box = (x, y, across, down) => ({ x: Math.round(x - across / 2), y: Math.round(y), width: Math.floor(across), height: Math.floor(down) });
+  const box = (x, y, across, down) => ({
+    x: Math.round(x - across / 2),
+    y: Math.round(y),
+    width: Math.floor(across),
+    height: Math.floor(down),
+  });
   const under = stacked ? top + rows.hub + rows.backbone : top;
   const last = width - MARGIN - hub / 2;
   const cloud = box(stacked ? middle : last, top, hub, rows.hub);
-  const region = box(stacked ? middle : Math.min(middle, last - hub - 0.1 * width), under, hub, rows.hub);
+  const region = box(
+    stacked ? middle : Math.min(middle, last - hub - 0.1 * width),
+    under,
+    hub,
+    rows.hub,
+  );
   const y = under + rows.hub + rows.uplink;
-  const each = (make) => Array.from({ length: sites }, (_, nth) => make(left + (nth + 0.5) * column));
+  const each = (make) =>
+    Array.from({ length: sites }, (_, nth) => make(left + (nth + 0.5) * column));
   const gap = Math.min(14, Math.max(1, Math.round(column * 0.07)));
   const across = Math.min(column - gap, FIELD_WIDEST * scale, seats * size * widest + 90 * scale);
   const fields = each((x) => box(x, y + rows.site + rows.radio, across, rows.field));
-  const plan = { roomy, scale, width, column, cloud, region, fields, sites: each((x) => box(x, y, Math.min(column - gap, SITE_WIDEST * scale), rows.site)) };
-  return { ...plan, ...bandsAndLegends(plan, left, height), grid: gridOf(fields[0], seats, size, { scale, widest }) };
+  const plan = {
+    roomy,
+    scale,
+    width,
+    column,
+    cloud,
+    region,
+    fields,
+    sites: each((x) => box(x, y, Math.min(column - gap, SITE_WIDEST * scale), rows.site)),
+  };
+  return {
+    ...plan,
+    ...bandsAndLegends(plan, left, height),
+    grid: gridOf(fields[0], seats, size, { scale, widest }),
+  };
 }
 
 /** The heights of the card rows, the gaps and the fields. More devices get a larger share. */
@@ -47,39 +78,97 @@ function heightsOf({ column, stacked, scale, lone, devices }, height) {
   const low = height < 300;
   const hub = (height < 230 ? 24 : low ? 38 : 48) * scale;
   const site = (column < 100 ? (low || column < 18 ? 36 : 48) : low ? 44 : 76) * scale;
-  const weights = lone ? { backbone: stacked ? 0.5 : 0, uplink: 1.3, radio: 2.3, field: 4.6 } : {
-    backbone: stacked ? 0.9 : 0, uplink: 2, radio: devices <= 4 ? 2.4 : column < 100 ? 0.6 : 1.4, field: devices <= 4 ? 2.8 : devices <= 60 ? 4.6 : devices < 500 ? 6 : 8,
+  const weights = lone
+    ? { backbone: stacked ? 0.5 : 0, uplink: 1.3, radio: 2.3, field: 4.6 }
+    : {
+        backbone: stacked ? 0.9 : 0,
+        uplink: 2,
+        radio: devices <= 4 ? 2.4 : column < 100 ? 0.6 : 1.4,
+        field: devices <= 4 ? 2.8 : devices <= 60 ? 4.6 : devices < 500 ? 6 : 8,
+      };
+  const unit = Math.max(
+    2,
+    (height - hub * (stacked ? 2 : 1) - site) /
+      Object.values(weights).reduce((sum, weight) => sum + weight),
+  );
+  return {
+    hub,
+    site,
+    ...Object.fromEntries(Object.entries(weights).map(([name, weight]) => [name, weight * unit])),
   };
-  const unit = Math.max(2, (height - hub * (stacked ? 2 : 1) - site) / Object.values(weights).reduce((sum, weight) => sum + weight));
-  return { hub, site, ...Object.fromEntries(Object.entries(weights).map(([name, weight]) => [name, weight * unit])) };
 }
 
-function bandsAndLegends({ roomy, scale, width, cloud, region, sites: [site], fields: [field] }, left, height) {
-  const edges = [0, (cloud.y + cloud.height + region.y) / 2, (region.y + region.height + site.y) / 2 + 10, (site.y + site.height + field.y) / 2, height];
-  const bands = edges.slice(1).map((until, tier) => ({ y: Math.round(edges[tier]), height: Math.round(until) - Math.round(edges[tier]) }));
-  if (!roomy) return { bands, key: { x: MARGIN, y: 3, width: width - 2 * MARGIN, height: cloud.y - 6 }, panel: null };
-  const size = { y: MARGIN, width: Math.min(270 * scale, cloud.x - left - 20), height: Math.min(136 * scale, region.y + region.height - MARGIN + 8) };
-  return { bands, key: { ...size, x: width - MARGIN - size.width }, panel: { ...size, x: left + 4 } };
+function bandsAndLegends(
+  { roomy, scale, width, cloud, region, sites: [site], fields: [field] },
+  left,
+  height,
+) {
+  const edges = [
+    0,
+    (cloud.y + cloud.height + region.y) / 2,
+    (region.y + region.height + site.y) / 2 + 10,
+    (site.y + site.height + field.y) / 2,
+    height,
+  ];
+  const bands = edges.slice(1).map((until, tier) => ({
+    y: Math.round(edges[tier]),
+    height: Math.round(until) - Math.round(edges[tier]),
+  }));
+  if (!roomy)
+    return {
+      bands,
+      key: { x: MARGIN, y: 3, width: width - 2 * MARGIN, height: cloud.y - 6 },
+      panel: null,
+    };
+  const size = {
+    y: MARGIN,
+    width: Math.min(270 * scale, cloud.x - left - 20),
+    height: Math.min(136 * scale, region.y + region.height - MARGIN + 8),
+  };
+  return {
+    bands,
+    key: { ...size, x: width - MARGIN - size.width },
+    panel: { ...size, x: left + 4 },
+  };
 }
 
-/** The grid of slots in a field that maximises the dot size: {columns, width, height: of a slot, x, y: offset of the first slot,
- *  caption: height reserved for the caption, inset: margin inside a slot}. */
+/**
+ * The grid of slots in a field that maximises the dot size: {columns, width, height: of a slot,
+ * x, y: offset of the first slot, caption: height reserved for the caption, inset: margin
+ * inside a slot}.
+ */
 function gridOf(field, seats, size, { scale, widest }) {
   const caption = field.width >= 34 && field.height >= 64 ? Math.round(20 * scale) : 0;
   const padding = Math.min(6, Math.floor(field.width * 0.03), Math.floor(field.height * 0.05));
-  const [across, down] = [field.width - 2 * padding, field.height - caption - (caption ? 1 : 2) * padding];
-  const inset = size > 1 ? Math.min(size < 100 ? 2 : 1, Math.floor(across / 24), Math.floor(down / 50)) : 0;
+  const [across, down] = [
+    field.width - 2 * padding,
+    field.height - caption - (caption ? 1 : 2) * padding,
+  ];
+  const inset =
+    size > 1 ? Math.min(size < 100 ? 2 : 1, Math.floor(across / 24), Math.floor(down / 50)) : 0;
   let best = null;
   for (let columns = 1; columns <= seats; columns += 1) {
     const rows = Math.ceil(seats / columns);
-    const [width, height] = [across / columns, down / rows].map((length) => Math.max(1, Math.floor(Math.min(length, size === 1 ? widest : Infinity))));
+    const [width, height] = [across / columns, down / rows].map((length) =>
+      Math.max(1, Math.floor(Math.min(length, size === 1 ? widest : Infinity))),
+    );
     const { pitch } = dotsIn(width - 2 * inset, height - 2 * inset, size);
-    const shapely = (seats % columns ? 1 : 1.12) * Math.min(width / height, height / width) ** 0.05; // prefer full rows and square slots
+    // prefer full rows and square slots
+    const shapely = (seats % columns ? 1 : 1.12) * Math.min(width / height, height / width) ** 0.05;
     const score = rows > down || columns > across ? 0 : pitch * shapely;
-    if (!best || score > best.score) best = { score, columns, rows, ...shrunk(width, height, inset, size) };
+    if (!best || score > best.score)
+      best = { score, columns, rows, ...shrunk(width, height, inset, size) };
   }
   const { columns, rows, width, height } = best;
-  return { columns, width, height, caption, inset, x: Math.floor((field.width - columns * width) / 2), y: padding + Math.floor((down - rows * height) / 2) };
+  return {
+    columns,
+    width,
+    height,
+    caption,
+    inset,
+    x: Math.floor((field.width - columns * width) / 2),
+    y: padding + Math.floor((down - rows * height) / 2),
+  };
 }
 
 /** Shrinks a slot to little more than its dots need. */
@@ -89,9 +178,13 @@ function shrunk(width, height, inset, size) {
   return { width: Math.min(width, needed(columns)), height: Math.min(height, needed(rows)) };
 }
 
-/** The area for the CONNECT queue of the broker in `card`: beside it if `beside` px suffice, else in the gap above the box `below`. */
+/**
+ * The area for the CONNECT queue of the broker in `card`: beside it if `beside` px suffice, else in
+ * the gap above the box `below`.
+ */
 export function connectQueueArea(card, beside, below) {
-  if (beside >= LINE_BESIDE_FROM) return { x: card.x + card.width + 12, y: card.y, width: beside - 24, height: card.height + 18 };
+  if (beside >= LINE_BESIDE_FROM)
+    return { x: card.x + card.width + 12, y: card.y, width: beside - 24, height: card.height + 18 };
   const y = card.y + card.height + 3;
   return { x: below.x, y, width: below.width, height: below.y - y };
 }
@@ -99,21 +192,36 @@ export function connectQueueArea(card, beside, below) {
 /** The box of a slot at a site; both are indices. */
 export function seatBox({ fields, grid }, site, seat) {
   const { x, y } = fields[site];
-  return { x: x + grid.x + (seat % grid.columns) * grid.width, y: y + grid.y + Math.floor(seat / grid.columns) * grid.height, width: grid.width, height: grid.height };
+  return {
+    x: x + grid.x + (seat % grid.columns) * grid.width,
+    y: y + grid.y + Math.floor(seat / grid.columns) * grid.height,
+    width: grid.width,
+    height: grid.height,
+  };
 }
 
-/** Assigns each device one of the `seats` slots of its site. `homes`, `sites`: each device's initial and current site. A device at its
- *  initial site has a fixed slot; a visitor takes a free one, preferably one that no device owns. */
+/**
+ * Assigns each device one of the `seats` slots of its site. `homes`, `sites`: each device's initial
+ * and current site. A device at its initial site has a fixed slot; a visitor takes a free one,
+ * preferably one that no device owns.
+ */
 export function seatsOf(homes, sites, seats) {
   const residents = new Map();
-  const own = homes.map((home) => residents.set(home, (residents.get(home) ?? 0) + 1).get(home) - 1);
+  const own = homes.map(
+    (home) => residents.set(home, (residents.get(home) ?? 0) + 1).get(home) - 1,
+  );
   const isHome = (nth) => sites[nth] === homes[nth] && own[nth] < seats;
   const taken = new Set(own.flatMap((seat, nth) => (isHome(nth) ? [`${sites[nth]} ${seat}`] : [])));
   return sites.map((site, nth) => {
     if (isHome(nth)) return own[nth];
     const first = Math.min(seats, residents.get(site) ?? 0);
-    const spare = Array.from({ length: seats - first }, (_, step) => first + ((nth + step) % (seats - first)));
-    const seat = [...spare, ...Array(first).keys()].find((candidate) => !taken.has(`${site} ${candidate}`)) ?? 0;
+    const spare = Array.from(
+      { length: seats - first },
+      (_, step) => first + ((nth + step) % (seats - first)),
+    );
+    const seat =
+      [...spare, ...Array(first).keys()].find((candidate) => !taken.has(`${site} ${candidate}`)) ??
+      0;
     taken.add(`${site} ${seat}`);
     return seat;
   });
@@ -125,7 +233,10 @@ export function descent(upper, share, [x, y]) {
   const points = new Float32Array(2 * (STEPS + 1));
   for (let step = 0; step <= STEPS; step += 1) {
     const s = step / STEPS;
-    points.set([x0 + (x - x0) * s * s * (3 - 2 * s), y0 + (y - y0) * (1.5 * s * (1 - s) + s * s * s)], 2 * step);
+    points.set(
+      [x0 + (x - x0) * s * s * (3 - 2 * s), y0 + (y - y0) * (1.5 * s * (1 - s) + s * s * s)],
+      2 * step,
+    );
   }
   return points;
 }

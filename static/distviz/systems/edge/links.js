@@ -1,4 +1,5 @@
-// The links of an edge system: uplinks whose width shows their bandwidth, and hairlines from each site to its devices.
+// The links of an edge system: uplinks whose width shows their bandwidth, and hairlines from each
+// site to its devices.
 
 import { descent } from "./layout.js";
 import { along, distance, way } from "../../layouts/ways.js";
@@ -24,8 +25,11 @@ export class Links extends Wires {
     this.known = new Map();
     const index = new Map(nodes.map(({ id }, index) => [id, index]));
     const { cloud, region } = fleetOf(nodes);
-    const above = ({ role, fields }) => index.get({ region: cloud.id, site: region.id, device: fields.site }[role]);
-    this.drawn = nodes.flatMap((node, index) => (above(node) === undefined ? [] : [this.between(index, above(node))]));
+    const above = ({ role, fields }) =>
+      index.get({ region: cloud.id, site: region.id, device: fields.site }[role]);
+    this.drawn = nodes.flatMap((node, index) =>
+      above(node) === undefined ? [] : [this.between(index, above(node))],
+    );
   }
 
   /** A path as in layouts/ways.js, plus `upper` and `lower`: its ends by tier. */
@@ -33,27 +37,48 @@ export class Links extends Wires {
     const [a, b] = from < other ? [from, other] : [other, from];
     const key = `${a} ${b}`;
     if (!this.known.has(key)) {
-      const [upper, lower] = [a, b].sort((first, second) => TIERS.indexOf(this.nodes[first].role) - TIERS.indexOf(this.nodes[second].role));
+      const [upper, lower] = [a, b].sort(
+        (first, second) =>
+          TIERS.indexOf(this.nodes[first].role) - TIERS.indexOf(this.nodes[second].role),
+      );
       const points = this.#route(upper, lower);
       this.known.set(key, { a, b, upper, lower, points: upper === a ? points : reversed(points) });
     }
     return this.known.get(key);
   }
 
-  /** A device's link ends at the top edge of its field; inside it, a packet would look like a device. */
+  /**
+   * A device's link ends at the top edge of its field; inside it, a packet would look
+   * like a device.
+   */
   #route(upper, lower) {
     const [from, to] = [this.boxes[upper], this.boxes[lower]];
     if (to.y < from.y + from.height) return way([from, to], 0, 1).points;
     const x = to.x + to.width / 2;
-    const { fields: [field], sites } = this.plan;
+    const {
+      fields: [field],
+      sites,
+    } = this.plan;
     const { role } = this.nodes[lower];
-    const [left, right] = role === "site" ? [sites[0].x, sites.at(-1).x + sites[0].width] : [-0.5, 0.5].map((side) => from.x + from.width / 2 + side * field.width);
-    return descent(from, 0.15 + 0.7 * Math.max(0, Math.min(1, (x - left) / (right - left))), [x, role === "device" ? field.y : to.y]);
+    const [left, right] =
+      role === "site"
+        ? [sites[0].x, sites.at(-1).x + sites[0].width]
+        : [-0.5, 0.5].map((side) => from.x + from.width / 2 + side * field.width);
+    return descent(from, 0.15 + 0.7 * Math.max(0, Math.min(1, (x - left) / (right - left))), [
+      x,
+      role === "device" ? field.y : to.y,
+    ]);
   }
 
   /** A key of all link states. The links are redrawn when it changes. */
   sign({ nodes }) {
-    return nodes.map((node) => (node.role === "device" ? Math.sign(connectedOf(node)) : `${node.state}${node.fields.uplink}${node.fields.uplink_kb_s}`)).join();
+    return nodes
+      .map((node) =>
+        node.role === "device"
+          ? Math.sign(connectedOf(node))
+          : `${node.state}${node.fields.uplink}${node.fields.uplink_kb_s}`,
+      )
+      .join();
   }
 
   /** `marked`: the highlighted links, as "a->b". */
@@ -61,21 +86,39 @@ export class Links extends Wires {
     const { context, theme } = pen;
     const trunks = this.drawn.filter(({ lower }) => nodes[lower].role !== "device");
     const radios = this.#radios(nodes, cut);
-    for (const { link, live } of radios) drawWire(context, link.points, theme.line2, live ? 1.25 : 1, live ? [] : [2, 4]);
+    for (const { link, live } of radios)
+      drawWire(context, link.points, theme.line2, live ? 1.25 : 1, live ? [] : [2, 4]);
     const states = trunks.map((trunk) => this.#trunk(pen, trunk, nodes, cut));
-    const seen = new Set([...trunks, ...radios.map(({ link }) => link)].flatMap((link) => [this.name(link, false), this.name(link, true)]));
-    this.draw(context, { index, cut: cut.filter((pair) => seen.has(pair.join("->"))), links }, marked, theme);
-    if (this.plan.sites.length <= LABELLED_UP_TO) trunks.forEach((trunk, nth) => this.#label(pen, trunk, nodes[trunk.lower], states[nth]));
+    const seen = new Set(
+      [...trunks, ...radios.map(({ link }) => link)].flatMap((link) => [
+        this.name(link, false),
+        this.name(link, true),
+      ]),
+    );
+    this.draw(
+      context,
+      { index, cut: cut.filter((pair) => seen.has(pair.join("->"))), links },
+      marked,
+      theme,
+    );
+    if (this.plan.sites.length <= LABELLED_UP_TO)
+      trunks.forEach((trunk, nth) => this.#label(pen, trunk, nodes[trunk.lower], states[nth]));
   }
 
-  /** Devices in one column share a line: [{link: a representative, preferably a failed one; live: whether any device is connected}]. */
+  /**
+   * Devices in one column share a line: [{link: a representative, preferably a failed one; live:
+   * whether any device is connected}].
+   */
   #radios(nodes, cut) {
     const lines = new Map();
     for (const link of this.drawn.filter(({ lower }) => nodes[lower].role === "device")) {
       const { x } = this.boxes[link.lower];
       const severed = isCut(cut, nodes[link.upper].id, nodes[link.lower].id);
       const before = lines.get(x);
-      lines.set(x, { link: severed || !before ? link : before.link, live: before?.live || (!severed && connectedOf(nodes[link.lower]) > 0) });
+      lines.set(x, {
+        link: severed || !before ? link : before.link,
+        live: before?.live || (!severed && connectedOf(nodes[link.lower]) > 0),
+      });
     }
     return [...lines.values()];
   }
@@ -84,10 +127,24 @@ export class Links extends Wires {
   #trunk({ context, theme }, link, nodes, cut) {
     const [upper, lower] = [nodes[link.upper], nodes[link.lower]];
     const state = lower.role === "site" ? uplinkOf(lower, upper, cut) : uplinkOf(upper, lower, cut);
-    const narrowed = Math.min(1, this.plan.region.width / this.plan.sites.length / 22, this.plan.sites[0].width / 30) * this.plan.scale;
-    const width = lower.role === "site" ? Math.max(1, thicknessOf(lower.fields.uplink_kb_s) * narrowed) : THICKEST * this.plan.scale;
+    const narrowed =
+      Math.min(
+        1,
+        this.plan.region.width / this.plan.sites.length / 22,
+        this.plan.sites[0].width / 30,
+      ) * this.plan.scale;
+    const width =
+      lower.role === "site"
+        ? Math.max(1, thicknessOf(lower.fields.uplink_kb_s) * narrowed)
+        : THICKEST * this.plan.scale;
     context.globalAlpha = state === "up" ? Math.min(0.6, 0.34 + 0.5 / width) : 0.75;
-    drawWire(context, link.points, { up: theme.accent, down: theme.unknown }[state] ?? theme.failed, width, state === "up" ? [] : state === "down" ? [2, 4] : [4, 5]);
+    drawWire(
+      context,
+      link.points,
+      { up: theme.accent, down: theme.unknown }[state] ?? theme.failed,
+      width,
+      state === "up" ? [] : state === "down" ? [2, 4] : [4, 5],
+    );
     context.globalAlpha = 1;
     return state;
   }
@@ -96,8 +153,13 @@ export class Links extends Wires {
   #label(pen, link, { role, fields }, state) {
     const { theme } = pen;
     const { scale, sites, region } = this.plan;
-    if (role !== "site" || sites[0].y - region.y - region.height < (state === "up" ? 44 : 22)) return;
-    const look = { size: (state === "up" ? 11.5 : 13) * scale, weight: state === "up" ? 500 : 700, halo: theme.surface };
+    if (role !== "site" || sites[0].y - region.y - region.height < (state === "up" ? 44 : 22))
+      return;
+    const look = {
+      size: (state === "up" ? 11.5 : 13) * scale,
+      weight: state === "up" ? 500 : 700,
+      halo: theme.surface,
+    };
     const text = state === "up" ? rateText(fields.uplink_kb_s) : uplinkText(state);
     const [x] = along(link, 1, link.upper !== link.a, [0, 0], 0);
     const side = x < region.x + region.width / 2 - 1 ? -1 : 1;
@@ -105,7 +167,11 @@ export class Links extends Wires {
     const fits = length + 12 <= this.plan.column / 2;
     const colour = { up: theme.ink3, down: theme.unknown }[state] ?? theme.failed;
     if (!fits && length > sites[0].width) return;
-    pen.text(fits ? x + side * 11 * scale : x, sites[0].y - 10 * scale, text, { ...look, colour, align: fits ? (side < 0 ? "right" : "left") : "center" });
+    pen.text(fits ? x + side * 11 * scale : x, sites[0].y - 10 * scale, text, {
+      ...look,
+      colour,
+      align: fits ? (side < 0 ? "right" : "left") : "center",
+    });
   }
 
   at(x, y, reach) {

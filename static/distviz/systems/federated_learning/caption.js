@@ -3,7 +3,14 @@
 import { fitText, textWidth } from "../../lib/canvas.js";
 
 /** Draws `text` vertically centred on y and truncated to `room`. Returns its width. */
-export function caption(context, text, x, y, theme, { size = 12, weight = 500, colour = theme.ink2, align = "left", room = Infinity } = {}) {
+export function caption(
+  context,
+  text,
+  x,
+  y,
+  theme,
+  { size = 12, weight = 500, colour = theme.ink2, align = "left", room = Infinity } = {},
+) {
   context.font = `${weight} ${size}px ${theme.font}`;
   context.textAlign = align;
   context.textBaseline = "middle";

@@ -1,6 +1,8 @@
-// Preprocesses a hand-drawn digit like the UCI optical digits: scaled to 32 x 32 pixels and counted in blocks of 4 x 4.
+// Preprocesses a hand-drawn digit like the UCI optical digits: scaled to 32 x 32 pixels and counted
+// in blocks of 4 x 4.
 //
-// A stroke is a list of points [x, y] in any unit, with y pointing down. The constants are those of the data set's mean digit.
+// A stroke is a list of points [x, y] in any unit, with y pointing down.
+// The constants are those of the data set's mean digit.
 
 export const SIDE = 8;
 const BLOCK = 4;
@@ -16,18 +18,23 @@ const RIGHTED = 0.8; // fraction of the slant that is removed
 export function blocksOf(strokes) {
   if (!linesOf(strokes).length) return null;
   const lines = linesOf(fitted(upright(strokes)));
-  const away = Array.from({ length: DOTS * DOTS }, (_, dot) => nearest(lines, (dot % DOTS) + 0.5, Math.floor(dot / DOTS) + 0.5));
+  const away = Array.from({ length: DOTS * DOTS }, (_, dot) =>
+    nearest(lines, (dot % DOTS) + 0.5, Math.floor(dot / DOTS) + 0.5),
+  );
   const reach = [...away].sort((a, b) => a - b)[INKED - 1];
   const blocks = new Array(SIDE * SIDE).fill(0);
   away.forEach((far, dot) => {
-    if (far <= reach) blocks[Math.floor(dot / DOTS / BLOCK) * SIDE + Math.floor((dot % DOTS) / BLOCK)] += 1;
+    if (far <= reach)
+      blocks[Math.floor(dot / DOTS / BLOCK) * SIDE + Math.floor((dot % DOTS) / BLOCK)] += 1;
   });
   return blocks;
 }
 
 /** The line segments of non-zero length: [[x0, y0, x1, y1], ...]. */
 function linesOf(strokes) {
-  return strokes.flatMap((points) => points.slice(1).map((point, at) => [...points[at], ...point])).filter(([x0, y0, x1, y1]) => x0 !== x1 || y0 !== y1);
+  return strokes
+    .flatMap((points) => points.slice(1).map((point, at) => [...points[at], ...point]))
+    .filter(([x0, y0, x1, y1]) => x0 !== x1 || y0 !== y1);
 }
 
 /** The mean of `of(x, y)` along the strokes. */
@@ -35,7 +42,8 @@ function meanOf(strokes, of) {
   let [sum, length] = [0, 0];
   for (const [x0, y0, x1, y1] of linesOf(strokes)) {
     const long = Math.hypot(x1 - x0, y1 - y0);
-    sum += (long * (of(x0, y0) + 4 * of((x0 + x1) / 2, (y0 + y1) / 2) + of(x1, y1))) / 6; // Simpson's rule
+    // Simpson's rule
+    sum += (long * (of(x0, y0) + 4 * of((x0 + x1) / 2, (y0 + y1) / 2) + of(x1, y1))) / 6;
     length += long;
   }
   return sum / length;
@@ -44,7 +52,8 @@ function meanOf(strokes, of) {
 /** Removes most of the slant. */
 function upright(strokes) {
   const [midX, midY] = [meanOf(strokes, (x) => x), meanOf(strokes, (_, y) => y)];
-  const slant = meanOf(strokes, (x, y) => (x - midX) * (y - midY)) / meanOf(strokes, (_, y) => (y - midY) ** 2);
+  const slant =
+    meanOf(strokes, (x, y) => (x - midX) * (y - midY)) / meanOf(strokes, (_, y) => (y - midY) ** 2);
   const shear = RIGHTED * Math.max(-1, Math.min(1, slant || 0));
   return strokes.map((points) => points.map(([x, y]) => [x - shear * y, y]));
 }
@@ -55,9 +64,14 @@ function fitted(strokes) {
     const places = strokes.flat().map((point) => point[axis]);
     return [Math.min(...places), Math.max(...places) - Math.min(...places)];
   });
-  const [across, down] = [SPINE[0] / Math.max(width, SLENDER * height), SPINE[1] / Math.max(height, SLENDER * width)];
+  const [across, down] = [
+    SPINE[0] / Math.max(width, SLENDER * height),
+    SPINE[1] / Math.max(height, SLENDER * width),
+  ];
   const from = Math.max(LEFTMOST, MIDDLE + (left - meanOf(strokes, (x) => x)) * across);
-  return strokes.map((points) => points.map(([x, y]) => [from + (x - left) * across, DOTS / 2 + (y - top - height / 2) * down]));
+  return strokes.map((points) =>
+    points.map(([x, y]) => [from + (x - left) * across, DOTS / 2 + (y - top - height / 2) * down]),
+  );
 }
 
 /** The square of the distance from a point to the nearest line. */

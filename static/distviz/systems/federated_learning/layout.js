@@ -1,4 +1,5 @@
-// Layout of federated learning: charts at the top, and below them the server between two rows of clients.
+// Layout of federated learning: charts at the top, and below them the server between two
+// rows of clients.
 
 import { way } from "../../layouts/ways.js";
 
@@ -11,39 +12,67 @@ const METERS_FROM = 700;
 const NARROW = { rounds: 0.52, labels: 0.48 };
 const POINTS = 25; // points of a path; see layouts/ways.js
 
-/** {boxes: one per node, server: its index, charts: {rounds, labels, directions}, meters: {traffic, privacy}}. Each box is {x, y,
- *  width, height, scale}. Charts and meters that do not fit are omitted. */
+/**
+ * {boxes: one per node, server: its index, charts: {rounds, labels, directions}, meters:
+ * {traffic, privacy}}. Each box is {x, y, width, height, scale}. Charts and meters that do not
+ * fit are omitted.
+ */
 export function arrangeFederation(nodes, fullWidth, fullHeight) {
   const scale = Math.max(1, Math.min(fullWidth / USUAL[0], fullHeight / USUAL[1]));
-  const area = { x: MARGIN, y: 8, width: fullWidth / scale - 2 * MARGIN, height: fullHeight / scale - 16 };
+  const area = {
+    x: MARGIN,
+    y: 8,
+    width: fullWidth / scale - 2 * MARGIN,
+    height: fullHeight / scale - 16,
+  };
   const { charts, rest } = chartsIn(area);
   const server = nodes.findIndex(({ role }) => role === "server");
   const { hub, meters, banks } = networkIn(rest);
   const upper = Math.ceil((nodes.length - 1) / 2);
   const grid = gridOf(upper, banks[0]);
-  const boxes = [...cardsIn(banks[0], upper, grid, true), ...cardsIn(banks[1], nodes.length - 1 - upper, grid, false)];
+  const boxes = [
+    ...cardsIn(banks[0], upper, grid, true),
+    ...cardsIn(banks[1], nodes.length - 1 - upper, grid, false),
+  ];
   boxes.splice(server, 0, hub);
-  const scaled = (box) => ({ x: box.x * scale, y: box.y * scale, width: box.width * scale, height: box.height * scale, scale });
-  const allScaled = (named) => Object.fromEntries(Object.entries(named).map(([name, box]) => [name, scaled(box)]));
+  const scaled = (box) => ({
+    x: box.x * scale,
+    y: box.y * scale,
+    width: box.width * scale,
+    height: box.height * scale,
+    scale,
+  });
+  const allScaled = (named) =>
+    Object.fromEntries(Object.entries(named).map(([name, box]) => [name, scaled(box)]));
   return { boxes: boxes.map(scaled), server, charts: allScaled(charts), meters: allScaled(meters) };
 }
 
-/** {charts, rest: the remaining area}. The charts are in one row, above and below in a tall picture, or on the right in a wide, low one. */
+/**
+ * {charts, rest: the remaining area}.
+ * The charts are in one row, above and below in a tall picture, or on the right in a wide, low one.
+ */
 function chartsIn(area) {
   const { x, y, width, height } = area;
   const gap = height >= 480 ? 16 : 8;
   const below = (used) => ({ ...area, y: y + used + gap, height: height - used - gap });
   if (height < 260 && width > 2.6 * height) {
     const left = width * 0.45;
-    return { charts: row({ ...area, x: x + left + CHART_GAP, width: width - left - CHART_GAP }, NARROW), rest: { ...area, width: left } };
+    return {
+      charts: row({ ...area, x: x + left + CHART_GAP, width: width - left - CHART_GAP }, NARROW),
+      rest: { ...area, width: left },
+    };
   }
   if (width < SIDE_BY_SIDE_FROM && height >= 520) {
     const each = height * 0.2;
     const directions = { x, y: y + height - each, width, height: each };
-    return { charts: { ...row({ ...area, height: each }, NARROW), directions }, rest: { x, y: y + each + 8, width, height: height - 2 * each - 20 } };
+    return {
+      charts: { ...row({ ...area, height: each }, NARROW), directions },
+      rest: { x, y: y + each + 8, width, height: height - 2 * each - 20 },
+    };
   }
   const used = Math.min(250, height * (height < 260 ? 0.49 : 0.39));
-  const shares = width < SIDE_BY_SIDE_FROM ? NARROW : { rounds: 0.43, labels: 0.33, directions: 0.24 };
+  const shares =
+    width < SIDE_BY_SIDE_FROM ? NARROW : { rounds: 0.43, labels: 0.33, directions: 0.24 };
   return { charts: row({ ...area, height: used }, shares), rest: below(used) };
 }
 
@@ -51,11 +80,13 @@ function row(area, shares) {
   const gap = area.width < METERS_FROM ? CHART_GAP / 2 : CHART_GAP;
   const room = area.width - gap * (Object.keys(shares).length - 1);
   let { x } = area;
-  return Object.fromEntries(Object.entries(shares).map(([name, share]) => {
-    const box = { ...area, x, width: room * share };
-    x += box.width + gap;
-    return [name, box];
-  }));
+  return Object.fromEntries(
+    Object.entries(shares).map(([name, share]) => {
+      const box = { ...area, x, width: room * share };
+      x += box.width + gap;
+      return [name, box];
+    }),
+  );
 }
 
 function networkIn({ x, y, width, height }) {
@@ -67,8 +98,16 @@ function networkIn({ x, y, width, height }) {
   const side = Math.min(200, (width - wide) / 2 - 18);
   return {
     hub,
-    meters: metered ? { traffic: { ...hub, x: hub.x - 18 - side, width: side }, privacy: { ...hub, x: hub.x + wide + 18, width: side } } : {},
-    banks: [{ x, y, width, height: bank }, { x, y: y + height - bank, width, height: bank }],
+    meters: metered
+      ? {
+          traffic: { ...hub, x: hub.x - 18 - side, width: side },
+          privacy: { ...hub, x: hub.x + wide + 18, width: side },
+        }
+      : {},
+    banks: [
+      { x, y, width, height: bank },
+      { x, y: y + height - bank, width, height: bank },
+    ],
   };
 }
 
@@ -77,7 +116,12 @@ function gridOf(count, { width, height }) {
   const options = Array.from({ length: Math.max(1, Math.min(count, 24)) }, (_, more) => {
     const [rows, columns] = [more + 1, Math.max(1, Math.ceil(count / (more + 1)))];
     const gap = Math.min(6, width / columns / 10, height / rows / 8);
-    return { columns, gap, width: Math.min(CARD[0], (width + gap) / columns - gap), height: Math.min(CARD[1], (height + gap) / rows - gap) };
+    return {
+      columns,
+      gap,
+      width: Math.min(CARD[0], (width + gap) / columns - gap),
+      height: Math.min(CARD[1], (height + gap) / rows - gap),
+    };
   });
   const size = (grid) => Math.min(grid.width, 1.15 * grid.height);
   return options.reduce((best, grid) => (size(grid) > size(best) ? grid : best));
@@ -85,15 +129,26 @@ function gridOf(count, { width, height }) {
 
 /** Places cards in centred rows, aligned to the server's side of the bank. */
 function cardsIn(bank, count, { columns, gap, width, height }, upper) {
-  const top = upper ? bank.y + bank.height + gap - Math.ceil(count / columns) * (height + gap) : bank.y;
+  const top = upper
+    ? bank.y + bank.height + gap - Math.ceil(count / columns) * (height + gap)
+    : bank.y;
   return Array.from({ length: count }, (_, index) => {
     const line = Math.floor(index / columns);
-    const left = bank.x + (bank.width + gap - Math.min(columns, count - line * columns) * (width + gap)) / 2;
-    return { x: left + (index % columns) * (width + gap), y: top + line * (height + gap), width, height };
+    const left =
+      bank.x + (bank.width + gap - Math.min(columns, count - line * columns) * (width + gap)) / 2;
+    return {
+      x: left + (index % columns) * (width + gap),
+      y: top + line * (height + gap),
+      width,
+      height,
+    };
   });
 }
 
-/** The path between the nodes a < b, as in layouts/ways.js. It fans out from the server's edge to a client. */
+/**
+ * The path between the nodes a < b, as in layouts/ways.js.
+ * It fans out from the server's edge to a client.
+ */
 export function federationWay({ boxes, server }, a, b) {
   if (a !== server && b !== server) return way(boxes, a, b);
   const [hub, card] = [boxes[server], boxes[a === server ? b : a]];
@@ -104,7 +159,10 @@ export function federationWay({ boxes, server }, a, b) {
   const points = new Float32Array(2 * POINTS);
   for (let step = 0; step < POINTS; step += 1) {
     const share = step / (POINTS - 1);
-    points.set([x0 + (x1 - x0) * share * share * (3 - 2 * share), y0 + (y1 - y0) * share], 2 * (a === server ? step : POINTS - 1 - step));
+    points.set(
+      [x0 + (x1 - x0) * share * share * (3 - 2 * share), y0 + (y1 - y0) * share],
+      2 * (a === server ? step : POINTS - 1 - step),
+    );
   }
   return { a, b, points };
 }

@@ -21,7 +21,9 @@ export function sampleOf(digit) {
 
 /** Parses "x,y x,y ...|x,y ..." into one smooth stroke per list of points. */
 export function strokesOf(text) {
-  return text.split("|").map((stroke) => smooth(stroke.split(" ").map((point) => point.split(",").map(Number))));
+  return text
+    .split("|")
+    .map((stroke) => smooth(stroke.split(" ").map((point) => point.split(",").map(Number))));
 }
 
 /** A Catmull-Rom spline. */

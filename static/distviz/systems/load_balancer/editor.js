@@ -9,13 +9,25 @@ export { Load } from "../../setup/offered_load.js";
 const MAIN = ["strategy", "servers", "arrivals", "service"];
 const COMMON = ["retries", "health", "client_delay", "server_delay", "timeout_ms", "detection_ms"];
 
-/** What people change most, including request classes if the scenario has any; then the common options; the rest is folded. */
+/**
+ * What people change most, including request classes if the scenario has any; then the common
+ * options; the rest is folded.
+ */
 export function sections(schema, config) {
   const main = config.classes?.length ? [...MAIN, "classes"] : MAIN;
-  const nodes = Object.entries(schema.properties).filter(([key]) => ![...main, ...COMMON].includes(key)).map(([key, raw]) => ({ ...unwrap(raw, schema).node, key }));
+  const nodes = Object.entries(schema.properties)
+    .filter(([key]) => ![...main, ...COMMON].includes(key))
+    .map(([key, raw]) => ({ ...unwrap(raw, schema).node, key }));
   const more = [...nodes.filter(isGroup), ...nodes.filter((node) => !isGroup(node))];
-  const about = more.filter(({ when }) => !when).map(({ title }) => title).join(t(", "));
-  return [{ title: "", keys: main }, { keys: COMMON }, { title: t("More options"), about, keys: more.map(({ key }) => key), used: true }];
+  const about = more
+    .filter(({ when }) => !when)
+    .map(({ title }) => title)
+    .join(t(", "));
+  return [
+    { title: "", keys: main },
+    { keys: COMMON },
+    { title: t("More options"), about, keys: more.map(({ key }) => key), used: true },
+  ];
 }
 
 function isGroup(node) {
@@ -24,12 +36,24 @@ function isGroup(node) {
 
 /** Balancers are offered as targets of the actions that apply to them. */
 export function schedule({ actions }, config) {
-  return { specs: actions.map(withLabels), targets: (spec) => (spec.role.includes("balancer") ? [...serverIds(config), ...balancerIds(config)] : serverIds(config)) };
+  return {
+    specs: actions.map(withLabels),
+    targets: (spec) =>
+      spec.role.includes("balancer")
+        ? [...serverIds(config), ...balancerIds(config)]
+        : serverIds(config),
+  };
 }
 
 function withLabels(spec) {
-  const labels = ({ choices }) => Object.fromEntries(choices.map((choice) => [choice, errorTimeTitle(choice)]));
-  return { ...spec, params: spec.params.map((param) => (param.choices?.length ? { ...param, labels: labels(param) } : param)) };
+  const labels = ({ choices }) =>
+    Object.fromEntries(choices.map((choice) => [choice, errorTimeTitle(choice)]));
+  return {
+    ...spec,
+    params: spec.params.map((param) =>
+      param.choices?.length ? { ...param, labels: labels(param) } : param,
+    ),
+  };
 }
 
 /** A load balancer's thumbnail is drawn from its options. */
@@ -37,10 +61,18 @@ export const cast = () => null;
 
 function balancerIds({ balancers }) {
   const count = balancers?.count ?? 1;
-  return Number.isInteger(count) && count > 0 ? Array.from({ length: Math.min(count, 64) }, (_, index) => `balancer-${index}`) : [];
+  return Number.isInteger(count) && count > 0
+    ? Array.from({ length: Math.min(count, 64) }, (_, index) => `balancer-${index}`)
+    : [];
 }
 
 function serverIds(config) {
-  const count = (config.servers ?? []).reduce((sum, group) => sum + (Number.isInteger(group.count) ? group.count : 0), 0);
-  return Array.from({ length: Math.min(Math.max(0, count), 1000) }, (_, index) => `server-${index}`);
+  const count = (config.servers ?? []).reduce(
+    (sum, group) => sum + (Number.isInteger(group.count) ? group.count : 0),
+    0,
+  );
+  return Array.from(
+    { length: Math.min(Math.max(0, count), 1000) },
+    (_, index) => `server-${index}`,
+  );
 }

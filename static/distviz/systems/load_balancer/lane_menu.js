@@ -1,4 +1,5 @@
-// The menu that adds a lane to a comparison, switches a lane's strategy or removes the lane. Each choice opens a new comparison.
+// The menu that adds a lane to a comparison, switches a lane's strategy or removes the lane.
+// Each choice opens a new comparison.
 
 import { ask } from "../../lib/rest.js";
 import { choiceTitle, families, same, union, unwrap } from "../../lib/schema.js";
@@ -13,7 +14,10 @@ const MAX_TITLE = 100;
 
 let starting = false;
 
-/** Opens the menu of lane `index` below `box`. If `index` is null, the menu adds a copy of the first lane with another strategy. */
+/**
+ * Opens the menu of lane `index` below `box`.
+ * If `index` is null, the menu adds a copy of the first lane with another strategy.
+ */
 export function openLaneMenu(desk, box, index) {
   const lanes = desk.lanes.peek();
   const { schema } = desk.system;
@@ -22,19 +26,47 @@ export function openLaneMenu(desk, box, index) {
   const source = lanes[index ?? 0];
   const entry = (choice, more) => {
     const strategy = { name: choice.name };
-    const changed = { lane: index ?? 0, title: laneTitle(lanes, source, choices, choice), config: { strategy } };
-    const isTaken = lanes.some((lane) => lane.run.config.strategy.name === choice.name && sameSetup(lane, source));
+    const changed = {
+      lane: index ?? 0,
+      title: laneTitle(lanes, source, choices, choice),
+      config: { strategy },
+    };
+    const isTaken = lanes.some(
+      (lane) => lane.run.config.strategy.name === choice.name && sameSetup(lane, source),
+    );
     const reason = isTaken && t("already in this comparison");
-    return { title: choiceTitle(choice), reason, run: () => start(desk, kept.toSpliced(index ?? kept.length, 1, changed)), ...more };
+    return {
+      title: choiceTitle(choice),
+      reason,
+      run: () => start(desk, kept.toSpliced(index ?? kept.length, 1, changed)),
+      ...more,
+    };
   };
   const show = (kind, commands) => {
-    desk.menu.value = { target: null, kind, commands, x: box.left, y: box.bottom + 4, title: index === null ? t("Add a strategy") : t("Switch the strategy") };
+    desk.menu.value = {
+      target: null,
+      kind,
+      commands,
+      x: box.left,
+      y: box.bottom + 4,
+      title: index === null ? t("Add a strategy") : t("Switch the strategy"),
+    };
   };
-  const all = () => families(choices).flatMap(({ family, choices: members }) => members.map((choice) => entry(choice, { about: family })));
+  const all = () =>
+    families(choices).flatMap(({ family, choices: members }) =>
+      members.map((choice) => entry(choice, { about: family })),
+    );
   show("common strategies", [
-    ...COMMON.map((name) => entry(choices.find((choice) => choice.name === name), { hint: strategyHint({ config: { strategy: { name } } }) })),
+    ...COMMON.map((name) =>
+      entry(
+        choices.find((choice) => choice.name === name),
+        { hint: strategyHint({ config: { strategy: { name } } }) },
+      ),
+    ),
     { title: t("All strategies…"), run: () => show("all strategies", all()) },
-    ...(index !== null && lanes.length > MIN_LANES ? [{ title: t("Remove this lane"), run: () => start(desk, kept.toSpliced(index, 1)) }] : []),
+    ...(index !== null && lanes.length > MIN_LANES
+      ? [{ title: t("Remove this lane"), run: () => start(desk, kept.toSpliced(index, 1)) }]
+      : []),
   ]);
 }
 
@@ -43,28 +75,44 @@ function sameSetup(a, b) {
   return same({ ...a.run.config, strategy: null }, { ...b.run.config, strategy: null });
 }
 
-/** The title of `source` with the strategy `choice`. If the lanes differ in other options too, the rest of the title is kept. */
+/**
+ * The title of `source` with the strategy `choice`.
+ * If the lanes differ in other options too, the rest of the title is kept.
+ */
 function laneTitle(lanes, source, choices, choice) {
   const strategy = choiceTitle(choice);
   if (lanes.every((lane) => sameSetup(lane, source))) return strategy;
   const before = choices.find(({ name }) => name === source.run.config.strategy.name);
   const parts = source.title.split(/[,;] |[，；]/);
-  const setup = parts.filter((part) => part.toLowerCase() !== choiceTitle(before).toLowerCase()).join(t(", "));
-  return [[...setup].slice(0, MAX_TITLE - strategy.length - 2).join(""), strategy].filter(Boolean).join(t(", "));
+  const setup = parts
+    .filter((part) => part.toLowerCase() !== choiceTitle(before).toLowerCase())
+    .join(t(", "));
+  return [[...setup].slice(0, MAX_TITLE - strategy.length - 2).join(""), strategy]
+    .filter(Boolean)
+    .join(t(", "));
 }
 
-/** Starts the comparison of `lanes` (see change_lanes in simulator/runs/runs/creation.py) and opens it at the current moment. */
+/**
+ * Starts the comparison of `lanes` (see change_lanes in simulator/runs/runs/creation.py) and opens
+ * it at the current moment.
+ */
 async function start(desk, lanes) {
   if (starting) return;
-  if (desk.acting.peek()) return desk.toast(t("The previous action is still being processed."), { bad: true });
+  if (desk.acting.peek())
+    return desk.toast(t("The previous action is still being processed."), { bad: true });
   starting = true;
   try {
-    const created = await ask("POST", `/api/comparisons/${desk.comparison.peek().id}/lanes/`, { lanes });
+    const created = await ask("POST", `/api/comparisons/${desk.comparison.peek().id}/lanes/`, {
+      lanes,
+    });
     noteLaneChange(desk, created.id);
     const here = desk.address();
     if (desk.story.concept?.key) here.searchParams.set("concept", desk.story.concept.key);
-    history.replaceState({}, "", here); // the address bar lags behind the cursor, and Back must return to this moment
-    location.assign(pageOf(null, created.id, `${here.search}${desk.playing.peek() ? "&play=1" : ""}`));
+    // the address bar lags behind the cursor, and Back must return to this moment
+    history.replaceState({}, "", here);
+    location.assign(
+      pageOf(null, created.id, `${here.search}${desk.playing.peek() ? "&play=1" : ""}`),
+    );
   } catch (error) {
     desk.toast(error.message, { bad: true });
   } finally {

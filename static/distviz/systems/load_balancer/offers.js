@@ -1,4 +1,5 @@
-// The actions that the stage offers for a node of a load balancer. See `offers` in stage/adapters.js.
+// The actions that the stage offers for a node of a load balancer.
+// See `offers` in stage/adapters.js.
 //
 // Errors and unreachability are flags beside a server's state, so an action's `states` cannot say
 // when they apply. Each gets an offer that starts it with one click and one that ends it.
@@ -26,18 +27,26 @@ function errorsOfOne(offer, servers) {
   const stop = t("Stop errors");
   return [
     {
-      ...offer, title: start, button: start, params: {},
+      ...offer,
+      title: start,
+      button: start,
+      params: {},
       reason: isFailing ? t("{node} already returns errors.", { node: target }) : "",
     },
     {
-      ...offer, title: stop, button: stop, params: { share: 0 },
+      ...offer,
+      title: stop,
+      button: stop,
+      params: { share: 0 },
       reason: isFailing ? "" : t("{node} returns no errors.", { node: target }),
     },
     { ...offer, title: t("Set the error rate"), spec: { ...spec, shortcut: "" } },
   ];
 }
 
-/** The key opens the form, so that a stray key press without a selection does not fail everything. */
+/**
+ * The key opens the form, so that a stray key press without a selection does not fail everything.
+ */
 function errorsOfAll(desk, spec) {
   const t_ns = desk.cursor.peek();
   const isFailing = desk.lanes.peek().some(({ store }) => {
@@ -52,7 +61,10 @@ function errorsOfAll(desk, spec) {
   return [
     { ...keyless, title: start, button: isFailing ? "" : start, params: {} },
     {
-      ...offer, title: stop, button: stop, params: { share: 0 },
+      ...offer,
+      title: stop,
+      button: stop,
+      params: { share: 0 },
       reason: isFailing ? "" : t("No server returns errors."),
     },
     { ...(isFailing ? keyless : offer), title: t("Set the error rate of all servers") },

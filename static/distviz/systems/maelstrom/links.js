@@ -1,4 +1,5 @@
-// The links of a test's picture, with partitions, loss and delay drawn so that they stay readable in a large cluster.
+// The links of a test's picture, with partitions, loss and delay drawn so that they stay readable
+// in a large cluster.
 
 import { roundRect } from "../../lib/canvas.js";
 import { STEPS, crosses, way } from "../../layouts/ways.js";
@@ -24,24 +25,42 @@ export class Links extends Wires {
     this.hasSides = false;
   }
 
-  /** The links in use between nodes and services. Where they would be a tangle, only those of the suggested topology. */
+  /**
+   * The links in use between nodes and services.
+   * Where they would be a tangle, only those of the suggested topology.
+   */
   all() {
     if (this.drawn) return this.drawn;
     const count = this.ids.length;
     const used = this.pairs.filter(([a, b]) => a < count && homeOf(this.nodes[b], count) < 0);
-    const [among, toServices] = [used.filter(([, b]) => b < count), used.filter(([, b]) => b >= count)];
+    const [among, toServices] = [
+      used.filter(([, b]) => b < count),
+      used.filter(([, b]) => b >= count),
+    ];
     const mesh = count <= MAX_CURVED_NODES && !this.suggested.length ? this.#serverPairs() : among;
-    const shown = mesh.length && mesh.length <= Math.max(MAX_MESH_LINKS, 2.5 * count) ? mesh : this.suggested;
-    this.drawn = [...shown, ...(toServices.length <= MAX_MESH_LINKS ? toServices : [])].map(([a, b]) => this.between(a, b));
+    const shown =
+      mesh.length && mesh.length <= Math.max(MAX_MESH_LINKS, 2.5 * count) ? mesh : this.suggested;
+    this.drawn = [...shown, ...(toServices.length <= MAX_MESH_LINKS ? toServices : [])].map(
+      ([a, b]) => this.between(a, b),
+    );
     return this.drawn;
   }
 
   findWay(a, b) {
     const [from, to] = [this.boxes[a], this.boxes[b]];
-    if (to === HIDDEN) return straight(a, b, [from.x + from.width - 8, from.y], [from.x + from.width + 4, from.y - SETUP_PX]);
-    if (homeOf(this.nodes[b], this.ids.length) !== a) return way(this.boxes, a, b, this.ids.length <= MAX_CURVED_NODES ? this.area : null);
+    if (to === HIDDEN)
+      return straight(
+        a,
+        b,
+        [from.x + from.width - 8, from.y],
+        [from.x + from.width + 4, from.y - SETUP_PX],
+      );
+    if (homeOf(this.nodes[b], this.ids.length) !== a)
+      return way(this.boxes, a, b, this.ids.length <= MAX_CURVED_NODES ? this.area : null);
     const x = to.x + to.width / 2;
-    return to.y < from.y ? straight(a, b, [x, from.y], [x, to.y + to.height]) : straight(a, b, [x, from.y + from.height], [x, to.y]);
+    return to.y < from.y
+      ? straight(a, b, [x, from.y], [x, to.y + to.height])
+      : straight(a, b, [x, from.y + from.height], [x, to.y]);
   }
 
   draw(context, { index, cut, links }, marked, theme) {
@@ -60,17 +79,33 @@ export class Links extends Wires {
       return drawn.has(Math.min(a, b) * PLACES + Math.max(a, b));
     };
     const shownCut = cut.length > 2 * MAX_LABELS ? cut.filter(isDrawn) : cut;
-    super.draw(context, { index, cut: shownCut, links: isGeneral ? [] : impaired }, marked, theme, { colour: theme.ink3 });
+    super.draw(context, { index, cut: shownCut, links: isGeneral ? [] : impaired }, marked, theme, {
+      colour: theme.ink3,
+    });
     if (isGeneral) this.#drawImpaired(context, impaired, cut, theme);
   }
 
-  /** Both directions of every link between two nodes of the program that a line crosses, whether or not the link is drawn. */
+  /**
+   * Both directions of every link between two nodes of the program that a line crosses, whether or
+   * not the link is drawn.
+   */
   crossed(x0, y0, x1, y1) {
-    this.direct ??= this.#serverPairs().map(([a, b]) => straight(a, b, centreOf(this.boxes[a]), centreOf(this.boxes[b])));
-    const [left, right, top, bottom] = [Math.min(x0, x1), Math.max(x0, x1), Math.min(y0, y1), Math.max(y0, y1)];
-    const isNear = ({ points }) => Math.max(points[0], points.at(-2)) >= left && Math.min(points[0], points.at(-2)) <= right
-      && Math.max(points[1], points.at(-1)) >= top && Math.min(points[1], points.at(-1)) <= bottom;
-    return this.direct.filter((link) => isNear(link) && crosses(link, x0, y0, x1, y1))
+    this.direct ??= this.#serverPairs().map(([a, b]) =>
+      straight(a, b, centreOf(this.boxes[a]), centreOf(this.boxes[b])),
+    );
+    const [left, right, top, bottom] = [
+      Math.min(x0, x1),
+      Math.max(x0, x1),
+      Math.min(y0, y1),
+      Math.max(y0, y1),
+    ];
+    const isNear = ({ points }) =>
+      Math.max(points[0], points.at(-2)) >= left &&
+      Math.min(points[0], points.at(-2)) <= right &&
+      Math.max(points[1], points.at(-1)) >= top &&
+      Math.min(points[1], points.at(-1)) <= bottom;
+    return this.direct
+      .filter((link) => isNear(link) && crosses(link, x0, y0, x1, y1))
       .flatMap((link) => [this.name(link, false), this.name(link, true)]);
   }
 
@@ -95,7 +130,11 @@ export class Links extends Wires {
 function drawSide(context, { x, y, width, height }, theme) {
   const out = Math.min(8, width / 10);
   roundRect(context, x - out, y - out, width + 2 * out, height + 2 * out, 8 + out / 2);
-  Object.assign(context, { fillStyle: theme.failedSoft, strokeStyle: theme.failed, lineWidth: 1.5 }).fill();
+  Object.assign(context, {
+    fillStyle: theme.failedSoft,
+    strokeStyle: theme.failed,
+    lineWidth: 1.5,
+  }).fill();
   context.setLineDash([5, 3]);
   context.stroke();
   context.setLineDash([]);
@@ -106,7 +145,9 @@ function centreOf({ x, y, width, height }) {
 }
 
 function straight(a, b, from, to) {
-  const points = Float32Array.from({ length: 2 * (STEPS + 1) },
-    (_, at) => from[at % 2] + ((to[at % 2] - from[at % 2]) * (at >> 1)) / STEPS);
+  const points = Float32Array.from(
+    { length: 2 * (STEPS + 1) },
+    (_, at) => from[at % 2] + ((to[at % 2] - from[at % 2]) * (at >> 1)) / STEPS,
+  );
   return { a, b, points };
 }

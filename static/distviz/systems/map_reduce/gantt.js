@@ -1,4 +1,5 @@
-// A Gantt chart of task attempts with one row per worker: finished attempts, running ones and stragglers.
+// A Gantt chart of task attempts with one row per worker: finished attempts, running ones
+// and stragglers.
 
 import { roundRect, textWidth } from "../../lib/canvas.js";
 import { number } from "../../lib/format.js";
@@ -29,14 +30,16 @@ export function drawScale(context, { chart, rows }, span, theme) {
     context.fillRect(chart.x, y, chart.width, height);
   });
   context.globalAlpha = 1;
-  const step = STEPS.find((seconds) => (span / 1e9 / seconds) * TICK_PX <= chart.width) ?? STEPS.at(-1);
+  const step =
+    STEPS.find((seconds) => (span / 1e9 / seconds) * TICK_PX <= chart.width) ?? STEPS.at(-1);
   const first = Math.ceil((chart.from_ns ?? 0) / 1e9 / step) * step;
   for (let at = first; at * 1e9 <= (chart.from_ns ?? 0) + span; at += step) {
     const x = xOf(chart, span, at * 1e9);
     context.fillStyle = theme.line2;
     context.fillRect(Math.round(x), chart.y - 5, 1, chart.height + 5);
     context.fillStyle = theme.ink3;
-    context.textAlign = x < chart.x + 8 ? "left" : x > chart.x + chart.width - 16 ? "right" : "center";
+    context.textAlign =
+      x < chart.x + 8 ? "left" : x > chart.x + chart.width - 16 ? "right" : "center";
     context.fillText(t("{count} s", { count: number(at) }), x, chart.y - 11);
   }
   context.textAlign = "left";
@@ -48,7 +51,10 @@ export function barOf({ y, height }, attempt, { lines, most }) {
   const gap = height > 30 ? 3 : 1;
   const half = (height - gap) / 2;
   const each = half / most[kind];
-  return { y: y + (kind === "map" ? 0 : half + gap) + (lines.get(attempt) ?? 0) * each, height: Math.max(2, each - (most[kind] > 1 ? 1 : 0)) };
+  return {
+    y: y + (kind === "map" ? 0 : half + gap) + (lines.get(attempt) ?? 0) * each,
+    height: Math.max(2, each - (most[kind] > 1 ? 1 : 0)),
+  };
 }
 
 function colourOf(attempt, theme) {
@@ -56,7 +62,10 @@ function colourOf(attempt, theme) {
   return kind === "map" ? theme.hues[0] : reducerColour(theme, Number(task.slice(1)));
 }
 
-/** A finished attempt. `gone`: its output was lost with its worker. `late`: it was killed as a straggler. */
+/**
+ * A finished attempt. `gone`: its output was lost with its worker.
+ * `late`: it was killed as a straggler.
+ */
 export function drawEnded(context, box, { attempt, how, gone, late }, theme) {
   if (late) return drawStraggler(context, box, attempt, t("straggler, killed"), theme);
   const colour = how === "done" ? colourOf(attempt, theme) : theme.stopped;
@@ -67,12 +76,22 @@ export function drawEnded(context, box, { attempt, how, gone, late }, theme) {
   context.fill();
   context.globalAlpha = 1;
   if (gone) outline(context, box, theme.failed, [3, 2]);
-  if (how === "failed" && width > 8) cross(context, x + width - 5, y + height / 2, Math.min(4, height / 3), theme.failed, 2);
+  if (how === "failed" && width > 8)
+    cross(context, x + width - 5, y + height / 2, Math.min(4, height / 3), theme.failed, 2);
   markRepeated(context, box, attempt, theme);
-  return label(context, how === "failed" ? { ...box, width: width - 9 } : box, attempt, how === "done" && !gone ? theme.ground : theme.ink2, theme);
+  return label(
+    context,
+    how === "failed" ? { ...box, width: width - 9 } : box,
+    attempt,
+    how === "done" && !gone ? theme.ground : theme.ink2,
+    theme,
+  );
 }
 
-/** A running attempt: solid up to now, outlined up to its expected end if that is known. `late`: it is a straggler. */
+/**
+ * A running attempt: solid up to now, outlined up to its expected end if that is known.
+ * `late`: it is a straggler.
+ */
 export function drawRunning(context, box, until, { attempt, phase, state }, late, theme) {
   const colour = state !== "up" ? theme.stopped : late ? theme.unknown : colourOf(attempt, theme);
   const { x, y, width, height } = box;
@@ -92,7 +111,13 @@ export function drawRunning(context, box, until, { attempt, phase, state }, late
   context.globalAlpha = 1;
   if (phase === "copy" || phase === "read") hatch(context, box, colour, 6);
   markRepeated(context, box, attempt, theme);
-  return label(context, box, attempt, phase === "copy" || phase === "read" ? theme.ink : theme.ground, theme);
+  return label(
+    context,
+    box,
+    attempt,
+    phase === "copy" || phase === "read" ? theme.ink : theme.ground,
+    theme,
+  );
 }
 
 /** A solid bar that says in `words` what it is. */
@@ -101,12 +126,21 @@ function drawStraggler(context, box, attempt, words, theme) {
   pen.rect(box.x, box.y, box.width, box.height, theme.unknown, 1, 2.5);
   markRepeated(context, box, attempt, theme);
   const text = t("{what}: {value}", { what: parseAttempt(attempt).task, value: words });
-  const size = [18, 14, 11].find((px) => px < box.height && pen.width(text, px, 700) <= box.width - 22);
-  if (size) pen.text(box.x + 8, box.y + box.height / 2 + 0.5, text, { size, weight: 700, colour: theme.ground });
+  const size = [18, 14, 11].find(
+    (px) => px < box.height && pen.width(text, px, 700) <= box.width - 22,
+  );
+  if (size)
+    pen.text(box.x + 8, box.y + box.height / 2 + 0.5, text, {
+      size,
+      weight: 700,
+      colour: theme.ground,
+    });
   else label(context, box, attempt, theme.ground, theme);
 }
 
-/** The attempt number in the label often has no room, so a repeated attempt also has a dark corner. */
+/**
+ * The attempt number in the label often has no room, so a repeated attempt also has a dark corner.
+ */
 function markRepeated(context, box, attempt, theme) {
   if (parseAttempt(attempt).nth > 0) drawCorner(context, box, theme);
 }
@@ -115,7 +149,10 @@ const cornerSize = ({ width, height }) => Math.min(10, width, height * 0.6);
 
 export function drawCorner(context, box, theme) {
   const [right, size] = [box.x + box.width, cornerSize(box)];
-  new CanvasPen(context, theme).poly([right - size, box.y, right, box.y, right, box.y + size], theme.ink);
+  new CanvasPen(context, theme).poly(
+    [right - size, box.y, right, box.y, right, box.y + size],
+    theme.ink,
+  );
 }
 
 function outline(context, { x, y, width, height }, colour, dash) {
@@ -127,8 +164,10 @@ function outline(context, { x, y, width, height }, colour, dash) {
   context.setLineDash([]);
 }
 
-/** The task's name with the attempt number if it is not the first, or as little as the task's number. It stays clear of the bar's ends
- *  and of its dark corner. */
+/**
+ * The task's name with the attempt number if it is not the first, or as little as the task's
+ * number. It stays clear of the bar's ends and of its dark corner.
+ */
 function label(context, box, attempt, colour, theme) {
   const { x, y, height } = box;
   if (height < 10) return;
@@ -138,12 +177,27 @@ function label(context, box, attempt, colour, theme) {
   context.textBaseline = "middle";
   context.textAlign = "left";
   context.fillStyle = colour;
-  const text = [...(nth ? [`${task} (${nth + 1})`] : []), task, task.slice(1)].find((candidate) => textWidth(context, candidate) <= width - 2 * LABEL_PAD);
-  if (text) context.fillText(text, x + Math.min(5, (width - textWidth(context, text)) / 2), y + height / 2 + 0.5);
+  const text = [...(nth ? [`${task} (${nth + 1})`] : []), task, task.slice(1)].find(
+    (candidate) => textWidth(context, candidate) <= width - 2 * LABEL_PAD,
+  );
+  if (text)
+    context.fillText(
+      text,
+      x + Math.min(5, (width - textWidth(context, text)) / 2),
+      y + height / 2 + 0.5,
+    );
 }
 
-/** A row's header: the worker and its faults. `unreachable`: a node to which its link is down, or "". */
-export function drawHead(context, box, { node, ills, lost, unreachable, selected, hovered }, theme) {
+/**
+ * A row's header: the worker and its faults.
+ * `unreachable`: a node to which its link is down, or "".
+ */
+export function drawHead(
+  context,
+  box,
+  { node, ills, lost, unreachable, selected, hovered },
+  theme,
+) {
   const { x, y, width, height } = box;
   const failed = node.state === "down" || lost || unreachable;
   const slow = ills.length > 0 || node.fields.slowness > 1 || node.fields.ailment;
@@ -155,12 +209,21 @@ export function drawHead(context, box, { node, ills, lost, unreachable, selected
   context.lineWidth = selected ? 2.5 : alarm && height > 20 ? 1.75 : 1;
   context.stroke();
   context.font = `${alarm ? 600 : 400} 11px ${theme.font}`;
-  const second = height >= 25 && headTexts(node, ills, lost, unreachable).find((text) => textWidth(context, text) <= width - 8);
+  const second =
+    height >= 25 &&
+    headTexts(node, ills, lost, unreachable).find((text) => textWidth(context, text) <= width - 8);
   const line = y + height / 2 - (second ? Math.min(7, height / 4 - 0.5) : 0);
-  Object.assign(context, { textAlign: "left", textBaseline: "middle", fillStyle: alarm || theme.ink3 });
+  Object.assign(context, {
+    textAlign: "left",
+    textBaseline: "middle",
+    fillStyle: alarm || theme.ink3,
+  });
   if (second) context.fillText(second, x + 5, y + height - (line - y) + 0.5);
   const from = badges(context, x + 4, line, width < 90 ? 3 : 4, ills.slice(0, 1), theme);
-  Object.assign(context, { font: `${width < 90 ? 450 : 620} 11px ${theme.font}`, fillStyle: theme.ink });
+  Object.assign(context, {
+    font: `${width < 90 ? 450 : 620} 11px ${theme.font}`,
+    fillStyle: theme.ink,
+  });
   context.fillText(node.id, from + (ills.length ? -1 : 1), line + 0.5);
 }
 
@@ -177,8 +240,16 @@ export function headTexts(node, ills, lost, unreachable) {
   return [t("map outputs: {count}", values), t("outputs: {count}", values)];
 }
 
-/** A worker in a large cluster, as a square: the upper half shows map tasks and the lower half reduce tasks. */
-export function drawSquare(context, { x, y, width, height }, { node, ills, lost, selected, hovered }, theme) {
+/**
+ * A worker in a large cluster, as a square: the upper half shows map tasks and the lower
+ * half reduce tasks.
+ */
+export function drawSquare(
+  context,
+  { x, y, width, height },
+  { node, ills, lost, selected, hovered },
+  theme,
+) {
   const gone = node.state === "down" || node.state === "removed";
   const kinds = Object.keys(node.fields.running ?? {}).map((attempt) => parseAttempt(attempt).kind);
   const half = (height - 2) / 2;
@@ -189,7 +260,15 @@ export function drawSquare(context, { x, y, width, height }, { node, ills, lost,
   context.fillStyle = gone ? theme.stopped : theme.hues[2];
   if (kinds.includes("reduce")) context.fillRect(x + 1, y + 1 + half, width - 2, half);
   if (!selected && !hovered && !lost && !gone && !ills.length) return;
-  context.strokeStyle = selected ? theme.focus : lost ? theme.failed : gone ? theme.stopped : ills.length ? theme.unknown : theme.ink3;
+  context.strokeStyle = selected
+    ? theme.focus
+    : lost
+      ? theme.failed
+      : gone
+        ? theme.stopped
+        : ills.length
+          ? theme.unknown
+          : theme.ink3;
   context.lineWidth = selected ? 2.5 : 1.5;
   context.strokeRect(x + 0.5, y + 0.5, width - 1, height - 1);
 }

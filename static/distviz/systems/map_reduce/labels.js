@@ -38,7 +38,8 @@ export function wrapped(pen, text, width, count, size) {
 export function drawCard({ context, theme }, { x, y, width, height }, tone, colour = theme.line2) {
   const alarm = alarmColour(theme, tone);
   roundRect(context, x + 0.5, y + 0.5, width - 1, height - 1, 5);
-  context.fillStyle = { warn: theme.unknownSoft, bad: theme.failedSoft, idle: theme.surface }[tone] ?? theme.raised;
+  context.fillStyle =
+    { warn: theme.unknownSoft, bad: theme.failedSoft, idle: theme.surface }[tone] ?? theme.raised;
   context.fill();
   context.strokeStyle = alarm ?? (tone === "idle" ? theme.line2 : colour);
   context.lineWidth = alarm ? 2 : 1;
@@ -47,7 +48,10 @@ export function drawCard({ context, theme }, { x, y, width, height }, tone, colo
   context.setLineDash([]);
 }
 
-/** A key and its value in the colour of their reducer: {width, draw(x, y)}, with y in the middle. A long key is shortened to `most` px. */
+/**
+ * A key and its value in the colour of their reducer: {width, draw(x, y)}, with y in the middle.
+ * A long key is shortened to `most` px.
+ */
 export function chip(pen, key, value, colour, size, most) {
   const valueWidth = value ? pen.width(`: ${value}`, size) : 0;
   const shown = excerpt(pen, key, most - valueWidth - 8, size, 600);

@@ -1,4 +1,5 @@
-// Layout of the MapReduce picture: the data flow, the Gantt chart with a row per worker, and a strip for the other nodes.
+// Layout of the MapReduce picture: the data flow, the Gantt chart with a row per worker, and a
+// strip for the other nodes.
 
 const ROW = { least: 11, comfortable: 17, most: 72 };
 const MARGIN = 8;
@@ -11,53 +12,82 @@ const FLOW_NARROW = 380; // px for a flow of three columns
 const SEEN_IN_RECORDS = ["submit", "cut", "heal"];
 const SLOWDOWNS = /^(slow|pause$|pace$)/;
 
-/** What a scenario is about, given its own actions: "time" if they only slow nodes down, "failures" if they inject other faults, and else
- *  "records". A planted bug and a link failure show in the records and their shuffle. The user's actions do not count, so that a branch
- *  keeps its layout. */
+/**
+ * What a scenario is about, given its own actions: "time" if they only slow nodes down, "failures"
+ * if they inject other faults, and else "records". A planted bug and a link failure show in the
+ * records and their shuffle. The user's actions do not count, so that a branch keeps its layout.
+ */
 export function subjectOf(config, actions) {
   const faults = actions.filter(({ kind }) => !SEEN_IN_RECORDS.includes(kind));
   if (!faults.length || (config.faulty ?? "none") !== "none") return "records";
   return faults.every(({ kind }) => SLOWDOWNS.test(kind)) ? "time" : "failures";
 }
 
-/** {boxes: one per node, rows: Map from a worker's index to {y, height}, gap: between rows, chart, flow, strip: {x, y, width, height},
- *  trunk: {x, y}, the corner of the wire that connects all nodes, worded: whether a row has room to name a worker's fault};
- *  null if the workers do not fit. `flow` is null if it has no room
- *  or the `subject` is time. */
+/**
+ * {boxes: one per node, rows: Map from a worker's index to {y, height}, gap: between rows, chart,
+ * flow, strip: {x, y, width, height}, trunk: {x, y}, the corner of the wire that connects all
+ * nodes, worded: whether a row has room to name a worker's fault};
+ * null if the workers do not fit. `flow` is null if it has no room
+ * or the `subject` is time.
+ */
 export function arrangeGantt(nodes, width, height, subject = "time") {
   const workers = places(nodes, (role) => role === "worker");
   const { flow, strip, gantt } = regions(width, height, workers.length, subject);
   const row = Math.min(ROW.most, (gantt.height - AXIS) / workers.length);
   if (!workers.length || row < ROW.least) return null;
-  const label = (gantt.width > 420 ? 112 : row >= 28 && gantt.width > 300 ? 90 : 72) + (workers.length > 10 ? 7 : 0);
+  const label =
+    (gantt.width > 420 ? 112 : row >= 28 && gantt.width > 300 ? 90 : 72) +
+    (workers.length > 10 ? 7 : 0);
   const top = gantt.y + AXIS + (gantt.height - AXIS - row * workers.length) / 2;
   const boxes = [];
   const rows = new Map();
   const gap = row > 34 ? 5 : row > 14 ? 2 : 0;
   workers.forEach((place, nth) => {
-    boxes[place] = { x: gantt.x + GUTTER, y: top + nth * row + gap / 2, width: label, height: row - gap };
+    boxes[place] = {
+      x: gantt.x + GUTTER,
+      y: top + nth * row + gap / 2,
+      width: label,
+      height: row - gap,
+    };
     rows.set(place, { y: boxes[place].y, height: row - gap });
   });
   placeOthers(boxes, nodes, strip);
   const x = gantt.x + GUTTER + label + 5;
   const chart = { x, y: top, width: gantt.x + gantt.width - x, height: row * workers.length };
-  return { boxes, rows, gap, worded: row - gap >= 25 && label >= 112, chart, flow, strip, trunk: { x: gantt.x + GUTTER / 2 - 1, y: strip.y + STRIP + CHANNEL / 2 } };
+  return {
+    boxes,
+    rows,
+    gap,
+    worded: row - gap >= 25 && label >= 112,
+    chart,
+    flow,
+    strip,
+    trunk: { x: gantt.x + GUTTER / 2 - 1, y: strip.y + STRIP + CHANNEL / 2 },
+  };
 }
 
 /** The data flow is to the left of the chart in a wide picture, and above it otherwise. */
 function regions(width, height, workers, subject) {
   const whole = { x: MARGIN, width: width - 2 * MARGIN };
-  const below = (y) => ({ strip: { ...whole, y, height: STRIP }, gantt: { ...whole, y: y + STRIP + CHANNEL, height: height - y - STRIP - CHANNEL } });
+  const below = (y) => ({
+    strip: { ...whole, y, height: STRIP },
+    gantt: { ...whole, y: y + STRIP + CHANNEL, height: height - y - STRIP - CHANNEL },
+  });
   const alone = { ...below(MARGIN), flow: null };
   if (subject === "time") return alone;
   if (width >= 600 && width > 1.4 * height) {
-    const chartWidth = subject === "failures" ? Math.max(236, Math.min(width * 0.6, width - FLOW_NARROW))
-      : Math.max(236, width * 0.35, width < 990 ? Math.min(width / 2, width - 420) : 0); // a flow of three columns needs less
+    const chartWidth =
+      subject === "failures"
+        ? Math.max(236, Math.min(width * 0.6, width - FLOW_NARROW))
+        : Math.max(236, width * 0.35, width < 990 ? Math.min(width / 2, width - 420) : 0); // a flow of three columns needs less
     const gantt = { ...alone.gantt, x: width - MARGIN - chartWidth, width: chartWidth };
     return { strip: alone.strip, gantt, flow: { ...alone.gantt, width: gantt.x - MARGIN - 4 } };
   }
   const needed = (row) => STRIP + CHANNEL + AXIS + workers * row;
-  const chartHeight = Math.max(needed(ROW.least + 1), Math.min(needed(2 * ROW.comfortable), height * (subject === "failures" ? 0.55 : 0.43)));
+  const chartHeight = Math.max(
+    needed(ROW.least + 1),
+    Math.min(needed(2 * ROW.comfortable), height * (subject === "failures" ? 0.55 : 0.43)),
+  );
   const flow = { ...whole, y: MARGIN, height: height - chartHeight - MARGIN - 6 };
   return flow.height < FLOW_LEAST ? alone : { ...below(height - chartHeight), flow };
 }
@@ -66,7 +96,10 @@ function places(nodes, suits) {
   return nodes.flatMap(({ role }, index) => (suits(role) ? [index] : []));
 }
 
-/** The client, the masters and the file system, at the right end of the strip. Longer names get more room. */
+/**
+ * The client, the masters and the file system, at the right end of the strip.
+ * Longer names get more room.
+ */
 function placeOthers(boxes, nodes, strip) {
   const others = places(nodes, (role) => role !== "worker");
   const weights = others.map((place) => (nodes[place].role === "file_system" ? 1.4 : 1));
@@ -82,7 +115,15 @@ function placeOthers(boxes, nodes, strip) {
 /** The points from a node to the trunk. */
 export function stubOf({ boxes, rows, trunk }, place) {
   const { x, y, width, height } = boxes[place];
-  return rows.has(place) ? [[x, y + height / 2], [trunk.x, y + height / 2]] : [[x + width / 2, y + height], [x + width / 2, trunk.y]];
+  return rows.has(place)
+    ? [
+        [x, y + height / 2],
+        [trunk.x, y + height / 2],
+      ]
+    : [
+        [x + width / 2, y + height],
+        [x + width / 2, trunk.y],
+      ];
 }
 
 /** The corners of the path between two nodes. */

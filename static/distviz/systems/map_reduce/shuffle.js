@@ -1,13 +1,22 @@
-// Draws the shuffle: a line for each partition that a reducer has fetched, is fetching or has failed to fetch.
+// Draws the shuffle: a line for each partition that a reducer has fetched, is fetching or has
+// failed to fetch.
 
 import { cutChip } from "../../marks/wire.js";
 import { chip, reducerColour } from "./labels.js";
 import { keyText } from "./records.js";
 
-/** [x0, y0, x1, y1] of the line from a map task to a reducer. The lines to one reducer end side by side. */
+/**
+ * [x0, y0, x1, y1] of the line from a map task to a reducer.
+ * The lines to one reducer end side by side.
+ */
 function ends({ columns: { shuffle }, maps, reducers }, split, part) {
   const [from, to] = [maps[split], reducers[part]];
-  return [shuffle.x, from.y + from.height / 2, shuffle.x + shuffle.width, to.y + to.height * (0.3 + (0.4 * (split + 0.5)) / maps.length)];
+  return [
+    shuffle.x,
+    from.y + from.height / 2,
+    shuffle.x + shuffle.width,
+    to.y + to.height * (0.3 + (0.4 * (split + 0.5)) / maps.length),
+  ];
 }
 
 function pointAt([x0, y0, x1, y1], share) {
@@ -33,27 +42,50 @@ export function drawShuffle({ context, theme }, layout, { maps, reducers, failur
   for (const { part, input, tone } of reducers) {
     for (const split of input?.splits ?? []) {
       const size = maps[split].output?.sizes[part];
-      if (size) stroke(context, ends(layout, split, part), reducerColour(theme, part), Math.max(0.5, (widest * size) / largest), tone === "warn" ? 0.6 : 0.3);
+      if (size)
+        stroke(
+          context,
+          ends(layout, split, part),
+          reducerColour(theme, part),
+          Math.max(0.5, (widest * size) / largest),
+          tone === "warn" ? 0.6 : 0.3,
+        );
     }
   }
-  for (const { split, part } of failures) stroke(context, ends(layout, split, part), theme.failed, 2, 1, [5, 4]);
-  for (const { split, part } of failures) cutChip(context, ...pointAt(ends(layout, split, part), 0.5), 7, theme);
+  for (const { split, part } of failures)
+    stroke(context, ends(layout, split, part), theme.failed, 2, 1, [5, 4]);
+  for (const { split, part } of failures)
+    cutChip(context, ...pointAt(ends(layout, split, part), 0.5), 7, theme);
 }
 
-/** Each partition in transit moves along its line as its most frequent key, or as a dot where that would cover another key. */
+/**
+ * Each partition in transit moves along its line as its most frequent key, or as a dot where that
+ * would cover another key.
+ */
 export function drawTransfers(pen, layout, { transfers }, t_ns) {
   const { x, width } = layout.columns.shuffle;
-  const moving = transfers.filter(({ from_ns, until_ns }) => from_ns <= t_ns && t_ns <= until_ns).map(({ split, part, key, from_ns, until_ns }) => {
-    const [line, colour] = [ends(layout, split, part), reducerColour(pen.theme, part)];
-    const word = chip(pen, keyText(key), "", colour, 11, width - 8);
-    const margin = (Number.isFinite(word.width) ? word.width / 2 + 1 : 4) / width;
-    stroke(pen.context, line, colour, 1.5, 0.9);
-    return { word, colour, at: pointAt(line, margin + ((1 - 2 * margin) * (t_ns - from_ns)) / (until_ns - from_ns || 1)) };
-  });
+  const moving = transfers
+    .filter(({ from_ns, until_ns }) => from_ns <= t_ns && t_ns <= until_ns)
+    .map(({ split, part, key, from_ns, until_ns }) => {
+      const [line, colour] = [ends(layout, split, part), reducerColour(pen.theme, part)];
+      const word = chip(pen, keyText(key), "", colour, 11, width - 8);
+      const margin = (Number.isFinite(word.width) ? word.width / 2 + 1 : 4) / width;
+      stroke(pen.context, line, colour, 1.5, 0.9);
+      return {
+        word,
+        colour,
+        at: pointAt(
+          line,
+          margin + ((1 - 2 * margin) * (t_ns - from_ns)) / (until_ns - from_ns || 1),
+        ),
+      };
+    });
   const labelled = [];
   for (const transfer of moving) {
     const { word, at, colour } = transfer;
-    const covers = (other) => Math.abs(other.at[1] - at[1]) < 15 && Math.abs(other.at[0] - at[0]) < (other.word.width + word.width) / 2 + 2;
+    const covers = (other) =>
+      Math.abs(other.at[1] - at[1]) < 15 &&
+      Math.abs(other.at[0] - at[0]) < (other.word.width + word.width) / 2 + 2;
     if (Number.isFinite(word.width) && !labelled.some(covers)) labelled.push(transfer);
     else pen.ring(...at, 3, colour, 0, colour);
   }

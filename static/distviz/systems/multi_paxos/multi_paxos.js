@@ -12,14 +12,24 @@ const PROTOCOL = {
   round: ({ ballot }) => ballot?.number ?? 0,
   compare: (a, b) => compareBallots(a.ballot, b.ballot),
   voters: (servers) => servers,
-  used: ({ log = {}, accepted = {}, floor }) => floor > 0 || Object.keys(log).length + Object.keys(accepted).length > 0,
-  numbered: (node, { ballot }) => t("{node} (ballot {ballot})", { node, ballot: ballotText(ballot) }),
-  contested: (round) => finding(OUTAGE, t("no server completes phase 1, and the ballots have reached round {round}", { round }), { label: t("Livelock") }),
+  used: ({ log = {}, accepted = {}, floor }) =>
+    floor > 0 || Object.keys(log).length + Object.keys(accepted).length > 0,
+  numbered: (node, { ballot }) =>
+    t("{node} (ballot {ballot})", { node, ballot: ballotText(ballot) }),
+  contested: (round) =>
+    finding(
+      OUTAGE,
+      t("no server completes phase 1, and the ballots have reached round {round}", { round }),
+      { label: t("Livelock") },
+    ),
   status: ({ phase }) => (phase === "preparing" ? t("candidate") : t("follower")),
   roundLine({ phase, ballot, promised }, hue) {
     const followed = phase === "following" ? promised : ballot;
-    const text = followed ? t("ballot {ballot}", { ballot: ballotText(followed) }) : t("no promise yet");
-    return phase === "following" && ballot ? { text } : { text, hue }; // the hue is that of the server's own ballot, if it ever had one
+    const text = followed
+      ? t("ballot {ballot}", { ballot: ballotText(followed) })
+      : t("no promise yet");
+    // the hue is that of the server's own ballot, if it ever had one
+    return phase === "following" && ballot ? { text } : { text, hue };
   },
   votes: ({ phase, promises }) => (phase === "preparing" ? Object.keys(promises).length : null),
   applied: ({ applied }) => applied,
@@ -38,5 +48,9 @@ export function adapt() {
 }
 
 export const fieldLabels = () => ({
-  executed: t("executed"), next_slot: t("next slot"), proposals: t("proposals"), replies: t("replies"), result: t("result"),
+  executed: t("executed"),
+  next_slot: t("next slot"),
+  proposals: t("proposals"),
+  replies: t("replies"),
+  result: t("result"),
 });

@@ -7,7 +7,8 @@ const DUEL_FROM = 4;
 
 /** The quorums of phases 1 and 2 among `count` acceptors. */
 export function quorumsOf(count, config) {
-  const usual = config.faulty === "quorum_is_not_a_majority" ? Math.max(1, count >> 1) : (count >> 1) + 1;
+  const usual =
+    config.faulty === "quorum_is_not_a_majority" ? Math.max(1, count >> 1) : (count >> 1) + 1;
   return [config.promise_quorum ?? usual, config.accept_quorum ?? usual];
 }
 

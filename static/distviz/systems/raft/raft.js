@@ -11,7 +11,9 @@ const MEMBERSHIP_ACTIONS = ["add_server", "include", "exclude"];
 
 /** The members of the leader's configuration, or without a leader, of the newest configuration. */
 function voters(servers, leader) {
-  const [newest] = servers.filter(({ fields }) => fields.members?.length).sort((a, b) => b.fields.members_index - a.fields.members_index);
+  const [newest] = servers
+    .filter(({ fields }) => fields.members?.length)
+    .sort((a, b) => b.fields.members_index - a.fields.members_index);
   const members = (leader ?? newest)?.fields.members;
   return members ? servers.filter(({ id }) => members.includes(id)) : servers;
 }
@@ -23,7 +25,12 @@ const PROTOCOL = {
   voters,
   used: ({ log, snapshot }) => log?.length > 0 || snapshot?.last_index > 0,
   numbered: (node, { term }) => t("{node} (term {term})", { node, term: number(term) }),
-  contested: (term) => finding(OUTAGE, t("elections keep failing, and there is still no leader in term {term}", { term }), { label: t("No leader") }),
+  contested: (term) =>
+    finding(
+      OUTAGE,
+      t("elections keep failing, and there is still no leader in term {term}", { term }),
+      { label: t("No leader") },
+    ),
   status: ({ standing }) => plainWord(standing),
   roundLine: ({ term }) => ({ text: t("term {term}", { term }), hue: term }),
   votes: ({ standing, votes }) => (standing === "candidate" ? votes.length : null),
@@ -32,7 +39,9 @@ const PROTOCOL = {
 
 export class Picture extends leaderPicture(PROTOCOL) {
   unusedRoles(config, actions) {
-    return config.change_every_s || actions.some(({ kind }) => MEMBERSHIP_ACTIONS.includes(kind)) ? [] : ["administrator"];
+    return config.change_every_s || actions.some(({ kind }) => MEMBERSHIP_ACTIONS.includes(kind))
+      ? []
+      : ["administrator"];
   }
 }
 
@@ -42,7 +51,14 @@ export function adapt() {
 }
 
 export const fieldLabels = () => ({
-  adds: t("adds a server"), asked_by: t("requested by"), goal: t("catch-up index"), last_applied: t("last applied"),
-  last_term: t("last term"), match_index: t("match index"), members_index: t("members index"), next_index: t("next index"),
-  pre_votes: t("pre-votes"), servers: t("members"),
+  adds: t("adds a server"),
+  asked_by: t("requested by"),
+  goal: t("catch-up index"),
+  last_applied: t("last applied"),
+  last_term: t("last term"),
+  match_index: t("match index"),
+  members_index: t("members index"),
+  next_index: t("next index"),
+  pre_votes: t("pre-votes"),
+  servers: t("members"),
 });

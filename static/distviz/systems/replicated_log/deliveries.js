@@ -1,4 +1,5 @@
-// What the clients' history says about a partition: acknowledged records that are lost, and records that were processed again.
+// What the clients' history says about a partition: acknowledged records that are lost, and records
+// that were processed again.
 
 import { batchAt, countOf } from "./replicas.js";
 
@@ -11,12 +12,19 @@ export class Deliveries {
     this.#store = store;
   }
 
-  /** Reads the segments up to `number` that have arrived since the last call. Returns whether there were any. */
+  /**
+   * Reads the segments up to `number` that have arrived since the last call.
+   * Returns whether there were any.
+   */
   update(number) {
     const before = this.#next;
     for (; this.#next <= number && this.#store.has(this.#next); this.#next += 1) {
-      const { tables: { operations = [] } } = this.#store.segment(this.#next);
-      const completed = operations.filter(({ outcome }) => outcome === "ok").sort((a, b) => a.completed_ns - b.completed_ns);
+      const {
+        tables: { operations = [] },
+      } = this.#store.segment(this.#next);
+      const completed = operations
+        .filter(({ outcome }) => outcome === "ok")
+        .sort((a, b) => a.completed_ns - b.completed_ns);
       for (const operation of completed) {
         if (operation.f === "send") this.#acknowledge(operation);
         else if (operation.f === "poll") this.#process(operation);
@@ -26,7 +34,13 @@ export class Deliveries {
   }
 
   #history(name) {
-    if (!this.#partitions.has(name)) this.#partitions.set(name, { acks: [], byOffset: [], processed: new Set(), repeated_ns: Infinity });
+    if (!this.#partitions.has(name))
+      this.#partitions.set(name, {
+        acks: [],
+        byOffset: [],
+        processed: new Set(),
+        repeated_ns: Infinity,
+      });
     return this.#partitions.get(name);
   }
 
@@ -46,7 +60,8 @@ export class Deliveries {
   #process({ key, value: group, result, completed_ns }) {
     const history = this.#history(key);
     const record = `${group} ${result?.[0]}`;
-    if (history.processed.has(record)) history.repeated_ns = Math.min(history.repeated_ns, completed_ns);
+    if (history.processed.has(record))
+      history.repeated_ns = Math.min(history.repeated_ns, completed_ns);
     history.processed.add(record);
   }
 
@@ -62,7 +77,10 @@ export class Deliveries {
     for (const { at_ns, offset, writer, first, records, replaced_ns } of this.#history(name).acks) {
       if (at_ns > t_ns) break;
       const batch = offset >= batches[0]?.base ? batchAt(batches, offset) : undefined;
-      const missing = batch ? batch.writer !== writer || batch.first + offset - batch.base !== first || /commit|abort/.test(batch.kind)
+      const missing = batch
+        ? batch.writer !== writer ||
+          batch.first + offset - batch.base !== first ||
+          /commit|abort/.test(batch.kind)
         : (leader !== null && offset >= end) || replaced_ns <= t_ns;
       if (missing) count += records;
     }
@@ -70,9 +88,16 @@ export class Deliveries {
   }
 }
 
-/** With acks=0 a producer learns no offsets and never retries, so lost records are gaps in the record numbers of the leader's log or,
- *  until the next write, the records that only another of the `copies` has. */
+/**
+ * With acks=0 a producer learns no offsets and never retries, so lost records are gaps in the
+ * record numbers of the leader's log or, until the next write, the records that only another of
+ * the `copies` has.
+ */
 export function missingRecords({ batches, end }, copies) {
   const sent = new Map(batches.map(({ writer, first, records }) => [writer, first + records]));
-  return Math.max(0, [...sent.values()].reduce((sum, count) => sum + count, 0) - end, ...copies.map(({ spans }) => countOf(spans, "diverged")));
+  return Math.max(
+    0,
+    [...sent.values()].reduce((sum, count) => sum + count, 0) - end,
+    ...copies.map(({ spans }) => countOf(spans, "diverged")),
+  );
 }

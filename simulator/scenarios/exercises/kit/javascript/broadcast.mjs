@@ -1,9 +1,11 @@
 #!/usr/bin/env node
-// Broadcast that survives partitions: pass each new message to the neighbours, and retry with exponential backoff.
+// Broadcast that survives partitions: pass each new message to the neighbours, and retry with
+// exponential backoff.
 
 import { Node } from "./distviz_node.mjs";
 
-const FIRST_TIMEOUT_MS = 250, MAX_TIMEOUT_MS = 2000;
+const FIRST_TIMEOUT_MS = 250,
+  MAX_TIMEOUT_MS = 2000;
 
 const node = new Node();
 const seen = new Set();

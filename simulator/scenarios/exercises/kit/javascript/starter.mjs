@@ -1,5 +1,6 @@
 #!/usr/bin/env node
-// Your node. It passes the echo workload: distviz maelstrom test -w echo --bin ./starter.mjs --time-limit 5 --deterministic
+// Your node. It passes the echo workload:
+//   distviz maelstrom test -w echo --bin ./starter.mjs --time-limit 5 --deterministic
 
 import { Node } from "./distviz_node.mjs";
 

@@ -4,17 +4,37 @@ const PROXIES = ["balancer", "gateway", "cache"]; // these expose the endpoints 
 const OFFERED = { store: ["read", "write"], queue: ["put"], function: ["call"] };
 const LEAVES = ["store", "clients"];
 
-/** The component with each call {part, endpoint, ...} replaced by change(call). A null result removes the call, and any step that this
- *  empties. */
+/**
+ * The component with each call {part, endpoint, ...} replaced by change(call).
+ * A null result removes the call, and any step that this empties.
+ */
 export function withCalls(component, change) {
-  if (component.routes?.length) return withRoutes(component, component.routes.map((route) => changedRoute(route, change)).filter(Boolean));
+  if (component.routes?.length)
+    return withRoutes(
+      component,
+      component.routes.map((route) => changedRoute(route, change)).filter(Boolean),
+    );
   if ("target" in component) {
     const call = change({ part: component.target, endpoint: component.endpoint ?? "" });
-    return { ...component, target: call?.part ?? "", ...("endpoint" in component && { endpoint: call?.endpoint ?? "" }) };
+    return {
+      ...component,
+      target: call?.part ?? "",
+      ...("endpoint" in component && { endpoint: call?.endpoint ?? "" }),
+    };
   }
-  if (component.kind === "clients") return { ...component, asks: component.asks.map(change).filter(Boolean) };
-  if (component.kind === "service") return { ...component, endpoints: component.endpoints.map((endpoint) => ({ ...endpoint, steps: changedSteps(endpoint.steps, change) })) };
-  return component.kind === "function" ? { ...component, steps: changedSteps(component.steps, change) } : component;
+  if (component.kind === "clients")
+    return { ...component, asks: component.asks.map(change).filter(Boolean) };
+  if (component.kind === "service")
+    return {
+      ...component,
+      endpoints: component.endpoints.map((endpoint) => ({
+        ...endpoint,
+        steps: changedSteps(endpoint.steps, change),
+      })),
+    };
+  return component.kind === "function"
+    ? { ...component, steps: changedSteps(component.steps, change) }
+    : component;
 }
 
 function changedRoute(route, change) {
@@ -28,7 +48,10 @@ export function withRoutes(component, routes) {
   return { ...component, target: plain ? routes[0].target : "", routes: plain ? [] : routes };
 }
 
-/** A cache-aside call has two targets. Without its cache it is a plain call, and without its main target a plain lookup. */
+/**
+ * A cache-aside call has two targets.
+ * Without its cache it is a plain call, and without its main target a plain lookup.
+ */
 function changedCall(step, change) {
   const { cache, ...call } = step;
   const [lookup, main] = [cache && change({ part: cache, endpoint: "" }), change(call)];
@@ -40,21 +63,31 @@ function changedCall(step, change) {
 function changedSteps(steps, change) {
   const changed = steps.map((step) => changedStep(step, change));
   const held = (step, at) => changed.slice(at + 1, at + 1 + step.held_steps).filter(Boolean).length;
-  return changed.map((step, at) => (step?.held_steps ? { ...step, held_steps: held(step, at) } : step)).filter(Boolean);
+  return changed
+    .map((step, at) => (step?.held_steps ? { ...step, held_steps: held(step, at) } : step))
+    .filter(Boolean);
 }
 
 function changedStep(step, change) {
   if (step.do === "call") return changedCall(step, change);
-  if (step.do === "saga") return unlessEmptied(step, "steps", step.steps.map(change).filter(Boolean));
+  if (step.do === "saga")
+    return unlessEmptied(step, "steps", step.steps.map(change).filter(Boolean));
   if (step.do === "publish") return changedPublication(step, change);
   if (step.do !== "together") return step;
   const branches = step.branches.map((branch) => ({ branch, left: changedSteps(branch, change) }));
-  return unlessEmptied(step, "branches", branches.filter(({ branch, left }) => left.length || !branch.length).map(({ left }) => left));
+  return unlessEmptied(
+    step,
+    "branches",
+    branches.filter(({ branch, left }) => left.length || !branch.length).map(({ left }) => left),
+  );
 }
 
 /** A publish step needs both its database and its queue. */
 function changedPublication(step, change) {
-  const [row, message] = [change({ part: step.part, endpoint: "write" }), change({ part: step.queue, endpoint: "put" })];
+  const [row, message] = [
+    change({ part: step.part, endpoint: "write" }),
+    change({ part: step.queue, endpoint: "put" }),
+  ];
   return row && message ? { ...step, part: row.part, queue: message.part } : null;
 }
 
@@ -73,10 +106,17 @@ export function callsOf(component) {
   return found.filter((call) => call.part);
 }
 
-/** In a document, clients without requests call the first other component. This writes those calls out. */
+/**
+ * In a document, clients without requests call the first other component.
+ * This writes those calls out.
+ */
 export function withExplicitRequests(components) {
   const part = components.find(({ kind }) => kind !== "clients")?.name;
-  return components.map((component) => (part && component.kind === "clients" && !component.asks.length ? { ...component, asks: [{ part, endpoint: "", share: 1 }] } : component));
+  return components.map((component) =>
+    part && component.kind === "clients" && !component.asks.length
+      ? { ...component, asks: [{ part, endpoint: "", share: 1 }] }
+      : component,
+  );
 }
 
 /** Whether the component is a cache that its callers fill themselves. */
@@ -93,13 +133,16 @@ export function pathsOf(component) {
 export function reachedFrom(roots, components) {
   const reached = new Set(roots);
   const byName = new Map(components.map((component) => [component.name, component]));
-  for (const name of reached) for (const { part } of callsOf(byName.get(name))) if (byName.has(part)) reached.add(part);
+  for (const name of reached)
+    for (const { part } of callsOf(byName.get(name))) if (byName.has(part)) reached.add(part);
   return reached;
 }
 
 /** The distinct names of the components that `component` calls. */
 export function calleesOf(component, components) {
-  return [...new Set(callsOf(component).map((call) => call.part))].filter((name) => components.some((other) => other.name === name));
+  return [...new Set(callsOf(component).map((call) => call.part))].filter((name) =>
+    components.some((other) => other.name === name),
+  );
 }
 
 /** The endpoints of the component `name`. */
@@ -108,17 +151,38 @@ export function endpointsOf(name, components) {
   if (component?.kind === "service") return component.endpoints.map((endpoint) => endpoint.name);
   if (!PROXIES.includes(component?.kind)) return OFFERED[component?.kind] ?? [];
   const fallback = component.target || component.routes?.find(({ path }) => !path)?.target;
-  return [...new Set([...endpointsOf(fallback, components.filter((other) => other !== component)), ...pathsOf(component)])];
+  return [
+    ...new Set([
+      ...endpointsOf(
+        fallback,
+        components.filter((other) => other !== component),
+      ),
+      ...pathsOf(component),
+    ]),
+  ];
 }
 
 /** The names of the component `name` and of all proxies in front of it. */
 export function withProxies(name, components) {
   const found = [name];
-  for (const front of found) found.push(...components.filter((component) => PROXIES.includes(component.kind) && calleesOf(component, components).includes(front) && !found.includes(component.name)).map((component) => component.name));
+  for (const front of found)
+    found.push(
+      ...components
+        .filter(
+          (component) =>
+            PROXIES.includes(component.kind) &&
+            calleesOf(component, components).includes(front) &&
+            !found.includes(component.name),
+        )
+        .map((component) => component.name),
+    );
   return found;
 }
 
-/** Whether the component `from` waits, directly or transitively, for a response from `to`. A queue responds at once. */
+/**
+ * Whether the component `from` waits, directly or transitively, for a response from `to`.
+ * A queue responds at once.
+ */
 export function waitsFor(from, to, components) {
   const seen = [from];
   for (const name of seen) {

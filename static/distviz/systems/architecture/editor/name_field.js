@@ -1,4 +1,5 @@
-// The name field of a component or endpoint. A valid name is applied at once, so that references stay consistent.
+// The name field of a component or endpoint.
+// A valid name is applied at once, so that references stay consistent.
 
 import { html, useState } from "../../../lib/html.js";
 import { Field } from "../../../controls/fields.js";
@@ -7,7 +8,8 @@ import { nameError } from "./errors.js";
 /** `others`: the names in use. `take(name)` applies a name. */
 export function NameField({ form, node, path, name, others, take, isComponent = false }) {
   const [draft, setDraft] = useState({ text: name, name });
-  const text = draft.name === name ? draft.text : name; // it was changed elsewhere, by undo for example
+  // it was changed elsewhere, by undo for example
+  const text = draft.name === name ? draft.text : name;
   const view = Object.create(form);
   view.errorAt = (at) => nameError(text.trim(), others, isComponent) || form.errorAt(at);
   view.baseAt = () => undefined;

@@ -14,12 +14,18 @@ export class UndoHistory {
     this.field = null;
   }
 
-  /** Applies `values`, {path: value}. `field`: the field being typed in, or null for a separate step. */
+  /**
+   * Applies `values`, {path: value}.
+   * `field`: the field being typed in, or null for a separate step.
+   */
   change(values, selection, field = null) {
-    const changed = Object.fromEntries(Object.entries(values).filter(([path, value]) => !same(value, this.form.get(path))));
+    const changed = Object.fromEntries(
+      Object.entries(values).filter(([path, value]) => !same(value, this.form.get(path))),
+    );
     if (Object.keys(changed).length === 0) return;
     const before = this.#put(changed);
-    if (field !== null && field === this.field) this.past.at(-1).values = { ...before, ...this.past.at(-1).values };
+    if (field !== null && field === this.field)
+      this.past.at(-1).values = { ...before, ...this.past.at(-1).values };
     else this.past = [...this.past.slice(1 - MAX_STEPS), { values: before, selection }];
     this.field = field;
     this.future = [];
@@ -49,7 +55,9 @@ export class UndoHistory {
   }
 
   #put(values) {
-    const before = Object.fromEntries(Object.keys(values).map((path) => [path, this.form.get(path)]));
+    const before = Object.fromEntries(
+      Object.keys(values).map((path) => [path, this.form.get(path)]),
+    );
     batch(() => Object.entries(values).forEach(([path, value]) => this.form.set(path, value)));
     return before;
   }

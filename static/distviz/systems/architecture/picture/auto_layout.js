@@ -1,4 +1,5 @@
-// Automatic positions of cards: name -> [x, y] of the top left corner. Dagre assigns ranks and minimises crossings.
+// Automatic positions of cards: name -> [x, y] of the top left corner.
+// Dagre assigns ranks and minimises crossings.
 
 import { Graph, layout } from "../../../../vendor/dagre.js";
 import { arrowsOf } from "./arrows_of.js";
@@ -7,24 +8,46 @@ import { boundsOf, encloses, middleOf, overlap, padded } from "./geometry.js";
 
 export const CARD = { width: 176, height: 112 };
 /** The cards of functions, which also show their execution environments. */
-export const FUNCTION_CARDS = { large: { width: 400, height: 300 }, medium: { width: 176, height: 208 } };
+export const FUNCTION_CARDS = {
+  large: { width: 400, height: 300 },
+  medium: { width: 176, height: 208 },
+};
 
-const GAP = { across: 72, down: 64 }; // room for a label between columns, and for a footer and a badge between rows
-const WIDE_GAPS = { LR: [176, 124], TB: [100] }; // for small diagrams, if the canvas has room to spare
+// room for a label between columns, and for a footer and a badge between rows
+const GAP = { across: 72, down: 64 };
+// for small diagrams, if the canvas has room to spare
+const WIDE_GAPS = { LR: [176, 124], TB: [100] };
 const ROOM = { width: 1040, height: 560 };
 const MOST_FOLDED = 30; // components; larger diagrams are not folded
 const MOST_ROUNDS = 8;
 const MARGIN = { width: 28, height: 54 };
 const READABLE = 0.88;
-const LAYERS = { clients: 0, service: 0, function: 0, gateway: 1, balancer: 1, cache: 1, queue: 1, store: 2 };
+const LAYERS = {
+  clients: 0,
+  service: 0,
+  function: 0,
+  gateway: 1,
+  balancer: 1,
+  cache: 1,
+  queue: 1,
+  store: 2,
+};
 
-/** The size that the layout reserves for a component. `roomy`: whether the only function of a small diagram may be large. */
+/**
+ * The size that the layout reserves for a component.
+ * `roomy`: whether the only function of a small diagram may be large.
+ */
 export function plannedSize(part, parts, roomy = true) {
   if (part.kind !== "function" || parts.length > MOST_FOLDED) return CARD;
-  return roomy && parts.length <= 4 && parts.filter(({ kind }) => kind === "function").length === 1 ? FUNCTION_CARDS.large : FUNCTION_CARDS.medium;
+  return roomy && parts.length <= 4 && parts.filter(({ kind }) => kind === "function").length === 1
+    ? FUNCTION_CARDS.large
+    : FUNCTION_CARDS.medium;
 }
 
-/** Positions for all components. `direction`: "LR" (left to right) or "TB" (top to bottom). `room`: the size to aim for. */
+/**
+ * Positions for all components. `direction`: "LR" (left to right) or "TB" (top to bottom).
+ * `room`: the size to aim for.
+ */
 export function tidy(parts, { direction = "LR", room = ROOM, arrows = arrowsOf(parts) } = {}) {
   return new Layouts(parts, arrows, direction).best(room).positions;
 }
@@ -34,12 +57,18 @@ export function zoomOf({ width, height }, room) {
   return Math.min(1, (room.width - MARGIN.width) / width, (room.height - MARGIN.height) / height);
 }
 
-/** The layouts {positions, width, height} of one diagram in one direction. Each is computed once. */
+/**
+ * The layouts {positions, width, height} of one diagram in one direction. Each is computed once.
+ */
 export class Layouts {
   #known = new Map();
 
   constructor(parts, arrows, direction) {
-    Object.assign(this, { parts, direction, links: arrows.filter(({ source, target }) => source !== target) });
+    Object.assign(this, {
+      parts,
+      direction,
+      links: arrows.filter(({ source, target }) => source !== target),
+    });
   }
 
   /** The plainest layout that is readable in `room`. A denser one must be clearly larger to win. */
@@ -52,12 +81,26 @@ export class Layouts {
       if (zoomOf({ width: 1.1 * wide.width, height: wide.height }, room) === 1) return wide;
     }
     let best = this.#layout(groups, { roomy: true });
-    for (let round = 0; groups && round < MOST_ROUNDS && zoomOf(best, room) < READABLE; round += 1) {
-      const variants = (parts.length <= MOST_FOLDED ? [{}, { tight: true }, { tight: true, align: "UL" }] : [{ tight: true }]).map((options) => this.#layout(groups, options));
-      for (const variant of variants) if (zoomOf(variant, room) > 1.05 * zoomOf(best, room)) best = variant;
+    for (
+      let round = 0;
+      groups && round < MOST_ROUNDS && zoomOf(best, room) < READABLE;
+      round += 1
+    ) {
+      const variants = (
+        parts.length <= MOST_FOLDED
+          ? [{}, { tight: true }, { tight: true, align: "UL" }]
+          : [{ tight: true }]
+      ).map((options) => this.#layout(groups, options));
+      for (const variant of variants)
+        if (zoomOf(variant, room) > 1.05 * zoomOf(best, room)) best = variant;
       const { width, height } = variants.at(-1);
       const tooWide = (room.width - MARGIN.width) / width < (room.height - MARGIN.height) / height;
-      groups = parts.length > MOST_FOLDED ? null : tooWide === down ? thinned(groups, links) : shortened(groups, links);
+      groups =
+        parts.length > MOST_FOLDED
+          ? null
+          : tooWide === down
+            ? thinned(groups, links)
+            : shortened(groups, links);
     }
     return best;
   }
@@ -68,22 +111,36 @@ export class Layouts {
     return this.#known.get(key);
   }
 
-  /** Lays out groups of names. The members of a group are placed next to each other within one rank. */
+  /**
+   * Lays out groups of names. The members of a group are placed next to each other within one rank.
+   */
   #ranked(groups, { gap, tight, align, roomy = false }) {
     const down = this.direction === "TB";
-    const sizes = new Map(this.parts.map((part) => [part.name, plannedSize(part, this.parts, roomy)]));
+    const sizes = new Map(
+      this.parts.map((part) => [part.name, plannedSize(part, this.parts, roomy)]),
+    );
     const nodesep = down ? (tight ? 20 : 40) : tight ? 42 : GAP.down;
-    const graph = new Graph().setGraph({ rankdir: this.direction, ranksep: gap ?? (down ? GAP.down : GAP.across), nodesep, edgesep: 8, align });
+    const graph = new Graph().setGraph({
+      rankdir: this.direction,
+      ranksep: gap ?? (down ? GAP.down : GAP.across),
+      nodesep,
+      edgesep: 8,
+      align,
+    });
     const members = groups.map((names) => {
       let offset = 0;
       return names.map((name) => {
         const box = { name, x: down ? offset : 0, y: down ? 0 : offset, ...sizes.get(name) };
-        offset += down ? box.width + (tight ? 56 : GAP.across) : box.height + (tight ? 54 : GAP.down);
+        offset += down
+          ? box.width + (tight ? 56 : GAP.across)
+          : box.height + (tight ? 54 : GAP.down);
         return box;
       });
     });
     members.forEach((boxes, index) => graph.setNode(`n${index}`, boundsOf(boxes)));
-    for (const [from, to] of groupLinks(groups, this.links).reverse()) graph.setEdge(`n${from}`, `n${to}`, {}); // dagre puts the last callee first
+    // dagre puts the last callee first
+    for (const [from, to] of groupLinks(groups, this.links).reverse())
+      graph.setEdge(`n${from}`, `n${to}`, {});
     if (groups.length) layout(graph);
     const placed = members.map((group, index) => {
       const { x, y, width, height } = graph.node(`n${index}`);
@@ -91,22 +148,38 @@ export class Layouts {
     });
     straighten(placed, this.links, down ? "x" : "y", nodesep);
     const boxes = placed.flat();
-    for (const { name } of this.parts.filter(({ kind }) => kind === "cache")) faceCaller(name, boxes, this.links, down ? ["x", "y"] : ["y", "x"]);
+    for (const { name } of this.parts.filter(({ kind }) => kind === "cache"))
+      faceCaller(name, boxes, this.links, down ? ["x", "y"] : ["y", "x"]);
     const { x, y, width, height } = boundsOf(boxes);
-    return { positions: Object.fromEntries(boxes.map((box) => [box.name, [Math.round(box.x - x), Math.round(box.y - y)]])), width, height };
+    return {
+      positions: Object.fromEntries(
+        boxes.map((box) => [box.name, [Math.round(box.x - x), Math.round(box.y - y)]]),
+      ),
+      width,
+      height,
+    };
   }
 }
 
-/** Shifts groups of boxes along `axis` so that the arrows of a chain are straight, where there is room within the same bounds. */
+/**
+ * Shifts groups of boxes along `axis` so that the arrows of a chain are straight, where there is
+ * room within the same bounds.
+ */
 function straighten(groups, links, axis, gap) {
   const boxes = new Map(groups.flatMap((group) => group.map((box) => [box.name, { box, group }])));
   const bounds = padded(boundsOf(groups.flat()), 1);
-  const between = links.map(({ source, target }) => [boxes.get(source), boxes.get(target)]).filter(([from, to]) => from.group !== to.group);
+  const between = links
+    .map(({ source, target }) => [boxes.get(source), boxes.get(target)])
+    .filter(([from, to]) => from.group !== to.group);
   const count = (end, { group }) => between.filter((ends) => ends[end].group === group).length;
   const align = ({ box, group }, other) => {
     const shift = middleOf(other.box)[axis === "x" ? 0 : 1] - middleOf(box)[axis === "x" ? 0 : 1];
     const moved = boundsOf(group.map((member) => ({ ...member, [axis]: member[axis] + shift })));
-    if (!encloses(bounds, moved) || groups.some((rest) => rest !== group && overlap(padded(boundsOf(rest), gap - 1), moved))) return;
+    if (
+      !encloses(bounds, moved) ||
+      groups.some((rest) => rest !== group && overlap(padded(boundsOf(rest), gap - 1), moved))
+    )
+      return;
     for (const member of group) member[axis] += shift;
   };
   const along = axis === "x" ? "y" : "x";
@@ -117,12 +190,19 @@ function straighten(groups, links, axis, gap) {
   }
 }
 
-/** If the card straight before `name` does not call it, shifts all earlier ranks along `axis` so that its nearest caller is there. */
+/**
+ * If the card straight before `name` does not call it, shifts all earlier ranks along `axis` so
+ * that its nearest caller is there.
+ */
 function faceCaller(name, boxes, links, [axis, along]) {
   const box = boxes.find((other) => other.name === name);
-  const offset = (other, side) => middleOf(other)[side === "x" ? 0 : 1] - middleOf(box)[side === "x" ? 0 : 1];
-  const calls = (other) => links.some(({ source, target }) => source === other.name && target === name);
-  const earlier = boxes.filter((other) => offset(other, along) < -1).sort((a, b) => Math.abs(offset(a, axis)) - Math.abs(offset(b, axis)));
+  const offset = (other, side) =>
+    middleOf(other)[side === "x" ? 0 : 1] - middleOf(box)[side === "x" ? 0 : 1];
+  const calls = (other) =>
+    links.some(({ source, target }) => source === other.name && target === name);
+  const earlier = boxes
+    .filter((other) => offset(other, along) < -1)
+    .sort((a, b) => Math.abs(offset(a, axis)) - Math.abs(offset(b, axis)));
   const last = Math.max(...earlier.map((other) => offset(other, along)));
   const previous = earlier.filter((other) => offset(other, along) > last - 1);
   const caller = previous.find(calls);
@@ -131,18 +211,32 @@ function faceCaller(name, boxes, links, [axis, along]) {
   for (const other of earlier) other[axis] -= shift;
 }
 
-/** `known` positions, with each remaining component in the nearest free place beside one that it is connected to. */
+/**
+ * `known` positions, with each remaining component in the nearest free place beside one that it
+ * is connected to.
+ */
 export function completed(parts, arrows, known) {
   const boxes = new Map();
   const put = (part, [x, y]) => boxes.set(part.name, { x, y, ...plannedSize(part, parts, false) });
   for (const part of parts) if (Object.hasOwn(known, part.name)) put(part, known[part.name]);
   for (const part of parts.filter(({ name }) => !boxes.has(name))) {
-    const caller = boxes.get(arrows.find(({ source, target }) => target === part.name && boxes.has(source))?.source);
-    const callee = boxes.get(arrows.find(({ source, target }) => source === part.name && boxes.has(target))?.target);
+    const caller = boxes.get(
+      arrows.find(({ source, target }) => target === part.name && boxes.has(source))?.source,
+    );
+    const callee = boxes.get(
+      arrows.find(({ source, target }) => source === part.name && boxes.has(target))?.target,
+    );
     const all = boundsOf([...boxes.values()]);
-    const x = caller ? caller.x + caller.width + GAP.across : callee ? callee.x - CARD.width - GAP.across : all.x;
+    const x = caller
+      ? caller.x + caller.width + GAP.across
+      : callee
+        ? callee.x - CARD.width - GAP.across
+        : all.x;
     const y = (caller ?? callee)?.y ?? all.y + all.height + GAP.down;
-    const free = (top) => ![...boxes.values()].some((box) => overlap(padded(box, 40, GAP.down - 1), { x, y: top, ...plannedSize(part, parts, false) }));
+    const free = (top) =>
+      ![...boxes.values()].some((box) =>
+        overlap(padded(box, 40, GAP.down - 1), { x, y: top, ...plannedSize(part, parts, false) }),
+      );
     let shift = 0;
     while (!free(y + shift)) shift = shift > 0 ? -shift : 16 - shift;
     put(part, [x, y + shift]);
@@ -150,9 +244,15 @@ export function completed(parts, arrows, known) {
   return Object.fromEntries([...boxes].map(([name, { x, y }]) => [name, [x, y]]));
 }
 
-/** {positions, bands: [{layer, y, height}]} with one band each for application, middleware and infrastructure. */
+/**
+ * {positions, bands: [{layer, y, height}]} with one band each for application, middleware and
+ * infrastructure.
+ */
 export function layered(parts, arrows) {
-  const depths = depthsOf(parts.map(({ name }) => [name]), arrows);
+  const depths = depthsOf(
+    parts.map(({ name }) => [name]),
+    arrows,
+  );
   const [entries, bands] = [[], []];
   let top = 0;
   for (const layer of [0, 1, 2]) {

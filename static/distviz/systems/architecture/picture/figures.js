@@ -27,10 +27,20 @@ export function shareText(share) {
   return percent(limited, limited < 0.0995 || limited > 0.99 ? 1 : 0);
 }
 
-/** "12 % failed (rejected)": `amount` of failures, with their `reason` (see goodput.reasons in ../readings.js) if it has a short name. */
+/**
+ * "12 % failed (rejected)": `amount` of failures, with their `reason` (see goodput.reasons in
+ * ../readings.js) if it has a short name.
+ */
 export function failedText(amount, reason) {
-  const name = { throttled: t("throttled"), rejected: t("rejected"), dropped: t("dropped"), timeout: t("timeout") }[reason];
-  return name ? t("{share} failed ({reason})", { share: amount, reason: name }) : t("{share} failed", { share: amount });
+  const name = {
+    throttled: t("throttled"),
+    rejected: t("rejected"),
+    dropped: t("dropped"),
+    timeout: t("timeout"),
+  }[reason];
+  return name
+    ? t("{share} failed ({reason})", { share: amount, reason: name })
+    : t("{share} failed", { share: amount });
 }
 
 /** "ok" below 1 % of errors, "warn" up to 10 %, else "bad". */
@@ -47,8 +57,15 @@ export const TONES = {
   attack: { text: "attack", mark: "attack", wire: "failedSoft" },
 };
 
-/** A translated sentence as spans, with the text of `{value}` emphasised. `sentence` takes the value. */
+/**
+ * A translated sentence as spans, with the text of `{value}` emphasised.
+ * `sentence` takes the value.
+ */
 export function emphasised(sentence, value, colour = "ink", plain = "ink3") {
   const [before, after = ""] = sentence("\u0000").split("\u0000");
-  return [[before, plain], [value, colour, true], [after, plain]];
+  return [
+    [before, plain],
+    [value, colour, true],
+    [after, plain],
+  ];
 }

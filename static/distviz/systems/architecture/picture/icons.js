@@ -1,4 +1,5 @@
-// The icon and the colours of each kind of component. Icons are SVG path data in a 24 x 24 box, to be stroked.
+// The icon and the colours of each kind of component.
+// Icons are SVG path data in a 24 x 24 box, to be stroked.
 
 import { t } from "../../../lib/text.js";
 
@@ -10,15 +11,26 @@ const PATHS = {
   gateway: "M6 9a6 6 0 0 1 12 0v12H6v-4M2 13h11M10 10l3 3-3 3M3 21h18",
   service: "M12 2.5l8.5 4.7v9.6L12 21.5l-8.5-4.7V7.2zM3.7 7.4 12 12l8.3-4.6M12 12v9.3",
   cache: "M13.5 2.5 5 13.5h6l-.8 8 8.8-11.2h-6.2z",
-  store: "M4 5.5a8 3 0 1 0 16 0a8 3 0 1 0-16 0M4 5.5v13c0 1.7 3.6 3 8 3s8-1.3 8-3v-13M4 12c0 1.7 3.6 3 8 3s8-1.3 8-3",
+  store:
+    "M4 5.5a8 3 0 1 0 16 0a8 3 0 1 0-16 0M4 5.5v13c0 1.7 3.6 3 8 3s8-1.3 8-3v-13M4 12c0 1.7 3.6 3 8 3s8-1.3 8-3",
   queue: "M2 6.5h18a2 2 0 0 1 2 2v7a2 2 0 0 1-2 2H2M9 9.5v5M13.5 9.5v5M18 9.5v5",
   function: "M6 3.5h2.2c1.3 0 2 .7 2.5 1.8l6 13.7c.5 1 1.2 1.5 2.3 1.5h1M12.5 9.8 5.5 20.5",
-  attacker: "M12 2.8c-4.7 0-8 3.2-8 7.5 0 2.5 1.2 4.4 3.2 5.5V21h9.6v-5.2c2-1.1 3.2-3 3.2-5.5 0-4.3-3.3-7.5-8-7.5zM10.3 18v3M13.7 18v3"
-    + circle(8.75, 11, 1) + circle(15.25, 11, 1),
+  attacker:
+    "M12 2.8c-4.7 0-8 3.2-8 7.5 0 2.5 1.2 4.4 3.2 5.5V21h9.6v-5.2c2-1.1 3.2-3 3.2-5.5 0-4.3-3.3-7.5-8-7.5zM10.3 18v3M13.7 18v3" +
+    circle(8.75, 11, 1) +
+    circle(15.25, 11, 1),
 };
 
-/** kind -> {path, colour, soft}. `colour` (of the icon) and `soft` (of the tile behind it) are names of CSS variables. */
-export const KINDS = Object.fromEntries(Object.entries(PATHS).map(([kind, path]) => [kind, { path, colour: `--kind-${kind}`, soft: `--kind-${kind}-soft` }]));
+/**
+ * kind -> {path, colour, soft}.
+ * `colour` (of the icon) and `soft` (of the tile behind it) are names of CSS variables.
+ */
+export const KINDS = Object.fromEntries(
+  Object.entries(PATHS).map(([kind, path]) => [
+    kind,
+    { path, colour: `--kind-${kind}`, soft: `--kind-${kind}-soft` },
+  ]),
+);
 
 /** Icons of badges and notes. */
 export const SIGNS = {
@@ -40,7 +52,14 @@ export function kindOf(part) {
 /** What a key of KINDS is called. */
 export function kindTitle(kind) {
   return {
-    clients: t("Clients"), balancer: t("Load balancer"), gateway: t("Gateway"), service: t("Service"), cache: t("Cache"),
-    store: t("Database"), queue: t("Queue"), function: t("Function"), attacker: t("Attacker"),
+    clients: t("Clients"),
+    balancer: t("Load balancer"),
+    gateway: t("Gateway"),
+    service: t("Service"),
+    cache: t("Cache"),
+    store: t("Database"),
+    queue: t("Queue"),
+    function: t("Function"),
+    attacker: t("Attacker"),
   }[kind];
 }

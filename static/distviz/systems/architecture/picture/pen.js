@@ -1,4 +1,5 @@
-// Drawing primitives of the architecture picture, for a canvas or the SVG export. Colours are keys of the theme, or CSS colours.
+// Drawing primitives of the architecture picture, for a canvas or the SVG export.
+// Colours are keys of the theme, or CSS colours.
 
 import { fitText, roundRect } from "../../../lib/canvas.js";
 
@@ -17,7 +18,9 @@ export class Pen {
     return this.theme[name] ?? name;
   }
 
-  /** Calls `draw` with the origin at (x, y), scaled by `zoom`, and restores the state afterwards. */
+  /**
+   * Calls `draw` with the origin at (x, y), scaled by `zoom`, and restores the state afterwards.
+   */
   within({ x = 0, y = 0, zoom = 1, alpha = 1 }, draw) {
     const { context } = this;
     context.save();
@@ -50,11 +53,20 @@ export class Pen {
     return widths.get(key);
   }
 
-  /** Writes spans [[text, colour, bold]] on the baseline `y`, at most `width` wide. Returns the width used. */
+  /**
+   * Writes spans [[text, colour, bold]] on the baseline `y`, at most `width` wide.
+   * Returns the width used.
+   */
   spans(spans, x, y, { size = 12, align = "left", width = Infinity, least = size * SHRINK } = {}) {
     const { context } = this;
     const natural = this.widthOf(spans, size);
-    const fitted = natural > width + 0.01 ? Math.min(size, Math.max(Math.ceil(least * 2), Math.floor((2 * size * width) / natural)) / 2) : size;
+    const fitted =
+      natural > width + 0.01
+        ? Math.min(
+            size,
+            Math.max(Math.ceil(least * 2), Math.floor((2 * size * width) / natural)) / 2,
+          )
+        : size;
     const used = Math.min(width, fitted === size ? natural : this.widthOf(spans, fitted));
     const left = x - used * { left: 0, center: 0.5, right: 1 }[align];
     let done = 0;
@@ -63,7 +75,11 @@ export class Pen {
     for (const [text, colour, bold] of spans) {
       this.#font(fitted, bold);
       const whole = this.#width(text, fitted, bold);
-      const shown = whole <= used - done + 0.01 ? text : fitText(context, text, used - done).replace(/\p{Surrogate}/u, ""); // a cut may split a pair
+      // a cut may split a pair
+      const shown =
+        whole <= used - done + 0.01
+          ? text
+          : fitText(context, text, used - done).replace(/\p{Surrogate}/u, "");
       context.fillStyle = this.colour(colour);
       context.fillText(shown, left + done, y);
       done += whole;
@@ -76,10 +92,15 @@ export class Pen {
     return this.spans([[text, colour, bold]], x, y, options);
   }
 
-  /** `text` as at most `most` lines of `width`; the last line takes the rest. Breaks after spaces and separators, else anywhere. */
+  /**
+   * `text` as at most `most` lines of `width`; the last line takes the rest.
+   * Breaks after spaces and separators, else anywhere.
+   */
   wrap(text, width, { size = 12, bold = false, most = 2 } = {}) {
     const fits = (line) => this.widthOf([[line.trimEnd(), "", bold]], size) <= width;
-    const words = (text.match(/[\u2e80-\u9fff][，。：；”）]*|[^\s_\u2e80-\u9fff-]+[\s_-]*|[\s_-]+/gu) ?? []).flatMap((word) => (fits(word) ? [word] : [...word]));
+    const words = (
+      text.match(/[\u2e80-\u9fff][，。：；”）]*|[^\s_\u2e80-\u9fff-]+[\s_-]*|[\s_-]+/gu) ?? []
+    ).flatMap((word) => (fits(word) ? [word] : [...word]));
     const lines = [""];
     for (const word of words) {
       if (lines.at(-1) && lines.length < most && !fits(lines.at(-1) + word)) lines.push("");
@@ -88,11 +109,17 @@ export class Pen {
     return lines.map((line) => line.trimEnd());
   }
 
-  /** Writes `text` on two lines, the first on the baseline `y`. Where a break at a separator leaves too much for the second, they are halves. */
+  /**
+   * Writes `text` on two lines, the first on the baseline `y`.
+   * Where a break at a separator leaves too much for the second, they are halves.
+   */
   lines(text, x, y, options) {
     const { size, bold, width, least } = options;
     const [wrapped, signs] = [this.wrap(text, width, { size, bold }), [...text]];
-    const halves = [signs.slice(0, signs.length >> 1).join(""), signs.slice(signs.length >> 1).join("")];
+    const halves = [
+      signs.slice(0, signs.length >> 1).join(""),
+      signs.slice(signs.length >> 1).join(""),
+    ];
     const lines = this.widthOf([[wrapped.at(-1), "", bold]], least) <= width ? wrapped : halves;
     lines.forEach((line, row) => this.text(line, x, y + 1.08 * size * row, options));
   }
@@ -129,7 +156,12 @@ export class Pen {
       context.fill();
     }
     if (!stroke) return;
-    Object.assign(context, { strokeStyle: this.colour(stroke), lineWidth: weight, lineCap: cap, lineJoin: "round" });
+    Object.assign(context, {
+      strokeStyle: this.colour(stroke),
+      lineWidth: weight,
+      lineCap: cap,
+      lineJoin: "round",
+    });
     if (dash) context.setLineDash(dash);
     context.stroke();
     if (dash) context.setLineDash([]);
@@ -138,11 +170,16 @@ export class Pen {
   /** A bar of segments [[share, colour]] on a track. */
   bar(box, segments, { radius = box.height / 2, track = "line" } = {}) {
     const shown = segments.filter(([share]) => share > 0);
-    if (shown.reduce((sum, [share]) => sum + share, 0) < 0.999) this.box(box, radius, { fill: track });
+    if (shown.reduce((sum, [share]) => sum + share, 0) < 0.999)
+      this.box(box, radius, { fill: track });
     let used = 0;
     shown.forEach(([share, fill], index) => {
       const width = Math.min(box.width - used, Math.max(2 * radius, share * box.width));
-      this.box({ ...box, x: box.x + used, width: width - (index < shown.length - 1 ? 1.5 : 0) }, radius, { fill });
+      this.box(
+        { ...box, x: box.x + used, width: width - (index < shown.length - 1 ? 1.5 : 0) },
+        radius,
+        { fill },
+      );
       used += width;
     });
   }
@@ -151,7 +188,12 @@ export class Pen {
   icon(data, x, y, size, colour, weight = 1.8) {
     const { context } = this;
     this.within({ x, y, zoom: size / 24 }, () => {
-      Object.assign(context, { strokeStyle: this.colour(colour), lineWidth: weight, lineCap: "round", lineJoin: "round" });
+      Object.assign(context, {
+        strokeStyle: this.colour(colour),
+        lineWidth: weight,
+        lineCap: "round",
+        lineJoin: "round",
+      });
       if (context.strokePathData) return context.strokePathData(data);
       if (!paths.has(data)) paths.set(data, new Path2D(data));
       return context.stroke(paths.get(data));
@@ -163,13 +205,25 @@ export class Pen {
     return this.widthOf([[text, "", bold]], size) + size * (sign ? 2.9 : 1.4);
   }
 
-  /** A pill {text, sign, fill, ink, stroke, bold} that starts at `x` and is centred on `y`. Returns its width. */
+  /**
+   * A pill {text, sign, fill, ink, stroke, bold} that starts at `x` and is centred on `y`.
+   * Returns its width.
+   */
   pill(pill, x, y, { size = 12, width = Infinity } = {}) {
     const { text, sign, fill, ink = "surface", stroke, bold = true } = pill;
-    const [used, height, indent] = [Math.min(width, this.pillWidth(pill, size)), size * 1.7, size * (sign ? 2.1 : 0.7)];
+    const [used, height, indent] = [
+      Math.min(width, this.pillWidth(pill, size)),
+      size * 1.7,
+      size * (sign ? 2.1 : 0.7),
+    ];
     this.box({ x, y: y - height / 2, width: used, height }, height / 2, { fill, stroke });
     if (sign) this.icon(sign, x + size * 0.65, y - size * 0.55, size * 1.1, ink, 2.2);
-    this.text(text, x + indent, y + size * 0.35, { size, bold, colour: ink, width: used - indent - size * 0.5 });
+    this.text(text, x + indent, y + size * 0.35, {
+      size,
+      bold,
+      colour: ink,
+      width: used - indent - size * 0.5,
+    });
     return used;
   }
 }

@@ -1,12 +1,16 @@
-// The live picture of an architecture, on three stacked canvases: links, the dots on them, and cards with all text.
+// The live picture of an architecture, on three stacked canvases: links, the dots on them, and
+// cards with all text.
 //
 // It has the interface of pictures/cards.js. An editor also sets:
-//   draft      null, or {parts, links, positions, selected: Set of names, selectedArrow: [source, target] | null, errors: Map(name -> sentence),
-//              idle, autoSized: Sets of names, imported: see ../origins.js}, which is drawn instead of the run's diagram. Replace the
-//              object to change it.
+//   draft      null, or {parts, links, positions, selected: Set of names, selectedArrow: [source,
+//              target] | null, errors: Map(name -> sentence), idle, autoSized: Sets of names,
+//              imported: see ../origins.js}, which is drawn instead of the run's diagram. Replace
+//              the object to change it.
 //   viewport   null to fit the diagram into the canvas, or {x, y, zoom}: screen = world * zoom + x
-//   layers     whether to arrange the components in the bands application, middleware and infrastructure
-// and reads, after a draw: `transform` (the viewport in use), `cards` (Map(name -> box in world coordinates)) and `positions`.
+//   layers     whether to arrange the components in the bands application, middleware and
+//              infrastructure
+// and reads, after a draw: `transform` (the viewport in use), `cards` (Map(name -> box in world
+// coordinates)) and `positions`.
 
 import { within } from "../../../layouts/ways.js";
 import { sizeCanvas } from "../../../lib/canvas.js";
@@ -55,26 +59,40 @@ export class Picture {
     this.#inputs = {};
   }
 
-  /** Draws `view` (see pictures/cards.js; `component`: the selected name). Returns the frame, or null if its segment is missing. */
+  /**
+   * Draws `view` (see pictures/cards.js; `component`: the selected name).
+   * Returns the frame, or null if its segment is missing.
+   */
   draw(view) {
     const { store } = view;
     const state_ns = view.state_ns ?? view.t_ns;
     const shown = store ? clusterFrame(store, state_ns) : null;
     const parts = this.draft?.parts ?? (view.run?.config ?? store?.config)?.parts;
     if (!this.width || !this.theme || !parts || (!shown && !this.draft && !this.shown)) return null;
-    if (shown || !store) Object.assign(this, { shown, readings: shown && readingsAt(store, state_ns) });
+    if (shown || !store)
+      Object.assign(this, { shown, readings: shown && readingsAt(store, state_ns) });
     const pens = this.contexts.map((context) => new Pen(context, this.theme));
     const moved = this.#arrange(parts, this.draft ? this.draft.positions : view.run?.positions);
     const rebuilt = this.#compose(pens[2], moved, view);
     const marks = this.#marks(view);
-    if (this.#changed("marks", [marks.arrows.join(), [...marks.names].join(), [...marks.nodes].join()]) || rebuilt) {
+    if (
+      this.#changed("marks", [
+        marks.arrows.join(),
+        [...marks.names].join(),
+        [...marks.nodes].join(),
+      ]) ||
+      rebuilt
+    ) {
       paintLinks(this.#cleared(pens[0]), this, marks);
       paintCards(this.#cleared(pens[2]), this, marks);
     }
-    const seconds = view.linger_ns > 0 ? (LINGER_S * view.t_ns) / view.linger_ns : 0.2; // with reduced motion, dots stand still
+    // with reduced motion, dots stand still
+    const seconds = view.linger_ns > 0 ? (LINGER_S * view.t_ns) / view.linger_ns : 0.2;
     if (this.#changed("dots", [seconds, this.streams])) {
       this.dots = dotsAt(this.streams, seconds, this.scene.unit);
-      this.#cleared(pens[1]).within(this.transform, () => drawDots(pens[1], this.dots, this.scene.unit));
+      this.#cleared(pens[1]).within(this.transform, () =>
+        drawDots(pens[1], this.dots, this.scene.unit),
+      );
     }
     return shown;
   }
@@ -99,33 +117,64 @@ export class Picture {
       this.diagram.update({ parts, positions, isDraft: Boolean(draft), layers, width, height });
       this.positions = this.diagram.positions;
     }
-    if (!this.#changed("viewport", [viewport?.x, viewport?.y, viewport?.zoom]) && !moved) return false;
+    if (!this.#changed("viewport", [viewport?.x, viewport?.y, viewport?.zoom]) && !moved)
+      return false;
     if (!viewport || !this.panel) Object.assign(this, this.diagram.fit());
     if (viewport) this.transform = { ...viewport };
-    if (moved || !viewport) this.space = this.#space(); // panning and zooming do not move panels to other sides
+    // panning and zooming do not move panels to other sides
+    if (moved || !viewport) this.space = this.#space();
     return true;
   }
 
-  /** Where panels and labels may be: on the canvas or within the diagram, but not under the goodput panel. */
+  /**
+   * Where panels and labels may be: on the canvas or within the diagram, but not under the
+   * goodput panel.
+   */
   #space() {
     const inWorld = ({ x, y, width, height }) => {
       const [left, top] = this.#toWorld(x, y);
-      return { x: left, y: top, width: width / this.transform.zoom, height: height / this.transform.zoom };
+      return {
+        x: left,
+        y: top,
+        width: width / this.transform.zoom,
+        height: height / this.transform.zoom,
+      };
     };
     const canvas = inWorld({ x: 6, y: 6, width: this.width - 12, height: this.height - 12 });
-    return { room: boundsOf([canvas, ...this.diagram.boxes.values()]), reserved: [inWorld(this.panel)] };
+    return {
+      room: boundsOf([canvas, ...this.diagram.boxes.values()]),
+      reserved: [inWorld(this.panel)],
+    };
   }
 
   /** Rebuilds the scene if anything in it has changed, and returns whether it did. */
   #compose(pen, moved, { dots_at_most = 2800, run, store }) {
     const { diagram, transform, space, readings, shown, draft, scene } = this;
-    if (this.#changed("frame", [shown?.nodes, shown?.cut, shown?.links])) this.faults = JSON.stringify([shown?.nodes.map(({ state }) => state), shown?.cut, shown?.links]);
+    if (this.#changed("frame", [shown?.nodes, shown?.cut, shown?.links]))
+      this.faults = JSON.stringify([
+        shown?.nodes.map(({ state }) => state),
+        shown?.cut,
+        shown?.links,
+      ]);
     if (!this.#changed("scene", [readings, this.faults]) && !moved) return false;
     const { links: settings = [] } = draft ?? run?.config ?? store?.config ?? {};
-    scene.update(pen, { diagram, transform, space, readings, shown, draft, settings, imported: draft?.imported ?? importedComponents(run) });
+    scene.update(pen, {
+      diagram,
+      transform,
+      space,
+      readings,
+      shown,
+      draft,
+      settings,
+      imported: draft?.imported ?? importedComponents(run),
+    });
     this.key = canvasKey(pen, this);
     this.cards = new Map([...scene.cards].map(([name, { box }]) => [name, box]));
-    this.streams = streamsOf(scene.links.filter(({ route }) => scene.shows(route.bounds)), scene.unit, dots_at_most / 2);
+    this.streams = streamsOf(
+      scene.links.filter(({ route }) => scene.shows(route.bounds)),
+      scene.unit,
+      dots_at_most / 2,
+    );
     return true;
   }
 
@@ -134,9 +183,13 @@ export class Picture {
     const selected = [selection, ...nodes].filter(Boolean);
     const ends = link?.split("->").map((id) => this.#componentOf(id));
     return {
-      names: this.draft?.selected ?? new Set([component, ...selected.map((id) => this.#componentOf(id))].filter(Boolean)),
+      names:
+        this.draft?.selected ??
+        new Set([component, ...selected.map((id) => this.#componentOf(id))].filter(Boolean)),
       nodes: new Set([...selected, hovered].filter(Boolean)),
-      arrows: [this.draft ? this.draft.selectedArrow : arrow, ends, ends?.toReversed()].filter(Boolean),
+      arrows: [this.draft ? this.draft.selectedArrow : arrow, ends, ends?.toReversed()].filter(
+        Boolean,
+      ),
     };
   }
 
@@ -145,22 +198,39 @@ export class Picture {
   }
 
   #toWorld(x, y) {
-    return [(x - this.transform.x) / this.transform.zoom, (y - this.transform.y) / this.transform.zoom];
+    return [
+      (x - this.transform.x) / this.transform.zoom,
+      (y - this.transform.y) / this.transform.zoom,
+    ];
   }
 
-  /** What is at a point of the canvas: {node: id}, {component: name}, {arrow: [source, target]} or null. */
+  /**
+   * What is at a point of the canvas: {node: id}, {component: name}, {arrow: [source,
+   * target]} or null.
+   */
   hit(screenX, screenY, _shown, reach = 8) {
     const { cards, links } = this.scene;
     if (!cards) return null;
     const [x, y] = this.#toWorld(screenX, screenY);
     const topmost = [...cards.values()].reverse();
-    const card = topmost.find(({ box }) => holds(box, x, y)) ?? topmost.find(({ panels }) => panels.some(({ box }) => holds(box, x, y)));
-    const dot = card?.dots.find((near) => near.instance.id && Math.abs(near.x - x) <= near.radius * 1.35 && Math.abs(near.y - y) <= 7);
+    const card =
+      topmost.find(({ box }) => holds(box, x, y)) ??
+      topmost.find(({ panels }) => panels.some(({ box }) => holds(box, x, y)));
+    const dot = card?.dots.find(
+      (near) =>
+        near.instance.id && Math.abs(near.x - x) <= near.radius * 1.35 && Math.abs(near.y - y) <= 7,
+    );
     if (card) return dot ? { node: dot.instance.id } : { component: card.name };
     const slack = reach / this.transform.zoom;
-    const distance = ({ label, intruder, meter, route, width }) => ([label, intruder, meter].some((mark) => mark && holds(mark.box, x, y)) ? 0
-      : holds(padded(route.bounds, slack + width), x, y) ? distanceTo(route.points, x, y) - width / 2 : Infinity);
-    const [nearest] = links.filter((link) => distance(link) <= slack).sort((a, b) => distance(a) - distance(b));
+    const distance = ({ label, intruder, meter, route, width }) =>
+      [label, intruder, meter].some((mark) => mark && holds(mark.box, x, y))
+        ? 0
+        : holds(padded(route.bounds, slack + width), x, y)
+          ? distanceTo(route.points, x, y) - width / 2
+          : Infinity;
+    const [nearest] = links
+      .filter((link) => distance(link) <= slack)
+      .sort((a, b) => distance(a) - distance(b));
     return nearest ? { arrow: [nearest.arrow.source, nearest.arrow.target] } : null;
   }
 
@@ -168,7 +238,12 @@ export class Picture {
   boxOf(node, shown) {
     const card = this.scene.cards?.get(this.#componentOf(node, shown ?? this.shown));
     const dot = card?.dots.find(({ instance }) => instance.id === node);
-    return card ? onScreen(dot ? padded({ x: dot.x, y: dot.y, width: 0, height: 0 }, dot.radius) : card.box, this.transform) : null;
+    return card
+      ? onScreen(
+          dot ? padded({ x: dot.x, y: dot.y, width: 0, height: 0 }, dot.radius) : card.box,
+          this.transform,
+        )
+      : null;
   }
 
   levelOf(node, shown) {
@@ -182,28 +257,50 @@ export class Picture {
 
   /** The pairs of instances [src, dst] that a link stands for. */
   #pairs({ arrow }) {
-    const ids = (name) => this.scene.cards.get(name).instances.map(({ id }) => id).filter(Boolean);
-    return ids(arrow.source).flatMap((src) => ids(arrow.target).filter((dst) => dst !== src).map((dst) => [src, dst]));
+    const ids = (name) =>
+      this.scene.cards
+        .get(name)
+        .instances.map(({ id }) => id)
+        .filter(Boolean);
+    return ids(arrow.source).flatMap((src) =>
+      ids(arrow.target)
+        .filter((dst) => dst !== src)
+        .map((dst) => [src, dst]),
+    );
   }
 
   /** The links between instances, with their ends on the screen: [{src, dst, x0, y0, x1, y1}]. */
   links() {
     const { x, y, zoom } = this.transform;
     return (this.scene.links ?? []).flatMap((link) => {
-      const [[x0, y0], [x1, y1]] = [link.route.points[0], link.route.points.at(-1)].map((point) => [point[0] * zoom + x, point[1] * zoom + y]);
+      const [[x0, y0], [x1, y1]] = [link.route.points[0], link.route.points.at(-1)].map((point) => [
+        point[0] * zoom + x,
+        point[1] * zoom + y,
+      ]);
       return this.#pairs(link).map(([src, dst]) => ({ src, dst, x0, y0, x1, y1 }));
     });
   }
 
-  /** Every link between instances, in both directions, that the line between two points crosses: ["a->b", ...]. */
+  /**
+   * Every link between instances, in both directions, that the line between two points crosses:
+   * ["a->b", ...].
+   */
   linksCrossed(x0, y0, x1, y1) {
-    return (this.scene.links ?? []).filter(({ route }) => crosses(route.points, this.#toWorld(x0, y0), this.#toWorld(x1, y1)))
-      .flatMap((link) => this.#pairs(link)).flatMap(([src, dst]) => [`${src}->${dst}`, `${dst}->${src}`]);
+    return (this.scene.links ?? [])
+      .filter(({ route }) => crosses(route.points, this.#toWorld(x0, y0), this.#toWorld(x1, y1)))
+      .flatMap((link) => this.#pairs(link))
+      .flatMap(([src, dst]) => [`${src}->${dst}`, `${dst}->${src}`]);
   }
 
   /** The ids of the instances whose dot or card has its middle in the polygon [[x, y], ...]. */
   nodesInside(polygon) {
     const inside = (box) => box && within(polygon, ...middleOf(box));
-    return (this.shown?.nodes ?? []).filter(({ id, role }) => inside(this.boxOf(id)) || (this.cards.has(role) && inside(onScreen(this.cards.get(role), this.transform)))).map(({ id }) => id);
+    return (this.shown?.nodes ?? [])
+      .filter(
+        ({ id, role }) =>
+          inside(this.boxOf(id)) ||
+          (this.cards.has(role) && inside(onScreen(this.cards.get(role), this.transform))),
+      )
+      .map(({ id }) => id);
   }
 }

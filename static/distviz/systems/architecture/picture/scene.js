@@ -1,4 +1,5 @@
-// Everything that the picture shows at one instant, with its geometry: cards, what they grow by, links and labels.
+// Everything that the picture shows at one instant, with its geometry: cards, what they grow by,
+// links and labels.
 
 import { originsOf } from "../origins.js";
 import { badgeBoxes, dotsOf } from "./card.js";
@@ -20,27 +21,70 @@ const SMALLEST_TEXT = 0.82; // panels and labels are not shown smaller than this
 export class Scene {
   #routed = [];
 
-  /** Sets cards: Map(name -> card), links, detailed, and unit: how much marks are enlarged. All boxes are in world coordinates.
-   *  `space`: {room, reserved}, the box that panels and labels stay in, and boxes that they keep clear.
-   *  `settings`: the options of the links. `imported`: see ../origins.js. */
+  /**
+   * Sets cards: Map(name -> card), links, detailed, and unit: how much marks are enlarged.
+   * All boxes are in world coordinates.
+   * `space`: {room, reserved}, the box that panels and labels stay in, and boxes that
+   * they keep clear.
+   * `settings`: the options of the links. `imported`: see ../origins.js.
+   */
   update(pen, { diagram, transform, space, readings, shown, draft, settings, imported }) {
     const { x, y, zoom } = transform;
     const detailed = zoom >= DETAILED_FROM;
     const scale = zoom < ANNOTATED_FROM ? 0 : detailed ? 1 : SMALLEST_TEXT / zoom;
-    Object.assign(this, { detailed, unit: clamp(0.7 / zoom, 1, 3), visible: { x: -x / zoom, y: -y / zoom, width: diagram.width / zoom, height: diagram.height / zoom } });
+    Object.assign(this, {
+      detailed,
+      unit: clamp(0.7 / zoom, 1, 3),
+      visible: {
+        x: -x / zoom,
+        y: -y / zoom,
+        width: diagram.width / zoom,
+        height: diagram.height / zoom,
+      },
+    });
     const cards = diagram.parts.map((part) => ({
-      ...cardOf(part, readings, shown, draft), origins: originsOf(part, imported.get(part.name)), box: { ...diagram.boxes.get(part.name) }, sections: [], panels: [], notes: [], dots: [],
+      ...cardOf(part, readings, shown, draft),
+      origins: originsOf(part, imported.get(part.name)),
+      box: { ...diagram.boxes.get(part.name) },
+      sections: [],
+      panels: [],
+      notes: [],
+      dots: [],
     }));
     this.cards = new Map(cards.map((card) => [card.name, card]));
-    grow(pen, cards, { ...space, routes: this.#routes(diagram), arrows: diagram.arrows, scale, detailed });
+    grow(pen, cards, {
+      ...space,
+      routes: this.#routes(diagram),
+      arrows: diagram.arrows,
+      scale,
+      detailed,
+    });
     const routes = this.#routes(diagram);
-    for (const card of cards) card.badges = detailed ? badgeBoxes(pen, card) : smallBadgeBoxes(pen, card, transform, diagram.width);
+    for (const card of cards)
+      card.badges = detailed
+        ? badgeBoxes(pen, card)
+        : smallBadgeBoxes(pen, card, transform, diagram.width);
     const urgent = cards.flatMap(({ badges }) => badges.filter(({ pill }) => !pill.yields));
-    for (const card of cards) card.badges = card.badges.filter((badge) => !badge.pill.yields || !urgent.some((other) => overlap(other, badge)));
-    this.links = linksOf(diagram.arrows, this.cards, readings, shown, settings).map((link, index) => ({ ...link, route: endingBefore(this.cards.get(link.arrow.target).badges, routes[index]) }));
+    for (const card of cards)
+      card.badges = card.badges.filter(
+        (badge) => !badge.pill.yields || !urgent.some((other) => overlap(other, badge)),
+      );
+    this.links = linksOf(diagram.arrows, this.cards, readings, shown, settings).map(
+      (link, index) => ({
+        ...link,
+        route: endingBefore(this.cards.get(link.arrow.target).badges, routes[index]),
+      }),
+    );
     for (const card of cards) if (detailed && this.shows(card.box)) card.dots = dotsOf(pen, card);
     const links = this.links.filter(({ route }) => this.shows(route.bounds));
-    const taken = [...space.reserved, ...cards.flatMap((card) => [padded(card.box, 2), ...card.badges, ...card.panels.map(({ box }) => box)])];
+    const taken = [
+      ...space.reserved,
+      ...cards.flatMap((card) => [
+        padded(card.box, 2),
+        ...card.badges,
+        ...card.panels.map(({ box }) => box),
+      ]),
+    ];
     placeMeters(pen, links, { taken, scale, unit: this.unit, detailed });
     if (scale) placeQueries(links, { taken, unit: this.unit });
     taken.push(...placeIntruders(links, { room: space.room, taken, scale, unit: this.unit }));
@@ -52,11 +96,22 @@ export class Scene {
     return overlap(padded(box, 60), this.visible);
   }
 
-  /** Routing is the slow part and depends only on the boxes, so the routes of the plain and of the grown cards are kept. */
+  /**
+   * Routing is the slow part and depends only on the boxes, so the routes of the plain and of the
+   * grown cards are kept.
+   */
   #routes({ arrows, structure, direction }) {
-    const shapes = new Map([...this.cards].map(([name, { box, panels }]) => [name, [{ ...box }, ...panels.map((panel) => panel.box)]]));
+    const shapes = new Map(
+      [...this.cards].map(([name, { box, panels }]) => [
+        name,
+        [{ ...box }, ...panels.map((panel) => panel.box)],
+      ]),
+    );
     const key = `${structure} ${direction} ${JSON.stringify([...shapes.values()])}`;
-    const found = this.#routed.find((kept) => kept.key === key) ?? { key, routes: routesOf(arrows, shapes, direction) };
+    const found = this.#routed.find((kept) => kept.key === key) ?? {
+      key,
+      routes: routesOf(arrows, shapes, direction),
+    };
     this.#routed = [found, ...this.#routed.filter((kept) => kept !== found)].slice(0, 4);
     return found.routes;
   }

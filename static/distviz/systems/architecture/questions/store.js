@@ -1,4 +1,5 @@
-// The question that was asked last, and its answer so far. Anything may start a question; the panel shows it.
+// The question that was asked last, and its answer so far.
+// Anything may start a question; the panel shows it.
 
 import { signal } from "../../../lib/html.js";
 import { ask as request } from "../../../lib/rest.js";
@@ -6,18 +7,31 @@ import { t } from "../../../lib/text.js";
 import { follow, isGoing, QUESTIONS } from "../../../experiment/question_api.js";
 
 const TITLES = {
-  slower: () => t("What if 2× slower?"), down: () => t("What if it is down?"), size: () => t("How many do I need?"),
-  warm: () => t("What if kept warm?"), capacity: () => t("How much load can it take?"), recovery: () => t("Will it recover?"),
+  slower: () => t("What if 2× slower?"),
+  down: () => t("What if it is down?"),
+  size: () => t("How many do I need?"),
+  warm: () => t("What if kept warm?"),
+  capacity: () => t("How much load can it take?"),
+  recovery: () => t("Will it recover?"),
 };
 const OF_SYSTEM = ["capacity", "recovery"];
 
-/** null, or { key, component, subject: see `subjectOf`, question: the server's JSON or null, error }. */
+/**
+ * null, or { key, component, subject: see `subjectOf`, question: the server's JSON or
+ * null, error }.
+ */
 export const asked = signal(null);
 
-/** The questions about a component, or about the whole system for null and for clients: [{ key, title }]. */
+/**
+ * The questions about a component, or about the whole system for null and for clients: [{
+ * key, title }].
+ */
 export function questionsFor(scenario, component) {
   const kind = scenario?.config?.parts?.find(({ name }) => name === component)?.kind;
-  const keys = !kind || kind === "clients" ? OF_SYSTEM : ["slower", "down", "size", ...(kind === "function" ? ["warm"] : [])];
+  const keys =
+    !kind || kind === "clients"
+      ? OF_SYSTEM
+      : ["slower", "down", "size", ...(kind === "function" ? ["warm"] : [])];
   return keys.map((key) => ({ key, title: TITLES[key]() }));
 }
 
@@ -28,15 +42,26 @@ export function subjectOf({ config, actions, objective, seed, duration_s }) {
 
 let turn = Promise.resolve();
 
-/** Starts the question `key`. Its answer appears in the panel; "recovery" opens its own page. Resolves when it is answered. */
+/**
+ * Starts the question `key`. Its answer appears in the panel; "recovery" opens its own page.
+ * Resolves when it is answered.
+ */
 export async function ask(key, scenario, component = null) {
   const earlier = asked.peek();
-  const mine = { key, component: OF_SYSTEM.includes(key) ? null : component, subject: subjectOf(scenario), question: null, error: "" };
+  const mine = {
+    key,
+    component: OF_SYSTEM.includes(key) ? null : component,
+    subject: subjectOf(scenario),
+    question: null,
+    error: "",
+  };
   const isCurrent = () => asked.peek() === mine || asked.peek()?.origin === mine;
   const show = (news) => isCurrent() && (asked.value = { ...mine, ...news, origin: mine });
   asked.value = mine;
   try {
-    const started = turn.then(() => cancel(earlier?.origin ?? earlier)).then(() => start(mine, scenario));
+    const started = turn
+      .then(() => cancel(earlier?.origin ?? earlier))
+      .then(() => start(mine, scenario));
     turn = started.catch(() => {}); // reported below
     const question = await started;
     if (key === "recovery" && isCurrent()) {
@@ -51,11 +76,18 @@ export async function ask(key, scenario, component = null) {
 }
 
 async function start(entry, scenario) {
-  entry.question = await request("POST", QUESTIONS, { document: scenario, question: entry.key, component: entry.component });
+  entry.question = await request("POST", QUESTIONS, {
+    document: scenario,
+    question: entry.key,
+    component: entry.component,
+  });
   return entry.question;
 }
 
-/** An unfinished question counts against the limit of concurrent experiments, so one that nobody waits for is cancelled. */
+/**
+ * An unfinished question counts against the limit of concurrent experiments, so one that nobody
+ * waits for is cancelled.
+ */
 async function cancel(entry) {
   if (!entry?.question || !isGoing(entry.question)) return;
   await request("POST", `/api/experiments/${entry.question.id}/cancel/`).catch((error) => {

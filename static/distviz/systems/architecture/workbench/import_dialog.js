@@ -1,4 +1,5 @@
-// Imports a file that was dropped on the canvas, and opens its run. For traces, it first asks for what they do not record.
+// Imports a file that was dropped on the canvas, and opens its run.
+// For traces, it first asks for what they do not record.
 
 import { html, signal as stateSignal, useEffect, useRef, useState } from "../../../lib/html.js";
 import { Refusal, ask, backend, upload } from "../../../lib/rest.js";
@@ -32,38 +33,74 @@ export function ImportDialog({ workbench, file }) {
     event.preventDefault();
     attempt((signal) => importAndOpen(file, facts.peek(), signal));
   };
-  return html`<dialog class="dialog" ref=${dialog} onClose=${close} aria-labelledby="import-heading"><form class="stack" onSubmit=${submit}>
-    <h2 id="import-heading">${t("Import {name}", { name: file.name })}</h2>
-    ${asking && html`<p>${t("Traces rarely record these values. What you leave empty is inferred from queueing where possible, and otherwise marked as unknown or guessed.")}</p>
-      <${TraceFields} facts=${facts} wrong=${error} />`}
-    ${error && !(asking && isAtTraceField(error)) && html`<p class="note error" role="alert">${error.message}</p>`}
-    ${busy && html`<p role="status">${t("Reading the file…")}</p>`}
-    <div class="row">${asking && html`<button class="button primary" disabled=${busy}>${t("Import")}</button>`}
-      <button type="button" class="button" onClick=${() => dialog.current.close()}>${error && !asking ? t("Close") : t("Cancel")}</button></div>
-  </form></dialog>`;
+  return html`<dialog
+    class="dialog"
+    ref=${dialog}
+    onClose=${close}
+    aria-labelledby="import-heading"
+  >
+    <form class="stack" onSubmit=${submit}>
+      <h2 id="import-heading">${t("Import {name}", { name: file.name })}</h2>
+      ${
+        asking &&
+        html`
+          <p>
+            ${t(
+              "Traces rarely record these values. What you leave empty is inferred from queueing where possible, and otherwise marked as unknown or guessed.",
+            )}
+          </p>
+          <${TraceFields} facts=${facts} wrong=${error} />
+        `
+      }
+      ${
+        error &&
+        !(asking && isAtTraceField(error)) &&
+        html`<p class="note error" role="alert">${error.message}</p>`
+      }
+      ${busy && html`<p role="status">${t("Reading the file…")}</p>`}
+      <div class="row">
+        ${asking && html`<button class="button primary" disabled=${busy}>${t("Import")}</button>`}
+        <button type="button" class="button" onClick=${() => dialog.current.close()}>
+          ${error && !asking ? t("Close") : t("Cancel")}
+        </button>
+      </div>
+    </form>
+  </dialog>`;
 }
 
 /** Resolves to the dialog's next state. */
 async function begin(file, system, signal) {
   const [document] = await readJson(file);
   if (document?.format === "distviz-scenario/1") {
-    if (document.system !== system.key) throw new Refusal(t("This file is not a scenario for {system}.", { system: system.title }));
+    if (document.system !== system.key)
+      throw new Refusal(t("This file is not a scenario for {system}.", { system: system.title }));
     return open({ document }, signal);
   }
-  if (backend.local) throw new Refusal(t("This file is not a scenario. Imports of traces, Compose and Kubernetes files need an installed distviz."));
-  const preview = await upload("/api/recordings/preview/", formOf({ file }), { signal }).catch((error) => {
-    if (!(error instanceof Refusal)) throw error; // else the import says what is wrong with the file as an architecture
-  });
+  if (backend.local)
+    throw new Refusal(
+      t(
+        "This file is not a scenario. Imports of traces, Compose and Kubernetes files need an installed distviz.",
+      ),
+    );
+  const preview = await upload("/api/recordings/preview/", formOf({ file }), { signal }).catch(
+    (error) => {
+      // else the import says what is wrong with the file as an architecture
+      if (!(error instanceof Refusal)) throw error;
+    },
+  );
   return preview?.format === "traces" ? { asking: true } : importAndOpen(file, {}, signal);
 }
 
 async function importAndOpen(file, fields, signal) {
-  const { key } = await upload("/api/recordings/architecture/", formOf({ file, ...fields }), { signal });
+  const { key } = await upload("/api/recordings/architecture/", formOf({ file, ...fields }), {
+    signal,
+  });
   return open({ scenario: key }, signal);
 }
 
 async function open(source, signal) {
-  // From the empty canvas, it gets a row of its own in My work instead of joining that of the open diagram.
+  // From the empty canvas, it gets a row of its own in My work instead of joining that of
+  // the open diagram.
   location.assign((await ask("POST", "/api/runs/", source, { signal, referrer: "/draw/" })).url);
   return { busy: true };
 }

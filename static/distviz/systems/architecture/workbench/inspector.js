@@ -1,4 +1,5 @@
-// The inspector of the workbench: settings, live breakdown and questions of the selection, or of the whole system.
+// The inspector of the workbench: settings, live breakdown and questions of the selection, or of
+// the whole system.
 
 import { html } from "../../../lib/html.js";
 import { icon } from "../editor/icons.js";
@@ -18,37 +19,109 @@ const Breakdown = new LazyModule(() => import("../breakdown.js")).component("Bre
 const Budget = new LazyModule(() => import("./budget.js")).component("Budget");
 const SystemPanel = new LazyModule(() => import("./system_panel.js")).component("SystemPanel");
 
-/** The props are those of inspector/inspector.js, which still shows instances, messages and requests. */
+/**
+ * The props are those of inspector/inspector.js, which still shows instances,
+ * messages and requests.
+ */
 export function WorkbenchInspector({ desk, acting, open }) {
   const { workbench } = desk;
   const { editor } = workbench;
-  if (desk.selection.value) return html`<${Inspector} desk=${desk} acting=${acting} open=${open} />`;
+  if (desk.selection.value)
+    return html`<${Inspector} desk=${desk} acting=${acting} open=${open} />`;
   if (!open.value) return null;
   const subject = subjectOf(editor);
-  const dismiss = (label, press) => html`<button type="button" class="button quiet icon small" aria-label=${label} title=${label} onClick=${press}>${icon("close")}</button>`;
+  const dismiss = (label, press) =>
+    html`<button
+      type="button"
+      class="button quiet icon small"
+      aria-label=${label}
+      title=${label}
+      onClick=${press}
+    >
+      ${icon("close")}
+    </button>`;
   const isSheet = !matchMedia("(min-width: 1100px)").matches;
-  const close = subject && !isSheet ? dismiss(t("Clear selection"), () => editor.choose(null)) : dismiss(t("Hide the inspector"), () => (open.value = false));
+  const close =
+    subject && !isSheet
+      ? dismiss(t("Clear selection"), () => editor.choose(null))
+      : dismiss(t("Hide the inspector"), () => (open.value = false));
   return html`<aside class="inspector workbench-inspector" aria-label=${t("Inspector")}>
-    ${subject ? html`<${PanelHead} editor=${editor} subject=${subject}>${close}</${PanelHead}>` : html`<header class="diagram-panel-head"><div><h2>${t("The whole system")}</h2></div>${close}</header>`}
-    ${!desk.blank && subject?.name && html`<${ComponentFaults} desk=${desk} acting=${acting} name=${subject.name} />`}
-    ${!desk.blank && subject && editor.selection.value?.arrow && html`<${ArrowFaults} desk=${desk} arrow=${editor.selection.value.arrow} />`}
-    <div class="workbench-panel" key=${subject?.subtitle} tabindex="0" role="group" aria-label=${subject?.title ?? t("The whole system")}>
-      ${!subject && !desk.blank && html`<div class="workbench-foot"><${Questions} workbench=${workbench} component=${null} /></div>`}
-      ${subject ? html`<${Settings} editor=${editor} subject=${subject} />` : html`<${Guard} View=${SystemPanel} given=${{ workbench }} title=${t("The whole system")} />`}
+    ${
+      subject
+        ? html`<${PanelHead} editor=${editor} subject=${subject}>${close}</${PanelHead}>`
+        : html`<header class="diagram-panel-head">
+            <div><h2>${t("The whole system")}</h2></div>
+            ${close}
+          </header>`
+    }
+    ${
+      !desk.blank &&
+      subject?.name &&
+      html`<${ComponentFaults} desk=${desk} acting=${acting} name=${subject.name} />`
+    }
+    ${
+      !desk.blank &&
+      subject &&
+      editor.selection.value?.arrow &&
+      html`<${ArrowFaults} desk=${desk} arrow=${editor.selection.value.arrow} />`
+    }
+    <div
+      class="workbench-panel"
+      key=${subject?.subtitle}
+      tabindex="0"
+      role="group"
+      aria-label=${subject?.title ?? t("The whole system")}
+    >
+      ${
+        !subject &&
+        !desk.blank &&
+        html`<div class="workbench-foot">
+          <${Questions} workbench=${workbench} component=${null} />
+        </div>`
+      }
+      ${
+        subject
+          ? html`<${Settings} editor=${editor} subject=${subject} />`
+          : html`<${Guard}
+              View=${SystemPanel}
+              given=${{ workbench }}
+              title=${t("The whole system")}
+            />`
+      }
       ${subject?.name && html`<${Live} desk=${desk} name=${subject.name} />`}
-      ${!desk.blank && subject?.name && html`<footer class="workbench-foot">
-        <${Questions} workbench=${workbench} component=${subject.name} />
-      </footer>`}
+      ${
+        !desk.blank &&
+        subject?.name &&
+        html`<footer class="workbench-foot">
+          <${Questions} workbench=${workbench} component=${subject.name} />
+        </footer>`
+      }
     </div>
     ${!subject && html`<${FaultHint} desk=${desk} />`}
-    ${backend.local && !desk.blank && html`<${Guard} View=${Budget} given=${{ desk }} title=${t("Budget in the browser")} />`}
+    ${
+      backend.local &&
+      !desk.blank &&
+      html`<${Guard} View=${Budget} given=${{ desk }} title=${t("Budget in the browser")} />`
+    }
   </aside>`;
 }
 
 function Live({ desk, name }) {
   const readings = readingsOf(desk);
   const lanes = desk.lanes.value;
-  const wasHit = desk.workbench.instancesOf(name).some(({ id }) => [id, name].includes(lanes[0].run.journal.at(-1)?.target));
-  const given = { readings, name, choose: (other) => desk.workbench.editor.choose({ components: [other] }) };
-  return html`${readings?.components.has(name) && html`<${Guard} View=${Breakdown} given=${given} title=${name} />`}${wasHit && html`<${Changed} lanes=${lanes} most=${3} />`}`;
+  const wasHit = desk.workbench
+    .instancesOf(name)
+    .some(({ id }) => [id, name].includes(lanes[0].run.journal.at(-1)?.target));
+  const given = {
+    readings,
+    name,
+    choose: (other) => desk.workbench.editor.choose({ components: [other] }),
+  };
+  return html`
+    ${
+      readings?.components.has(name) &&
+      html`<${Guard} View=${Breakdown} given=${given} title=${name} />`
+    }
+    ${wasHit && html`<${Changed} lanes=${lanes} most=${3} />`}
+  `;
 }

@@ -24,7 +24,10 @@ export function WorkbenchLane({ desk, acting, index, pictures }) {
   const { workbench } = desk;
   const { editor } = workbench;
   const [root, wrap] = [useRef(null), useRef(null)];
-  const { entry, stroke, tip } = useMemo(() => ({ entry: { drawn: signal(1) }, stroke: signal(null), tip: signal(null) }), []);
+  const { entry, stroke, tip } = useMemo(
+    () => ({ entry: { drawn: signal(1) }, stroke: signal(null), tip: signal(null) }),
+    [],
+  );
   const [fileOver, setFileOver] = useState(false);
   useLayoutEffect(() => {
     [pictures[index], wrap.current] = [entry, root.current.querySelector(".diagram-canvas")];
@@ -32,10 +35,15 @@ export function WorkbenchLane({ desk, acting, index, pictures }) {
   }, []);
   const partitioning = useHands({ desk, acting, index, pictures, wrap, setTip: () => {}, stroke });
   const live = {
-    entry, handlers: desk.cutting.value ? partitioning : null,
+    entry,
+    handlers: desk.cutting.value ? partitioning : null,
     hover: (hit, point, event) => {
       desk.hovered.value = hit?.node ?? null;
-      const text = hit && event.pointerType === "mouse" && entry.shown && entry.picture.tip(hit.node ? { node: hit.node } : hit, entry.shown);
+      const text =
+        hit &&
+        event.pointerType === "mouse" &&
+        entry.shown &&
+        entry.picture.tip(hit.node ? { node: hit.node } : hit, entry.shown);
       tip.value = text ? { text, point } : null;
     },
     selectInstance: (node) => desk.select(node && { node }),
@@ -49,12 +57,33 @@ export function WorkbenchLane({ desk, acting, index, pictures }) {
     workbench.file.value = event.dataTransfer.files[0] ?? null;
   };
   const { run } = desk.lanes.value[index];
-  const advice = backend.local && run.state === "budget" && t("Reduce the load or the duration, or use an installed distviz.");
-  return html`<article class="lane workbench ${fileOver ? "file-over" : ""}" ref=${root} aria-label=${run.title} onDrop=${drop}
-    onDragOver=${(event) => (event.preventDefault(), setFileOver(event.dataTransfer.types.includes("Files")))} onDragLeave=${() => setFileOver(false)}>
-    ${(run.error || run.unattended) && html`<p class="note warning lane-error" role="status">${run.error || unattended()}${advice && ` ${advice}`}</p>`}
+  const advice =
+    backend.local &&
+    run.state === "budget" &&
+    t("Reduce the load or the duration, or use an installed distviz.");
+  return html`<article
+    class="lane workbench ${fileOver ? "file-over" : ""}"
+    ref=${root}
+    aria-label=${run.title}
+    onDrop=${drop}
+    onDragOver=${(event) => (
+      event.preventDefault(),
+      setFileOver(event.dataTransfer.types.includes("Files"))
+    )}
+    onDragLeave=${() => setFileOver(false)}
+  >
+    ${
+      (run.error || run.unattended) &&
+      html`<p class="note warning lane-error" role="status">
+        ${run.error || unattended()}
+        ${advice && ` ${advice}`}
+      </p>`
+    }
     <${Surface} editor=${editor} live=${live} note=${html`<${Change} workbench=${workbench} />`}>
-      ${!editor.diagram.value.parts.length && html`<${Guard} View=${Start} given=${{ workbench }} title=${t("Templates")} />`}
+      ${
+        !editor.diagram.value.parts.length &&
+        html`<${Guard} View=${Start} given=${{ workbench }} title=${t("Templates")} />`
+      }
       <${Ahead} desk=${desk} index=${index} />
       <${Tip} tip=${tip} editor=${editor} />
       <${Stroke} stroke=${stroke} />
@@ -62,25 +91,68 @@ export function WorkbenchLane({ desk, acting, index, pictures }) {
     </${Surface}>
     <${CutChip} desk=${desk} acting=${acting} index=${index} />
     <${Mirror} desk=${desk} index=${index} />
-    ${workbench.file.value && html`<${Guard} View=${ImportDialog} given=${{ workbench, file: workbench.file.value }} title=${t("Import a file")} />`}
+    ${
+      workbench.file.value &&
+      html`<${Guard}
+        View=${ImportDialog}
+        given=${{ workbench, file: workbench.file.value }}
+        title=${t("Import a file")}
+      />`
+    }
   </article>`;
 }
 
 function Tip({ tip, editor }) {
   if (!tip.value || editor.dragged.value) return null;
-  const { text, point: [x, y] } = tip.value;
+  const {
+    text,
+    point: [x, y],
+  } = tip.value;
   const { width, height } = editor.geometry.peek();
-  return html`<div class="lane-tip" style=${{ left: `${x + 14}px`, top: `${tipTop(text, y, height)}px`, translate: `min(0px, ${width - x - 18}px - 100%)` }} aria-hidden="true">${text}</div>`;
+  return html`<div
+    class="lane-tip"
+    style=${{
+      left: `${x + 14}px`,
+      top: `${tipTop(text, y, height)}px`,
+      translate: `min(0px, ${width - x - 18}px - 100%)`,
+    }}
+    aria-hidden="true"
+  >
+    ${text}
+  </div>`;
 }
 
-/** At the foot of the canvas: the editor's hint, and a way to the settings where the inspector is closed. */
+/**
+ * At the foot of the canvas: the editor's hint, and a way to the settings where the
+ * inspector is closed.
+ */
 function Notes({ desk }) {
   const { workbench } = desk;
   const { editor } = workbench;
-  const hint = !desk.blank && workbench.wanted.value && (workbench.edited || editor.history.past.length > 0 || editor.connecting.value || editor.message.value) && hintOf(editor); // else the status line has it
+  // else the status line has it
+  const hint =
+    !desk.blank &&
+    workbench.wanted.value &&
+    (workbench.edited ||
+      editor.history.past.length > 0 ||
+      editor.connecting.value ||
+      editor.message.value) &&
+    hintOf(editor);
   const subject = !desk.inspecting.value && subjectOf(editor);
   return html`<div class="workbench-notes">
-    <div role="status">${hint && html`<p class="workbench-note ${hint.bad ? "bad" : ""}">${hint.text}</p>`}</div>
-    ${subject && html`<button type="button" class="button primary small" data-own-input onClick=${() => workbench.show(editor.selection.peek())}>${t("Settings of {name}", { name: subject.title })}</button>`}
+    <div role="status">
+      ${hint && html`<p class="workbench-note ${hint.bad ? "bad" : ""}">${hint.text}</p>`}
+    </div>
+    ${
+      subject &&
+      html`<button
+        type="button"
+        class="button primary small"
+        data-own-input
+        onClick=${() => workbench.show(editor.selection.peek())}
+      >
+        ${t("Settings of {name}", { name: subject.title })}
+      </button>`
+    }
   </div>`;
 }

@@ -2,7 +2,10 @@
 
 import { readingsAt } from "../readings.js";
 
-/** The readings at the readout, or null. A component that calls this is drawn again when they change. */
+/**
+ * The readings at the readout, or null.
+ * A component that calls this is drawn again when they change.
+ */
 export function readingsOf(desk) {
   const [{ store }] = desk.lanes.value;
   store.revision.value;

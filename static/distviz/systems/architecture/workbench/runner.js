@@ -1,4 +1,5 @@
-// Reruns the diagram after an edit, and puts the new run on the stage once it covers the cursor. Moves and renames are saved without a rerun.
+// Reruns the diagram after an edit, and puts the new run on the stage once it covers the cursor.
+// Moves and renames are saved without a rerun.
 
 import { batch, signal } from "../../../lib/html.js";
 import { ask, backend } from "../../../lib/rest.js";
@@ -10,21 +11,30 @@ import { setupOf } from "./documents.js";
 
 /** The worker reaches earlier segments as soon as they could be computed ahead of it. */
 const FIRST_AHEAD = 15;
-/** How long the engine in the browser may take to reach the cursor, before the run is shown from its start instead. */
+/**
+ * How long the engine in the browser may take to reach the cursor, before the run is shown from its
+ * start instead.
+ */
 const CURSOR_WAIT_MS = 2000;
 
 export class Runner {
   /** Whether a run or a save is on its way. */
   busy = signal(false);
-  /** The ids of the runs that an edit made and that nobody can have a link to. The next edit deletes them, so that they do not pile up. */
+  /**
+   * The ids of the runs that an edit made and that nobody can have a link to.
+   * The next edit deletes them, so that they do not pile up.
+   */
   #transient = new Set();
   #wanted = null;
   #coming = null;
   #sending = false;
   #isAhead = false;
 
-  /** `events`: {running(): the document of the run on the stage, entering(run, document), refused(error, document),
-   *  renamed(run): the run on the stage gets another id, rewind(): it has not reached the cursor}. */
+  /**
+   * `events`: {running(): the document of the run on the stage, entering(run, document),
+   * refused(error, document), renamed(run): the run on the stage gets another id, rewind(): it has
+   * not reached the cursor}.
+   */
   constructor(desk, acting, events) {
     Object.assign(this, { desk, acting, events });
     addEventListener("blur", () => this.keep()); // the user may have copied the address
@@ -57,7 +67,8 @@ export class Runner {
     try {
       if (!isSameSetup) this.#await(await ask("POST", "/api/runs/", { document }), document);
       else if (backend.local) await this.#relink(document);
-      else if (this.#coming) this.#coming.lane.run = await this.#saveLayout(this.#coming.lane.run, document);
+      else if (this.#coming)
+        this.#coming.lane.run = await this.#saveLayout(this.#coming.lane.run, document);
       else this.desk.news(await this.#saveLayout(this.#run, document));
     } catch (error) {
       if (error.field === undefined) throw error;
@@ -65,23 +76,37 @@ export class Runner {
     }
   }
 
-  /** The run with the title and positions of `document`. Those of somebody else's run are saved with the first edit. */
+  /**
+   * The run with the title and positions of `document`.
+   * Those of somebody else's run are saved with the first edit.
+   */
   async #saveLayout(run, document) {
     const changes = layoutChanges(run, document);
     if (!changes) return run;
     if (run.mine) await ask("PATCH", `/api/runs/${run.id}/layout/`, changes);
-    return { ...([this.#coming?.lane.run, this.#run].find((known) => known?.id === run.id) ?? run), ...changes };
+    return {
+      ...([this.#coming?.lane.run, this.#run].find((known) => known?.id === run.id) ?? run),
+      ...changes,
+    };
   }
 
-  /** Without a server a run's id is its link, which holds the layout too. So the run gets another id, and keeps what is computed. */
+  /**
+   * Without a server a run's id is its link, which holds the layout too.
+   * So the run gets another id, and keeps what is computed.
+   */
   async #relink(document) {
     const current = () => this.#coming?.lane ?? this.desk.lanes.peek()[0];
     const { run } = current();
     const changes = layoutChanges(run, document);
     if (!changes) return;
     const { id, url, parent } = await ask("PATCH", `/api/runs/${run.id}/layout/`, changes);
-    if (current().run.id !== run.id) return this.#send(this.#wanted); // a branch has taken the stage meanwhile
-    const lane = { ...current(), title: document.title, run: { ...current().run, ...changes, id, url, parent } };
+    // a branch has taken the stage meanwhile
+    if (current().run.id !== run.id) return this.#send(this.#wanted);
+    const lane = {
+      ...current(),
+      title: document.title,
+      run: { ...current().run, ...changes, id, url, parent },
+    };
     this.desk.feed.rename(run.id, id);
     if (this.#coming) return void (this.#coming.lane = lane);
     batch(() => {
@@ -100,9 +125,15 @@ export class Runner {
 
   #awaitEngine(coming) {
     const { lane } = coming;
-    const earlier = this.acting.sets.get(backend.pageOf(lane.run.id)); // an undone edit has its former id again
+    // an undone edit has its former id again
+    const earlier = this.acting.sets.get(backend.pageOf(lane.run.id));
     if (earlier) lane.store = earlier.lanes[0].store;
-    this.desk.feed.watch(lane.run.id, lane.store, null, lane.store.numberAt(this.desk.cursor.peek()));
+    this.desk.feed.watch(
+      lane.run.id,
+      lane.store,
+      null,
+      lane.store.numberAt(this.desk.cursor.peek()),
+    );
     setTimeout(() => {
       coming.isLate = true;
       this.stored();
@@ -114,7 +145,9 @@ export class Runner {
     const number = store.numberAt(this.desk.cursor.peek());
     if (this.#isAhead || number < FIRST_AHEAD || !isGoing(run)) return;
     this.#isAhead = true;
-    const payload = await fetch(`/api/runs/${run.id}/segments/${number}/ahead/`).then((response) => response.status === 200 && response.arrayBuffer()).catch(() => null);
+    const payload = await fetch(`/api/runs/${run.id}/segments/${number}/ahead/`)
+      .then((response) => response.status === 200 && response.arrayBuffer())
+      .catch(() => null);
     this.#isAhead = false;
     if (payload) await store.put(number, new Uint8Array(payload));
     this.stored();
@@ -139,18 +172,31 @@ export class Runner {
     if (!this.#coming || this.#sending) return;
     const { desk } = this;
     const { lane, document, isLate } = this.#coming;
-    const needed = Math.min(lane.store.numberAt(desk.cursor.peek()), isGoing(lane.run) ? Infinity : lane.run.segments - 1);
+    const needed = Math.min(
+      lane.store.numberAt(desk.cursor.peek()),
+      isGoing(lane.run) ? Infinity : lane.run.segments - 1,
+    );
     const isInLesson = desk.lesson?.state.peek(); // whose clocks have a fixed duration
-    if (lane.run.duration_ns !== desk.duration_ns && isInLesson) return location.assign(addressOf([lane], null, Math.min(desk.cursor.peek(), lane.run.duration_ns)));
+    if (lane.run.duration_ns !== desk.duration_ns && isInLesson)
+      return location.assign(
+        addressOf([lane], null, Math.min(desk.cursor.peek(), lane.run.duration_ns)),
+      );
     const isBehind = needed >= 0 && !lane.store.has(needed);
     if (isBehind && !(isLate && lane.store.has(0))) return;
     const before = this.#run;
-    const replaces = this.#transient.has(before.id) && before.visibility === "private" && !before.kept && !isInLesson;
+    const replaces =
+      this.#transient.has(before.id) &&
+      before.visibility === "private" &&
+      !before.kept &&
+      !isInLesson;
     this.#coming = null;
     this.#transient.add(lane.run.id);
     batch(() => {
       this.events.entering(lane.run, document);
-      this.acting.show({ lanes: [{ ...lane, title: lane.run.title }], comparison: null }, !replaces && before.id !== null);
+      this.acting.show(
+        { lanes: [{ ...lane, title: lane.run.title }], comparison: null },
+        !replaces && before.id !== null,
+      );
       if (isBehind) this.events.rewind();
       this.busy.value = false;
     });
@@ -166,7 +212,10 @@ export class Runner {
 
 /** The title and the positions of a document as far as they differ from those of `run`, or null. */
 function layoutChanges(run, { title, positions }) {
-  const changes = { ...(title !== run.title && { title }), ...(!same(positions, run.positions ?? {}) && { positions }) };
+  const changes = {
+    ...(title !== run.title && { title }),
+    ...(!same(positions, run.positions ?? {}) && { positions }),
+  };
   return Object.keys(changes).length ? changes : null;
 }
 

@@ -15,9 +15,23 @@ export function Title({ desk, acting }) {
     if (text.trim() && text.trim() !== title) editor.documentForm.set("title", text.trim());
   };
   if (typing) return html`<div class="trail"><${TitleInput} title=${title} end=${end} /></div>`;
-  const state = runner.busy.value ? t("running…") : edited && !stale.value ? (backend.local ? t("saved in the link") : t("saved")) : "";
+  const state = runner.busy.value
+    ? t("running…")
+    : edited && !stale.value
+      ? backend.local
+        ? t("saved in the link")
+        : t("saved")
+      : "";
   return html`<${Trail} desk=${desk} acting=${acting} title=${title} note=${state}>
-    <button type="button" class="button quiet icon small" aria-label=${t("Rename the diagram")} title=${t("Rename the diagram")} onClick=${() => setTyping(true)}>${icon("pencil")}</button>
+    <button
+      type="button"
+      class="button quiet icon small"
+      aria-label=${t("Rename the diagram")}
+      title=${t("Rename the diagram")}
+      onClick=${() => setTyping(true)}
+    >
+      ${icon("pencil")}
+    </button>
   </${Trail}>`;
 }
 
@@ -32,5 +46,12 @@ function TitleInput({ title, end }) {
     if (event.key === "Escape") event.target.value = title;
     if (["Enter", "Escape"].includes(event.key) && !event.isComposing) event.target.blur();
   };
-  return html`<input class="input workbench-title" ref=${input} maxlength="200" aria-label=${t("Title")} onKeyDown=${key} onBlur=${(event) => end(event.target.value)} />`;
+  return html`<input
+    class="input workbench-title"
+    ref=${input}
+    maxlength="200"
+    aria-label=${t("Title")}
+    onKeyDown=${key}
+    onBlur=${(event) => end(event.target.value)}
+  />`;
 }

@@ -1,4 +1,5 @@
-// Connects the diagram editor to the stage: the draft follows the run on the stage, and an edit of the draft starts a new run.
+// Connects the diagram editor to the stage: the draft follows the run on the stage, and an edit of
+// the draft starts a new run.
 
 import { moment } from "../../../lib/format.js";
 import { computed, effect, signal } from "../../../lib/html.js";
@@ -14,10 +15,21 @@ import { diagramErrors } from "../editor/errors.js";
 import { editCommands, pressKey, transfer } from "../editor/keys.js";
 import { Editor } from "../editor/model.js";
 import { importedComponents } from "../origins.js";
-import { comparableConfig, differOnlyInNames, documentOf, hasTargets, keepDraft, keptDraft, runnableDocument, setupOf } from "./documents.js";
+import {
+  comparableConfig,
+  differOnlyInNames,
+  documentOf,
+  hasTargets,
+  keepDraft,
+  keptDraft,
+  runnableDocument,
+  setupOf,
+} from "./documents.js";
 import { Runner } from "./runner.js";
 
-/** How long an edit of a field waits for the next keystroke, or for the next of a series of clicks. */
+/**
+ * How long an edit of a field waits for the next keystroke, or for the next of a series of clicks.
+ */
 const TYPING_MS = 250;
 /** The path of the error that the run is too large for the browser. */
 export const OVER_BUDGET = "budget";
@@ -27,9 +39,14 @@ export class Workbench {
   baseline = signal(null);
   /** The file that is being imported, or null. */
   file = signal(null);
-  /** run id -> what the stage knows about that run besides its results: {trial, scenario, beats, edited}. */
+  /**
+   * run id -> what the stage knows about that run besides its results: {trial, scenario,
+   * beats, edited}.
+   */
   #contexts = new Map();
-  /** The document that Compare uses. Like the baseline, it outlasts edits whose runs did not finish. */
+  /**
+   * The document that Compare uses. Like the baseline, it outlasts edits whose runs did not finish.
+   */
   #beforeEdit = null;
   #timer = null;
   #editedAt = -Infinity;
@@ -37,22 +54,47 @@ export class Workbench {
   constructor(desk, acting) {
     Object.assign(this, { desk, acting });
     const [{ run }] = desk.lanes.peek();
-    this.context = { trial: desk.trial, scenario: desk.scenario, beats: desk.story.beats, edited: false };
+    this.context = {
+      trial: desk.trial,
+      scenario: desk.scenario,
+      beats: desk.story.beats,
+      edited: false,
+    };
     this.#contexts.set(run.id, this.context);
     this.shown = run;
     /** The document of the run on the stage. */
     this.running = signal(this.#documentOf(run));
-    this.form = new FormState({ root: desk.system.schema, document: keptDraft(run.id) ?? this.running.peek(), base: this.running.peek(), check: lastResultOf((document) => this.#problems(document)) });
+    this.form = new FormState({
+      root: desk.system.schema,
+      document: keptDraft(run.id) ?? this.running.peek(),
+      base: this.running.peek(),
+      check: lastResultOf((document) => this.#problems(document)),
+    });
     this.form.tried.value = true;
     this.editor = new Editor(this.form, "config.parts");
     this.editor.imported = importedComponents(run);
     /** The part of the draft that can run, or null. */
-    this.wanted = computed(() => (this.form.problems().length ? null : runnableDocument(this.form.document.value, this.editor.diagram.value)));
+    this.wanted = computed(() =>
+      this.form.problems().length
+        ? null
+        : runnableDocument(this.form.document.value, this.editor.diagram.value),
+    );
     /** Whether the run on the stage is not that of the draft. */
-    this.stale = computed(() => !this.wanted.value || !same(...[this.wanted.value, this.running.value].map((document) => setupOf(document, desk.system.schema))));
+    this.stale = computed(
+      () =>
+        !this.wanted.value ||
+        !same(
+          ...[this.wanted.value, this.running.value].map((document) =>
+            setupOf(document, desk.system.schema),
+          ),
+        ),
+    );
     this.runner = new Runner(desk, acting, {
-      running: () => this.running.peek(), entering: (next, document) => this.#entering(next, document), refused: (error, document) => this.#refused(error, document),
-      renamed: (next) => this.#use(next, this.context), rewind: () => this.#rewind(),
+      running: () => this.running.peek(),
+      entering: (next, document) => this.#entering(next, document),
+      refused: (error, document) => this.#refused(error, document),
+      renamed: (next) => this.#use(next, this.context),
+      rewind: () => this.#rewind(),
     });
     this.#listen();
   }
@@ -62,10 +104,17 @@ export class Workbench {
     return diagramErrors(this.editor).length > 0;
   }
 
-  /** The draft's faults that are after the end, or name an instance that does not run. They apply again after a suitable edit. */
+  /**
+   * The draft's faults that are after the end, or name an instance that does not run.
+   * They apply again after a suitable edit.
+   */
   get unusedActions() {
     const used = this.wanted.value?.actions;
-    return used ? this.editor.diagram.value.actions.filter((action) => !used.some((other) => same(other, action))) : [];
+    return used
+      ? this.editor.diagram.value.actions.filter(
+          (action) => !used.some((other) => same(other, action)),
+        )
+      : [];
   }
 
   get edited() {
@@ -74,20 +123,32 @@ export class Workbench {
 
   #documentOf(run) {
     const document = whole(documentOf(run, this.context.trial.document), this.desk.system);
-    return { ...document, config: { ...document.config, parts: withExplicitRequests(document.config.parts) } };
+    return {
+      ...document,
+      config: { ...document.config, parts: withExplicitRequests(document.config.parts) },
+    };
   }
 
   #problems(document) {
     const { schema } = this.desk.system;
-    const options = problems(schema, schema, document.config, "config").filter(({ path }) => path !== "config.parts"); // an empty canvas is no error
-    return [...frameProblems(document), ...sloProblems(document.objective, "objective"), ...options];
+    // an empty canvas is no error
+    const options = problems(schema, schema, document.config, "config").filter(
+      ({ path }) => path !== "config.parts",
+    );
+    return [
+      ...frameProblems(document),
+      ...sloProblems(document.objective, "objective"),
+      ...options,
+    ];
   }
 
   #listen() {
     const { desk, editor, form } = this;
-    const onCanvas = (handle) => (event) => desk.tab.peek() === "topology" && !desk.dialog.peek() && handle(editor, event);
+    const onCanvas = (handle) => (event) =>
+      desk.tab.peek() === "topology" && !desk.dialog.peek() && handle(editor, event);
     document.addEventListener("keydown", onCanvas(pressKey)); // before the stage's own keys
-    for (const type of ["copy", "cut", "paste"]) document.addEventListener(type, onCanvas(transfer));
+    for (const type of ["copy", "cut", "paste"])
+      document.addEventListener(type, onCanvas(transfer));
     effect(() => this.#schedule(this.wanted.value));
     effect(() => keepDraft(desk.lanes.value[0].run.id, form.document.value));
     desk.lanes.subscribe(([{ run }]) => run.id !== this.shown.id && this.#arrived(run));
@@ -98,24 +159,48 @@ export class Workbench {
 
   #schedule(wanted) {
     clearTimeout(this.#timer);
-    if (this.form.refused.peek().has(OVER_BUDGET)) this.form.refused.value = new Map(); // any edit may fix that
+    // any edit may fix that
+    if (this.form.refused.peek().has(OVER_BUDGET)) this.form.refused.value = new Map();
     const { startTime } = performance.mark("edit");
-    const mayContinue = document.activeElement?.matches("input, textarea") || startTime - this.#editedAt < 2 * TYPING_MS;
+    const mayContinue =
+      document.activeElement?.matches("input, textarea") ||
+      startTime - this.#editedAt < 2 * TYPING_MS;
     this.#editedAt = startTime;
-    this.#timer = setTimeout(() => this.runner.follow(wanted), this.editor.history.field && mayContinue ? TYPING_MS : 0);
+    this.#timer = setTimeout(
+      () => this.runner.follow(wanted),
+      this.editor.history.field && mayContinue ? TYPING_MS : 0,
+    );
   }
 
-  /** An edit has produced `run`. The story and the suggested comparison no longer apply; the setup before the edit takes their place. */
+  /**
+   * An edit has produced `run`. The story and the suggested comparison no longer apply; the setup
+   * before the edit takes their place.
+   */
   #entering(run, document) {
     const { desk } = this;
     const [{ run: before }] = desk.lanes.peek();
     const isDone = before.state === "done" && before.summary;
     if (isDone || !this.baseline.peek()) this.#beforeEdit = this.running.peek();
     const config = before.id && comparableConfig([this.#beforeEdit, document], desk.system.schema);
-    const lanes = config ? [{ title: t("Before the edit"), config }, { title: t("After the edit"), config: run.config }] : [];
+    const lanes = config
+      ? [
+          { title: t("Before the edit"), config },
+          { title: t("After the edit"), config: run.config },
+        ]
+      : [];
     const scenario = desk.scenario && !desk.scenario.builtin ? { text: desk.scenario.text } : null;
-    this.#use(run, { trial: { scenario: null, document, lanes, suggested: true }, scenario, beats: [], edited: true });
-    if (before.duration_ns !== run.duration_ns || before.seed !== run.seed || differOnlyInNames(before, run)) this.baseline.value = null;
+    this.#use(run, {
+      trial: { scenario: null, document, lanes, suggested: true },
+      scenario,
+      beats: [],
+      edited: true,
+    });
+    if (
+      before.duration_ns !== run.duration_ns ||
+      before.seed !== run.seed ||
+      differOnlyInNames(before, run)
+    )
+      this.baseline.value = null;
     else if (isDone) this.baseline.value = before;
     if (before.id) return;
     desk.setSpeed(1);
@@ -127,20 +212,30 @@ export class Workbench {
     const from_ns = desk.cursor.peek();
     const time = moment(from_ns, desk.duration_ns);
     desk.seek(0);
-    desk.toast(t("Showing the run from its start, because the simulation has not reached {time} yet.", { time }), { also: { title: t("Go to {time}", { time }), run: () => desk.seek(from_ns) } });
+    desk.toast(
+      t("Showing the run from its start, because the simulation has not reached {time} yet.", {
+        time,
+      }),
+      { also: { title: t("Go to {time}", { time }), run: () => desk.seek(from_ns) } },
+    );
   }
 
   #use(run, context) {
     if (run.duration_ns !== this.desk.duration_ns) this.desk.setDuration(run.duration_ns);
     this.#contexts.set(run.id, (this.context = context));
-    const lanes = context.trial.lanes.filter(({ config }) => !context.edited || hasTargets(config, run.journal));
+    const lanes = context.trial.lanes.filter(
+      ({ config }) => !context.edited || hasTargets(config, run.journal),
+    );
     Object.assign(this.desk, { trial: { ...context.trial, lanes }, scenario: context.scenario });
     this.desk.story.beats = context.beats;
     this.shown = run;
     this.running.value = this.#documentOf(run);
   }
 
-  /** A run has come to the stage by another way than an edit: a fault was injected or undone, or the browser went back. */
+  /**
+   * A run has come to the stage by another way than an edit: a fault was injected or undone, or the
+   * browser went back.
+   */
   #arrived(run) {
     const { editor, form, shown, context } = this;
     const unused = this.stale.peek() ? [] : this.unusedActions;
@@ -149,24 +244,52 @@ export class Workbench {
     this.baseline.value = null;
     const { config, seed, positions, duration_s, warm_up_s, objective } = this.running.peek();
     const actions = [...this.running.peek().actions, ...(context === this.context ? unused : [])];
-    const values = context === this.context ? { actions, seed } : { actions, seed, config, duration_s, warm_up_s, objective, positions: { ...form.document.peek().positions, ...positions } };
+    const values =
+      context === this.context
+        ? { actions, seed }
+        : {
+            actions,
+            seed,
+            config,
+            duration_s,
+            warm_up_s,
+            objective,
+            positions: { ...form.document.peek().positions, ...positions },
+          };
     editor.history.change(values, editor.selection.peek());
     if (backend.local) this.#schedule(this.wanted.peek()); // its link may have an earlier layout
   }
 
-  /** Shows the server's error at the component that it is about. A fault that no longer applies is dropped. */
+  /**
+   * Shows the server's error at the component that it is about.
+   * A fault that no longer applies is dropped.
+   */
   #refused({ field, message, status }, document) {
     const { editor, form } = this;
-    if (backend.local && status === 413) return void (form.refused.value = new Map([[OVER_BUDGET, message]]));
-    const [, list, index, rest] = /^(?:document\.)?(actions|config\.parts|config\.links)\.(\d+)(.*)$/.exec(field) ?? [];
-    const item = list && (list === "actions" ? document.actions : document.config[list.slice("config.".length)])[index];
+    if (backend.local && status === 413)
+      return void (form.refused.value = new Map([[OVER_BUDGET, message]]));
+    const [, list, index, rest] =
+      /^(?:document\.)?(actions|config\.parts|config\.links)\.(\d+)(.*)$/.exec(field) ?? [];
+    const item =
+      list &&
+      (list === "actions" ? document.actions : document.config[list.slice("config.".length)])[
+        index
+      ];
     if (list === "actions" && item) {
       editor.history.amend({ actions: form.get("actions").filter((action) => action !== item) });
-      return editor.say(t("A fault no longer applies and was removed: {reason}", { reason: message.replace(`${field}: `, "") }), true);
+      return editor.say(
+        t("A fault no longer applies and was removed: {reason}", {
+          reason: message.replace(`${field}: `, ""),
+        }),
+        true,
+      );
     }
-    const keyOf = ({ name, source, target }) => name ?? `${source}->${target}`; // the draft may have more items than the document that ran
+    // the draft may have more items than the document that ran
+    const keyOf = ({ name, source, target }) => name ?? `${source}->${target}`;
     const position = item && form.get(list).findIndex((other) => keyOf(other) === keyOf(item));
-    form.refused.value = new Map([[item ? `${list}.${position}${rest}` : "config", message.replace(`${field}: `, "")]]);
+    form.refused.value = new Map([
+      [item ? `${list}.${position}${rest}` : "config", message.replace(`${field}: `, "")],
+    ]);
   }
 
   /** Selects something, and opens the inspector on it. */
@@ -182,12 +305,24 @@ export class Workbench {
     this.runner.follow(this.wanted.peek());
   }
 
-  /** Replaces the configuration that runs, as an edit. Components that cannot run yet stay on the canvas. */
+  /**
+   * Replaces the configuration that runs, as an edit.
+   * Components that cannot run yet stay on the canvas.
+   */
   applyConfig(given) {
     const { editor } = this;
-    const config = complete(this.desk.system.schema, this.desk.system.schema, given); // the server leaves out some defaults
-    const others = editor.diagram.peek().parts.filter(({ name }) => !this.running.peek().config.parts.some((component) => component.name === name));
-    editor.history.change({ config: { ...config, parts: [...config.parts, ...others] } }, editor.selection.peek());
+    // the server leaves out some defaults
+    const config = complete(this.desk.system.schema, this.desk.system.schema, given);
+    const others = editor.diagram
+      .peek()
+      .parts.filter(
+        ({ name }) =>
+          !this.running.peek().config.parts.some((component) => component.name === name),
+      );
+    editor.history.change(
+      { config: { ...config, parts: [...config.parts, ...others] } },
+      editor.selection.peek(),
+    );
   }
 
   /** Injects a fault at `faultTime`. */
@@ -196,7 +331,10 @@ export class Workbench {
     this.acting.act(action);
   }
 
-  /** The cursor in ns. Near the end of the run nothing would be seen of a fault, so it goes back to the middle first. */
+  /**
+   * The cursor in ns.
+   * Near the end of the run nothing would be seen of a fault, so it goes back to the middle first.
+   */
   faultTime() {
     const { desk } = this;
     if (desk.cursor.peek() > 0.75 * desk.duration_ns) desk.seek(desk.duration_ns / 2);
@@ -205,7 +343,9 @@ export class Workbench {
 
   /** The instances of a component at the cursor: [{id, state}]. */
   instancesOf(name) {
-    return (this.desk.frame()?.nodes ?? []).filter(({ role, state }) => role === name && state !== "removed");
+    return (this.desk.frame()?.nodes ?? []).filter(
+      ({ role, state }) => role === name && state !== "removed",
+    );
   }
 
   // See stage/adapters.js.
@@ -219,19 +359,34 @@ export class Workbench {
   }
 
   target() {
-    const instances = this.editor.selected.length === 1 ? this.instancesOf(this.editor.selected[0]) : [];
+    const instances =
+      this.editor.selected.length === 1 ? this.instancesOf(this.editor.selected[0]) : [];
     const instance = instances.find(({ state }) => state === "up") ?? instances[0];
     return instance ? { node: instance.id } : null;
   }
 
-  /** [{title, run}] for crashing an instance of the selected component and restarting one that is down, as far as each is possible. */
+  /**
+   * [{title, run}] for crashing an instance of the selected component and restarting one that is
+   * down, as far as each is possible.
+   */
   faults() {
     const [name, other] = this.editor.selected;
-    if (!name || other || this.stale.value || this.editor.component(name)?.kind === "clients") return [];
+    if (!name || other || this.stale.value || this.editor.component(name)?.kind === "clients")
+      return [];
     const instances = this.instancesOf(name);
-    return [["crash", "up"], ["restart", "down"]].flatMap(([kind, wanted]) => {
+    return [
+      ["crash", "up"],
+      ["restart", "down"],
+    ].flatMap(([kind, wanted]) => {
       const target = instances.find(({ state }) => state === wanted)?.id;
-      return target ? [{ title: faultTitle(kind, instances.length === 1 ? name : target), run: () => this.inject({ kind, target }) }] : [];
+      return target
+        ? [
+            {
+              title: faultTitle(kind, instances.length === 1 ? name : target),
+              run: () => this.inject({ kind, target }),
+            },
+          ]
+        : [];
     });
   }
 
@@ -240,8 +395,12 @@ export class Workbench {
   }
 }
 
-/** `compute`, which is called again only for another argument. Every field asks for the problems of the whole document. */
+/**
+ * `compute`, which is called again only for another argument.
+ * Every field asks for the problems of the whole document.
+ */
 function lastResultOf(compute) {
   let last = {};
-  return (argument) => (last.argument === argument ? last : (last = { argument, result: compute(argument) })).result;
+  return (argument) =>
+    (last.argument === argument ? last : (last = { argument, result: compute(argument) })).result;
 }

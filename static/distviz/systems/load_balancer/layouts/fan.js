@@ -1,26 +1,60 @@
-// The fan: clients, the balancers, and a wire to each row of servers, with room for the queues to the right.
+// The fan: clients, the balancers, and a wire to each row of servers, with room for the
+// queues to the right.
 
 const SIDE_BY_SIDE = 470; // in a narrower picture the clients are above the balancer
 const THINNEST_ROW = 7; // if rows would be thinner, each holds several servers
 
-/** The layout of `count` servers behind `balancers` balancers. All rectangles are {x, y, width, height}.
- *  {figures, clients, balancer: the only one or the title of several, front: the rack of several balancers or null, servers: their
- *  rack, yard: where queues and notes go, under: the free space below the balancers, hub: the point at which the fan opens, scale}. */
+/**
+ * The layout of `count` servers behind `balancers` balancers.
+ * All rectangles are {x, y, width, height}.
+ * {figures, clients, balancer: the only one or the title of several, front: the rack of several
+ * balancers or null, servers: their rack, yard: where queues and notes go, under: the free space
+ * below the balancers, hub: the point at which the fan opens, scale}.
+ */
 export function fan(count, width, height, balancers = 1) {
-  const figures = { x: 0, y: 0, width, height: height >= 380 && width >= SIDE_BY_SIDE ? 62 : height >= 230 ? 42 : 34 };
+  const figures = {
+    x: 0,
+    y: 0,
+    width,
+    height: height >= 380 && width >= SIDE_BY_SIDE ? 62 : height >= 230 ? 42 : 34,
+  };
   const margin = height >= 300 ? 9 : 5;
-  const area = { y: figures.height + margin, height: Math.max(20, height - figures.height - 2 * margin) };
+  const area = {
+    y: figures.height + margin,
+    height: Math.max(20, height - figures.height - 2 * margin),
+  };
   const scale = Math.max(1, Math.min(1.3, width / 700, height / 360));
-  const left = width >= SIDE_BY_SIDE ? beside(width, area, scale, balancers) : stacked(width, area, balancers);
+  const left =
+    width >= SIDE_BY_SIDE ? beside(width, area, scale, balancers) : stacked(width, area, balancers);
   const right = left.balancer.x + left.balancer.width;
-  const hub = { x: right + (left.front ? Math.min(18, width * 0.03) : 0), y: area.y + area.height / 2 };
+  const hub = {
+    x: right + (left.front ? Math.min(18, width * 0.03) : 0),
+    y: area.y + area.height / 2,
+  };
   const x = hub.x + width * (width > 700 ? 0.12 : 0.1);
   const boxWidth = scale * (width >= 420 ? 122 : width >= 300 ? 76 : width >= 220 ? 40 : 24);
-  const servers = rack(count, { ...area, x, width: area.height / count < THINNEST_ROW ? Math.max(boxWidth, width * 0.22) : boxWidth }, 44 * scale);
+  const servers = rack(
+    count,
+    {
+      ...area,
+      x,
+      width: area.height / count < THINNEST_ROW ? Math.max(boxWidth, width * 0.22) : boxWidth,
+    },
+    44 * scale,
+  );
   const yardX = x + servers.width + 7;
-  const foot = left.front ? left.front.y + left.front.rows * left.front.pitch : left.balancer.y + left.balancer.height;
+  const foot = left.front
+    ? left.front.y + left.front.rows * left.front.pitch
+    : left.balancer.y + left.balancer.height;
   return {
-    ...left, figures, hub, servers, scale, count, balancers, stacked: width < SIDE_BY_SIDE,
+    ...left,
+    figures,
+    hub,
+    servers,
+    scale,
+    count,
+    balancers,
+    stacked: width < SIDE_BY_SIDE,
     yard: { ...area, x: yardX, width: width - yardX - 6 },
     under: { x: 5, y: foot + 6, width: right + 2, height: area.y + area.height - foot - 6 },
   };
@@ -29,7 +63,10 @@ export function fan(count, width, height, balancers = 1) {
 function beside(width, area, scale, balancers) {
   const middle = area.y + area.height / 2;
   const clients = { x: 10 * scale, y: middle - 24 * scale, width: 64 * scale, height: 48 * scale };
-  return { clients, ...front(clients.x + clients.width + width * 0.05, 66 * scale, area, balancers, 0.6) };
+  return {
+    clients,
+    ...front(clients.x + clients.width + width * 0.05, 66 * scale, area, balancers, 0.6),
+  };
 }
 
 function stacked(width, area, balancers) {
@@ -39,7 +76,10 @@ function stacked(width, area, balancers) {
   return { clients, ...front(x, side, area, balancers, 0.36) };
 }
 
-/** One balancer as a circle, or several in a rack that takes at most `share` of the height, below their title. */
+/**
+ * One balancer as a circle, or several in a rack that takes at most `share` of the height,
+ * below their title.
+ */
 function front(x, side, area, balancers, share) {
   const middle = area.y + area.height / 2;
   const height = balancers > 1 ? area.height * share : Math.min(side, area.height * 0.45);
@@ -51,7 +91,10 @@ function front(x, side, area, balancers, share) {
 
 /** `count` equal boxes in one column if they fit, else in rows of roughly square cells. */
 function rack(count, { x, y, width, height }, tallest) {
-  const columns = height / count >= THINNEST_ROW ? 1 : Math.min(count, Math.ceil(Math.sqrt((count * width) / height)));
+  const columns =
+    height / count >= THINNEST_ROW
+      ? 1
+      : Math.min(count, Math.ceil(Math.sqrt((count * width) / height)));
   const rows = Math.ceil(count / columns);
   const pitch = Math.min(tallest, height / rows);
   return { count, columns, rows, pitch, x, width, y: y + (height - rows * pitch) / 2 };
@@ -62,8 +105,10 @@ export function boxAt({ columns, pitch, x, y, width }, index) {
   const gap = Math.min(6, pitch * (pitch < 20 ? 0.12 : 0.16));
   const step = width / columns;
   return {
-    x: x + (index % columns) * step, y: y + Math.floor(index / columns) * pitch + gap / 2,
-    width: columns > 1 ? step - Math.min(gap, step * 0.2) : step, height: pitch - gap,
+    x: x + (index % columns) * step,
+    y: y + Math.floor(index / columns) * pitch + gap / 2,
+    width: columns > 1 ? step - Math.min(gap, step * 0.2) : step,
+    height: pitch - gap,
   };
 }
 
@@ -82,13 +127,19 @@ export function frontAt(layout, index) {
   return layout.front ? boxAt(layout.front, index) : layout.balancer;
 }
 
-/** The node at a point: "clients", "balancer" (the only one, or the title of several), {balancer: index}, {server: index}, or null. */
+/**
+ * The node at a point: "clients", "balancer" (the only one, or the title of several), {balancer:
+ * index}, {server: index}, or null.
+ */
 export function nodeAt(layout, x, y) {
-  const inside = (box) => x >= box.x && y >= box.y && x <= box.x + box.width && y <= box.y + box.height;
+  const inside = (box) =>
+    x >= box.x && y >= box.y && x <= box.x + box.width && y <= box.y + box.height;
   const balancer = layout.front ? indexAt(layout.front, x, y) : -1;
   if (balancer >= 0) return { balancer };
   const server = indexAt(layout.servers, x, y);
-  return server >= 0 ? { server } : ["clients", "balancer"].find((name) => inside(layout[name])) ?? null;
+  return server >= 0
+    ? { server }
+    : (["clients", "balancer"].find((name) => inside(layout[name])) ?? null);
 }
 
 function indexAt(found, x, y) {
@@ -102,15 +153,23 @@ export function wireIn(layout, index) {
   const { clients, front: several } = layout;
   const box = frontAt(layout, index);
   const end = { x: layout.balancer.x, y: box.y + box.height / 2 };
-  if (!layout.stacked) return curve({ x: clients.x + clients.width, y: clients.y + clients.height / 2 }, end);
-  if (!several) return curve({ x: box.x + box.width / 2, y: clients.y + clients.height }, { x: box.x + box.width / 2, y: box.y });
+  if (!layout.stacked)
+    return curve({ x: clients.x + clients.width, y: clients.y + clients.height / 2 }, end);
+  if (!several)
+    return curve(
+      { x: box.x + box.width / 2, y: clients.y + clients.height },
+      { x: box.x + box.width / 2, y: box.y },
+    );
   const start = { x: clients.x, y: clients.y + clients.height / 2 };
   return [start, { x: 0, y: start.y }, { x: 0, y: end.y }, end];
 }
 
 /** The wire from balancer `index` of several to the point at which the fan opens. */
 export function wireToHub(layout, index) {
-  return curve({ x: layout.front.x + layout.front.width, y: rowY(layout.front, rowOf(layout.front, index)) }, layout.hub);
+  return curve(
+    { x: layout.front.x + layout.front.width, y: rowY(layout.front, rowOf(layout.front, index)) },
+    layout.hub,
+  );
 }
 
 /** The wire to a row of servers. */
@@ -123,7 +182,10 @@ function curve(from, to) {
   return [from, { x: half, y: from.y }, { x: half, y: to.y }, to];
 }
 
-/** The point at `progress` (0 at the clients, 0.5 at the balancer, 1 at the server) on the way of a request. */
+/**
+ * The point at `progress` (0 at the clients, 0.5 at the balancer, 1 at the server) on the
+ * way of a request.
+ */
 export function along(layout, balancer, server, progress) {
   if (progress <= 0.5) return pointOn(wireIn(layout, balancer), 2 * progress);
   const [share, toHub] = [2 * progress - 1, layout.front ? 0.2 : 0];
@@ -132,6 +194,10 @@ export function along(layout, balancer, server, progress) {
 }
 
 function pointOn([a, b, c, d], s) {
-  const mix = (axis) => (1 - s) ** 3 * a[axis] + 3 * (1 - s) ** 2 * s * b[axis] + 3 * (1 - s) * s ** 2 * c[axis] + s ** 3 * d[axis];
+  const mix = (axis) =>
+    (1 - s) ** 3 * a[axis] +
+    3 * (1 - s) ** 2 * s * b[axis] +
+    3 * (1 - s) * s ** 2 * c[axis] +
+    s ** 3 * d[axis];
   return { x: mix("x"), y: mix("y") };
 }

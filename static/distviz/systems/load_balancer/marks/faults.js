@@ -1,9 +1,13 @@
 // The signs of a server that returns errors or is unreachable. Each has its own shape.
 
-/** The part of a wire, from the balancer (0.5) to the server (1), at which it is drawn as broken. */
+/**
+ * The part of a wire, from the balancer (0.5) to the server (1), at which it is drawn as broken.
+ */
 export const BREAK_AT = 0.93;
 
-/** A warning triangle: the server returns errors. `ground` is the colour of its exclamation mark. */
+/**
+ * A warning triangle: the server returns errors. `ground` is the colour of its exclamation mark.
+ */
 export function warningSign(context, x, y, size, colour, ground) {
   context.fillStyle = colour;
   context.beginPath();

@@ -1,6 +1,10 @@
-// A long queue as a heap of dots. The dots shrink as the heap fills its space; after that, each stands for several requests.
+// A long queue as a heap of dots.
+// The dots shrink as the heap fills its space; after that, each stands for several requests.
 
-/** A queue is long from this many requests per slot: a new one then waits over ten times as long as it is served. */
+/**
+ * A queue is long from this many requests per slot: a new one then waits over ten times as long
+ * as it is served.
+ */
 export const LONG = 10;
 
 const [LARGEST, SMALLEST] = [14, 4]; // distance between dots
@@ -15,8 +19,11 @@ export function smallestUnit(fits) {
   return 1e9;
 }
 
-/** The heap of `count` requests within `width` x `height`: {dots, unit: requests per dot, base: dots in the lowest row, pitch, height}.
- *  Its scale would also fit `rival` requests, so that heaps can be compared. */
+/**
+ * The heap of `count` requests within `width` x `height`: {dots, unit: requests per dot, base: dots
+ * in the lowest row, pitch, height}.
+ * Its scale would also fit `rival` requests, so that heaps can be compared.
+ */
 export function heapOf(count, width, height, rival = 0) {
   const most = Math.max(count, rival);
   const largest = Math.max(7, Math.min(LARGEST, width / 16));
@@ -42,7 +49,12 @@ export function drawHeap(context, { dots, base, pitch }, x, y, colour) {
   for (let row = 0, left = dots; left > 0 && row < base; left -= base - row, row += 1) {
     const skipped = Math.floor(Math.max(0, base - row - left) / 2);
     for (let place = skipped; place < skipped + Math.min(left, base - row); place += 1) {
-      queueDot(context, x + (place - (base - row - 1) / 2) * pitch, y - pitch * (0.5 + row * ROW), pitch);
+      queueDot(
+        context,
+        x + (place - (base - row - 1) / 2) * pitch,
+        y - pitch * (0.5 + row * ROW),
+        pitch,
+      );
     }
   }
 }

@@ -17,6 +17,7 @@ const HINTS = {
 
 /** What the strategy of a RUN does, in a few words; "" for the less common ones. */
 export function strategyHint({ config }) {
-  if (config?.balancers?.kind?.name === "layer_4") return t("picks a server once for each connection");
+  if (config?.balancers?.kind?.name === "layer_4")
+    return t("picks a server once for each connection");
   return HINTS[config?.strategy?.name]?.() ?? "";
 }

@@ -8,17 +8,26 @@ import { t } from "../../../lib/text.js";
 export const SMALLEST_TEXT = 11;
 
 const LINE_HEIGHT = 1.25;
-const WORDS = /\s*（?(?:[\p{Script=Han}][，。：；、）]?|[^\s（\p{Script=Han}]+(?: (?:[mµn]?s|min|h|%)(?![a-z]))?)/gu; // a number keeps its unit
+// a number keeps its unit
+const WORDS =
+  /\s*（?(?:[\p{Script=Han}][，。：；、）]?|[^\s（\p{Script=Han}]+(?: (?:[mµn]?s|min|h|%)(?![a-z]))?)/gu;
 
 /** Sets the font of `style` = {size, weight}. */
 export function setFont(context, { size, weight = 400 }, theme) {
   context.font = `${weight} ${Math.max(SMALLEST_TEXT, size)}px ${theme.font}`;
 }
 
-/** Writes one line, vertically centred on y and cut to `room`. `style`: {size, weight, colour, align, room}. Returns its width. */
+/**
+ * Writes one line, vertically centred on y and cut to `room`.
+ * `style`: {size, weight, colour, align, room}. Returns its width.
+ */
 export function write(context, text, x, y, style, theme) {
   setFont(context, style, theme);
-  Object.assign(context, { textAlign: style.align ?? "left", textBaseline: "middle", fillStyle: style.colour });
+  Object.assign(context, {
+    textAlign: style.align ?? "left",
+    textBaseline: "middle",
+    fillStyle: style.colour,
+  });
   const shown = fitText(context, text, style.room ?? Infinity);
   context.fillText(shown, x, y);
   return textWidth(context, shown);
@@ -30,8 +39,10 @@ export function fitting(context, texts, room, style, theme) {
   return texts.find((text) => textWidth(context, text) <= room) ?? "";
 }
 
-/** Wraps `paragraphs` ([{text, size, weight, colour}]; falsy ones are skipped) into {lines, height}. Whole paragraphs are left out from
- *  the end until the block is at most `height` high. */
+/**
+ * Wraps `paragraphs` ([{text, size, weight, colour}]; falsy ones are skipped) into {lines, height}.
+ * Whole paragraphs are left out from the end until the block is at most `height` high.
+ */
 export function block(context, paragraphs, { width, height = Infinity }, theme) {
   const result = { lines: [], height: 0 };
   for (const { text, ...style } of paragraphs.filter(Boolean)) {
@@ -39,9 +50,13 @@ export function block(context, paragraphs, { width, height = Infinity }, theme) 
     setFont(context, style, theme);
     const [words, lines] = [text.match(WORDS) ?? [], [""]];
     // Regular type is narrower than bold.
-    if (words.some((word) => !unbroken(context, word, width))) setFont(context, Object.assign(style, { weight: 400 }), theme);
-    for (const word of words.flatMap((whole) => unbroken(context, whole, width) ?? whole.split(/(?<=-)/))) {
-      if (lines.at(-1) && textWidth(context, lines.at(-1) + word) > width) lines.push(word.trimStart());
+    if (words.some((word) => !unbroken(context, word, width)))
+      setFont(context, Object.assign(style, { weight: 400 }), theme);
+    for (const word of words.flatMap(
+      (whole) => unbroken(context, whole, width) ?? whole.split(/(?<=-)/),
+    )) {
+      if (lines.at(-1) && textWidth(context, lines.at(-1) + word) > width)
+        lines.push(word.trimStart());
       else lines[lines.length - 1] += word;
     }
     if (result.height + lines.length * style.size * LINE_HEIGHT > height) break;
@@ -53,7 +68,9 @@ export function block(context, paragraphs, { width, height = Infinity }, theme) 
 
 /** `word` if it fits a line, if need be without its colon or comma. */
 function unbroken(context, word, width) {
-  return [word, word.replace(/[:,：，]$/, "")].find((text) => textWidth(context, text.trimStart()) <= width);
+  return [word, word.replace(/[:,：，]$/, "")].find(
+    (text) => textWidth(context, text.trimStart()) <= width,
+  );
 }
 
 /** Writes a block with its top at y. */

@@ -1,4 +1,5 @@
-// Recent rates at a given time: what each server receives, why requests fail, and how long a queue takes to drain. Only the past is used.
+// Recent rates at a given time: what each server receives, why requests fail, and how long a queue
+// takes to drain. Only the past is used.
 
 import { NO_SERVER, upTo } from "../../../trace/flight.js";
 import { frame } from "../../../trace/frame.js";
@@ -13,84 +14,141 @@ const MOST = 0.8; // the share of failures that makes one place their origin
 const NEARLY_ALL = 0.95;
 const bySegment = new WeakMap();
 
-/** {rates: attempts per second sent to each server, or null if requests were sampled; extra: retries and hedges per second;
- *  failing: failed requests per second; reason: the most frequent outcome among them, or null;
- *  origin: where most of them failed, a server's index or "balancer", or null; failingThere: the rate at that origin; hasOneReason}
- *  over the last few windows. */
+/**
+ * {rates: attempts per second sent to each server, or null if requests were sampled; extra: retries
+ * and hedges per second;
+ * failing: failed requests per second; reason: the most frequent outcome among them, or null;
+ * origin: where most of them failed, a server's index or "balancer", or null; failingThere: the
+ *   rate at that origin; hasOneReason}
+ * over the last few windows.
+ */
 export function flowAt(store, { t_ns, servers }) {
   const from_ns = Math.max(0, t_ns - RATE_WINDOWS * store.window_ns);
   const parts = partsOf(store, from_ns, t_ns);
-  if (!parts || t_ns === 0) return { rates: null, extra: 0, failing: 0, reason: null, origin: null };
-  const rate = (timesOf, since_ns = from_ns) => (1e9 * countIn(parts, timesOf, since_ns, t_ns)) / (t_ns - since_ns || 1);
+  if (!parts || t_ns === 0)
+    return { rates: null, extra: 0, failing: 0, reason: null, origin: null };
+  const rate = (timesOf, since_ns = from_ns) =>
+    (1e9 * countIn(parts, timesOf, since_ns, t_ns)) / (t_ns - since_ns || 1);
   const failures = OUTCOMES.map((_, outcome) => rate((part) => part.failed[outcome]));
   const failing = failures.reduce((sum, value) => sum + value, 0);
-  const rates = parts.every(({ stride }) => stride === 1) ? servers.map((_, index) => rate((part) => part.routed[index])) : null;
+  const rates = parts.every(({ stride }) => stride === 1)
+    ? servers.map((_, index) => rate((part) => part.routed[index]))
+    : null;
   const isOrigin = (timesOf) => rate(timesOf) > MOST * failing;
-  const server = failing ? servers.findIndex((_, index) => isOrigin((part) => part.failedAt[index])) : -1;
+  const server = failing
+    ? servers.findIndex((_, index) => isOrigin((part) => part.failedAt[index]))
+    : -1;
   const origin = server >= 0 ? server : isOrigin((part) => part.unrouted) ? "balancer" : null;
   return {
-    origin, failingThere: origin === null ? failing : rate((part) => (server >= 0 ? part.failedAt[server] : part.unrouted)),
+    origin,
+    failingThere:
+      origin === null
+        ? failing
+        : rate((part) => (server >= 0 ? part.failedAt[server] : part.unrouted)),
     hasOneReason: Math.max(...failures) >= NEARLY_ALL * failing,
-    rates, failing, reason: failing ? OUTCOMES[failures.indexOf(Math.max(...failures))] : null,
+    rates,
+    failing,
+    reason: failing ? OUTCOMES[failures.indexOf(Math.max(...failures))] : null,
     extra: store.config?.fan_out > 1 ? 0 : rate((part) => part.extra),
   };
 }
 
-/** How long a request that joins the queue of server `index` now will wait, in ns, at the rate at which that queue has been draining.
- *  null without enough departures, or if requests are not served in order of arrival. */
+/**
+ * How long a request that joins the queue of server `index` now will wait, in ns, at the rate at
+ * which that queue has been draining.
+ * null without enough departures, or if requests are not served in order of arrival.
+ */
 export function waitAt(store, { t_ns, servers, queue }, index) {
-  if (servers[index].state === "paused" || store.config?.servers?.some(({ discipline = "fifo" }) => discipline !== "fifo")) return null;
+  if (
+    servers[index].state === "paused" ||
+    store.config?.servers?.some(({ discipline = "fifo" }) => discipline !== "fifo")
+  )
+    return null;
   const from_ns = backloggedSince(store, t_ns, index);
   const parts = partsOf(store, from_ns, t_ns);
   if (!parts?.every(({ stride }) => stride === 1)) return null;
-  if (countIn(parts, (part) => part.failedAt[index], from_ns, t_ns)) return null; // these depart too, but shorten nobody's wait
+  // these depart too, but shorten nobody's wait
+  if (countIn(parts, (part) => part.failedAt[index], from_ns, t_ns)) return null;
   const departures = countIn(parts, (part) => part.departed[index], from_ns, t_ns);
   return departures < FEW_DEPARTURES ? null : (queue[index] * (t_ns - from_ns)) / departures;
 }
 
-/** The start of the period up to `t_ns` in which the server always had a queue and did not change its speed or state. */
+/**
+ * The start of the period up to `t_ns` in which the server always had a queue and did not change
+ * its speed or state.
+ */
 function backloggedSince(store, t_ns, index) {
   let since_ns = Math.max(0, t_ns - DRAIN_WINDOWS * store.window_ns);
   for (let number = store.shownAt(t_ns); store.segment(number)?.until_ns > since_ns; number -= 1) {
     const { samples, servers, changes } = store.segment(number).tables;
     const width = servers.queue.length / samples.t_ns.length;
-    const empty = samples.t_ns.findLast((at_ns, row) => at_ns <= t_ns && !(index < width && servers.queue[row * width + index]));
-    since_ns = Math.max(since_ns, empty ?? 0, changes.findLast(({ at_ns, server }) => at_ns <= t_ns && server === index)?.at_ns ?? 0);
+    const empty = samples.t_ns.findLast(
+      (at_ns, row) => at_ns <= t_ns && !(index < width && servers.queue[row * width + index]),
+    );
+    since_ns = Math.max(
+      since_ns,
+      empty ?? 0,
+      changes.findLast(({ at_ns, server }) => at_ns <= t_ns && server === index)?.at_ns ?? 0,
+    );
   }
   return since_ns;
 }
 
-/** The longest that a request takes from a balancer to a server, in ns. One that takes longer has been waiting at the balancer. */
+/**
+ * The longest that a request takes from a balancer to a server, in ns.
+ * One that takes longer has been waiting at the balancer.
+ */
 export function longestHop({ config }) {
   const delay = config?.server_delay;
-  const longest_ms = delay?.law === "none" ? 0 : delay?.delay_ms ?? delay?.maximum_ms ?? 12 * (delay?.mean_ms ?? Infinity);
+  const longest_ms =
+    delay?.law === "none"
+      ? 0
+      : (delay?.delay_ms ?? delay?.maximum_ms ?? 12 * (delay?.mean_ms ?? Infinity));
   return 1e6 * (longest_ms + (config?.zones?.cross_ms ?? 0));
 }
 
-/** The `frame` at `t_ns` with `held`, {count, exact}: the requests waiting at the balancers. `queued` includes them.
- *  `hanging`: see `hangingAt`. */
+/**
+ * The `frame` at `t_ns` with `held`, {count, exact}: the requests waiting at the balancers.
+ * `queued` includes them.
+ * `hanging`: see `hangingAt`.
+ */
 export function frameAt(store, t_ns) {
   const found = frame(store, t_ns);
   if (!found) return null;
   const now = { ...found, hanging: hangingAt(store, t_ns) };
   if (now.pending?.count) return { ...now, held: now.pending };
   const count = delayedAt(store, now);
-  if (count < LONG) return { ...now, held: { count: 0, exact: true } }; // so few may just be in service on the balancer's cores
+  // so few may just be in service on the balancer's cores
+  if (count < LONG) return { ...now, held: { count: 0, exact: true } };
   return { ...now, held: { count, exact: false }, queued: now.queued + count, steady: false };
 }
 
-/** An estimate of the requests that wait for a balancer's core or for a connection, which the samples do not record. */
+/**
+ * An estimate of the requests that wait for a balancer's core or for a connection, which the
+ * samples do not record.
+ */
 function delayedAt(store, { t_ns, number }) {
-  const { meta, tables: { requests, attempts } } = store.segment(number);
+  const {
+    meta,
+    tables: { requests, attempts },
+  } = store.segment(number);
   const hop_ns = longestHop(store) + 1e6;
   const periods = unreachablePeriods(store);
   let count = 0;
   for (const table of [requests, attempts].filter((one) => one?.at_server)) {
-    const { sent_ns: sent, at_balancer: arrived, at_server: forwarded, back, done, outcome } = table;
+    const {
+      sent_ns: sent,
+      at_balancer: arrived,
+      at_server: forwarded,
+      back,
+      done,
+      outcome,
+    } = table;
     for (let row = 0; row < sent.length; row += 1) {
       const offset = t_ns - sent[row];
       const over = offset >= forwarded[row] || offset >= back[row] || offset >= done[row];
-      const isDelayed = offset > arrived[row] + hop_ns && !over && OUTCOMES[outcome[row]] !== "lost";
+      const isDelayed =
+        offset > arrived[row] + hop_ns && !over && OUTCOMES[outcome[row]] !== "lost";
       if (isDelayed && !hangOf(periods, table, row, t_ns)) count += 1;
     }
   }
@@ -98,12 +156,21 @@ function delayedAt(store, { t_ns, number }) {
 }
 
 function countIn(parts, timesOf, from_ns, until_ns) {
-  return parts.reduce((sum, part) => sum + part.stride * (upTo(timesOf(part) ?? [], until_ns) - upTo(timesOf(part) ?? [], from_ns)), 0);
+  return parts.reduce(
+    (sum, part) =>
+      sum +
+      part.stride * (upTo(timesOf(part) ?? [], until_ns) - upTo(timesOf(part) ?? [], from_ns)),
+    0,
+  );
 }
 
 function partsOf(store, from_ns, until_ns) {
   const parts = [];
-  for (let number = store.shownAt(until_ns); number >= Math.min(store.numberAt(from_ns), store.shownAt(until_ns)); number -= 1) {
+  for (
+    let number = store.shownAt(until_ns);
+    number >= Math.min(store.numberAt(from_ns), store.shownAt(until_ns));
+    number -= 1
+  ) {
     const segment = store.segment(number);
     if (!bySegment.has(segment)) {
       if (!segment?.tables.requests) return null;
@@ -114,27 +181,44 @@ function partsOf(store, from_ns, until_ns) {
   return parts;
 }
 
-/** The sorted times of a segment's events: routed, departed and failedAt by server, failed by outcome, unrouted (failed
- *  without a server), and extra attempts. */
+/**
+ * The sorted times of a segment's events: routed, departed and failedAt by server, failed by
+ * outcome, unrouted (failed without a server), and extra attempts.
+ */
 function extract({ from_ns, until_ns, meta, tables: { requests, attempts } }, periods) {
   const [routed, departed, failed, failedAt, unrouted, extra] = [[], [], [], [], [], []];
-  const note = (lists, place, at_ns) => at_ns > from_ns && at_ns <= until_ns && (lists[place] ??= []).push(at_ns);
+  const note = (lists, place, at_ns) =>
+    at_ns > from_ns && at_ns <= until_ns && (lists[place] ??= []).push(at_ns);
   for (const table of [requests, attempts].filter(Boolean)) {
     table.sent_ns.forEach((sent_ns, row) => {
-      const [hasFailed, done_ns] = [table === requests && table.outcome[row] > 1, sent_ns + table.done[row]];
+      const [hasFailed, done_ns] = [
+        table === requests && table.outcome[row] > 1,
+        sent_ns + table.done[row],
+      ];
       if (table !== requests) note(extra, 0, sent_ns);
       if (hasFailed) note(failed, table.outcome[row], done_ns);
       if (table.server[row] === NO_SERVER) return void (hasFailed && note(unrouted, 0, done_ns));
       if (hasFailed) note(failedAt, table.server[row], done_ns);
       const chosen_ns = sent_ns + table.at_balancer[row];
-      const arrived_ns = sent_ns + (Number.isNaN(table.at_server[row]) ? table.back[row] : table.at_server[row]);
-      note(routed, table.server[row], wasUnreachable(periods, table.server[row], chosen_ns, chosen_ns) ? chosen_ns : arrived_ns);
-      if (!Number.isNaN(table.start[row])) note(departed, table.server[row], sent_ns + table.depart[row]);
+      const arrived_ns =
+        sent_ns + (Number.isNaN(table.at_server[row]) ? table.back[row] : table.at_server[row]);
+      note(
+        routed,
+        table.server[row],
+        wasUnreachable(periods, table.server[row], chosen_ns, chosen_ns) ? chosen_ns : arrived_ns,
+      );
+      if (!Number.isNaN(table.start[row]))
+        note(departed, table.server[row], sent_ns + table.depart[row]);
     });
   }
   const sorted = (lists) => lists.map((times) => Float64Array.from(times).sort());
   return {
-    stride: meta?.requests?.stride ?? 1, routed: sorted(routed), departed: sorted(departed), failed: sorted(failed), failedAt: sorted(failedAt),
-    unrouted: sorted(unrouted)[0], extra: sorted(extra)[0],
+    stride: meta?.requests?.stride ?? 1,
+    routed: sorted(routed),
+    departed: sorted(departed),
+    failed: sorted(failed),
+    failedAt: sorted(failedAt),
+    unrouted: sorted(unrouted)[0],
+    extra: sorted(extra)[0],
   };
 }

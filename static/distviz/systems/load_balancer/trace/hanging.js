@@ -28,14 +28,18 @@ export function hangingAt(store, t_ns) {
   return found;
 }
 
-/** Whether request `k` has ended. Its attempts stay in the trace until their next retransmission. */
+/**
+ * Whether request `k` has ended. Its attempts stay in the trace until their next retransmission.
+ */
 function isOver(requests, k, t_ns) {
   const row = upTo(requests.k, k) - 1;
   return requests.k[row] === k && requests.sent_ns[row] + requests.done[row] <= t_ns;
 }
 
-/** When the per-attempt timeout abandons an attempt, which the trace does not record. With a connect
- *  timeout, the balancer starts that timer only once it is connected. */
+/**
+ * When the per-attempt timeout abandons an attempt, which the trace does not record. With a connect
+ * timeout, the balancer starts that timer only once it is connected.
+ */
 function attemptDeadline(config, table, row) {
   const { try_timeout_ms, connect_timeout_ms, retrier } = config?.retries ?? {};
   if (!try_timeout_ms) return Infinity;
@@ -43,8 +47,11 @@ function attemptDeadline(config, table, row) {
   return table.sent_ns[row] + (retrier === "client" ? 0 : fromBalancer) + 1e6 * try_timeout_ms;
 }
 
-/** "connecting" or "held" if the attempt in `row` of `table` is stuck at `t_ns`, even if nobody waits
- *  for it any more; otherwise "". */
+/**
+ * "connecting" or "held" if the attempt in `row` of `table` is stuck at `t_ns`, even
+ * if nobody waits
+ * for it any more; otherwise "".
+ */
 export function hangOf(periods, table, row, t_ns) {
   const [server, sent_ns] = [table.server[row], table.sent_ns[row]];
   const offset = t_ns - sent_ns;
@@ -53,7 +60,9 @@ export function hangOf(periods, table, row, t_ns) {
   if (server === NO_SERVER || !isOpen) return "";
   if (!(offset >= table.at_server[row])) {
     // The connection also waits after the fault has ended, until the next SYN is sent.
-    return wasUnreachable(periods, server, sent_ns + table.at_balancer[row], t_ns) ? "connecting" : "";
+    return wasUnreachable(periods, server, sent_ns + table.at_balancer[row], t_ns)
+      ? "connecting"
+      : "";
   }
   const left_ns = sent_ns + table.depart[row];
   return left_ns <= t_ns && wasUnreachable(periods, server, left_ns, left_ns) ? "held" : "";
@@ -81,7 +90,7 @@ function collect(store) {
     const isOpen = last?.until_ns === Infinity;
     if (isOpen && !isUnreachable) last.until_ns = at_ns;
     if (isOpen || !isUnreachable) return;
-    periods.set(server, [...periods.get(server) ?? [], { from_ns: at_ns, until_ns: Infinity }]);
+    periods.set(server, [...(periods.get(server) ?? []), { from_ns: at_ns, until_ns: Infinity }]);
   };
   for (const { number, from_ns, keyframe, tables } of store.segments()) {
     if (!store.has(number - 1)) {

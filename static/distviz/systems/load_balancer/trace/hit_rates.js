@@ -1,4 +1,5 @@
-// The hit rates of the servers' caches. Only keyframes have the counts, so they change once a window.
+// The hit rates of the servers' caches.
+// Only keyframes have the counts, so they change once a window.
 
 import { span } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";

@@ -1,7 +1,9 @@
 // The latency of all successful responses from the start of a run up to a given time.
 //
-// A segment that holds only a sample of its requests is picked by request number, which under round robin can miss a server entirely.
-// Percentiles therefore use the quantiles that such a segment records for all of its responses. Only the histogram uses the sample.
+// A segment that holds only a sample of its requests is picked by request number, which under round
+// robin can miss a server entirely.
+// Percentiles therefore use the quantiles that such a segment records for all of its responses.
+// Only the histogram uses the sample.
 
 import { upTo } from "../../../trace/flight.js";
 
@@ -10,11 +12,14 @@ const BISECTIONS = 44;
 const bySegment = new WeakMap();
 const lastResult = new WeakMap();
 
-/** {count, p50, p99, least, most: in ns, exact, upTo(ns): how many responses took at most that long} at `t_ns`. The latencies are NaN
- *  without responses. null while an earlier segment is missing. */
+/**
+ * {count, p50, p99, least, most: in ns, exact, upTo(ns): how many responses took at most that long}
+ * at `t_ns`. The latencies are NaN without responses. null while an earlier segment is missing.
+ */
 export function responsesUpTo(store, t_ns) {
   const key = `${t_ns}/${store.revision.peek()}`;
-  if (lastResult.get(store)?.key !== key) lastResult.set(store, { key, result: collect(store, t_ns) });
+  if (lastResult.get(store)?.key !== key)
+    lastResult.set(store, { key, result: collect(store, t_ns) });
   return lastResult.get(store).result;
 }
 
@@ -23,16 +28,31 @@ function collect(store, t_ns) {
   const parts = Array.from({ length: last + 1 }, (_, number) => partOf(store, number));
   if (parts.includes(null)) return null;
   const { latency, done_ns, samples, stride } = parts[last];
-  parts[last] = { stride, latency: latency.filter((_, row) => done_ns[row] <= t_ns), samples: samples.filter((sample) => sample.t_ns <= t_ns) };
+  parts[last] = {
+    stride,
+    latency: latency.filter((_, row) => done_ns[row] <= t_ns),
+    samples: samples.filter((sample) => sample.t_ns <= t_ns),
+  };
   const complete = parts.filter((part) => part.stride === 1);
   const sketches = parts.flatMap((part) => part.samples);
-  const rank = (ns) => sum(complete, (part) => upTo(part.latency, ns)) + sum(sketches, (sketch) => sketch.count * shareUpTo(sketch, ns));
+  const rank = (ns) =>
+    sum(complete, (part) => upTo(part.latency, ns)) +
+    sum(sketches, (sketch) => sketch.count * shareUpTo(sketch, ns));
   const count = Math.round(rank(Infinity));
-  const ends = [...parts.flatMap((part) => (part.latency.length ? [part.latency[0], part.latency.at(-1)] : [])), ...sketches.map(({ p99 }) => p99)];
+  const ends = [
+    ...parts.flatMap((part) => (part.latency.length ? [part.latency[0], part.latency.at(-1)] : [])),
+    ...sketches.map(({ p99 }) => p99),
+  ];
   const [least, most] = ends.length ? [Math.min(...ends), Math.max(...ends)] : [NaN, NaN];
-  const percentile = (percent) => (count ? smallest((ns) => rank(ns) >= Math.ceil((count * percent) / 100), most) : NaN);
+  const percentile = (percent) =>
+    count ? smallest((ns) => rank(ns) >= Math.ceil((count * percent) / 100), most) : NaN;
   return {
-    count, least, most, p50: percentile(50), p99: percentile(99), exact: complete.length === parts.length,
+    count,
+    least,
+    most,
+    p50: percentile(50),
+    p99: percentile(99),
+    exact: complete.length === parts.length,
     upTo: (ns) => sum(parts, (part) => part.stride * upTo(part.latency, ns)),
   };
 }
@@ -73,16 +93,31 @@ function partOf(store, number) {
   return bySegment.get(segment);
 }
 
-function extract({ from_ns, until_ns, meta, tables: { samples } }, { sent_ns: sent, done, outcome }) {
+function extract(
+  { from_ns, until_ns, meta, tables: { samples } },
+  { sent_ns: sent, done, outcome },
+) {
   const rows = [];
   for (let row = 0; row < sent.length; row += 1) {
-    if (outcome[row] === OK && sent[row] + done[row] > from_ns && sent[row] + done[row] <= until_ns) rows.push(row);
+    if (outcome[row] === OK && sent[row] + done[row] > from_ns && sent[row] + done[row] <= until_ns)
+      rows.push(row);
   }
   rows.sort((a, b) => done[a] - done[b]);
   const stride = meta?.requests?.stride ?? 1;
-  const sketch = (t_ns, row) => ({ t_ns, count: samples.ok[row], p50: 1e6 * samples.p50_ms[row], p90: 1e6 * samples.p90_ms[row], p99: 1e6 * samples.p99_ms[row] });
+  const sketch = (t_ns, row) => ({
+    t_ns,
+    count: samples.ok[row],
+    p50: 1e6 * samples.p50_ms[row],
+    p90: 1e6 * samples.p90_ms[row],
+    p99: 1e6 * samples.p99_ms[row],
+  });
   return {
-    stride, latency: Float32Array.from(rows, (row) => done[row]), done_ns: Float64Array.from(rows, (row) => sent[row] + done[row]),
-    samples: stride > 1 ? Array.from(samples.t_ns, sketch).filter(({ count, p99 }) => count > 0 && p99 >= 0) : [],
+    stride,
+    latency: Float32Array.from(rows, (row) => done[row]),
+    done_ns: Float64Array.from(rows, (row) => sent[row] + done[row]),
+    samples:
+      stride > 1
+        ? Array.from(samples.t_ns, sketch).filter(({ count, p99 }) => count > 0 && p99 >= 0)
+        : [],
   };
 }

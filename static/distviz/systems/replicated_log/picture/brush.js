@@ -1,4 +1,5 @@
-// A canvas pen with the shapes that this picture repeats: boxes, labels that fit their space, and offset markers.
+// A canvas pen with the shapes that this picture repeats: boxes, labels that fit their space, and
+// offset markers.
 
 import { fitText, roundRect, textWidth } from "../../../lib/canvas.js";
 import { CanvasPen } from "../../../marks/pen.js";
@@ -32,11 +33,27 @@ export class Brush extends CanvasPen {
     return textWidth(this.context, text);
   }
 
-  /** Writes the first of `texts` that fits into `room`. If none does, the last is truncated, or with `whole` omitted. Returns the width used. */
-  label(x, y, texts, { room = Infinity, size = 11, weight = 400, colour = this.theme.ink2, align = "left", whole = false } = {}) {
+  /**
+   * Writes the first of `texts` that fits into `room`.
+   * If none does, the last is truncated, or with `whole` omitted. Returns the width used.
+   */
+  label(
+    x,
+    y,
+    texts,
+    {
+      room = Infinity,
+      size = 11,
+      weight = 400,
+      colour = this.theme.ink2,
+      align = "left",
+      whole = false,
+    } = {},
+  ) {
     const options = [texts].flat().filter(Boolean);
     const fitting = options.find((option) => this.width(option, size, weight) <= room);
-    const text = fitting ?? (whole || !options.length ? "" : fitText(this.context, options.at(-1), room));
+    const text =
+      fitting ?? (whole || !options.length ? "" : fitText(this.context, options.at(-1), room));
     if (!text) return 0;
     Object.assign(this.context, { fillStyle: colour, textAlign: align, textBaseline: "middle" });
     this.context.fillText(text, x, y + 0.5);

@@ -1,5 +1,5 @@
-// Where things go. The partitions take the middle, controllers and brokers a strip above them, and the clients a column on each side or,
-// in a narrow picture, a strip below.
+// Where things go. The partitions take the middle, controllers and brokers a strip above them, and
+// the clients a column on each side or, in a narrow picture, a strip below.
 
 const WIDE_FROM = 620;
 const HEADINGS_FROM = 330; // px of height
@@ -9,38 +9,75 @@ const ROOMY = { head: 24, axis: 16, foot: 28, least: 17, most: 36 };
 const TIGHT = { head: 18, axis: 0, foot: 19, least: 13, most: 22 };
 
 export const middleOf = ({ x, y, width, height }) => [x + width / 2, y + height / 2];
-export const contains = ({ x, y, width, height }, px, py) => px >= x && px < x + width && py >= y && py < y + height;
+export const contains = ({ x, y, width, height }, px, py) =>
+  px >= x && px < x + width && py >= y && py < y + height;
 export const isWide = (width) => width >= WIDE_FROM;
 
-/** {wide, headings, body: below the strip, area: of the partitions, gutter: beside it, bus: the y of the links below the strip,
- *  labels, boxes: node id -> box, panels}.
- *  `quorum`: whether the controllers get full cards. `chosen`: the partition that the user has expanded. */
+/**
+ * {wide, headings, body: below the strip, area: of the partitions, gutter: beside it, bus: the y of
+ * the links below the strip, labels, boxes: node id -> box, panels}.
+ * `quorum`: whether the controllers get full cards.
+ * `chosen`: the partition that the user has expanded.
+ */
 export function layoutOf(scene, width, height, { quorum, chosen, measure }) {
   const wide = isWide(width);
   const margin = wide ? 10 : 6;
   const boxes = new Map();
   const place = (cards, found) => cards.forEach(({ node }, nth) => boxes.set(node.id, found[nth]));
-  const strip = stripOf(scene, { x: margin, y: 5, width: width - 2 * margin }, { wide, large: quorum && height >= 260, measure });
+  const strip = stripOf(
+    scene,
+    { x: margin, y: 5, width: width - 2 * margin },
+    { wide, large: quorum && height >= 260, measure },
+  );
   place([...scene.controllers, ...scene.brokers], strip.boxes);
   const headings = wide && height >= HEADINGS_FROM;
   const top = strip.bottom + (headings ? 36 : 15);
-  const body = { x: margin, y: top, width: width - 2 * margin, height: Math.max(LINE, height - top) };
-  const { area, gutter, producers, consumers } = wide ? withColumns(scene, body) : withClientStrip(scene, body);
+  const body = {
+    x: margin,
+    y: top,
+    width: width - 2 * margin,
+    height: Math.max(LINE, height - top),
+  };
+  const { area, gutter, producers, consumers } = wide
+    ? withColumns(scene, body)
+    : withClientStrip(scene, body);
   place(scene.producers, producers);
   place(scene.consumers, consumers);
-  return { wide, headings, body, area, gutter, bus: strip.bottom + 8, labels: strip.labels, boxes, panels: panelsOf(scene.partitions, area, chosen) };
+  return {
+    wide,
+    headings,
+    body,
+    area,
+    gutter,
+    bus: strip.bottom + 8,
+    labels: strip.labels,
+    boxes,
+    panels: panelsOf(scene.partitions, area, chosen),
+  };
 }
 
-/** `count` equal boxes in `area`, row by row, in as few columns as keep them `least` px high (or square, if that is less). */
+/**
+ * `count` equal boxes in `area`, row by row, in as few columns as keep them `least` px high (or
+ * square, if that is less).
+ */
 function grid(count, { x, y, width, height }, { least, most, gap }) {
   let columns = 1;
-  while (columns < count && height / Math.ceil(count / columns) < Math.min(least, width / columns)) columns += 1;
+  while (columns < count && height / Math.ceil(count / columns) < Math.min(least, width / columns))
+    columns += 1;
   const [across, down] = [width / columns, Math.min(most, height / Math.ceil(count / columns))];
   const [dx, dy] = [columns > 1 ? Math.min(3, across / 6) : 0, Math.min(gap, down / 8)];
-  return Array.from({ length: count }, (_, nth) => ({ x: x + (nth % columns) * across, y: y + Math.floor(nth / columns) * down, width: across - dx, height: down - dy }));
+  return Array.from({ length: count }, (_, nth) => ({
+    x: x + (nth % columns) * across,
+    y: y + Math.floor(nth / columns) * down,
+    width: across - dx,
+    height: down - dy,
+  }));
 }
 
-/** Chips with names if they fit, else with numbers after a label. Their widths do not depend on the nodes' states. */
+/**
+ * Chips with names if they fit, else with numbers after a label.
+ * Their widths do not depend on the nodes' states.
+ */
 function stripOf({ controllers, brokers }, { x, y, width }, { wide, large, measure }) {
   const count = controllers.length + brokers.length;
   const named = width / count >= 96;
@@ -52,11 +89,24 @@ function stripOf({ controllers, brokers }, { x, y, width }, { wide, large, measu
   const down = rows > 1 ? 9 : wide ? 22 : 20;
   const tall = large && named ? 72 : rows * down;
   const starts = [x + labelWidths[0], x + labelWidths[0] + columns[0] * step + labelWidths[1]];
-  const boxes = [controllers, brokers].flatMap((cards, side) => cards.map((_, nth) => {
-    const height = side === 0 && large && named ? tall : down - (rows > 1 ? 1 : 0);
-    return { x: starts[side] + (nth % columns[side]) * step, y: y + tall - Math.floor(nth / columns[side]) * down - height, width: step - Math.min(GAP, step / 7), height };
-  }));
-  const labels = named ? [] : ["controller", "broker"].map((role, side) => ({ role, x: starts[side] - 5, y: y + tall / 2 }));
+  const boxes = [controllers, brokers].flatMap((cards, side) =>
+    cards.map((_, nth) => {
+      const height = side === 0 && large && named ? tall : down - (rows > 1 ? 1 : 0);
+      return {
+        x: starts[side] + (nth % columns[side]) * step,
+        y: y + tall - Math.floor(nth / columns[side]) * down - height,
+        width: step - Math.min(GAP, step / 7),
+        height,
+      };
+    }),
+  );
+  const labels = named
+    ? []
+    : ["controller", "broker"].map((role, side) => ({
+        role,
+        x: starts[side] - 5,
+        y: y + tall / 2,
+      }));
   return { boxes, labels, bottom: y + tall };
 }
 
@@ -65,12 +115,23 @@ function withColumns({ producers, consumers }, body) {
   const left = producers.length ? (roomy ? 142 : 118) : 0;
   const right = consumers.length ? (roomy ? 188 : 124) : 0;
   const gutter = roomy ? 34 : 20;
-  const area = { ...body, x: body.x + left + (left && gutter), width: body.width - left - right - (left && gutter) - (right && gutter) };
+  const area = {
+    ...body,
+    x: body.x + left + (left && gutter),
+    width: body.width - left - right - (left && gutter) - (right && gutter),
+  };
   const column = { ...body, x: body.x + body.width - right, width: right };
   return {
-    area, gutter,
-    producers: centred(grid(producers.length, { ...body, width: left }, { least: 20, most: 122, gap: 8 }), body),
-    consumers: centred(withHeaps(grid(consumers.length, column, { least: 20, most: 80, gap: 8 }), consumers, column), body),
+    area,
+    gutter,
+    producers: centred(
+      grid(producers.length, { ...body, width: left }, { least: 20, most: 122, gap: 8 }),
+      body,
+    ),
+    consumers: centred(
+      withHeaps(grid(consumers.length, column, { least: 20, most: 80, gap: 8 }), consumers, column),
+      body,
+    ),
   };
 }
 
@@ -83,7 +144,10 @@ function centred(boxes, { y, height }) {
 function withHeaps(boxes, consumers, column) {
   const lagging = consumers.filter((card) => card.lagging).length;
   if (!lagging || boxes[0].width < column.width) return boxes;
-  const extra = Math.min(170, (column.y + column.height - boxes.at(-1).y - boxes.at(-1).height) / lagging);
+  const extra = Math.min(
+    170,
+    (column.y + column.height - boxes.at(-1).y - boxes.at(-1).height) / lagging,
+  );
   let shift = 0;
   return boxes.map((box, nth) => {
     const heap = consumers[nth].lagging && extra >= 64 ? extra : 0;
@@ -99,46 +163,103 @@ function withClientStrip({ producers, consumers }, body) {
   const columns = Math.ceil(count / rows);
   const across = (body.width + 3) / columns;
   const top = body.y + body.height - rows * down;
-  const boxes = Array.from({ length: count }, (_, nth) => (
-    { x: body.x + Math.floor(nth / rows) * across, y: top + (nth % rows) * down, width: across - Math.min(3, across / 4), height: down - 2 }));
-  const area = { x: body.x + 7, y: body.y, width: body.width - 14, height: Math.max(LINE, body.height - rows * down - (count && 13)) };
-  return { area, producers: boxes.slice(0, producers.length), consumers: boxes.slice(producers.length) };
+  const boxes = Array.from({ length: count }, (_, nth) => ({
+    x: body.x + Math.floor(nth / rows) * across,
+    y: top + (nth % rows) * down,
+    width: across - Math.min(3, across / 4),
+    height: down - 2,
+  }));
+  const area = {
+    x: body.x + 7,
+    y: body.y,
+    width: body.width - 14,
+    height: Math.max(LINE, body.height - rows * down - (count && 13)),
+  };
+  return {
+    area,
+    producers: boxes.slice(0, producers.length),
+    consumers: boxes.slice(producers.length),
+  };
 }
 
-/** A panel for every partition: {partition, box, rows: a box per replica if it is expanded, sizes}. If they cannot all be expanded, the
- *  chosen or the least healthy one is, and the others get a line or a tile each. */
+/**
+ * A panel for every partition: {partition, box, rows: a box per replica if it is expanded, sizes}.
+ * If they cannot all be expanded, the chosen or the least healthy one is, and the others get a line
+ * or a tile each.
+ */
 function panelsOf(partitions, area, chosen) {
   if (!partitions.length) return [];
   const replicas = Math.max(...partitions.map(({ copies }) => copies.length));
-  const expand = (partition, y, sizes) => expanded(partition, { ...area, y, height: sizes.height }, sizes);
-  const sizesIn = (height) => sizesFor(height, replicas, partitions[0].groups.length > 0, area.width);
+  const expand = (partition, y, sizes) =>
+    expanded(partition, { ...area, y, height: sizes.height }, sizes);
+  const sizesIn = (height) =>
+    sizesFor(height, replicas, partitions[0].groups.length > 0, area.width);
   const all = sizesIn((area.height + GAP) / partitions.length - GAP);
   if (all) {
     const top = area.y + (area.height + GAP - partitions.length * (all.height + GAP)) / 2;
-    return partitions.map((partition, nth) => expand(partition, top + nth * (all.height + GAP), all));
+    return partitions.map((partition, nth) =>
+      expand(partition, top + nth * (all.height + GAP), all),
+    );
   }
   const others = partitions.length - 1;
   const focus = partitions.find(({ name }) => name === chosen) ?? leastHealthy(partitions);
-  const inline = [24, 20, 16, LINE].map((line) => sizesIn(Math.min(164, area.height - others * line - 4))).find(Boolean);
+  const inline = [24, 20, 16, LINE]
+    .map((line) => sizesIn(Math.min(164, area.height - others * line - 4)))
+    .find(Boolean);
   if (inline) {
     const line = Math.min(34, (area.height - inline.height - 4) / others);
     const at = partitions.indexOf(focus);
-    return partitions.map((partition, nth) => (nth === at ? expand(partition, area.y + nth * line + 1, inline)
-      : { partition, box: { ...area, y: area.y + nth * line + (nth > at ? inline.height + 4 - line : 0), height: line - Math.min(2, line - LINE + 0.5) } }));
+    return partitions.map((partition, nth) =>
+      nth === at
+        ? expand(partition, area.y + nth * line + 1, inline)
+        : {
+            partition,
+            box: {
+              ...area,
+              y: area.y + nth * line + (nth > at ? inline.height + 4 - line : 0),
+              height: line - Math.min(2, line - LINE + 0.5),
+            },
+          },
+    );
   }
-  const above = sizesIn(Math.min(0.45 * area.height, 130 + LINE * replicas)) ?? sizesIn(Math.min(0.85 * area.height, TIGHT.head + TIGHT.foot + LINE * replicas));
+  const above =
+    sizesIn(Math.min(0.45 * area.height, 130 + LINE * replicas)) ??
+    sizesIn(Math.min(0.85 * area.height, TIGHT.head + TIGHT.foot + LINE * replicas));
   const used = above ? above.height + GAP : 0;
-  const tiles = grid(partitions.length, { ...area, y: area.y + used, height: area.height - used }, { least: LINE, most: 26, gap: 1 });
-  return [...(above ? [expand(focus, area.y, above)] : []), ...partitions.map((partition, nth) => ({ partition, box: tiles[nth], tile: true }))];
+  const tiles = grid(
+    partitions.length,
+    { ...area, y: area.y + used, height: area.height - used },
+    { least: LINE, most: 26, gap: 1 },
+  );
+  return [
+    ...(above ? [expand(focus, area.y, above)] : []),
+    ...partitions.map((partition, nth) => ({ partition, box: tiles[nth], tile: true })),
+  ];
 }
 
 function leastHealthy(partitions) {
-  return partitions.find(({ problems }) => problems[0]?.tone === "bad") ?? partitions.find(({ problems }) => problems.length) ?? partitions[0];
+  return (
+    partitions.find(({ problems }) => problems[0]?.tone === "bad") ??
+    partitions.find(({ problems }) => problems.length) ??
+    partitions[0]
+  );
 }
 
-/** The heights within an expanded panel of at most `height`; null if it does not fit. A narrow panel has a line of its own for its problem. */
+/**
+ * The heights within an expanded panel of at most `height`; null if it does not fit.
+ * A narrow panel has a line of its own for its problem.
+ */
 function sizesFor(height, replicas, consumed, width) {
-  for (const [sizes, note] of [...(width < 480 ? [[ROOMY, 28], [TIGHT, 13]] : []), [ROOMY, 0], [TIGHT, 0]]) {
+  for (const [sizes, note] of [
+    ...(width < 480
+      ? [
+          [ROOMY, 28],
+          [TIGHT, 13],
+        ]
+      : []),
+    [ROOMY, 0],
+    [TIGHT, 0],
+  ]) {
     const foot = consumed ? sizes.foot : sizes.foot / 4;
     const fixed = sizes.head + note + sizes.axis + foot;
     const row = Math.min(width < 480 ? 28 : sizes.most, (height - fixed) / replicas);
@@ -150,5 +271,15 @@ function sizesFor(height, replicas, consumed, width) {
 function expanded(partition, box, sizes) {
   const top = box.y + sizes.head + sizes.note + sizes.axis;
   const indent = box.width < 480 ? 22 : 30; // for the links between the leader and its followers
-  return { partition, box, sizes, rows: partition.copies.map((_, nth) => ({ x: box.x + indent, y: top + nth * sizes.row, width: box.width - indent - 6, height: sizes.row })) };
+  return {
+    partition,
+    box,
+    sizes,
+    rows: partition.copies.map((_, nth) => ({
+      x: box.x + indent,
+      y: top + nth * sizes.row,
+      width: box.width - indent - 6,
+      height: sizes.row,
+    })),
+  };
 }

@@ -1,5 +1,5 @@
-// Draws a replica's log on an offset axis. A short log has a cell for every record. In a longer one the axis is broken: older records to
-// scale, then cells for the latest ones.
+// Draws a replica's log on an offset axis. A short log has a cell for every record.
+// In a longer one the axis is broken: older records to scale, then cells for the latest ones.
 
 import { t } from "../../../lib/text.js";
 import { hueColour } from "../../../marks/hue.js";
@@ -8,23 +8,43 @@ const BREAK = 12; // px
 const HISTORY = 0.4; // of the width
 export const HISTORY_ALPHA = 0.35;
 
-/** {start, split: the offset of the first cell, end, cell: its width, left, cells: the x of the first cell, right, broken, at(offset): x}. */
+/**
+ * {start, split: the offset of the first cell, end, cell: its width, left, cells: the x of the
+ * first cell, right, broken, at(offset): x}.
+ */
 export function axisOf({ copies, mark }, left, width, cell, history = HISTORY) {
   const start = Math.min(mark, ...copies.map((copy) => copy.start));
   const end = Math.max(mark, ...copies.map((copy) => copy.end));
   const broken = end - start > Math.floor(width / cell);
-  const count = broken ? Math.max(1, Math.floor((width * (1 - history) - BREAK) / cell)) : end - start;
+  const count = broken
+    ? Math.max(1, Math.floor((width * (1 - history) - BREAK) / cell))
+    : end - start;
   const split = end - count;
   const cells = broken ? left + width - count * cell : left;
-  const at = (offset) => (offset >= split ? cells + (Math.min(offset, end) - split) * cell
-    : left + (broken ? (Math.max(0, offset - start) / (split - start)) * (cells - BREAK - left) : 0));
-  return { start, split, end, cell, left, cells, right: left + width, broken, at, historyEnd: cells - BREAK };
+  const at = (offset) =>
+    offset >= split
+      ? cells + (Math.min(offset, end) - split) * cell
+      : left +
+        (broken ? (Math.max(0, offset - start) / (split - start)) * (cells - BREAK - left) : 0);
+  return {
+    start,
+    split,
+    end,
+    cell,
+    left,
+    cells,
+    right: left + width,
+    broken,
+    at,
+    historyEnd: cells - BREAK,
+  };
 }
 
 /** How the records of a span (replicas.js) look: {fill, alpha, stroke, dash, ink}. */
 export function lookOf({ kind, epoch }, committed, theme) {
   const hue = hueColour(theme, epoch, theme.stopped);
-  if (kind === "diverged") return { fill: theme.failedSoft, stroke: theme.failed, dash: true, ink: theme.failed };
+  if (kind === "diverged")
+    return { fill: theme.failedSoft, stroke: theme.failed, dash: true, ink: theme.failed };
   if (kind === "duplicate") return { fill: theme.failed, ink: theme.surface };
   if (kind === "aborted") return { fill: theme.line2, ink: theme.ink2 };
   if (!committed) return { fill: hue, alpha: 0.13, stroke: hue, dash: true, ink: hue };
@@ -33,10 +53,19 @@ export function lookOf({ kind, epoch }, committed, theme) {
   return { fill: hue, ink: theme.surface };
 }
 
-/** Draws the spans of a replica between `y` and `y + height`. `mark`: the partition's high watermark. `labelled`: whether to name epochs. */
+/**
+ * Draws the spans of a replica between `y` and `y + height`.
+ * `mark`: the partition's high watermark. `labelled`: whether to name epochs.
+ */
 export function drawLog(brush, axis, { y, height }, spans, mark, labelled) {
   for (const span of spans) {
-    const cuts = [span.from, ...[mark, axis.split].filter((offset) => offset > span.from && offset < span.to).sort((a, b) => a - b), span.to];
+    const cuts = [
+      span.from,
+      ...[mark, axis.split]
+        .filter((offset) => offset > span.from && offset < span.to)
+        .sort((a, b) => a - b),
+      span.to,
+    ];
     cuts.slice(1).forEach((to, nth) => {
       const from = cuts[nth];
       if (from === to) return;
@@ -54,17 +83,43 @@ function drawCells(brush, axis, { y, height }, from, to, look) {
     brush.box(box, { ...look, dash: look.dash && height >= 8, radius: height >= 8 ? 3 : 0 });
     if (axis.cell < 19 || height < (look.stroke ? 14 : 11)) continue;
     const digits = offset < 100 ? String(offset) : String(offset).slice(-2);
-    brush.label(box.x + box.width / 2, y + height / 2, digits, { align: "center", colour: look.ink, size: axis.cell >= 26 ? 12 : 11, weight: 500 });
+    brush.label(box.x + box.width / 2, y + height / 2, digits, {
+      align: "center",
+      colour: look.ink,
+      size: axis.cell >= 26 ? 12 : 11,
+      weight: 500,
+    });
   }
 }
 
 function drawHistory(brush, axis, { y, height }, { from, to, epoch, kind }, look, labelled) {
   const x = axis.at(from);
-  const width = Math.max(kind === "duplicate" ? 2 : 0.5, Math.min(axis.at(to), axis.historyEnd) - x);
+  const width = Math.max(
+    kind === "duplicate" ? 2 : 0.5,
+    Math.min(axis.at(to), axis.historyEnd) - x,
+  );
   const plain = kind === "record" && !look.stroke;
-  brush.box({ x, y, width, height }, { ...look, ...((plain || kind === "marker") && { alpha: HISTORY_ALPHA }), radius: width > 12 && height >= 8 ? 3 : 0 });
-  if (kind === "diverged" && height >= 14) brush.label(x + width / 2, y + height / 2, t("missing from the leader"), { align: "center", colour: look.ink, room: width - 6, whole: true });
+  brush.box(
+    { x, y, width, height },
+    {
+      ...look,
+      ...((plain || kind === "marker") && { alpha: HISTORY_ALPHA }),
+      radius: width > 12 && height >= 8 ? 3 : 0,
+    },
+  );
+  if (kind === "diverged" && height >= 14)
+    brush.label(x + width / 2, y + height / 2, t("missing from the leader"), {
+      align: "center",
+      colour: look.ink,
+      room: width - 6,
+      whole: true,
+    });
   if (!labelled || !plain || height < 11) return;
   const text = epoch < 0 ? t("older records") : t("epoch {epoch}", { epoch });
-  brush.label(x + width / 2, y + height / 2, text, { align: "center", colour: brush.theme.ink, room: width - 4, whole: true });
+  brush.label(x + width / 2, y + height / 2, text, {
+    align: "center",
+    colour: brush.theme.ink,
+    room: width - 4,
+    whole: true,
+  });
 }

@@ -1,12 +1,14 @@
-// The links between nodes. They run only through gutters, so neither they nor their messages cover text: from clients to partition leaders,
-// from leaders to followers, and below the strip of controllers and brokers.
+// The links between nodes. They run only through gutters, so neither they nor their messages cover
+// text: from clients to partition leaders, from leaders to followers, and below the strip of
+// controllers and brokers.
 
 import { cutChip, drawWire, oneWayChip } from "../../../marks/wire.js";
 import { middleOf } from "./layout.js";
 import { Polyline } from "./polyline.js";
 
 const CLIENT_WIRES_AT_MOST = 120;
-const MESH_UP_TO = 12; // controllers and brokers; with more, only the links of the active controller are drawn
+// controllers and brokers; with more, only the links of the active controller are drawn
+const MESH_UP_TO = 12;
 
 const pairOf = (a, b) => (a < b ? `${a} ${b}` : `${b} ${a}`);
 const isClient = (id) => /^(producer|consumer)/.test(id);
@@ -20,10 +22,16 @@ export class Wires {
     this.#addReplication();
     this.#addClients(scene);
     const servers = [...scene.controllers, ...scene.brokers];
-    servers.forEach((first, nth) => servers.slice(nth + 1).forEach((second) => {
-      const [a, b] = [first.node.id, second.node.id];
-      if (!this.#byPair.has(pairOf(a, b)) && (servers.length <= MESH_UP_TO || first.tone === "active" || second.tone === "active")) this.#add(this.#fallback(a, b));
-    }));
+    servers.forEach((first, nth) =>
+      servers.slice(nth + 1).forEach((second) => {
+        const [a, b] = [first.node.id, second.node.id];
+        if (
+          !this.#byPair.has(pairOf(a, b)) &&
+          (servers.length <= MESH_UP_TO || first.tone === "active" || second.tone === "active")
+        )
+          this.#add(this.#fallback(a, b));
+      }),
+    );
   }
 
   #add(wire, drawn = true) {
@@ -34,14 +42,25 @@ export class Wires {
   }
 
   #addReplication() {
-    for (const { partition: { copies, head }, rows, box } of this.layout.panels) {
+    for (const {
+      partition: { copies, head },
+      rows,
+      box,
+    } of this.layout.panels) {
       if (!rows || !head) continue;
       const from = rows[copies.indexOf(head)];
-      const followers = rows.filter((row) => row !== from).sort((a, b) => Math.abs(a.y - from.y) - Math.abs(b.y - from.y));
+      const followers = rows
+        .filter((row) => row !== from)
+        .sort((a, b) => Math.abs(a.y - from.y) - Math.abs(b.y - from.y));
       followers.forEach((row, nth) => {
         const [x, y0, y1] = [row.x - 8, middleOf(from)[1], middleOf(row)[1]];
         const bend = x - ((x - box.x - 9) * (nth + 1)) / followers.length;
-        this.#add({ a: head.node.id, b: copies[rows.indexOf(row)].node.id, line: new Polyline([x, y0, bend, y0, bend, y1, x, y1]), chip: [Math.min(bend, x - 2), y1] });
+        this.#add({
+          a: head.node.id,
+          b: copies[rows.indexOf(row)].node.id,
+          line: new Polyline([x, y0, bend, y0, bend, y1, x, y1]),
+          chip: [Math.min(bend, x - 2), y1],
+        });
       });
     }
   }
@@ -50,11 +69,26 @@ export class Wires {
     const led = this.layout.panels.filter(({ partition, tile }) => partition.head && !tile);
     const wanted = [
       ...producers.flatMap(({ node }) => led.map((panel) => [node.id, panel])),
-      ...consumers.flatMap(({ node, partitions }) => led.filter(({ partition }) => partitions.includes(partition.name)).map((panel) => [node.id, panel])),
+      ...consumers.flatMap(({ node, partitions }) =>
+        led
+          .filter(({ partition }) => partitions.includes(partition.name))
+          .map((panel) => [node.id, panel]),
+      ),
     ];
     if (wanted.length > CLIENT_WIRES_AT_MOST) return;
-    for (const [id, { partition: { copies, head }, rows, box }] of wanted) {
-      this.#add({ a: id, b: head.node.id, line: new Polyline(this.#toPanel(id, middleOf(rows?.[copies.indexOf(head)] ?? box)[1])) });
+    for (const [
+      id,
+      {
+        partition: { copies, head },
+        rows,
+        box,
+      },
+    ] of wanted) {
+      this.#add({
+        a: id,
+        b: head.node.id,
+        line: new Polyline(this.#toPanel(id, middleOf(rows?.[copies.indexOf(head)] ?? box)[1])),
+      });
     }
   }
 
@@ -64,7 +98,13 @@ export class Wires {
     const box = boxes.get(id);
     const produces = id.startsWith("producer");
     const edge = produces ? area.x : area.x + area.width;
-    if (wide) return Polyline.curve(edge + (produces ? 3 - gutter : gutter - 3), box.y + (box.heap ?? 0) / 2 + box.height / 2, edge + (produces ? -2 : 2), y);
+    if (wide)
+      return Polyline.curve(
+        edge + (produces ? 3 - gutter : gutter - 3),
+        box.y + (box.heap ?? 0) / 2 + box.height / 2,
+        edge + (produces ? -2 : 2),
+        y,
+      );
     const [side, below] = [edge + (produces ? -7 : 7), area.y + area.height + 6];
     return [middleOf(box)[0], below + 5, middleOf(box)[0], below, side, below, side, y, edge, y];
   }
@@ -74,16 +114,33 @@ export class Wires {
     const { boxes, bus, area, wide } = this.layout;
     const [a, b] = isClient(second) ? [second, first] : [first, second];
     const stub = (id) => [middleOf(boxes.get(id))[0], bus - 6];
-    if (!isClient(a)) return { a, b, strip: true, line: new Polyline([...stub(a), stub(a)[0], bus, stub(b)[0], bus, ...stub(b)]) };
-    const side = a.startsWith("producer") ? area.x - (wide ? 9 : 7) : area.x + area.width + (wide ? 9 : 7);
+    if (!isClient(a))
+      return {
+        a,
+        b,
+        strip: true,
+        line: new Polyline([...stub(a), stub(a)[0], bus, stub(b)[0], bus, ...stub(b)]),
+      };
+    const side = a.startsWith("producer")
+      ? area.x - (wide ? 9 : 7)
+      : area.x + area.width + (wide ? 9 : 7);
     const start = this.#toPanel(a, bus);
     const approach = wide ? [start[0], start[1], side, start[1]] : start.slice(0, 6);
     return { a, b, line: new Polyline([...approach, side, bus, stub(b)[0], bus, ...stub(b)]) };
   }
 
-  /** The wires between two nodes. A pair without one gets a wire that is drawn only while it is in use. Clients have no links to each other. */
+  /**
+   * The wires between two nodes. A pair without one gets a wire that is drawn only while it is in
+   * use. Clients have no links to each other.
+   */
   between(a, b) {
-    if (a === b || (isClient(a) && isClient(b)) || !this.layout.boxes.has(a) || !this.layout.boxes.has(b)) return [];
+    if (
+      a === b ||
+      (isClient(a) && isClient(b)) ||
+      !this.layout.boxes.has(a) ||
+      !this.layout.boxes.has(b)
+    )
+      return [];
     if (!this.#byPair.has(pairOf(a, b))) this.#add(this.#fallback(a, b), false);
     return this.#byPair.get(pairOf(a, b));
   }
@@ -91,32 +148,58 @@ export class Wires {
   /** `marked`: the links to highlight, as "a->b". */
   draw(context, { cut, links }, marked, theme) {
     for (const { line } of this.drawn) drawWire(context, line.points, theme.line2);
-    for (const { src, dst } of links) for (const { line } of this.between(src, dst)) drawWire(context, line.points, theme.unknown, 2);
+    for (const { src, dst } of links)
+      for (const { line } of this.between(src, dst))
+        drawWire(context, line.points, theme.unknown, 2);
     const directions = new Set(cut.map(([src, dst]) => `${src}->${dst}`));
     const counts = new Map();
     for (const id of cut.flat()) counts.set(id, (counts.get(id) ?? 0) + 1);
-    const failed = new Set(cut.filter(([a, b]) => this.#byPair.get(pairOf(a, b))?.[0].drawn || (cut.length <= CLIENT_WIRES_AT_MOST && !/controller/.test(a + b))).flatMap(([a, b]) => this.between(a, b)));
+    const failed = new Set(
+      cut
+        .filter(
+          ([a, b]) =>
+            this.#byPair.get(pairOf(a, b))?.[0].drawn ||
+            (cut.length <= CLIENT_WIRES_AT_MOST && !/controller/.test(a + b)),
+        )
+        .flatMap(([a, b]) => this.between(a, b)),
+    );
     for (const { line } of failed) drawWire(context, line.points, theme.failed, 1.5, [4, 3]);
-    for (const name of marked) for (const { line } of this.between(...name.split("->"))) drawWire(context, line.points, theme.focus, 2.5);
+    for (const name of marked)
+      for (const { line } of this.between(...name.split("->")))
+        drawWire(context, line.points, theme.focus, 2.5);
     for (const { a, b, line, strip, chip } of failed) {
-      // Links in the strip overlap, so the chip goes below the node that is cut off from more others.
-      const [x, y] = chip ?? (strip ? line.points.slice(...(counts.get(a) > counts.get(b) ? [2, 4] : [4, 6])) : line.at(0.5));
+      // Links in the strip overlap, so the chip goes below the node that is cut off
+      // from more others.
+      const [x, y] =
+        chip ??
+        (strip
+          ? line.points.slice(...(counts.get(a) > counts.get(b) ? [2, 4] : [4, 6]))
+          : line.at(0.5));
       const [there, back] = [directions.has(`${a}->${b}`), directions.has(`${b}->${a}`)];
       const [[x0, y0], [x1, y1]] = [line.at(0.45), line.at(0.55)];
       if (there && back) cutChip(context, x, y, 6, theme);
-      else oneWayChip(context, x, y, 7, Math.atan2(y1 - y0, x1 - x0) + (there ? 0 : Math.PI), theme);
+      else
+        oneWayChip(context, x, y, 7, Math.atan2(y1 - y0, x1 - x0) + (there ? 0 : Math.PI), theme);
     }
   }
 
   /** The nearest link within `reach` px as "a->b", or null. Of overlapping ones, the shortest. */
   at(x, y, reach) {
-    const [nearest] = this.drawn.map((wire) => ({ wire, away: Math.round(wire.line.distance(x, y)) })).filter(({ away }) => away <= reach)
+    const [nearest] = this.drawn
+      .map((wire) => ({ wire, away: Math.round(wire.line.distance(x, y)) }))
+      .filter(({ away }) => away <= reach)
       .sort((p, q) => p.away - q.away || p.wire.line.length - q.wire.line.length);
     return nearest ? `${nearest.wire.a}->${nearest.wire.b}` : null;
   }
 
   /** Both directions of every link that a straight line crosses. */
   crossed(x0, y0, x1, y1) {
-    return [...new Set(this.drawn.filter(({ line }) => line.crosses(x0, y0, x1, y1)).flatMap(({ a, b }) => [`${a}->${b}`, `${b}->${a}`]))];
+    return [
+      ...new Set(
+        this.drawn
+          .filter(({ line }) => line.crosses(x0, y0, x1, y1))
+          .flatMap(({ a, b }) => [`${a}->${b}`, `${b}->${a}`]),
+      ),
+    ];
   }
 }

@@ -7,9 +7,21 @@ const agent = new http.Agent({ keepAlive: true });
 
 function attempt(callee, method, path, timeoutMs) {
   return new Promise((resolve, reject) => {
-    const options = { host: HOST, port: settings.ports[callee], method, path, agent, signal: AbortSignal.timeout(timeoutMs) };
+    const options = {
+      host: HOST,
+      port: settings.ports[callee],
+      method,
+      path,
+      agent,
+      signal: AbortSignal.timeout(timeoutMs),
+    };
     const request = http.request(options, (response) => {
-      response.on("error", reject).on("end", response.statusCode === 200 ? resolve : () => reject(new Error(response.statusMessage)));
+      response
+        .on("error", reject)
+        .on(
+          "end",
+          response.statusCode === 200 ? resolve : () => reject(new Error(response.statusMessage)),
+        );
       response.resume();
     });
     request.on("error", reject).end();

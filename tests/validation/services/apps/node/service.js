@@ -1,4 +1,5 @@
-// What every Node.js service needs: its settings from the rig, its server and database pool, and random work.
+// What every Node.js service needs: its settings from the rig, its server and database pool,
+// and random work.
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -20,15 +21,29 @@ export function serve(addRoutes) {
 
 export function databasePool() {
   const { Pool } = load("pg");
-  return new Pool({ host: HOST, port: settings.ports.postgresql, user: "postgres", database: "postgres", max: settings.pools.postgresql });
+  return new Pool({
+    host: HOST,
+    port: settings.ports.postgresql,
+    user: "postgres",
+    database: "postgres",
+    max: settings.pools.postgresql,
+  });
 }
 
-/** Runs a statement that takes `meanMs` on average, multiplied by the rig's factor in the table `speed`. */
+/**
+ * Runs a statement that takes `meanMs` on average, multiplied by the rig's factor in the
+ * table `speed`.
+ */
 export function query(database, statement, meanMs) {
-  return database.query(`${statement} FROM speed, pg_sleep($1 * factor)`, [lognormal(meanMs) / 1000]);
+  return database.query(`${statement} FROM speed, pg_sleep($1 * factor)`, [
+    lognormal(meanMs) / 1000,
+  ]);
 }
 
-/** Blocks the event loop for a drawn amount of CPU time, so that the work does not depend on the machine's speed. */
+/**
+ * Blocks the event loop for a drawn amount of CPU time, so that the work does not depend on the
+ * machine's speed.
+ */
 export function compute(meanMs) {
   const factor = Number(readFileSync(`${settings.folder}/${settings.service}.factor`, "utf8"));
   const untilMs = cpuMs() + factor * lognormal(meanMs);
@@ -41,6 +56,7 @@ function cpuMs() {
 }
 
 function lognormal(mean, sigma = 0.45) {
-  const normal = Math.sqrt(-2 * Math.log(1 - Math.random())) * Math.cos(2 * Math.PI * Math.random());
+  const normal =
+    Math.sqrt(-2 * Math.log(1 - Math.random())) * Math.cos(2 * Math.PI * Math.random());
   return mean * Math.exp(sigma * normal - sigma ** 2 / 2);
 }

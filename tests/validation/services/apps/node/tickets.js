@@ -6,7 +6,10 @@ const pool = databasePool();
 serve((app) => {
   app.get("/tickets/:key", async (_request, response) => {
     await query(pool, "SELECT 1 AS ticket", 85);
-    await Promise.all([query(pool, "SELECT 1 AS comments", 125), query(pool, "SELECT 1 AS attachments", 60)]);
+    await Promise.all([
+      query(pool, "SELECT 1 AS comments", 125),
+      query(pool, "SELECT 1 AS attachments", 60),
+    ]);
     compute(1.5);
     response.send("ok");
   });

@@ -1,4 +1,5 @@
-// Starts the OpenTelemetry SDK before the service loads. Only the baseline exports its spans, as OTLP JSON lines.
+// Starts the OpenTelemetry SDK before the service loads.
+// Only the baseline exports its spans, as OTLP JSON lines.
 import { Buffer } from "node:buffer";
 import { appendFile } from "node:fs";
 import process from "node:process";
@@ -17,16 +18,25 @@ const settings = JSON.parse(process.env.SETTINGS);
 const exporter = {
   export(spans, done) {
     const line = `${Buffer.from(JsonTraceSerializer.serializeRequest(spans))}\n`;
-    appendFile(`${settings.folder}/spans-${process.pid}.jsonl`, line, (error) => done({ code: error ? 1 : 0, error }));
+    appendFile(`${settings.folder}/spans-${process.pid}.jsonl`, line, (error) =>
+      done({ code: error ? 1 : 0, error }),
+    );
   },
   async shutdown() {},
 };
 
 new NodeTracerProvider({
   resource: defaultResource().merge(detectResources({ detectors: [envDetector] })),
-  spanProcessors: settings.exports ? [new BatchSpanProcessor(exporter, { maxExportBatchSize: 64, scheduledDelayMillis: 500 })] : [],
+  spanProcessors: settings.exports
+    ? [new BatchSpanProcessor(exporter, { maxExportBatchSize: 64, scheduledDelayMillis: 500 })]
+    : [],
 }).register();
 
 registerInstrumentations({
-  instrumentations: [new HttpInstrumentation(), new ExpressInstrumentation(), new PgInstrumentation(), new IORedisInstrumentation()],
+  instrumentations: [
+    new HttpInstrumentation(),
+    new ExpressInstrumentation(),
+    new PgInstrumentation(),
+    new IORedisInstrumentation(),
+  ],
 });
