@@ -6,7 +6,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
 
-from tests.tools import format_js
+from tests.tools import browser_outcomes, format_js, status_thresholds
 from tests.tools.format_js import formatted, main
 from tests.tools.lint_js import exempt_files
 
@@ -43,6 +43,11 @@ def test_lines_break_after_100_columns():
 def test_spaces_in_a_template_stay():
     source = f"const line = html`<p>{' '.join(['<b>${word}</b>'] * 12)}</p>`;\n"
     assert formatted(source) == source
+
+
+@pytest.mark.parametrize("generator", [browser_outcomes, status_thresholds])
+def test_a_generated_module_is_current(generator):
+    assert generator.MODULE.read_text(encoding="utf-8") == formatted(generator.generated()), "run `make docs`"
 
 
 @pytest.fixture

@@ -30,11 +30,6 @@ SHOWN = """async (number) => {
 }"""
 
 
-@pytest.mark.lint
-def test_the_generated_module_is_current():
-    assert browser_outcomes.MODULE.read_text(encoding="utf-8") == browser_outcomes.generated(), "run `make docs`"
-
-
 @pytest.mark.slow
 def test_a_new_outcome_is_shown_without_an_edit_of_the_browser_code(page, site):
     module = browser_outcomes.generated([*DECLARED, NEW])

@@ -14,7 +14,6 @@ from simulator.engine.protocol import actors
 from simulator.engine.system import exchange
 from simulator.parts.options import ActorConfig
 from simulator.reports.model import Report
-from tests.tools import status_thresholds
 
 SIMULATOR = Path(__file__).parents[2] / "simulator"
 ON_ARCHITECTURE_QUESTIONS = {"answer_range.py", "doubts.py", "limits.py", "question.py", "recovery.py", "recovery_range.py"}
@@ -26,11 +25,6 @@ def test_reports_name_no_system():
     keys = "|".join(path.parent.name for path in SIMULATOR.glob("systems/*/__init__.py"))
     naming = re.compile(rf"""simulator\.systems\b|["']({keys})["']|\.system (==|!=|in) """)
     assert {path.name for path in SIMULATOR.glob("reports/*.py") if naming.search(path.read_text())} == ON_ARCHITECTURE_QUESTIONS
-
-
-@pytest.mark.lint
-def test_the_status_line_has_the_thresholds_of_the_findings():
-    assert status_thresholds.MODULE.read_text(encoding="utf-8") == status_thresholds.generated(), "run `make docs`"
 
 
 class Config(ActorConfig):
