@@ -126,13 +126,15 @@ ranges: tools
 	@$(VENV) -m tests.tools.ranges $(ONLY)
 
 # mypy gets what Ruff checks but the tests, so that the exempt files are listed only once.
-# JavaScript has its rules and exempt files in tests/lint_js.toml.
+# JavaScript has its rules and exempt files in tests/lint_js.toml, and its format in .prettierrc.yaml.
 lint: tools
 	@.venv/bin/ruff check
 	@.venv/bin/ruff format --check
 	@.venv/bin/ruff check --show-files simulator distviz manage.py | grep -E '\.pyi?$$' | xargs -r .venv/bin/python -m mypy
 	@.venv/bin/python -m tests.tools.lint_js
+	@.venv/bin/python -m tests.tools.format_js --check
 	@$(VENV) -m pytest --quiet -m lint tests/test_*.py tests/suite
 
 format: tools
 	@.venv/bin/ruff format
+	@.venv/bin/python -m tests.tools.format_js
