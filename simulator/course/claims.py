@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 from functools import reduce
 
-from simulator.course.document import Step
+from simulator.course.document import CONDITION, Step
 from simulator.course.scope import Scope
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Phrase
@@ -29,6 +29,7 @@ def check_claims(step: Step, scopes: Sequence[Scope]) -> None:
         place = step.place / "claims" / quote
         if not any("".join(quote.split()) in text for text in texts):
             raise place.error(N_('A claim must quote its step, which does not contain "{quote}".'), quote=quote)
+        place /= CONDITION
         for scope in scopes:
             if not scope.holds(condition, place, {}):
                 raise place.error(N_('The run contradicts "{quote}".'), *_evidence(condition, scope), scope.context, quote=quote)

@@ -8,6 +8,9 @@ from pydantic import BaseModel, BeforeValidator, ConfigDict, Field
 from simulator.course.errors import Place
 
 PLAYGROUND = "playground"
+CONDITION = "condition"
+"""The place of a claim's condition, below that of its quotation. In a translated lesson, the two are in different files."""
+
 KEY = r"[a-z0-9][a-z0-9-]{0,27}"
 """Short enough for a chapter's and a step's key to fit into a stored answer."""
 
@@ -140,7 +143,7 @@ class Step:
 
 @dataclass(frozen=True, slots=True)
 class Lesson:
-    """A parsed file. `digest` changes with its text."""
+    """A parsed file. `digest` changes with its text. If it is a translation, that of its `original_file` counts too."""
 
     chapter: str
     language: str
@@ -151,6 +154,10 @@ class Lesson:
     place: Place
     steps: tuple[Step, ...]
     playground: Step
+    original_file: str = ""
+
+    def __hash__(self) -> int:
+        return hash(self.digest)
 
     @property
     def sections(self) -> tuple[Step, ...]:

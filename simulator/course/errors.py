@@ -2,10 +2,13 @@
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
+
+FieldPath = tuple[str, ...]
+"""The names and list indexes that lead from a YAML block to one of its fields."""
 
 
 def joined(*sentences: str) -> Phrase:
@@ -29,14 +32,18 @@ class LessonError(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """A field of a YAML block. `lines` has the line of every field by its path, and of the block under ()."""
+    """A field of a YAML block. `lines` has the line of every field by its path, and of the block under ().
+
+    The lines are in `file`, except those of the paths in `files`: the fields that a translation inherits from its original.
+    """
 
     file: str
-    lines: Mapping[tuple[str, ...], int]
-    path: tuple[str, ...] = ()
+    lines: Mapping[FieldPath, int]
+    path: FieldPath = ()
+    files: Mapping[FieldPath, str] = field(default_factory=dict)
 
     def __truediv__(self, name: str | int) -> "Place":
-        return Place(self.file, self.lines, (*self.path, str(name)))
+        return Place(self.file, self.lines, (*self.path, str(name)), self.files)
 
     def error(self, message: str, /, *further: str, **values: object) -> LessonError:
         """An error at this field or, if the file leaves it out, at the nearest one that contains it.
@@ -46,7 +53,8 @@ class Place:
         path = self.path
         while path not in self.lines:
             path = path[:-1]
-        return LessonError(self.file, self.lines[path], joined(Phrase(message, **values) if values else message, *further))
+        sentence = Phrase(message, **values) if values else message
+        return LessonError(self.files.get(path, self.file), self.lines[path], joined(sentence, *further))
 
     @contextmanager
     def reporting(self, context: str = "") -> Iterator[None]:

@@ -3,12 +3,11 @@
 import os
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
-from functools import lru_cache
 from pathlib import Path
 
 from simulator.course.document import Lesson
 from simulator.course.errors import LessonError
-from simulator.course.parser import LANGUAGES, chapter_and_language, parse_content, read_content, split_name
+from simulator.course.parser import LANGUAGES, chapter_and_language, read_lesson, split_name
 from simulator.course.translations import check_translation
 from simulator.engine.words import N_
 from simulator.scenarios.course import library as course
@@ -41,7 +40,7 @@ def lesson(chapter: str, language: str) -> Lesson:
     if custom := _usable_custom(chapter):
         return custom.get(language) or next(iter(custom.values()))
     path = builtin_file(chapter, language)
-    return _read(path if path.exists() else builtin_file(chapter, "en"))
+    return read_lesson(path if path.exists() else builtin_file(chapter, "en"))
 
 
 def shown_lesson(chapter: str, language: str) -> Lesson | None:
@@ -126,7 +125,7 @@ def read_translations(paths: Iterable[Path]) -> dict[str, Lesson]:
     """The files of one chapter by language. Raises LessonError, also if they disagree."""
     found: dict[str, Lesson] = {}
     for path in paths:
-        read = _read(path)
+        read = read_lesson(path)
         if other := found.get(read.language):
             message = N_("{file} has the same chapter and language. Remove one of the two.")
             raise LessonError(str(path), 1, Phrase(message, file=Path(other.place.file).name))
@@ -141,19 +140,3 @@ def _usable_custom(chapter: str) -> dict[str, Lesson]:
         return read_translations(custom_files(chapter))
     except LessonError:
         return {}
-
-
-def _read(path: Path) -> Lesson:
-    read = _parsed(read_content(path), str(path), *chapter_and_language(str(path)))
-    if isinstance(read, LessonError):
-        raise LessonError(*read.args)
-    return read
-
-
-@lru_cache(64)
-def _parsed(content: bytes, file: str, chapter: str, language: str) -> Lesson | LessonError:
-    """An error in the content is cached too, because every page of the course reads every lesson."""
-    try:
-        return parse_content(content, file, chapter, language)
-    except LessonError as error:
-        return error

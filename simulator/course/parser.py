@@ -1,19 +1,19 @@
 """Reads a lesson file, and checks all that needs no run."""
 
-import re
-import unicodedata
+from collections.abc import Callable, Hashable
 from contextlib import suppress
-from hashlib import sha256
-from itertools import pairwise
-from math import prod
+from functools import lru_cache
 from pathlib import Path
+from typing import TypeVar
 
-from markdown_it import MarkdownIt
-from markdown_it.tree import SyntaxTreeNode
-
-from simulator.course.document import KEY, PLAYGROUND, Control, Figure, Header, Lesson, Prose, Question, Step
-from simulator.course.errors import LessonError, Place, joined
-from simulator.course.yaml_block import read_block, validated
+from simulator.course.document import Figure, Header, Lesson, Step
+from simulator.course.errors import LessonError, joined
+from simulator.course.figure_checks import MAX_RUNS as MAX_RUNS
+from simulator.course.figure_checks import check_figure
+from simulator.course.outline import MAX_STEPS as MAX_STEPS
+from simulator.course.outline import Outline, read_outline
+from simulator.course.translations import Translation, inherit, read_translation
+from simulator.course.yaml_block import validated
 from simulator.engine.words import N_
 from simulator.importers.encoding import code_page, unicode_encoding
 from simulator.scenarios.course.library import chapters
@@ -23,17 +23,21 @@ from simulator.scenarios.spelling import similar
 
 LANGUAGES = ("en", "zh-hans")
 MAX_BYTES = 256 * 1024
-MAX_STEPS = 20
-MAX_RUNS = 64
-"""Of one figure: the product of its controls' numbers of values."""
 
-BLOCKS = MarkdownIt("commonmark", {"html": False}).disable(["inline", "lheading"])
-STEP_HEADING = re.compile(rf"(?P<title>.+)\{{#(?P<key>{KEY})\}}")
+Parsed = TypeVar("Parsed")
 
 
 def read_lesson(path: Path) -> Lesson:
-    """The lesson in a file named CHAPTER.LANGUAGE.md. Raises LessonError."""
-    return parse_content(read_content(path), str(path), *chapter_and_language(str(path)))
+    """The lesson in a file named CHAPTER.LANGUAGE.md. A translation inherits from the original in its folder. Raises LessonError."""
+    parsed = _read_file(path)
+    if isinstance(parsed, Lesson):
+        return parsed
+    original_path = _find_original(path, parsed)
+    original = _read_file(original_path)
+    if isinstance(original, Translation):
+        message = N_("{other} is a translation too. One of the two files must have the figures.")
+        raise (parsed.place / "translates").error(message, other=original_path.name)
+    return _inherit_cached(original, parsed)
 
 
 def read_content(path: Path) -> bytes:
@@ -48,8 +52,8 @@ def read_content(path: Path) -> bytes:
     return content
 
 
-def parse_content(content: bytes, file: str, chapter: str, language: str) -> Lesson:
-    """The lesson in a file's bytes. Raises LessonError. Both the result and the error depend only on the arguments."""
+def parse_content(content: bytes, file: str, chapter: str, language: str) -> Lesson | Translation:
+    """What a file's bytes state. Raises LessonError. Both the result and the error depend only on the arguments."""
     text = _decoded(content, language)
     if text is None or "\ufffd" in text or "\0" in text:
         raise LessonError(file, 1, N_("The file is not text in a known encoding. Save it as UTF-8."))
@@ -76,37 +80,42 @@ def chapter_and_language(file: str) -> tuple[str, str]:
     return chapter, language
 
 
-def parse_lesson(text: str, file: str) -> Lesson:
-    """The lesson in `text`. Raises LessonError."""
+def parse_lesson(text: str, file: str) -> Lesson | Translation:
+    """What `text` states. Raises LessonError."""
     return _parse(text, file, *chapter_and_language(file))
 
 
-def _parse(text: str, file: str, chapter: str, language: str) -> Lesson:
-    lines = [line.rstrip() for line in re.split(r"\r\n|\r|\n", unicodedata.normalize("NFC", text))]
-    header, place, body_at = _header(lines, file)
-    blocks = SyntaxTreeNode(BLOCKS.parse("\n" * body_at + "\n".join(lines[body_at:]))).children
-    if not blocks or blocks[0].tag != "h1" or not blocks[0].children[0].content:
-        raise LessonError(file, body_at + 1, N_("The title must follow the front matter, as `# Title`."))
-    if unclosed := next((block for block in blocks if _is_figure(block) and "\n```" in block.content), None):
-        raise LessonError(file, _span(unclosed)[0] + 1, N_("The figure is not closed: end it with a line of ```."))
-    starts = [index for index, block in enumerate(blocks) if block.tag == "h2"]
-    if not 2 <= len(starts) <= MAX_STEPS + 1:
-        message = N_("A lesson needs 1 to {limit} steps and a playground, each headed `## Title {{#key}}`.")
-        raise LessonError(file, body_at + 1, Phrase(message, limit=MAX_STEPS))
-    if stray := next(filter(_is_figure, blocks[: starts[0]]), None):
-        raise LessonError(file, _span(stray)[0] + 1, N_("A figure must be in a step, below a heading `## Title {#key}`."))
-    steps: list[Step] = []
-    for start, end in pairwise([*starts, len(blocks)]):
-        step, line = _step(blocks[start:end], lines, file), _span(blocks[start])[1]
-        if any(step.key == earlier.key for earlier in steps):
-            raise LessonError(file, line, Phrase(N_("Two steps have the key {key}."), key=step.key))
-        if (step.key == PLAYGROUND) != (end == len(blocks)):
-            raise LessonError(file, line, Phrase(N_("The last section, and no other, must have the key {key}."), key=f"{{#{PLAYGROUND}}}"))
-        _check_figure(step)
+def _read_file(path: Path) -> Lesson | Translation:
+    return _parse_cached(read_content(path), str(path), *chapter_and_language(str(path)))
+
+
+def _find_original(path: Path, translation: Translation) -> Path:
+    chapter, language = translation.outline.chapter, translation.header.translates
+    usual = path.with_name(f"{chapter}.{language}.md")
+    if usual.exists():
+        return usual
+    for other in sorted(path.parent.glob("*.[mM][dD]")):  # a name may have capitals and underscores
+        if split_name(other.name) == (chapter, language):
+            return other
+    message = N_("This file translates {other}, which is not in its folder.")
+    raise (translation.place / "translates").error(message, other=usual.name)
+
+
+def _parse(text: str, file: str, chapter: str, language: str) -> Lesson | Translation:
+    outline = read_outline(text, file, chapter, language)
+    return read_translation(outline) if outline.is_translation else _read_complete(outline)
+
+
+def _read_complete(outline: Outline) -> Lesson:
+    front_matter = outline.front_matter
+    header = validated(Header, front_matter.value, front_matter.place)
+    steps = []
+    for section in outline.sections:
+        figure = validated(Figure, section.block.value, section.block.place)
+        step = Step(section.key, section.title, section.before, figure, section.block.place, section.after)
+        check_figure(step)
         steps.append(step)
-    lead = _prose(lines, file, _span(blocks[0])[1], _span(blocks[starts[0]])[0])
-    digest = sha256("\n".join([chapter, language, *lines]).encode()).hexdigest()
-    return Lesson(chapter, language, digest, blocks[0].children[0].content, lead, header, place, tuple(steps[:-1]), steps[-1])
+    return outline.lesson(header, front_matter.place, steps)
 
 
 def _decoded(content: bytes, language: str) -> str | None:
@@ -118,78 +127,24 @@ def _decoded(content: bytes, language: str) -> str | None:
     return content.decode(legacy) if is_western or (legacy, language) == ("gb18030", "zh-hans") else None
 
 
-def _header(lines: list[str], file: str) -> tuple[Header, Place, int]:
-    """The front matter, and the index of the line after it."""
-    rules = [index for index, line in enumerate(lines) if line == "---"]
-    if len(rules) < 2 or any(lines[: rules[0]]):
-        raise LessonError(file, 1, N_("The file must start with front matter: `format: distviz-lesson/1` between two lines of `---`."))
-    value, place = read_block("\n".join(lines[rules[0] + 1 : rules[1]]), file, rules[0] + 2)
-    return validated(Header, value, place), place, rules[1] + 1
+def _cached(parse: Callable[..., Parsed]) -> Callable[..., Parsed]:
+    """Like `lru_cache`, but an error is cached too, because every page of the course reads every lesson."""
+
+    @lru_cache(64)
+    def result_or_error(*arguments: Hashable) -> Parsed | LessonError:
+        try:
+            return parse(*arguments)
+        except LessonError as error:
+            return error
+
+    def result(*arguments: Hashable) -> Parsed:
+        found = result_or_error(*arguments)
+        if isinstance(found, LessonError):
+            raise LessonError(*found.args)  # raising the cached error would lengthen its traceback each time
+        return found
+
+    return result
 
 
-def _span(block: SyntaxTreeNode) -> tuple[int, int]:
-    assert block.map
-    return block.map
-
-
-def _is_figure(block: SyntaxTreeNode) -> bool:
-    return block.type == "fence" and block.info.lower().split() in (["figure"], ["yaml", "figure"])
-
-
-def _prose(lines: list[str], file: str, start: int, end: int) -> Prose:
-    return Prose("\n".join(lines[start:end]), file, start + 1)
-
-
-def _step(blocks: list[SyntaxTreeNode], lines: list[str], file: str) -> Step:
-    line = _span(blocks[0])[1]
-    heading = STEP_HEADING.fullmatch(blocks[0].children[0].content)
-    if heading is None:
-        raise LessonError(file, line, N_("A step's heading must be `## Title {#key}`; a key has up to 28 of a-z, 0-9 and hyphens."))
-    figures = list(filter(_is_figure, blocks))
-    if len(figures) != 1:
-        message = N_("A step needs exactly one block that starts with ```yaml figure; this one has {count}.")
-        raise LessonError(file, line, Phrase(message, count=len(figures)))
-    start, end = _span(figures[0])
-    value, place = read_block(figures[0].content, file, start + 2)
-    before, after = _prose(lines, file, line, start), _prose(lines, file, end, _span(blocks[-1])[1])
-    return Step(heading["key"], heading["title"].strip(), before, validated(Figure, value, place), place, after)
-
-
-def _check_figure(step: Step) -> None:
-    controls, place = step.figure.controls, step.place / "controls"
-    if step.key != PLAYGROUND and len(controls) > 1:
-        raise place.error(N_("A step has one control; only the playground may have several."))
-    if (runs := prod(len(control.values) for control in controls)) > MAX_RUNS:
-        raise place.error(N_("The controls have {runs} combinations, and each is a run; the limit is {limit}."), runs=runs, limit=MAX_RUNS)
-    for index, control in enumerate(controls):
-        _check_control(control, place / index)
-    if step.figure.question:
-        _check_question(step, step.figure.question, step.place / "question")
-
-
-def _check_control(control: Control, place: Place) -> None:
-    count = len(control.values)
-    if any(re.search(r"\{\w.*\}", label) for label in (control.label, control.unit, *control.labels)):
-        raise place.error(N_("A control's labels are the same in every run, so they cannot have placeholders."))
-    if len(set(control.values)) < count:
-        raise (place / "values").error(N_("A value appears twice."))
-    if control.kind == "switch" and count != 2:
-        raise (place / "values").error(N_("A switch has two values: off, then on."))
-    if control.start is not None and control.start not in control.values:
-        raise (place / "start").error(N_("start must be one of the control's values."))
-    for name, items in (("labels", control.labels), ("tones", control.tones)):
-        if items and len(items) != count:
-            raise (place / name).error(N_("{name} must have {count} items, one for each value."), name=name, count=count)
-
-
-def _check_question(step: Step, question: Question, place: Place) -> None:
-    keys, count = [choice.key for choice in question.choices], len(step.figure.controls[0].values)
-    if step.key == PLAYGROUND:
-        raise place.error(N_("The playground cannot have a question."))
-    if len(set(keys)) < len(keys):
-        raise (place / "choices").error(N_("Two choices have the same key."))
-    if len(question.answers) != count or not set(question.answers) <= {*keys, None}:
-        message = N_("answers must have {count} items, one for each value of the control: {keys} or null.")
-        raise (place / "answers").error(message, count=count, keys=", ".join(keys))
-    if step.answer is None:
-        raise (place / "answers").error(N_("The answer for the control's start must not be null: the question is about that run."))
+_parse_cached = _cached(parse_content)
+_inherit_cached = _cached(inherit)

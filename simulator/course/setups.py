@@ -30,8 +30,12 @@ def scenario_of(template: Template, scope: Scope, place: Place) -> tuple[Templat
 def inheriting(place: Place, base: Place) -> Place:
     """`place`, with the lines of `base` for the fields that it does not have itself."""
     depth = len(base.path)
-    inherited = {place.path + path[depth:]: line for path, line in base.lines.items() if path[:depth] == base.path}
-    return replace(place, lines={**inherited, **place.lines})
+    lines, files = dict(place.lines), dict(place.files)
+    for base_path, line in base.lines.items():
+        path = place.path + base_path[depth:]
+        if base_path[:depth] == base.path and path not in lines:
+            lines[path], files[path] = line, base.files.get(base_path, base.file)
+    return replace(place, lines=lines, files=files)
 
 
 def _resolved(template: Template, scope: Scope, place: Place, visited: tuple[str, ...]) -> tuple[Template, Place]:

@@ -9,7 +9,7 @@ from typing import TypeVar, cast
 import yaml
 from pydantic import BaseModel
 
-from simulator.course.errors import LessonError, Place, joined
+from simulator.course.errors import FieldPath, LessonError, Place, joined
 from simulator.engine.words import N_
 from simulator.scenarios.checked import MAX_DEPTH, checked, loaded
 from simulator.scenarios.mistake import Phrase
@@ -20,6 +20,9 @@ NUMBER = re.compile(r"-?(0|[1-9][0-9]{0,17})(?P<fraction>(\.[0-9]+)?([eE][-+]?[0
 QUOTING = N_("Indent with spaces, and quote a text that starts with a bracket or contains a colon, or a comma inside brackets.")
 TEXT_FIELDS = ("text", "title", "label", "labels", "note", "feedback")
 """Their values stay as written, also `True` and `1.10`."""
+
+TEXTS = "texts"
+"""The field or block in which a translation maps the texts of its original to its own. These stay as written too."""
 
 TYPOGRAPHY = re.compile(r"^[ -]*[a-z_]+(：)|: ([“‘](?==)|＝)", re.MULTILINE)
 LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
@@ -33,10 +36,10 @@ def validated(model: type[Model], value: object, place: Place, context: str = ""
         return cast(Model, checked(model, loaded(value)))
 
 
-def read_block(text: str, file: str, first_line: int) -> tuple[object, Place]:
-    """The value of a block whose text starts at `first_line`."""
+def read_block(text: str, file: str, first_line: int, path: FieldPath = ()) -> tuple[object, Place]:
+    """The value of a block whose text starts at `first_line`. Its fields are below `path`."""
     lines: dict[tuple[str, ...], int] = {(): first_line}
-    place = Place(file, lines)
+    place = Place(file, lines, path)
     text = re.sub(r"(?m)^[ \xa0]+", lambda indent: " " * len(indent[0]), text)  # pasted from a web page
     if found := TYPOGRAPHY.search(text):
         sentence = Phrase(N_("Replace {character} with its plain ASCII form."), character=found[1] or found[2])
@@ -71,7 +74,8 @@ def _value(node: yaml.Node, place: Place, lines: dict[tuple[str, ...], int], sou
         if not node.style and re.match(r" +#\S", rest):
             raise place.error(N_("YAML ignores everything after #. Quote the text, or put a space after the # of a comment."))
         name = next((name for name in reversed(place.path) if not name.isdigit()), "")
-        return node.value if node.style or name in TEXT_FIELDS else _scalar(node.value)
+        is_text = bool(node.style) or name in TEXT_FIELDS or place.path[:1] == (TEXTS,)
+        return node.value if is_text else _scalar(node.value)
     if isinstance(node, yaml.SequenceNode):
         return [_value(item, place / index, lines, source) for index, item in enumerate(node.value)]
     fields: dict[str, object] = {}

@@ -3,6 +3,7 @@
 from pathlib import Path
 
 from simulator.course import library
+from simulator.course.complete_text import complete_text
 from simulator.course.parser import LANGUAGES
 from simulator.scenarios.course.library import chapters
 from simulator.scenarios.spelling import did_you_mean
@@ -10,7 +11,7 @@ from simulator.terminal.command import CommandError
 
 
 def copy_lesson(chapter: str, folder: Path) -> list[Path]:
-    """Copy a built-in lesson's files, unless `folder` has a file of that chapter. Raises CommandError and OSError."""
+    """Write a built-in lesson's languages as complete files, unless `folder` has that chapter. Raises CommandError and OSError."""
     known, chapter = [key for key in chapters() if library.builtin_file(key, "en").exists()], chapter.lower().replace("_", "-")
     if chapter not in known:
         hint = did_you_mean(chapter, known) or f"Lessons: {', '.join(known)}."
@@ -22,7 +23,7 @@ def copy_lesson(chapter: str, folder: Path) -> list[Path]:
     sources = [path for language in LANGUAGES if (path := library.builtin_file(chapter, language)).exists()]
     for source in sources:
         with (folder / source.name).open("xb") as file:
-            file.write(source.read_bytes())
+            file.write(complete_text(source).encode())
     return [folder / source.name for source in sources]
 
 

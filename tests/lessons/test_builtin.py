@@ -14,6 +14,7 @@ from simulator.course.library import builtin_file
 from simulator.course.parser import LANGUAGES, read_lesson
 from simulator.course.run_data import RunData
 from simulator.course.scope import PLACEHOLDER
+from simulator.course.translations import find_texts
 from simulator.scenarios.course.library import chapters
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
@@ -95,6 +96,16 @@ def test_the_translation_is_complete_and_makes_the_same_claims(chapter):
         assert sorted(step.figure.claims.values()) == sorted(translated.figure.claims.values()), step.key
         assert len(plain_texts(step)) == len(plain_texts(translated)), step.key
         assert [text for text in plain_texts(translated) if re.search("[a-z]+ [a-z]+", text) and not HAN.search(text)] == []
+
+
+@every_chapter
+def test_the_translation_leaves_no_english_label(chapter):
+    """A text without a translation stays as it is. Two words in a row are English, unless they are code or a paper's title."""
+    chinese = source(chapter, "zh-hans")
+    blocks = [chinese.header, *(step.figure for step in chinese.sections)]
+    texts = [(path, text) for block in blocks for path, text in find_texts(block.model_dump()) if not text.startswith("=")]
+    texts = [text for path, text in texts if path[0] != "papers" or path[-1] == "note"]
+    assert [text for text in texts if re.search("[a-z]{2} [a-z]{2}", text) and not HAN.search(text)] == []
 
 
 @every_language

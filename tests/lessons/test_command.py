@@ -38,6 +38,13 @@ def test_copy_writes_both_languages_and_never_overwrites(lesson, tmp_path, monke
     assert [path.read_text() for path in folder.iterdir()] == ["mine"]
 
 
+def test_a_copied_translation_is_checked_without_the_original(lesson, tmp_path):
+    assert lesson("copy", "cap", tmp_path)[0] == 0
+    (tmp_path / "cap.en.md").unlink()
+    code, output = lesson("check", tmp_path, "--step", "cap")
+    assert (code, output) == (0, f"{tmp_path / 'cap.zh-hans.md'}: checked 1 figure, 1 claim and 0 questions in 2 runs.\n")
+
+
 def test_check_reports_what_it_checked_and_compares_the_translation(lesson, tmp_path):
     path = write_lesson(tmp_path)
     assert lesson("check", tmp_path, path) == (0, f"{path}: checked 3 figures, 1 claim and 1 question in 8 runs.\n")

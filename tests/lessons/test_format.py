@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from simulator.course.complete_text import complete_text
 from simulator.course.errors import LessonError
 from simulator.course.library import builtin_file, lesson_keys
 from simulator.course.parser import MAX_BYTES, parse_lesson, read_lesson
@@ -13,6 +14,7 @@ from tests.lessons.sample import FILE, TEXT, built, edited
 
 pytestmark = pytest.mark.slow
 
+REFERENCE = Path(__file__).parents[2] / "docs/reference/lesson-format.md"
 ERRORS = [
     # the text to replace, its replacement, the message, and the text of the reported line if that is another one
     ("lesson/1", "lesson/2", "format must be", ""),
@@ -170,7 +172,7 @@ def test_an_ambiguous_encoding_is_refused(name, tmp_path):
 @pytest.mark.parametrize("chapter", lesson_keys())
 def test_a_builtin_lesson_can_be_saved_in_its_windows_code_page(chapter, language, encoding, tmp_path):
     path = builtin_file(chapter, language)
-    content = path.read_text(encoding="utf-8").encode(encoding, "xmlcharrefreplace").replace(b"&#", b"x")
+    content = complete_text(path).encode(encoding, "xmlcharrefreplace").replace(b"&#", b"x")
     (tmp_path / path.name).write_bytes(content)
     assert read_lesson(tmp_path / path.name).digest == parse_lesson(content.decode(encoding), path.name).digest
 
@@ -182,7 +184,16 @@ def test_tables_are_rendered_and_texts_stay_as_written():
 
 
 def test_the_example_of_the_reference_builds():
-    reference = (Path(__file__).parents[2] / "docs/reference/lesson-format.md").read_text(encoding="utf-8")
-    [figure] = re.findall("```yaml figure.*?```", reference, re.DOTALL)
+    [figure] = re.findall("```yaml figure.*?```", REFERENCE.read_text(encoding="utf-8"), re.DOTALL)
     step = built(edited("## Playground", f"## Example {{#example}}\n{figure}\n## Playground"))["steps"][1]
     assert [run["outcome"]["title"] for run in step["runs"]] == ["1 leader"] * 2
+
+
+def test_the_translation_in_the_reference_builds(tmp_path):
+    figure, texts = re.findall("```yaml (?:figure|texts)\n.*?```", REFERENCE.read_text(encoding="utf-8"), re.DOTALL)
+    body = "---\n# Raft\n## Example {{#example}}\n{0}\n## Playground {{#playground}}\n{0}\n"
+    (tmp_path / FILE).write_text("---\nformat: distviz-lesson/1\n" + body.format(figure), encoding="utf-8")
+    translation = tmp_path / "basics.zh-hans.md"
+    translation.write_text("---\nformat: distviz-lesson/1\ntranslates: en\n" + body.format(texts), encoding="utf-8")
+    [step] = built(lesson=read_lesson(translation))["steps"]
+    assert [run["outcome"]["title"] for run in step["runs"]] == ["1 个领导者"] * 2

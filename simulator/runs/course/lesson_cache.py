@@ -24,6 +24,7 @@ from simulator.course.build import Simulate, build_introduction, build_step
 from simulator.course.built import BuiltLesson, BuiltStep
 from simulator.course.document import Lesson, Step
 from simulator.course.errors import LessonError
+from simulator.course.parser import split_name
 from simulator.course.run_data import RunData
 from simulator.custom_systems import folder
 from simulator.presentation.printable import printable
@@ -128,9 +129,12 @@ def _entry(lesson: Lesson, step: Step) -> bytes:
 
 
 def _checked(lesson: Lesson, entry: bytes | LessonError) -> bytes:
-    if isinstance(entry, LessonError):
-        raise LessonError(lesson.place.file, entry.line, entry.message)
-    return entry
+    if not isinstance(entry, LessonError):
+        return entry
+    # Entries are keyed by text, so the error may name a copy of this lesson in another folder.
+    _chapter, language = split_name(entry.file)
+    file = lesson.place.file if language == lesson.language else lesson.original_file
+    raise LessonError(file, entry.line, entry.message)
 
 
 def _build_for_reader(lesson: Lesson, step: Step, path: Path) -> bytes | LessonError:
