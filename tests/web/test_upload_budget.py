@@ -12,8 +12,16 @@ from simulator.web.recordings.budget import UploadBudget
 pytestmark = pytest.mark.django_db
 
 
-def answered(size: int, client=None, path: str = "/api/recordings/", language: str = "en", token: str = "") -> tuple[int, str]:
-    """The (status, error message) for an upload of `size` bytes; (200, "") if the request reaches the application."""
+def answered(
+    size: int,
+    client=None,
+    path: str = "/api/recordings/",
+    language: str = "en",
+    token: str = "",
+    host: str = "localhost",
+    field: str = "error",
+) -> tuple[int, str]:
+    """The status and one field of the response to an upload of `size` bytes; (200, "") if the request reaches the application."""
     said = []
 
     async def application(scope, receive, send):
@@ -28,10 +36,11 @@ def answered(size: int, client=None, path: str = "/api/recordings/", language: s
 
     cookies = client.cookies.output(header="", sep=";").encode() if client else b""
     headers = [(b"content-length", str(size).encode()), (b"cookie", cookies), (b"accept-language", language.encode())]
+    headers += [(b"host", host.encode())]
     headers += [(b"authorization", f"Bearer {token}".encode())] if token else []
     scope = {"type": "http", "method": "POST", "path": path, "query_string": b"", "headers": headers}
     async_to_sync(UploadBudget(application))(scope, receive, send)
-    return said[0]["status"], json.loads(said[1]["body"] or b'{"error": ""}')["error"]
+    return said[0]["status"], json.loads(said[1]["body"] or b'{"error": ""}')[field]
 
 
 def test_member_upload_limit_exceeds_visitor_limit(person, client_of, visitor):
@@ -49,6 +58,14 @@ def test_error_message_is_localized(visitor):
 def test_anonymous_upload_is_rejected_on_deployed_site(settings):
     settings.DISTVIZ_OPEN = False
     assert answered(5_000_000)[0] == 403
+
+
+@pytest.mark.parametrize(("token", "status"), [("", 403), ("distviz_nobody", 401)])
+@pytest.mark.parametrize(("host", "docs"), [("localhost", "http://localhost/api/docs/"), ("not-allowed.example", "/api/docs/")])
+def test_a_refused_upload_says_how_to_authenticate(settings, token, status, host, docs):
+    settings.DISTVIZ_OPEN = False
+    refused_with, hint = answered(5_000_000, token=token, host=host, field="hint")
+    assert refused_with == status and "Authorization: Bearer" in hint and f" {docs} " in hint
 
 
 def test_token_upload_needs_write_scope_and_has_owner_limit(person, settings):

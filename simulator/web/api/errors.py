@@ -4,7 +4,6 @@ import logging
 
 from django.core.exceptions import PermissionDenied, RequestDataTooBig, SuspiciousOperation
 from django.http import Http404
-from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop as N_
 from rest_framework import exceptions
@@ -13,6 +12,7 @@ from rest_framework.views import set_rollback
 
 from simulator.runs import Forbidden, Mistake
 from simulator.runs.access import SIGN_IN_FIRST
+from simulator.web.api.authentication_hint import explain_authentication
 from simulator.web.errors import SENTENCES, outage_status
 
 logger = logging.getLogger(__name__)
@@ -27,11 +27,14 @@ def answer(exception: Exception, context: dict) -> Response | None:
         hint = _("To confirm, repeat the request with ?confirm=true.")
         return Response({"error": exception.say(_), "field": exception.field, "hint": hint}, status=exception.status)
     if isinstance(exception, Mistake):
-        return said(exception.status, exception.say(_), exception.field)
+        refusal = said(exception.status, exception.say(_), exception.field)
+        if exception.status == 401 and "request" in context:
+            refusal.data["hint"] = explain_authentication(context["request"])
+        return refusal
     if isinstance(exception, Forbidden):
         refusal = said(403, exception.sentence.say(_))
-        if exception.sentence in (NO_CSRF_TOKEN, SIGN_IN_FIRST) and "request" in context:  # an upload is refused before that exists
-            refusal.data["hint"] = _how_to_authenticate(context["request"])
+        if exception.sentence in (NO_CSRF_TOKEN, SIGN_IN_FIRST) and "request" in context:
+            refusal.data["hint"] = explain_authentication(context["request"])
         return refusal
     if isinstance(exception, PermissionDenied):
         return said(403, SENTENCES[403])
@@ -51,12 +54,6 @@ def answer(exception: Exception, context: dict) -> Response | None:
 def said(status: int, sentence, field: str = "", headers: dict | None = None) -> Response:
     """One error."""
     return Response({"error": str(sentence), "field": field}, status=status, headers=headers)
-
-
-def _how_to_authenticate(request) -> str:
-    account, docs = (request.build_absolute_uri(reverse(name)) for name in ("account", "api-docs"))
-    hint = _("Create an API token at {account} and send it in the header “Authorization: Bearer TOKEN”. {docs} begins with a curl example for this server.")
-    return hint.format(account=account, docs=docs)
 
 
 def _drf(exception: exceptions.APIException) -> Response:

@@ -11,8 +11,10 @@ WITH_SESSION = """jar=$(mktemp)
 curl -s -c $jar -o /dev/null $site/
 api() { curl -s -b $jar -H "X-CSRFToken: $(awk '/csrftoken/ {print $7}' $jar)" "$@"; }"""
 
-RUN = """id=$(api $site/api/runs/ -H 'Content-Type: application/json' -d '{"scenario": "calm", "seed": 7}' | jq -r .id)
-until [ "$(api $site/api/runs/$id/ | jq -r .state)" = done ]; do sleep 1; done
+# `halt_error` prints a refusal with its hint, and the loop also ends if the run failed or never existed.
+RUN = """run='{"scenario": "calm", "seed": 7}'
+id=$(api $site/api/runs/ -H 'Content-Type: application/json' -d "$run" | jq -r '.id // halt_error')
+while api $site/api/runs/$id/ | jq -r .state | grep -qE 'queued|running'; do sleep 1; done
 api -o run.json $site/api/runs/$id/document.json
 api -o requests.csv $site/api/runs/$id/requests.csv"""
 

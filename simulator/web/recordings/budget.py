@@ -75,5 +75,5 @@ def _refusal(scope: HttpScope) -> Response | None:
             needs_space()
     except (Mistake, Forbidden, DatabaseError) as error:
         with translation.override(translation.get_language_from_request(request)):
-            return answer(error, {})
+            return answer(error, {"request": request})
     return None
