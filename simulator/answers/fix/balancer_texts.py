@@ -28,6 +28,7 @@ from simulator.scenarios.fix.request import read_request
 from simulator.scenarios.fix.tasks import Plan, Setup
 from simulator.scenarios.mistake import Phrase, restored
 from simulator.scenarios.recordings.fit_notes import OTHER_COUNT, SERVER_ERRORS
+from simulator.scenarios.stress.strategies.options import get_balancer
 from simulator.scenarios.stress.strategies.rows import misses_cookie, misses_weights
 from simulator.scenarios.stress.suite import PlannedTest
 from simulator.scenarios.stress.tasks import SETUP
@@ -83,7 +84,7 @@ def describe_candidate(document: ScenarioDocument, setup: Setup, applied: Applie
     changes = tuple(Change(item.key, item.kind, Phrase(item.title or item.phrase, **item.values)) for item in applied.remedies)
     lines, warnings = _describe_patch(document, applied) if document.proxy else (list_option_lines(document.options, applied.config), ())
     warnings = (*warnings, *_warn_of_side_effects(applied))
-    costs = tuple(_list_costs(cast(Config, document.options), applied))
+    costs = tuple(_list_costs(get_balancer(document), applied))
     assumptions = tuple(_list_assumptions(document, setup, applied))
     return CandidateTexts(config, changes, lines, size, counted(added, MORE_SERVERS) if added else "", warnings, costs, assumptions)
 

@@ -27,7 +27,7 @@ from simulator.scenarios.fix.diagram.trials import Trials
 from simulator.scenarios.fix.request import FixRequest, read_request
 from simulator.scenarios.fix.tasks import Candidate, Plan, Setup, Task
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.questions.trials import Lab, trial_document
+from simulator.scenarios.questions.trials import Lab, get_diagram, trial_document
 from simulator.scenarios.stress.tasks import Beat, Limits, Performed, Watched
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.remedies.calls import name_link
@@ -65,7 +65,7 @@ def measure(document: ScenarioDocument, plan: Plan, setup: Setup, task: Task, in
 
 def describe_setup(document: ScenarioDocument, plan: Plan, setup: Setup) -> SetupTexts:
     """See subjects.Subject."""
-    config, request = cast(Config, document.options), read_request(plan["request"])
+    config, request = get_diagram(document), read_request(plan["request"])
     layout, findings, doubts = read_layout(plan), read_findings(setup), collect_doubts(document)
     remedies = list(list_remedies(config, findings["observed"]))
     kinds, needs = {*request.locks, *(remedy.kind for remedy in remedies)}, {remedy.needs for remedy in remedies}
@@ -88,7 +88,7 @@ def describe_setup(document: ScenarioDocument, plan: Plan, setup: Setup) -> Setu
 def describe_candidate(document: ScenarioDocument, plan: Plan, setup: Setup, candidate: Candidate) -> CandidateTexts:
     """See subjects.Subject."""
     changed = _apply(document, plan, setup, candidate)
-    before, after = cast(Config, document.options), cast(Config, changed.document.options)
+    before, after = get_diagram(document), get_diagram(changed.document)
     added = [now - earlier for earlier, now in zip(_count_capacity(before), _count_capacity(after), strict=True)]
     return CandidateTexts(
         config=after.model_dump(mode="json"),

@@ -19,14 +19,13 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.questions.answers import Result
 from simulator.scenarios.questions.guesses import unbounded
-from simulator.scenarios.questions.trials import Lab, trial_document
+from simulator.scenarios.questions.trials import Lab, get_diagram, trial_document
 from simulator.scenarios.stress.components import runs
 from simulator.scenarios.stress.components.planning import plan_components
 from simulator.scenarios.stress.components.records import Setup, read_details
 from simulator.scenarios.stress.components.trials import build_cell_trial, list_guesses
 from simulator.scenarios.stress.request import StressRequest, read_request
 from simulator.scenarios.stress.tasks import SETUP, Beat, Limits, Performed, Plan, Results, Task, Watched
-from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.unknown_limits import unknown_limits
 
 
@@ -50,7 +49,7 @@ def perform(document: ScenarioDocument, plan: Plan, task: Task, setup: JsonValue
 
 def describe(document: ScenarioDocument, plan: Plan, results: Results) -> StressResult:
     """See subjects.describe_stress."""
-    config = cast(Config, document.options)
+    config = get_diagram(document)
     left_out = Phrase(N_("the nemesis left out")) if config.nemesis.rate_per_s else None
     assumed = [text for text in (inferred_assumption(config), left_out) if text]
     return describe_components(document, plan, results, collect_doubts(document), assumed)
@@ -73,7 +72,7 @@ def watch(document: ScenarioDocument, plan: Plan, results: Results, row: str, te
 
 def collect_doubts(document: ScenarioDocument) -> Doubts:
     """What a verdict on a diagram has to admit about its guessed values and unknown limits."""
-    config, unrecorded = cast(Config, document.options), unrecorded_warning(document)
+    config, unrecorded = get_diagram(document), unrecorded_warning(document)
     guesses, limits = list_guesses(config), unknown_limits(config)
     marks = [Phrase(mark) for mark, holds in ((GUESSED, unbounded(guesses, limits)), (AMPLE_LIMITS, limits or unrecorded)) if holds]
     is_traced = bool(limits or (document.calibration and document.calibration.limits_examined))

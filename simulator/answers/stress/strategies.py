@@ -22,8 +22,9 @@ from simulator.scenarios.mistake import Mistake, Phrase, kept, restored
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.stress.request import StressRequest
 from simulator.scenarios.stress.strategies.cells import Runner
+from simulator.scenarios.stress.strategies.options import get_balancer
 from simulator.scenarios.stress.strategies.pilots import Setup, find_better_load, list_loads, run_setup
-from simulator.scenarios.stress.strategies.plan import SetupOptions, build_scenario, plan_strategies, read_details
+from simulator.scenarios.stress.strategies.plan import build_scenario, plan_strategies, read_details
 from simulator.scenarios.stress.strategies.rows import Strategy
 from simulator.scenarios.stress.strategies.server_fault import find_server_fault
 from simulator.scenarios.stress.tasks import SETUP, Beat, Limits, Performed, Plan, Results, Task, Watched
@@ -52,7 +53,7 @@ def perform(document: ScenarioDocument, plan: Plan, task: Task, setup: JsonValue
         result = run_setup(document, details, runner, inputs) | {"warnings": list_log_warnings(document, inputs)}
     elif task in (LOWER_LOADS, HIGHER_LOADS):
         objective = Objective.model_validate(details["objective"])
-        loads = list_loads(cast(SetupOptions, document.options), known, is_higher=task == HIGHER_LOADS)
+        loads = list_loads(get_balancer(document), known, is_higher=task == HIGHER_LOADS)
         result = find_better_load(document, details, known, runner, loads, lambda cell: Judged(cell, objective).passes)
     else:
         test, seeds = details["tests"][task.test], range(details["first_seed"], details["first_seed"] + details["seeds"])

@@ -1,7 +1,7 @@
 """The guesses and unknown limits behind the answer to a question: whether its variants agree, and what would settle it if not."""
 
 from collections.abc import Mapping, Sequence
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from simulator.answers.what_if.limits import grouped, is_unrecorded, limit_name
 from simulator.engine.words import N_
@@ -14,7 +14,7 @@ from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.answers import Result
 from simulator.scenarios.questions.guesses import AS_DRAWN, BETTER, KINDS, WORSE, Guess, unbounded
 from simulator.scenarios.questions.plan import Question
-from simulator.systems.architecture.config import Config
+from simulator.scenarios.questions.trials import get_diagram
 from simulator.systems.architecture.options.unknown_limits import Limit, by_option, unknown_limits
 
 GUESSES = {
@@ -77,7 +77,7 @@ def doubts_of(document: ScenarioDocument, question: Question, of_connections: bo
     """Those on which the answer may depend. of_connections: see plan.guesses_of."""
     guesses, limits = plan.guesses_of(document, question, of_connections), plan.limits_of(document, question, of_connections)
     variants = plan.variants(document, question, of_connections) if guesses or limits else []
-    is_traced = bool(unknown_limits(cast(Config, document.options)) or (document.calibration and document.calibration.limits_examined))
+    is_traced = bool(unknown_limits(get_diagram(document)) or (document.calibration and document.calibration.limits_examined))
     return Doubts(guesses, limits, variants, is_unrecorded(document), is_traced and any(option == "arrivals" for _name, option in guesses))
 
 

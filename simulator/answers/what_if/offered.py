@@ -1,7 +1,7 @@
 """The questions that a diagram offers, and errors that list the valid names. plan.py decides which question applies to what."""
 
 from collections.abc import Sequence
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
@@ -10,6 +10,7 @@ from simulator.scenarios.option_paths import suggesting
 from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.mitigations import MITIGATIONS
 from simulator.scenarios.questions.plan import Question
+from simulator.scenarios.questions.trials import get_diagram
 from simulator.scenarios.spelling import similar
 from simulator.systems.architecture.config import Config
 
@@ -74,7 +75,7 @@ def choose_question(document: ScenarioDocument, key: str, component: str | None,
 
 
 def _make_offer(document: ScenarioDocument, key: str) -> Offer:
-    names = [part.name for part in cast(Config, document.options).parts]
+    names = [part.name for part in get_diagram(document).parts]
     return Offer(
         question=key,
         title=plan.TITLES[key].format(name="COMPONENT"),

@@ -28,9 +28,8 @@ from simulator.scenarios.questions import faults, plan
 from simulator.scenarios.questions.answers import Answer, Case, Result, Tone
 from simulator.scenarios.questions.guesses import AS_DRAWN
 from simulator.scenarios.questions.plan import Question, Task
-from simulator.scenarios.questions.trials import lasting_faults
+from simulator.scenarios.questions.trials import get_diagram, lasting_faults
 from simulator.scenarios.questions.wording import slo_text
-from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.unknown_limits import unknown_limits
 
 TONES: dict[Severity, Tone] = {Severity.OK: "good", Severity.WARNING: "warning", Severity.UNDECIDED: "warning", Severity.FAILURE: "bad"}
@@ -68,9 +67,9 @@ def final_answer(document: ScenarioDocument, question: Question, found: Results)
     """The diagram's own answer as its variants leave it. Without lower bounds, its `result` and `change` stay, as they were released."""
     doubts, answers = _doubts_and_answers(document, question, found)
     answer, concluded = cast(Answer, found[Task()]), answer_range.conclusion(question, doubts, answers)
-    settling = answer_range.settling_note(question, cast(Config, document.options), doubts, answers, concluded)
+    settling = answer_range.settling_note(question, get_diagram(document), doubts, answers, concluded)
     claim = headline(_assumed(document, question, answer, concluded), concluded.claim)
-    is_bounded = doubts.may_be_sampled or bool(unknown_limits(cast(Config, document.options)))
+    is_bounded = doubts.may_be_sampled or bool(unknown_limits(get_diagram(document)))
     return Answer(
         sentence=joined(concluded.opening, if_unsampled(claim) if concluded.needs_all_traces else claim, concluded.closing),
         tone=TONES[concluded.severity],
@@ -95,7 +94,7 @@ def method(document: ScenarioDocument, answer: Answer) -> list[str]:
     about = [Phrase(THROUGHOUT, faults=listed(names))] if names else []
     about += [Phrase(LEFT_OUT)] if recovery.leaves_out(document, lasting_faults(document)) else []
     *first, last = (text for text in answer["assumptions"] if cast(Phrase, text).template not in ABOUT_FAULTS)
-    inferred = inferred_assumption(cast(Config, document.options))
+    inferred = inferred_assumption(get_diagram(document))
     return [*first, *(about or [Phrase(NO_FAULTS)]), *([sentence(inferred)] if inferred else []), last]
 
 
@@ -122,7 +121,7 @@ def _assumed(document: ScenarioDocument, question: Question, answer: Answer, con
 
 
 def _answer_report(document: ScenarioDocument, question: Question, found: Results) -> Report:
-    config, (doubts, answers) = cast(Config, document.options), _doubts_and_answers(document, question, found)
+    config, (doubts, answers) = get_diagram(document), _doubts_and_answers(document, question, found)
     answer, concluded = final_answer(document, question, found), answer_range.conclusion(question, doubts, answers)
     settling = answer_range.settling_note(question, config, doubts, answers, concluded)
     assumed = [*_assumed(document, question, cast(Answer, found[Task()]), concluded), *doubts.assumed, inferred_assumption(config)]

@@ -20,7 +20,7 @@ from simulator.scenarios.questions.guesses import AS_DRAWN
 from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.recovery import Cell
 from simulator.scenarios.questions.recovery_setup import TYPICAL_LENGTH, on_screen
-from simulator.systems.architecture.config import Config
+from simulator.scenarios.questions.trials import get_diagram
 
 Json = dict[str, object]
 
@@ -120,7 +120,7 @@ def _describe_answer(answer: Answer) -> Json:
 
 
 def _describe_map(document: ScenarioDocument, found: RecoveryMap, report: Report | None) -> Json:
-    config, setup = cast(Config, document.options), found.setup
+    config, setup = get_diagram(document), found.setup
     drawn, mitigated, titles = found.marked_rows(False), found.marked_rows(True), recovery.titles(config, setup)
     verdict = report and {
         "word": recovery.WORDS[report.outcome],

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from math import ceil
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from simulator.answers.what_if import doubts
 from simulator.engine.action import Action
@@ -18,6 +18,7 @@ from simulator.scenarios.questions import faults, mitigations
 from simulator.scenarios.questions.answers import Result
 from simulator.scenarios.questions.recovery import GOODPUT, Cell, During
 from simulator.scenarios.questions.recovery_setup import Setup, fault_of, lasting_of
+from simulator.scenarios.questions.trials import get_diagram
 from simulator.scenarios.questions.wording import load_text
 from simulator.systems.architecture.config import Config
 
@@ -73,7 +74,7 @@ def recovery_report(
         return None
     state, severity, assumed, claim = verdict(document, setup, row)
     base = with_doubts(_lasting(document, setup) or [Phrase(NO_FAULTS)], ample)
-    findings = worst_first([*_findings(cast(Config, document.options), setup, drawn, mitigated), *_capacity(setup, base)])
+    findings = worst_first([*_findings(get_diagram(document), setup, drawn, mitigated), *_capacity(setup, base)])
     assumed, basis = with_doubts(assumed, guessed), Phrase(RECOVERED, share=percent(GOODPUT, 0))
     return Report("question", severity, headline(assumed, claim), basis, tuple(map(capitalised, assumed)), findings, outcome=state)
 
@@ -118,7 +119,7 @@ def verdict(document: ScenarioDocument, setup: Setup, row: Cells, outcome: str =
 def leaves_out(document: ScenarioDocument, included: Sequence[Action]) -> bool:
     """Whether the scenario has faults other than these."""
     others = [action for action in document.deeds() if not any(faults.is_same(action, fault) for fault in included)]
-    return any(map(faults.is_disturbance, others)) or bool(cast(Config, document.options).nemesis.rate_per_s)
+    return any(map(faults.is_disturbance, others)) or bool(get_diagram(document).nemesis.rate_per_s)
 
 
 def helps(drawn: Rows, mitigated: Rows) -> bool:

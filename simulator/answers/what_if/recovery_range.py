@@ -21,6 +21,7 @@ from simulator.scenarios.questions.guesses import AS_DRAWN, WORSE
 from simulator.scenarios.questions.plan import LiftedRow, Question, Task
 from simulator.scenarios.questions.recovery import Cell
 from simulator.scenarios.questions.recovery_setup import Setup
+from simulator.scenarios.questions.trials import get_diagram
 from simulator.systems.architecture.config import Config
 
 Results = Mapping[Task, object]
@@ -40,7 +41,7 @@ class RecoveryMap:
     """The finished tasks of a map whose setup is known."""
 
     def __init__(self, document: ScenarioDocument, question: Question, found: Results) -> None:
-        self._document, self._found, self._config = document, found, cast(Config, document.options)
+        self._document, self._found, self._config = document, found, get_diagram(document)
         self.setup, self.doubts = cast(Setup, found[Task()]), doubt.doubts_of(document, question)
         self._own = self.setup["loads"].index(self.setup["load"])
         checks = plan.checks(document, question, self.setup)

@@ -27,8 +27,7 @@ from simulator.scenarios.questions import mitigations, plan
 from simulator.scenarios.questions.answers import Answer
 from simulator.scenarios.questions.plan import Task
 from simulator.scenarios.questions.recovery_setup import Setup, cell_trial, lasting_of
-from simulator.scenarios.questions.trials import Trial, situation, trial_document
-from simulator.systems.architecture.config import Config
+from simulator.scenarios.questions.trials import Trial, get_diagram, situation, trial_document
 
 ENTRY_FIELDS = ("id", "state", "title", "done", "total", "compiled", "unattended", "events", "seconds", "error", "visibility", "mine")
 NOT_YET = N_("This part of the answer has not been computed.")
@@ -99,7 +98,7 @@ def run_changed(row: Experiment, who: Who) -> Run:
     """A run of the user's own scenario with the recommended change or the mitigation."""
     config: Mapping[str, JsonValue]
     if setup := setup_of(row):
-        drawn = cast(Config, parse(row.document).options)
+        drawn = get_diagram(parse(row.document))
         config = mitigations.mitigated(drawn, setup["mitigation"], setup["limits"]).model_dump(mode="json")
     elif change := _main_answer(row)["change"]:
         config = change["config"]

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from typing import NamedTuple, TypedDict, cast
+from typing import NamedTuple, TypedDict
 
 from simulator.engine.words import N_
 from simulator.moved import forward
@@ -15,7 +15,7 @@ from simulator.scenarios.questions.lower_bounds import binding, throttling
 from simulator.scenarios.questions.recovery import Cell, recovery_row
 from simulator.scenarios.questions.recovery_setup import Setup, cell_trial, lasting_of, on_screen, set_up
 from simulator.scenarios.questions.sizing import has_limited_connections, size, sized_option, sizes_connections
-from simulator.scenarios.questions.trials import Lab, Trial, situation
+from simulator.scenarios.questions.trials import Lab, Trial, get_diagram, situation
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.unknown_limits import Limit, unknown_limits
 
@@ -98,7 +98,7 @@ def guesses_of(document: ScenarioDocument, question: Question, of_connections: b
 
     of_connections: the answer of a sizing is a pool size or a connection limit, so it may depend on the size of its component too.
     """
-    config, name = cast(Config, document.options), question["component"]
+    config, name = get_diagram(document), question["component"]
     if question["key"] == "size" and not of_connections:
         return guesses.guessed(config, name, tuple(sized_option(part) for part in config.parts if part.name == name))
     return guesses.guessed(config, name, ("arrivals",) if question["key"] == "capacity" else ())
@@ -106,7 +106,7 @@ def guesses_of(document: ScenarioDocument, question: Question, of_connections: b
 
 def limits_of(document: ScenarioDocument, question: Question, of_connections: bool = False) -> list[Limit]:
     """The same for unknown limits."""
-    config = cast(Config, document.options)
+    config = get_diagram(document)
     asked = [(sized_option(part), part.name) for part in config.parts if question["key"] == "size" and part.name == question["component"]]
     return [limit for limit in unknown_limits(config) if of_connections or (limit.option, limit.name) not in asked]
 
@@ -126,7 +126,7 @@ def first_tasks(document: ScenarioDocument, question: Question) -> list[Task]:
     if question["key"] == RECOVERY:
         return [Task()]
     needed = set(variants(document, question))
-    if question["key"] == "size" and has_limited_connections(cast(Config, document.options), question["component"]):
+    if question["key"] == "size" and has_limited_connections(get_diagram(document), question["component"]):
         needed.update(variants(document, question, of_connections=True))
     return [Task(), *map(Task, sorted(needed))]
 
@@ -174,7 +174,7 @@ def perform(lab: Lab, question: Question, task: Task, setup: Setup | None = None
 
 
 def _throttling(document: ScenarioDocument, question: Question) -> list[Limit]:
-    return throttling(cast(Config, document.options), limits_of(document, question))
+    return throttling(get_diagram(document), limits_of(document, question))
 
 
 def _varied(document: ScenarioDocument, question: Question, trial: Trial, variant: int, lifted: Sequence[Limit] = ()) -> Trial:

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 from math import ceil
-from typing import TYPE_CHECKING, NamedTuple, NotRequired, TypedDict, cast
+from typing import TYPE_CHECKING, NamedTuple, NotRequired, TypedDict
 
 from simulator.engine.action import Action
 from simulator.engine.clock import S
@@ -14,7 +14,17 @@ from simulator.scenarios.questions import edits, faults, mitigations
 from simulator.scenarios.questions.answers import Tested, tested
 from simulator.scenarios.questions.capacity import find_capacity
 from simulator.scenarios.questions.margins import NEARLY_FULL
-from simulator.scenarios.questions.trials import AUTOSCALING_WARM_UP_S, SLO_MARGIN, STEADY, Lab, Trial, lasting_faults, load_of, settling_s
+from simulator.scenarios.questions.trials import (
+    AUTOSCALING_WARM_UP_S,
+    SLO_MARGIN,
+    STEADY,
+    Lab,
+    Trial,
+    get_diagram,
+    lasting_faults,
+    load_of,
+    settling_s,
+)
 from simulator.scenarios.questions.wording import round_up, significant
 from simulator.systems.architecture.config import Config
 
@@ -83,7 +93,7 @@ class OnScreen(NamedTuple):
 
 def on_screen(document: ScenarioDocument, component: str = "") -> OnScreen:
     """The fault that the scenario lists last, of `component` if one is given, with those of its kind and time."""
-    parts = cast(Config, document.options).parts
+    parts = get_diagram(document).parts
     room = {part.name: max(len(edits.instances(part)), getattr(getattr(part, "autoscaling", None), "max_instances", 0)) for part in parts}
     found = [
         action

@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cache
-from typing import cast
 
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Phrase
@@ -11,7 +10,7 @@ from simulator.scenarios.questions import edits
 from simulator.scenarios.questions.answers import NOW, Answer, Change, Deciding, Result, Tested, assumptions, tested
 from simulator.scenarios.questions.lower_bounds import OPTIONS
 from simulator.scenarios.questions.search import smallest
-from simulator.scenarios.questions.trials import Lab, Trial
+from simulator.scenarios.questions.trials import Lab, Trial, get_diagram
 from simulator.scenarios.questions.wording import percent, significant
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.diagram import Drawn
@@ -187,7 +186,7 @@ def size(lab: Lab, trial: Trial, name: str) -> Answer:
     answer["deciding"] = Deciding(sizer.label(advised), sizer.test(advised)) if advised else Deciding(NOW, now)
     if advised and advised != sizer.current:
         answer["cases"].append(sizer.test(advised).case(sizer.label(advised)))
-        config = _with_size(cast(Config, lab.document.options), sizer.name, sizer.option, advised, sizer.target)
+        config = _with_size(get_diagram(lab.document), sizer.name, sizer.option, advised, sizer.target)
         answer["change"] = Change(title=Phrase(N_("Use {amount}"), amount=sizer.amount(advised)), config=config.model_dump(mode="json"))
     if sizer.option != sized_option(part):
         answer["sizes_connections"] = True

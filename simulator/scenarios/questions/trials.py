@@ -64,6 +64,11 @@ class Trial:
         }
 
 
+def get_diagram(document: ScenarioDocument) -> Config:
+    """The options of a scenario whose system is the architecture, which `plan.checked`, `plan_stress` and `plan_fix` have checked."""
+    return cast(Config, document.options)
+
+
 def trial_document(document: Mapping[str, JsonValue], overrides: Mapping[str, JsonValue]) -> dict[str, JsonValue]:
     """The scenario document of a trial. It leaves out the user's texts, which describe another run."""
     return {**{name: document[name] for name in ("format", "system", "title", "positions") if name in document}, **overrides}
@@ -71,13 +76,13 @@ def trial_document(document: Mapping[str, JsonValue], overrides: Mapping[str, Js
 
 def lasting_faults(document: ScenarioDocument) -> list[Action]:
     """The actions that are still in force at the end, except faults of instances that do not exist at the start."""
-    initial = {node for part in cast(Config, document.options).parts for node in edits.instances(part)}
+    initial = {node for part in get_diagram(document).parts for node in edits.instances(part)}
     return [fault for fault in in_force(document.deeds()) if fault.kind not in ON_INSTANCES or fault.target in initial]
 
 
 def situation(document: ScenarioDocument, faults: list[Action] | None = None) -> Trial:
     """The user's diagram with `faults` from the start. By default these are the last load and the faults in force at the end."""
-    config = cast(Config, document.options).model_copy(update={"nemesis": Config.model_fields["nemesis"].default})
+    config = get_diagram(document).model_copy(update={"nemesis": Config.model_fields["nemesis"].default})
     faults = lasting_faults(document) if faults is None else faults
     for deploy in (fault for fault in faults if fault.kind == "deploy"):
         config = edits.slowed(config, [], component_of(deploy), deploy.params["factor"], pauses=False)[0]
@@ -139,7 +144,7 @@ class Lab:
         actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
         inputs = replayed(document, self._inputs, trial.seed, actions)
         order = Order(document.duration_ns, document.warm_up_ns, SAMPLES, actions, inputs, self._beat, trial.slo)
-        return Probe(cast(Config, document.options), trial.seed, order)
+        return Probe(get_diagram(document), trial.seed, order)
 
     def replay(self, trial: Trial) -> dict[str, Recording]:
         """The recordings as a trial with a duration replays them. It needs none once their load has been replaced by a steady one."""

@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 from functools import cache
-from typing import cast
 
 from simulator.engine.action import Action
 from simulator.engine.words import N_
@@ -10,9 +9,8 @@ from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.questions import edits
 from simulator.scenarios.questions.answers import NOW, Answer, Change, Deciding, Result, Tested, Tone, assumptions, tested
 from simulator.scenarios.questions.search import smallest
-from simulator.scenarios.questions.trials import Lab, Trial
+from simulator.scenarios.questions.trials import Lab, Trial, get_diagram
 from simulator.scenarios.questions.wording import latency, number, percent
-from simulator.systems.architecture.config import Config
 
 MAX_COLD_SHARE = 0.001
 
@@ -137,7 +135,7 @@ def warm(lab: Lab, trial: Trial, name: str) -> Answer:
         cost=number(before.cost_per_h),
         new_cost=number(after.cost_per_h),
     )
-    config = edits.edited(cast(Config, lab.document.options), name, provisioned=count)
+    config = edits.edited(get_diagram(lab.document), name, provisioned=count)
     change = Change(title=Phrase(N_("Set provisioned concurrency to {count}"), count=count), config=config.model_dump(mode="json"))
     return Answer(
         sentence=sentence,

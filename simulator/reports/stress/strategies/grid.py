@@ -13,8 +13,9 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.cell import is_stable
 from simulator.scenarios.proxy_origin import PRODUCT_NAMES
 from simulator.scenarios.stress.strategies.cells import CellResult, judge_cell
+from simulator.scenarios.stress.strategies.options import SetupOptions, get_balancer
 from simulator.scenarios.stress.strategies.pilots import BUSY_LOAD, LIGHT_LOAD, BetterLoad, Setup, list_loads
-from simulator.scenarios.stress.strategies.plan import Details, SetupOptions
+from simulator.scenarios.stress.strategies.plan import Details
 from simulator.scenarios.stress.strategies.rows import RARE, is_baseline, keeps_affinity
 from simulator.scenarios.stress.strategies.server_fault import ServerFault, find_server_fault
 from simulator.scenarios.stress.suite import NO_FAULT
@@ -95,7 +96,7 @@ class Grid:
     @property
     def config(self) -> SetupOptions:
         """The user's setup."""
-        return cast(SetupOptions, self.document.options)
+        return get_balancer(self.document)
 
     @property
     def setup(self) -> Setup:

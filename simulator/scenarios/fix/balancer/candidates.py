@@ -11,6 +11,7 @@ from simulator.scenarios.fix.locks import breaks_lock, find_values
 from simulator.scenarios.fix.request import FixRequest
 from simulator.scenarios.fix.tasks import Candidate, Item
 from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.stress.strategies.options import get_balancer
 from simulator.scenarios.stress.strategies.rows import STICKY, PlannedRow, misses_cookie
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.remedies import list_remedies
@@ -44,7 +45,7 @@ class Candidates:
     @property
     def original(self) -> Config:
         """The user's options."""
-        return cast(Config, self.document.options)
+        return get_balancer(self.document)
 
     def build_menu(self) -> list[Item]:
         """The remedies that change something, alone or after one of their companions."""

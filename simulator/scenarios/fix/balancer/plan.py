@@ -13,11 +13,11 @@ from simulator.scenarios.fix.request import FixRequest, list_seeds
 from simulator.scenarios.fix.tasks import Phase, Plan
 from simulator.scenarios.stress import tasks as stress
 from simulator.scenarios.stress.strategies import plan as stress_plan
+from simulator.scenarios.stress.strategies.options import get_balancer
 from simulator.scenarios.stress.strategies.plan import CALM, Json
 from simulator.scenarios.stress.strategies.rows import Strategy
 from simulator.scenarios.stress.strategies.timing import MIN_SEEDS, follows_schedule, shorten
 from simulator.scenarios.stress.suite import PlannedTest
-from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.remedies.base import KINDS
 
 RUNS, CONFIRMED_CELLS = {"screen": 300, "search": 400}, 45
@@ -71,13 +71,13 @@ def build_scenario(document: ScenarioDocument, details: Details, phase: Phase, t
     if not is_check:
         return scenario
     window = stress_plan.find_window(document, timed["fault_s"])
-    actions = list_check_actions(test["key"], test["params"], cast(Config, document.options), window)
+    actions = list_check_actions(test["key"], test["params"], get_balancer(document), window)
     return scenario | {"actions": cast(JsonValue, [action.document() for action in actions])}
 
 
 def _shorten(document: ScenarioDocument, details: stress_plan.Details, factor: float, late_limits: int) -> float:
     """A shorter run would leave out a part of the load that the scenario schedules."""
-    if follows_schedule(cast(Config, document.options)):
+    if follows_schedule(get_balancer(document)):
         return details["fault_s"]
     least_s = late_limits * ceil(details["late_ms"] / 1000)
     return min(details["fault_s"], max(least_s, shorten(details["fault_s"], factor)))

@@ -21,10 +21,10 @@ from simulator.scenarios.stress.request import read_request
 from simulator.scenarios.stress.strategies import pilots
 from simulator.scenarios.stress.strategies.cells import Runner, judge_cell
 from simulator.scenarios.stress.strategies.faults import SPIKE, list_suite
+from simulator.scenarios.stress.strategies.options import get_balancer
 from simulator.scenarios.stress.strategies.plan import Json
 from simulator.scenarios.stress.suite import NO_FAULT, OWN, PlannedTest, select_tests
 from simulator.systems.load_balancer.comparison import service_time_ms
-from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.remedies.base import Scale
 from simulator.systems.load_balancer.slowest import find_slowest_ms
 
@@ -59,7 +59,7 @@ def read_scale(setup: Setup) -> Scale:
 
 def build_setup(document: ScenarioDocument, details: Details, pilot: pilots.Setup, inputs: Mapping[str, Recording]) -> Setup:
     """The setup without its menu. The tests of the suite that the user left out become checks."""
-    config, goals = cast(Config, document.options), details["stress"]["tests"]
+    config, goals = get_balancer(document), details["stress"]["tests"]
     suite = select_tests(list_suite(document, config), read_request({}))
     others = [test for test in suite if all(test["key"] != goal["key"] for goal in goals)]
     spike = next((test["params"]["factor"] for test in (*goals, *others) if test["key"] == SPIKE), 1)

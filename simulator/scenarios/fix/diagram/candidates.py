@@ -1,7 +1,7 @@
 """Applies remedies to the user's diagram, as far as the request's locks and permissions allow."""
 
 from collections.abc import Sequence
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from pydantic import ValidationError
 
@@ -11,6 +11,7 @@ from simulator.scenarios.fix.locks import breaks_lock, check_locks
 from simulator.scenarios.fix.request import FixRequest
 from simulator.scenarios.fix.tasks import Candidate, Item
 from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.questions.trials import get_diagram
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.remedies.calls import list_links
 from simulator.systems.architecture.remedies.draft import apply_remedy
@@ -43,7 +44,7 @@ def with_all_links(config: Config) -> Config:
 
 def list_unlocked(document: ScenarioDocument, request: FixRequest, observed: Observed) -> list[Remedy]:
     """The remedies that give a valid scenario and break no lock, whether or not they need a permission."""
-    config = cast(Config, document.options)
+    config = get_diagram(document)
     remedies = [remedy for remedy in list_remedies(config, observed) if remedy.kind not in request.locks]
     return [remedy for remedy in remedies if _accept(document, request, _try_remedy(config, remedy))]
 
@@ -64,7 +65,7 @@ def build_menu(remedies: Sequence[Remedy], request: FixRequest) -> list[Item]:
 
 def apply_candidate(document: ScenarioDocument, request: FixRequest, observed: Observed, candidate: Candidate) -> Changed | None:
     """None if a remedy no longer applies after the earlier ones, or if together they are invalid or break a lock."""
-    config, remedies = cast(Config, document.options), []
+    config, remedies = get_diagram(document), []
     for key in candidate:
         remedy = next((remedy for remedy in list_remedies(config, observed) if remedy.key == key), None)
         if remedy is None or (changed := _try_remedy(config, remedy)) is None:
@@ -84,7 +85,7 @@ def _try_remedy(config: Config, remedy: Remedy) -> Config | None:
 
 def _accept(document: ScenarioDocument, request: FixRequest, config: Config | None) -> ScenarioDocument | None:
     """The scenario's actions may need what a remedy removes, such as the autoscaler."""
-    if config is None or _is_locked(request.locks, cast(Config, document.options), config):
+    if config is None or _is_locked(request.locks, get_diagram(document), config):
         return None
     try:
         return parse(bare(document.document()) | {"config": config.model_dump(mode="json")})

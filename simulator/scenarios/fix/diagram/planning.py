@@ -14,7 +14,7 @@ from simulator.scenarios.fix.request import FixRequest, list_seeds
 from simulator.scenarios.fix.tasks import Plan
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.questions.guesses import AS_DRAWN
-from simulator.scenarios.questions.trials import Lab, is_steady
+from simulator.scenarios.questions.trials import Lab, get_diagram, is_steady
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.stress.components import suite
 from simulator.scenarios.stress.components.planning import SHORT_HORIZON_UNITS, estimate_rate, list_available, plan_components
@@ -23,7 +23,6 @@ from simulator.scenarios.stress.components.trials import build_drawn
 from simulator.scenarios.stress.request import ChosenTest
 from simulator.scenarios.stress.suite import NO_FAULT, OWN
 from simulator.scenarios.stress.tasks import Limits
-from simulator.systems.architecture.config import Config
 
 MAX_EVENTS, REFUSED_EVENTS = 80_000_000, 4_000_000_000
 """The estimated events of a search. The first is about a minute of CPU time, and the second an hour."""
@@ -49,7 +48,7 @@ SIZES = (Size(False, 6, 2, 10), Size(False, 5, 1, 5), Size(False, 4, 0, 5), Size
 
 def plan_diagram(document: ScenarioDocument, request: FixRequest, inputs: Mapping[str, Recording], limits: Limits) -> Plan:
     """Raises Mistake if the diagram cannot be tested, or the request does not suit it."""
-    check_diagram_locks(request.locks, cast(Config, document.options))
+    check_diagram_locks(request.locks, get_diagram(document))
     config = build_drawn(document, request.as_stress()).config
     events_per_s = Lab(document, inputs).events_per_s(config)
     rate = estimate_rate(config, events_per_s)
@@ -97,7 +96,7 @@ def _lay_out(document: ScenarioDocument, request: FixRequest, inputs: Mapping[st
 
 def _differs_from_steady(document: ScenarioDocument) -> bool:
     """Whether the scenario has something that the tests of the suite leave out."""
-    config = cast(Config, document.options)
+    config = get_diagram(document)
     return bool(document.actions or config.nemesis.rate_per_s or not is_steady(config))
 
 

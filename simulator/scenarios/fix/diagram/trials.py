@@ -1,14 +1,12 @@
 """Builds and runs the trials of a candidate in the tests of the search."""
 
-from typing import cast
-
 from simulator.judges.objective import Objective
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.diagram.checks import CHECKS, add_check
 from simulator.scenarios.fix.diagram.records import Column
 from simulator.scenarios.questions import edits
 from simulator.scenarios.questions.guesses import AS_DRAWN
-from simulator.scenarios.questions.trials import Lab, Trial, is_steady
+from simulator.scenarios.questions.trials import Lab, Trial, get_diagram, is_steady
 from simulator.scenarios.stress.components.records import Baseline, CellRecord, Details, Setup
 from simulator.scenarios.stress.components.runs import Runner
 from simulator.scenarios.stress.components.suite import ALL_DOWN
@@ -16,7 +14,6 @@ from simulator.scenarios.stress.components.trials import build_cell_trial, build
 from simulator.scenarios.stress.request import StressRequest
 from simulator.scenarios.stress.suite import OWN
 from simulator.scenarios.stress.tasks import Beat, Task
-from simulator.systems.architecture.config import Config
 
 
 class Trials:
@@ -36,7 +33,7 @@ class Trials:
         if test["key"] != OWN:
             return build_cell_trial(self._document, self._request, self._details, self._setup, Task(column["row"], column["test"]))
         # Unlike the stress test, it keeps a varying load, the nemesis, and the instances that an autoscaler starts with.
-        config = edits.with_load(cast(Config, self._document.options), self._request.load)
+        config = edits.with_load(get_diagram(self._document), self._request.load)
         actions = sorted(self._document.deeds(), key=lambda action: action.at_ns)
         slo = Objective.model_validate(self._setup["slo"])
         return Trial(config, actions, self._document.seed, slo, test["timing"]["end_s"], test["timing"]["warm_s"])

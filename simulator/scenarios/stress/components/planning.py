@@ -14,7 +14,7 @@ from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.questions import edits, faults
 from simulator.scenarios.questions.guesses import AS_DRAWN
 from simulator.scenarios.questions.recovery_setup import uses_recorded_work
-from simulator.scenarios.questions.trials import AUTOSCALING_WARM_UP_S, Lab, trial_document
+from simulator.scenarios.questions.trials import AUTOSCALING_WARM_UP_S, Lab, get_diagram, trial_document
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.stress.components import suite
 from simulator.scenarios.stress.components.records import Details, PlannedRow, TimedTest, Timing
@@ -96,7 +96,7 @@ def _list_rows(config: Config) -> list[PlannedRow]:
 
 def list_available(document: ScenarioDocument) -> list[SuiteTest]:
     """The standard tests that apply to a diagram."""
-    has_cache = any(row["holds_keys"] for row in _list_rows(cast(Config, document.options)))
+    has_cache = any(row["holds_keys"] for row in _list_rows(get_diagram(document)))
     return [test for test in suite.SUITE if (test.key != suite.FLUSH or has_cache) and (test.key != OWN or document.actions)]
 
 

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from statistics import fmean
-from typing import TypedDict, cast
+from typing import TypedDict
 
 import numpy as np
 from numpy.typing import NDArray
@@ -16,10 +16,10 @@ from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments.cell import is_stable
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.replayed import replayed
+from simulator.scenarios.stress.strategies.options import get_balancer
 from simulator.scenarios.stress.strategies.plan import Json
 from simulator.scenarios.stress.strategies.timing import STEPS
 from simulator.scenarios.stress.tasks import Beat
-from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.observation import SERIES, Observation, observe
 from simulator.systems.load_balancer.totals import Totals, count_totals
 
@@ -72,14 +72,14 @@ class Runner:
     def observe(self, scenario: Json | ScenarioDocument, seeds: Sequence[int], watched: Sequence[int] = ()) -> list[Observation]:
         """One run for each seed."""
         document = _read(scenario)
-        runs = [observe(cast(Config, document.options), seed, self._build_order(document, seed), watched) for seed in seeds]
+        runs = [observe(get_balancer(document), seed, self._build_order(document, seed), watched) for seed in seeds]
         self._count_cost([run.totals for run in runs])
         return runs
 
     def total(self, scenario: Json | ScenarioDocument, seeds: Sequence[int]) -> CellTotals:
         """The part of `measure` that decides whether a cell passes. It is faster, because it does not locate the late requests."""
         document = _read(scenario)
-        runs = [count_totals(cast(Config, document.options), seed, self._build_order(document, seed)) for seed in seeds]
+        runs = [count_totals(get_balancer(document), seed, self._build_order(document, seed)) for seed in seeds]
         self._count_cost(runs)
         return self._add_up(runs)
 

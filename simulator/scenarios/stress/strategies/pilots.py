@@ -14,6 +14,7 @@ from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.stress.request import MAX_SEEDS
 from simulator.scenarios.stress.strategies.cells import CellResult, Runner
 from simulator.scenarios.stress.strategies.faults import SERVERS
+from simulator.scenarios.stress.strategies.options import get_balancer
 from simulator.scenarios.stress.strategies.plan import CALM, Details, build_scenario
 from simulator.scenarios.stress.strategies.server_fault import measure_remaining
 from simulator.scenarios.stress.suite import PlannedTest
@@ -58,7 +59,7 @@ class BetterLoad(TypedDict):
 def run_setup(document: ScenarioDocument, details: Details, runner: Runner, inputs: Mapping[str, Recording]) -> Setup:
     """Its seed is none of the table's, so that the choice of the victim does not bias the user's row."""
     seeds, own = [details["first_seed"] + MAX_SEEDS], details["rows"][0]["strategy"]
-    config, scenario = cast(Config, document.options), build_scenario(document, details, own, CALM, ())
+    config, scenario = get_balancer(document), build_scenario(document, details, own, CALM, ())
     (calm,) = runner.observe(scenario, seeds)
 
     def measure_loss(server: int) -> float:

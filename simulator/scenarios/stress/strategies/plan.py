@@ -18,17 +18,15 @@ from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.size import expected_work
 from simulator.scenarios.stress.request import StressRequest
 from simulator.scenarios.stress.strategies.faults import Window, list_actions, list_suite
+from simulator.scenarios.stress.strategies.options import get_balancer
 from simulator.scenarios.stress.strategies.rows import Adapt, PlannedRow, Strategy, list_rows
 from simulator.scenarios.stress.strategies.server_fault import find_largest_server, measure_remaining
 from simulator.scenarios.stress.strategies.timing import STEPS, STEPS_BEFORE, STEPS_DURING, choose_timing
 from simulator.scenarios.stress.suite import NO_FAULT, OWN, PlannedTest, select_tests
 from simulator.scenarios.stress.tasks import Limits, Plan
-from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.slowest import find_slowest_ms
 
 Json = dict[str, JsonValue]
-SetupOptions = Config
-"""The options of the user's setup, for the reports, which import no system."""
 CALM = PlannedTest(key=NO_FAULT, params={}, title="", actions=[])
 KEPT = ("format", "system", "title", "proxy")
 """The fields that a cell's scenario takes over. The texts describe another run."""
@@ -67,7 +65,7 @@ def plan_strategies(
     document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording], limits: Limits, adapt: Adapt
 ) -> Plan:
     """Raises Mistake."""
-    config = cast(Config, document.options)
+    config = get_balancer(document)
     servers = sum(group.count for group in config.servers)
     if all(group.disabled for group in config.servers):
         raise Mistake("config.servers", N_("All servers are disabled, so there is nothing to test."))
@@ -132,7 +130,7 @@ def build_scenario(document: ScenarioDocument, details: Details, strategy: Strat
         return scenario | {name: raw[name] for name in ("duration_s", "warm_up_s", "actions")}
     step_s, warm = details["fault_s"] / STEPS_DURING, count_warm_up_steps(document, details["fault_s"])
     window = find_window(document, details["fault_s"])
-    faults = list_actions(test["key"], test["params"], cast(Config, document.options), victims, window)
+    faults = list_actions(test["key"], test["params"], get_balancer(document), victims, window)
     actions = test["actions"] or [action.document() for action in faults]
     times = {"duration_s": round(step_s * (warm + STEPS), 9), "warm_up_s": round(step_s * warm, 9)}
     return scenario | times | {"actions": cast(JsonValue, actions)}
@@ -144,7 +142,7 @@ def _choose_slo(document: ScenarioDocument, request: StressRequest, inputs: Mapp
     late_ms = late_limit_ms(document.model_copy(update={"objective": given}), inputs)
     assert late_ms is not None, "a load balancer has service times"
     if given is None and document.recordings():  # with a slow endpoint, even an idle server would miss a limit derived from the mean
-        late_ms = max(late_ms, round_up_limit_ms(IDLE_MARGIN * find_slowest_ms(cast(Config, document.options), inputs, PERCENTILE)))
+        late_ms = max(late_ms, round_up_limit_ms(IDLE_MARGIN * find_slowest_ms(get_balancer(document), inputs, PERCENTILE)))
     return given or Objective(percentile=PERCENTILE, below_ms=float(late_ms), failure_share=0.01), late_ms
 
 
@@ -152,7 +150,7 @@ def _scale_example(document: ScenarioDocument) -> float:
     """A small pool cannot lose a server at the load that an import makes up. That would fail it whatever its configuration."""
     if not (document.proxy and document.proxy.reports("example_traffic")):
         return 1.0
-    config = cast(Config, document.options)
+    config = get_balancer(document)
     remaining = measure_remaining(config, [find_largest_server(config)])
     return min(1.0, round(remaining / USUAL_REMAINING, 2)) or LONE_SERVER_SCALE
 

@@ -11,6 +11,7 @@ from simulator.parts.balancing import strategies as registry
 from simulator.scenarios.document import ScenarioDocument, configured
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.stress.request import StressRequest
+from simulator.scenarios.stress.strategies.options import get_balancer
 from simulator.scenarios.stress.suite import OWN
 from simulator.systems.load_balancer.comparison import BASELINE_FAMILY
 from simulator.systems.load_balancer.config import Config
@@ -91,7 +92,7 @@ def list_rows(document: ScenarioDocument, request: StressRequest, product: str, 
     own = cast(Strategy, document.config["strategy"])
     rows = [PlannedRow(key=OWN, kind=str(own["name"]), strategy=own, directive="", availability="offered", is_folded=False)]
     taken: set[str] = set()
-    for row in _list_candidates(cast(Config, document.options), request, product, adapt):
+    for row in _list_candidates(get_balancer(document), request, product, adapt):
         if row["key"] in taken or (whole := _complete(document, row["strategy"])) is None:
             continue
         taken.add(row["key"])
@@ -127,7 +128,7 @@ def has_capacity_weights(config: Config) -> bool:
 
 def misses_weights(document: ScenarioDocument) -> bool:
     """Whether the model of an imported cookie ignores weights, which the real proxy uses for new sessions."""
-    config = cast(Config, document.options)
+    config = get_balancer(document)
     return document.proxy is not None and config.strategy.name == "sticky_cookie" and ignores_weights(config)
 
 
@@ -140,7 +141,7 @@ def assumes_clients(document: ScenarioDocument) -> bool:
     """Whether the population is still the one that the import assumed for the file's sticky sessions."""
     findings = document.proxy.report if document.proxy else []
     counts = [finding.values.get("count") for finding in findings if finding.reason == "assumed_clients"]
-    return cast(Config, document.options).sources.population in counts
+    return get_balancer(document).sources.population in counts
 
 
 def _find_family(row: PlannedRow) -> str:

@@ -1,0 +1,14 @@
+"""The options of the load balancer that is tested."""
+
+from typing import cast
+
+from simulator.scenarios.document import ScenarioDocument
+from simulator.systems.load_balancer.config import Config
+
+SetupOptions = Config
+"""For the reports, which import no system."""
+
+
+def get_balancer(document: ScenarioDocument) -> Config:
+    """The options of a scenario whose system is the load balancer, which `plan_stress` and `plan_fix` have checked."""
+    return cast(Config, document.options)
