@@ -1,10 +1,9 @@
 """Searches for a fix on local cores. Its tasks are those of a server's workers, so the result is the same."""
 
-import json
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from pathlib import Path
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from pydantic import JsonValue
 
@@ -16,8 +15,9 @@ from simulator.python_api.shared_work import SharedWork
 from simulator.reports.fix.model import FixResult
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.evidence import Losses
-from simulator.scenarios.fix.tasks import SETUP, Plan, Task
+from simulator.scenarios.fix.tasks import Plan, Setup, Task, get_setup
 from simulator.scenarios.kernels import compile_on_demand
+from simulator.scenarios.stress.tasks import TaskResult
 
 PROGRESS_STEPS = 1000
 
@@ -50,12 +50,13 @@ _works = SharedWork(_Work)
 
 def search_locally(document: ScenarioDocument, plan: Plan, inputs: Inputs, jobs: int | None, watchers: Watchers) -> Searched:
     """Run all stages in one pool. Ctrl-C ends the search with the tasks that are done."""
-    results: dict[Task, JsonValue] = {}
+    results: dict[Task, TaskResult] = {}
     losses: Losses = {}
     with suppress(KeyboardInterrupt), Pool(jobs) as pool, _works.share(document, plan, inputs, pool.jobs) as path, compile_on_demand():
         stage = steps.find_next_stage(results)
         while tasks := stage.tasks:
-            arguments = [(path, task, results.get(SETUP), steps.estimate_kernel_runs(plan) / pool.jobs) for task in tasks]
+            setup = get_setup(results) if results else None
+            arguments = [(path, task, setup, steps.estimate_kernel_runs(plan) / pool.jobs) for task in tasks]
             for task, outcome in zip(tasks, pool.map(_perform, arguments), strict=True):
                 results[task] = outcome
             earlier, stage = stage, steps.find_next_stage(results, losses)
@@ -67,9 +68,9 @@ def search_locally(document: ScenarioDocument, plan: Plan, inputs: Inputs, jobs:
     return Searched(result, {fix.key: steps.apply_fix(document, plan, results, fix.key) for fix in result.fixes})
 
 
-def _perform(path: Path, task: Task, setup: JsonValue, runs: float) -> JsonValue:
+def _perform(path: Path, task: Task, setup: Setup | None, runs: float) -> TaskResult:
     """The result of a task, as a database would return it. runs: those that this process can expect for one kernel."""
     work = _works.read(path)
     with compiled.allow_compiling(lambda: None), compiled.expect_runs(runs):  # a fresh worker process inherits no permission
         performed = steps.perform_task(work.document, work.plan, task, setup, work.inputs)
-    return cast(JsonValue, json.loads(json.dumps(performed.result)))
+    return performed.as_stored()

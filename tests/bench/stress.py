@@ -16,7 +16,6 @@ from typing import NamedTuple
 from simulator.answers.stress.pool import describe_pool
 from simulator.answers.stress.subjects import list_next_tasks, perform_task, plan_stress
 from simulator.scenarios.document import parse
-from simulator.scenarios.stress.strategies.plan import read_details
 from simulator.scenarios.stress.tasks import SETUP
 from tests.bench._meter import REFERENCE_PER_S, Yardstick, cpu_s
 from tests.stack import COMPILE_S, Stack, Visitor, wait_until
@@ -76,7 +75,7 @@ def profile_strategies() -> None:
     """Print the CPU time of each row, slowest first. The tasks run in this process."""
     document = parse(describe_pool(SMALL))
     plan, spent_s = plan_stress(document, {"all_strategies": True}, {}), Counter[str]()
-    setup, rows = perform_task(document, plan, SETUP, None, {}).result, read_details(plan)["rows"]
+    setup, rows = perform_task(document, plan, SETUP, None, {}).result, plan["details"]["rows"]
     for task in list_next_tasks(document, plan, {SETUP: setup}):
         began = time.process_time()
         perform_task(document, plan, task, setup, {})

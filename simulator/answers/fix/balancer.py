@@ -12,11 +12,11 @@ from simulator.engine.clock import S
 from simulator.reports.fix.subject_texts import CandidateTexts, SetupTexts
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.balancer.candidates import Applied, Candidates, ReadBack
-from simulator.scenarios.fix.balancer.plan import build_scenario, plan_search, read_details
-from simulator.scenarios.fix.balancer.runs import build_setup, measure_test, read_scale, read_setup
+from simulator.scenarios.fix.balancer.plan import BalancerPlan, build_scenario, plan_search
+from simulator.scenarios.fix.balancer.runs import BalancerSetup, build_setup, measure_test, read_scale
 from simulator.scenarios.fix.fixed import with_options
 from simulator.scenarios.fix.request import FixRequest, read_request
-from simulator.scenarios.fix.tasks import Candidate, Plan, Setup, Task
+from simulator.scenarios.fix.tasks import Candidate, Task
 from simulator.scenarios.stress.strategies.cells import Runner
 from simulator.scenarios.stress.strategies.pilots import run_setup
 from simulator.scenarios.stress.strategies.timing import STEPS
@@ -26,27 +26,28 @@ FEW_STEPS = 12
 """Samples cost a quarter of a small run. The search needs them only to see that a queue keeps growing."""
 
 
-def plan(document: ScenarioDocument, request: FixRequest, inputs: Inputs, limits: Limits) -> Plan:
+def plan(document: ScenarioDocument, request: FixRequest, inputs: Inputs, limits: Limits) -> BalancerPlan:
     """See Subject."""
     return plan_search(document, request, strategies.plan(document, request.as_stress(), inputs, limits), limits)
 
 
-def set_up(document: ScenarioDocument, plan: Plan, inputs: Inputs, beat: Beat) -> Performed:
+def set_up(document: ScenarioDocument, plan: BalancerPlan, inputs: Inputs, beat: Beat) -> Performed:
     """See Subject."""
-    details = read_details(plan)
+    details = plan["details"]
     runner = Runner(details["stress"]["late_ms"], inputs, beat)
     pilot = run_setup(document, details["stress"], runner, inputs)
     pilot["warnings"] = strategies.list_log_warnings(document, inputs)
     setup = build_setup(document, details, pilot, inputs)
     if not (pilot["log"] and pilot["log"]["withheld"]):
         candidates = _build_candidates(document, plan, setup)
-        setup["menu"], read_setup(setup)["permissions"] = candidates.build_menu(), sorted(candidates.list_permissions())
-    return Performed(cast(JsonValue, setup), runner.events, runner.requests)
+        setup["menu"] = candidates.build_menu()
+        setup["details"]["permissions"] = sorted(candidates.list_permissions())
+    return Performed(setup, runner.events, runner.requests)
 
 
-def measure(document: ScenarioDocument, plan: Plan, setup: Setup, task: Task, inputs: Inputs, beat: Beat) -> Performed:
+def measure(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, task: Task, inputs: Inputs, beat: Beat) -> Performed:
     """See Subject."""
-    details, applied = read_details(plan), _build_candidates(document, plan, setup).apply(task.candidate)
+    details, applied = plan["details"], _build_candidates(document, plan, setup).apply(task.candidate)
     if applied is None:
         return Performed(None, 0, 0)
     # The record of the file is large, and does not affect a run.
@@ -54,36 +55,36 @@ def measure(document: ScenarioDocument, plan: Plan, setup: Setup, task: Task, in
     runner = Runner(details["stress"]["late_ms"], inputs, beat, STEPS if task.phase == "confirm" else FEW_STEPS)
     seeds = plan["seeds"][task.phase]
     measured = [measure_test(changed, details, setup, task.phase, test, seeds, runner) for test in task.tests]
-    return Performed(cast(JsonValue, measured), runner.events, runner.requests)
+    return Performed(measured, runner.events, runner.requests)
 
 
-def describe_setup(document: ScenarioDocument, plan: Plan, setup: Setup) -> SetupTexts:
+def describe_setup(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup) -> SetupTexts:
     """See Subject."""
     return balancer_texts.describe_setup(document, plan, setup)
 
 
-def describe_candidate(document: ScenarioDocument, plan: Plan, setup: Setup, candidate: Candidate) -> CandidateTexts:
+def describe_candidate(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate) -> CandidateTexts:
     """See Subject."""
     return balancer_texts.describe_candidate(document, setup, _apply(document, plan, setup, candidate))
 
 
-def watch(document: ScenarioDocument, plan: Plan, setup: Setup, candidate: Candidate, test: int) -> Watched:
+def watch(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate, test: int) -> Watched:
     """It opens in the middle of the fault."""
-    own, changed = read_setup(setup), with_options(document, _apply(document, plan, setup, candidate).config.model_dump(mode="json"))
-    scenario = build_scenario(changed, read_details(plan), "confirm", own["tests"][test], own["pilot"]["victims"])
+    own, changed = setup["details"], with_options(document, _apply(document, plan, setup, candidate).config.model_dump(mode="json"))
+    scenario = build_scenario(changed, plan["details"], "confirm", own["tests"][test], own["pilot"]["victims"])
     times_ns = [cast(int, action["at_ns"]) for action in cast(list[dict[str, JsonValue]], scenario["actions"])] or [0]
     until_ns = max(times_ns) if max(times_ns) > min(times_ns) else round(cast(float, scenario["duration_s"]) * S)
     return Watched(scenario, [], (min(times_ns) + until_ns) // 2)
 
 
-def _apply(document: ScenarioDocument, plan: Plan, setup: Setup, candidate: Candidate) -> Applied:
+def _apply(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate) -> Applied:
     applied = _build_candidates(document, plan, setup).apply(candidate)
     assert applied is not None, "it has been measured"
     return applied
 
 
-def _build_candidates(document: ScenarioDocument, plan: Plan, setup: Setup) -> Candidates:
-    rows = read_details(plan)["stress"]["rows"]
+def _build_candidates(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup) -> Candidates:
+    rows = plan["details"]["stress"]["rows"]
     return Candidates(document, read_request(plan["request"]), read_scale(setup), rows, _find_read_back(document))
 
 

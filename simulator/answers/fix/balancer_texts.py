@@ -1,9 +1,6 @@
 """What the result of a search says about a load balancer's tests and candidates."""
 
 from collections.abc import Iterator, Sequence
-from typing import cast
-
-from pydantic import JsonValue
 
 from simulator.answers.stress.strategies import list_input_warnings
 from simulator.engine.words import N_
@@ -22,10 +19,9 @@ from simulator.reports.units import duration, number, percent
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.balancer.candidates import Applied
 from simulator.scenarios.fix.balancer.checks import ALL_ERRORS, CHECKS
-from simulator.scenarios.fix.balancer.plan import read_details
-from simulator.scenarios.fix.balancer.runs import SetupDetails, read_scale, read_setup
+from simulator.scenarios.fix.balancer.plan import BalancerPlan
+from simulator.scenarios.fix.balancer.runs import BalancerSetup, SetupDetails, read_scale
 from simulator.scenarios.fix.request import read_request
-from simulator.scenarios.fix.tasks import Plan, Setup
 from simulator.scenarios.mistake import Phrase, restored
 from simulator.scenarios.recordings.fit_notes import OTHER_COUNT, SERVER_ERRORS
 from simulator.scenarios.stress.strategies.options import get_balancer
@@ -51,11 +47,11 @@ CUT_OFF = N_(
 IGNORED_COOKIE = N_("Your sticky sessions stay in the file, but were not simulated, so the numbers may be too good.")
 
 
-def describe_setup(document: ScenarioDocument, plan: Plan, setup: Setup) -> SetupTexts:
+def describe_setup(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup) -> SetupTexts:
     """The stress test's own sentences, and the names of the checks."""
-    own, details, allowed = read_setup(setup), read_details(plan)["stress"], read_request(plan["request"]).allow
+    own, details, allowed = setup["details"], plan["details"]["stress"], read_request(plan["request"]).allow
     suite = [test for test in own["tests"] if not _is_check(test)]
-    grid = Grid(document, details, {SETUP: cast(JsonValue, own["pilot"])})
+    grid = Grid(document, details, {SETUP: own["pilot"]})
     columns, _unused = describe_tests(Grid(document, details | {"tests": suite}, grid.results))
     log = own["pilot"]["log"]
     reasons = [restored(reason) if isinstance(reason, dict) else reason for reason in log["withheld"]] if log else []
@@ -75,7 +71,7 @@ def describe_setup(document: ScenarioDocument, plan: Plan, setup: Setup) -> Setu
     )
 
 
-def describe_candidate(document: ScenarioDocument, setup: Setup, applied: Applied) -> CandidateTexts:
+def describe_candidate(document: ScenarioDocument, setup: BalancerSetup, applied: Applied) -> CandidateTexts:
     """Without remedies, it is the user's setup."""
     config, added = applied.config.model_dump(mode="json"), sum(remedy.added for remedy in applied.remedies)
     size = counted(sum(applied.config.active_counts().values()), SERVERS)
@@ -172,7 +168,7 @@ def _list_costs(original: Config, applied: Applied) -> Iterator[str]:
         yield Phrase(N_("A request that is not idempotent can run twice, as you allowed."))
 
 
-def _list_assumptions(document: ScenarioDocument, setup: Setup, applied: Applied) -> Iterator[str]:
+def _list_assumptions(document: ScenarioDocument, setup: BalancerSetup, applied: Applied) -> Iterator[str]:
     config, kinds, keys = applied.config, {remedy.kind for remedy in applied.remedies}, {remedy.key for remedy in applied.remedies}
     if config.retries.idempotent_only and ((config.retries.retries and kinds & {"retries", "timeouts"}) or "hedging" in keys):
         yield _describe_repeats(document, config)

@@ -1,9 +1,8 @@
 """The search for a diagram's fix: the functions of subjects.Subject."""
 
 from collections.abc import Iterator
-from typing import cast
 
-from pydantic import BaseModel, JsonValue
+from pydantic import BaseModel
 
 from simulator.answers.fix.diagram_runs import Tester, find_setup
 from simulator.answers.fix.subjects import Inputs
@@ -22,10 +21,10 @@ from simulator.reports.units import number
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.diagram.candidates import Changed, apply_candidate, with_all_links
 from simulator.scenarios.fix.diagram.planning import plan_diagram
-from simulator.scenarios.fix.diagram.records import read_findings, read_layout
+from simulator.scenarios.fix.diagram.records import DiagramPlan, DiagramSetup
 from simulator.scenarios.fix.diagram.trials import Trials
 from simulator.scenarios.fix.request import FixRequest, read_request
-from simulator.scenarios.fix.tasks import Candidate, Plan, Setup, Task
+from simulator.scenarios.fix.tasks import Candidate, Task
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.questions.trials import Lab, get_diagram, trial_document
 from simulator.scenarios.stress.tasks import Beat, Limits, Performed, Watched
@@ -40,33 +39,33 @@ MORE_INSTANCES = (N_("{count} more instance"), N_("{count} more instances"))
 MORE_ENVIRONMENTS = (N_("{count} more provisioned environment"), N_("{count} more provisioned environments"))
 
 
-def plan(document: ScenarioDocument, request: FixRequest, inputs: Inputs, limits: Limits) -> Plan:
+def plan(document: ScenarioDocument, request: FixRequest, inputs: Inputs, limits: Limits) -> DiagramPlan:
     """See subjects.Subject."""
     return plan_diagram(document, request, inputs, limits)
 
 
-def set_up(document: ScenarioDocument, plan: Plan, inputs: Inputs, beat: Beat) -> Performed:
+def set_up(document: ScenarioDocument, plan: DiagramPlan, inputs: Inputs, beat: Beat) -> Performed:
     """See subjects.Subject."""
     lab = Lab(document, inputs, beat)
     setup = find_setup(lab, plan, beat)
-    return Performed(cast(JsonValue, setup), lab.events, lab.requests)
+    return Performed(setup, lab.events, lab.requests)
 
 
-def measure(document: ScenarioDocument, plan: Plan, setup: Setup, task: Task, inputs: Inputs, beat: Beat) -> Performed:
+def measure(document: ScenarioDocument, plan: DiagramPlan, setup: DiagramSetup, task: Task, inputs: Inputs, beat: Beat) -> Performed:
     """See subjects.Subject."""
-    findings, lab = read_findings(setup), Lab(document, inputs, beat)
+    findings, lab = setup["details"], Lab(document, inputs, beat)
     changed = apply_candidate(document, read_request(plan["request"]), findings["observed"], task.candidate)
     if changed is None:
         return Performed(None, 0, 0)
     tester = Tester(lab, changed.document, plan, findings["stress"], beat)
     measured = [tester.measure(findings["columns"][test], task.phase) for test in task.tests]
-    return Performed(cast(JsonValue, measured), lab.events, lab.requests)
+    return Performed(measured, lab.events, lab.requests)
 
 
-def describe_setup(document: ScenarioDocument, plan: Plan, setup: Setup) -> SetupTexts:
+def describe_setup(document: ScenarioDocument, plan: DiagramPlan, setup: DiagramSetup) -> SetupTexts:
     """See subjects.Subject."""
     config, request = get_diagram(document), read_request(plan["request"])
-    layout, findings, doubts = read_layout(plan), read_findings(setup), collect_doubts(document)
+    layout, findings, doubts = plan["details"], setup["details"], collect_doubts(document)
     remedies = list(list_remedies(config, findings["observed"]))
     kinds, needs = {*request.locks, *(remedy.kind for remedy in remedies)}, {remedy.needs for remedy in remedies}
     assumed = (
@@ -85,7 +84,7 @@ def describe_setup(document: ScenarioDocument, plan: Plan, setup: Setup) -> Setu
     )
 
 
-def describe_candidate(document: ScenarioDocument, plan: Plan, setup: Setup, candidate: Candidate) -> CandidateTexts:
+def describe_candidate(document: ScenarioDocument, plan: DiagramPlan, setup: DiagramSetup, candidate: Candidate) -> CandidateTexts:
     """See subjects.Subject."""
     changed = _apply(document, plan, setup, candidate)
     before, after = get_diagram(document), get_diagram(changed.document)
@@ -102,17 +101,17 @@ def describe_candidate(document: ScenarioDocument, plan: Plan, setup: Setup, can
     )
 
 
-def watch(document: ScenarioDocument, plan: Plan, setup: Setup, candidate: Candidate, test: int) -> Watched:
+def watch(document: ScenarioDocument, plan: DiagramPlan, setup: DiagramSetup, candidate: Candidate, test: int) -> Watched:
     """See subjects.Subject."""
-    details, findings = read_layout(plan)["stress"], read_findings(setup)
+    details, findings = plan["details"]["stress"], setup["details"]
     column, request = findings["columns"][test], read_request(plan["request"]).as_stress()
     trial = Trials(_apply(document, plan, setup, candidate).document, request, details, findings["stress"]).build(column)
     overrides = {name: value for name, value in trial.overrides().items() if name != "seed"}
     return Watched(trial_document(document.document(), overrides), [], round(details["tests"][column["test"]]["timing"]["from_s"] * S))
 
 
-def _apply(document: ScenarioDocument, plan: Plan, setup: Setup, candidate: Candidate) -> Changed:
-    changed = apply_candidate(document, read_request(plan["request"]), read_findings(setup)["observed"], candidate)
+def _apply(document: ScenarioDocument, plan: DiagramPlan, setup: DiagramSetup, candidate: Candidate) -> Changed:
+    changed = apply_candidate(document, read_request(plan["request"]), setup["details"]["observed"], candidate)
     if changed is None:
         raise Mistake("key", N_("These changes cannot be combined."))
     return changed

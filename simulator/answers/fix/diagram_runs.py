@@ -2,9 +2,6 @@
 
 from collections.abc import Sequence
 from statistics import fmean
-from typing import cast
-
-from pydantic import JsonValue
 
 from simulator.judges.objective import Objective
 from simulator.reports.stress.components.verdicts import FAULTY, Judged, Loss, judge_cell
@@ -13,10 +10,10 @@ from simulator.scenarios.fix.diagram.candidates import build_menu, list_unlocked
 from simulator.scenarios.fix.diagram.checks import CHECKS
 from simulator.scenarios.fix.diagram.columns import Scouted, choose_cells, list_cells, list_whole_tests
 from simulator.scenarios.fix.diagram.observation import Observation, find_target
-from simulator.scenarios.fix.diagram.records import Column, Findings, read_layout
+from simulator.scenarios.fix.diagram.records import Column, DiagramPlan, DiagramSetup, Findings
 from simulator.scenarios.fix.diagram.trials import Trials
 from simulator.scenarios.fix.request import read_request
-from simulator.scenarios.fix.tasks import Flaw, Measured, Phase, Plan, Setup, SetupTest
+from simulator.scenarios.fix.tasks import Flaw, Measured, Phase, SetupTest
 from simulator.scenarios.questions.trials import Lab, Trial
 from simulator.scenarios.stress.components import records as stress
 from simulator.scenarios.stress.components.runs import Runner, are_stable
@@ -27,9 +24,9 @@ from simulator.scenarios.stress.tasks import Beat
 class Tester:
     """Runs one diagram in the tests of a plan: the user's, or a candidate. healthy: the stress test's setup of the user's."""
 
-    def __init__(self, lab: Lab, document: ScenarioDocument, plan: Plan, healthy: stress.Setup, beat: Beat) -> None:
+    def __init__(self, lab: Lab, document: ScenarioDocument, plan: DiagramPlan, healthy: stress.Setup, beat: Beat) -> None:
         self._lab, self._plan, self._beat = lab, plan, beat
-        self._details, self._slo = read_layout(plan)["stress"], Objective.model_validate(healthy["slo"])
+        self._details, self._slo = plan["details"]["stress"], Objective.model_validate(healthy["slo"])
         self.trials = Trials(document, read_request(plan["request"]).as_stress(), self._details, healthy)
 
     def measure(self, column: Column, phase: Phase) -> Measured:
@@ -62,9 +59,9 @@ class Tester:
         return judge_cell(self._details, column["row"], test, record, baseline, self._slo)
 
 
-def find_setup(lab: Lab, plan: Plan, beat: Beat) -> Setup:
+def find_setup(lab: Lab, plan: DiagramPlan, beat: Beat) -> DiagramSetup:
     """Run the stress test of the user's diagram on a seed of the search, and choose the tests and the menu from it."""
-    request, layout = read_request(plan["request"]), read_layout(plan)
+    request, layout = read_request(plan["request"]), plan["details"]
     healthy = Runner(lab, request.as_stress(), layout["stress"], beat).set_up(finds_capacity=False)
     tester, whole = Tester(lab, lab.document, plan, healthy, beat), list_whole_tests(layout)
     observation = Observation(lab, tester.trials.build(next(column for column in whole if column["key"] == NO_FAULT)))
@@ -80,12 +77,12 @@ def find_setup(lab: Lab, plan: Plan, beat: Beat) -> Setup:
     observed = observation.sum_up(troubled, [action for _cell, trial in failed for action in trial.actions])
     unscouted = sum(column["role"] == "goal" for column in cells[layout["scouted"] :])
     findings = Findings(stress=healthy, observed=observed, columns=columns, left_out=left_out, unscouted=unscouted)
-    return Setup(
+    return DiagramSetup(
         menu=build_menu(list_unlocked(lab.document, request, observed), request),
         tests=[SetupTest(key=column["key"], role=column["role"]) for column in columns],
         objective=healthy["slo"],
         load=max(utilisations.values()),
-        details=cast(dict[str, JsonValue], findings),
+        details=findings,
     )
 
 

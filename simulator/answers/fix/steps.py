@@ -2,13 +2,14 @@
 
 plan = plan_fix(document, request, inputs)
 while tasks := find_next_stage(results).tasks:
-    results |= {task: perform_task(document, plan, task, results.get(SETUP), inputs).result for task in tasks}
+    setup = get_setup(results) if results else None
+    results |= {task: perform_task(document, plan, task, setup, inputs).result for task in tasks}
 result = describe_fix(document, plan, results)
 """
 
 from collections.abc import Mapping
 from functools import partial
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from pydantic import JsonValue
 
@@ -22,7 +23,7 @@ from simulator.scenarios.fix.conclusion import read_outcome
 from simulator.scenarios.fix.evidence import ORIGINAL, Losses
 from simulator.scenarios.fix.fixed import with_options
 from simulator.scenarios.fix.request import read_request
-from simulator.scenarios.fix.tasks import SETUP, Plan, Results, Setup, Task
+from simulator.scenarios.fix.tasks import SETUP, Plan, Results, Setup, Task, get_setup
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.stress.tasks import Beat, Limits, Performed, Watched
 
@@ -59,13 +60,13 @@ def estimate_kernel_runs(plan: Plan) -> float:
 
 
 def perform_task(
-    document: ScenarioDocument, plan: Plan, task: Task, setup: JsonValue, inputs: Inputs, beat: Beat = lambda: None
+    document: ScenarioDocument, plan: Plan, task: Task, setup: Setup | None, inputs: Inputs, beat: Beat = lambda: None
 ) -> Performed:
     """Compute a task. setup: the result of SETUP, or None for that task itself."""
     subject = load_subject(plan["subject"])
-    if task == SETUP:
+    if setup is None:
         return subject.set_up(document, plan, inputs, beat)
-    return subject.measure(document, plan, cast(Setup, setup), task, inputs, beat)
+    return subject.measure(document, plan, setup, task, inputs, beat)
 
 
 def describe_fix(document: ScenarioDocument, plan: Plan, results: Results) -> FixResult:
@@ -73,7 +74,7 @@ def describe_fix(document: ScenarioDocument, plan: Plan, results: Results) -> Fi
     start = describe_start(document, plan)
     if SETUP not in results:
         return start
-    subject, setup = load_subject(plan["subject"]), cast(Setup, results[SETUP])
+    subject, setup = load_subject(plan["subject"]), get_setup(results)
     describe = partial(subject.describe_candidate, document, plan, setup)
     return describe_search(start, read_outcome(results), subject.describe_setup(document, plan, setup), describe)
 
@@ -99,6 +100,6 @@ def apply_fix(document: ScenarioDocument, plan: Plan, results: Results, key: str
     rows = list_rows(read_outcome(results)) if SETUP in results else {}
     if key not in (SETTINGS, SERVERS) or key not in rows:
         raise Mistake("key", Phrase(N_("The search has found no fix “{key}”."), key=key[:100]), status=404)
-    texts = load_subject(plan["subject"]).describe_candidate(document, plan, cast(Setup, results[SETUP]), rows[key])
+    texts = load_subject(plan["subject"]).describe_candidate(document, plan, get_setup(results), rows[key])
     fixed, objective = with_options(document, texts.config), read_request(plan["request"]).objective
-    return cast(dict[str, JsonValue], fixed.model_copy(update={"objective": objective or fixed.objective}).document())
+    return fixed.model_copy(update={"objective": objective or fixed.objective}).document()

@@ -18,7 +18,10 @@ SUBJECTS = {"load_balancer": "balancer", "architecture": "diagram"}
 
 
 class Subject(Protocol):
-    """The functions of a module of this package that is named in SUBJECTS."""
+    """The functions of a module of this package that is named in SUBJECTS.
+
+    A module declares its own types for the plan and the setup. A plan names its subject, so each gets back only what it has made.
+    """
 
     def plan(self, document: ScenarioDocument, request: FixRequest, inputs: Inputs, limits: Limits) -> Plan:
         """Raises Mistake, also for a lock that names nothing."""

@@ -4,8 +4,6 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import cast
 
-from pydantic import JsonValue
-
 from simulator.answers.stress.subjects import Inputs
 from simulator.answers.what_if.doubts import SETTLE_LOAD, range_sentence
 from simulator.answers.what_if.limits import inferred_assumption, unrecorded_warning
@@ -22,32 +20,32 @@ from simulator.scenarios.questions.guesses import unbounded
 from simulator.scenarios.questions.trials import Lab, get_diagram, trial_document
 from simulator.scenarios.stress.components import runs
 from simulator.scenarios.stress.components.planning import plan_components
-from simulator.scenarios.stress.components.records import Setup, read_details
+from simulator.scenarios.stress.components.records import ComponentsPlan, Setup, get_setup
 from simulator.scenarios.stress.components.trials import build_cell_trial, list_guesses
 from simulator.scenarios.stress.request import StressRequest, read_request
-from simulator.scenarios.stress.tasks import SETUP, Beat, Limits, Performed, Plan, Results, Task, Watched
+from simulator.scenarios.stress.tasks import Beat, Limits, Performed, Results, Task, Watched
 from simulator.systems.architecture.options.unknown_limits import unknown_limits
 
 
-def plan(document: ScenarioDocument, request: StressRequest, inputs: Inputs, limits: Limits) -> Plan:
+def plan(document: ScenarioDocument, request: StressRequest, inputs: Inputs, limits: Limits) -> ComponentsPlan:
     """See subjects.plan_stress."""
     return plan_components(document, request, inputs, limits)
 
 
-def list_tasks(document: ScenarioDocument, plan: Plan, results: Results) -> list[Task]:
+def list_tasks(document: ScenarioDocument, plan: ComponentsPlan, results: Results) -> list[Task]:
     """See subjects.Subject."""
-    return runs.list_tasks(read_details(plan), cast(Setup, results[SETUP]))
+    return runs.list_tasks(plan["details"], get_setup(results))
 
 
-def perform(document: ScenarioDocument, plan: Plan, task: Task, setup: JsonValue, inputs: Inputs, beat: Beat) -> Performed:
+def perform(document: ScenarioDocument, plan: ComponentsPlan, task: Task, setup: Setup | None, inputs: Inputs, beat: Beat) -> Performed:
     """See subjects.perform_task."""
     lab = Lab(document, inputs, beat)
-    runner = runs.Runner(lab, read_request(plan["request"]), read_details(plan), beat)
-    result = runner.set_up() if task == SETUP else runner.run_cell(cast(Setup, setup), task)
-    return Performed(cast(JsonValue, result), lab.events, lab.requests)
+    runner = runs.Runner(lab, read_request(plan["request"]), plan["details"], beat)
+    result = runner.set_up() if setup is None else runner.run_cell(setup, task)
+    return Performed(result, lab.events, lab.requests)
 
 
-def describe(document: ScenarioDocument, plan: Plan, results: Results) -> StressResult:
+def describe(document: ScenarioDocument, plan: ComponentsPlan, results: Results) -> StressResult:
     """See subjects.describe_stress."""
     config = get_diagram(document)
     left_out = Phrase(N_("the nemesis left out")) if config.nemesis.rate_per_s else None
@@ -55,15 +53,15 @@ def describe(document: ScenarioDocument, plan: Plan, results: Results) -> Stress
     return describe_components(document, plan, results, collect_doubts(document), assumed)
 
 
-def watch(document: ScenarioDocument, plan: Plan, results: Results, row: str, test: str) -> Watched:
+def watch(document: ScenarioDocument, plan: ComponentsPlan, results: Results, row: str, test: str) -> Watched:
     """See subjects.watch_cell."""
-    details = read_details(plan)
+    details = plan["details"]
     cells = judge_cells(details, results).items()
     found = next(((task, cell) for task, cell in cells if (cell.row["name"], cell.test["key"]) == (row, test)), None)
     if found is None:
         raise Mistake("test", N_("This cell has no run to watch."))
     task, cell = found
-    trial = build_cell_trial(document, read_request(plan["request"]), details, cast(Setup, results[SETUP]), task)
+    trial = build_cell_trial(document, read_request(plan["request"]), details, get_setup(results), task)
     skipped = cell.record["runs"][cell.watched]["skipped"]
     actions = [action for index, action in enumerate(trial.actions) if index not in skipped]
     overrides = replace(trial, actions=actions, seed=details["seeds"][cell.watched]).overrides()

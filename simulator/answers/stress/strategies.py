@@ -1,7 +1,6 @@
 """The stress test of a load balancer, as subjects.py needs it."""
 
 from functools import partial
-from typing import cast
 
 from pydantic import JsonValue
 
@@ -21,51 +20,52 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase, kept, restored
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.stress.request import StressRequest
-from simulator.scenarios.stress.strategies.cells import Runner
+from simulator.scenarios.stress.strategies.cells import CellResult, Runner
 from simulator.scenarios.stress.strategies.options import get_balancer
-from simulator.scenarios.stress.strategies.pilots import Setup, find_better_load, list_loads, run_setup
-from simulator.scenarios.stress.strategies.plan import build_scenario, plan_strategies, read_details
+from simulator.scenarios.stress.strategies.pilots import BetterLoad, Setup, find_better_load, list_loads, run_setup
+from simulator.scenarios.stress.strategies.plan import StrategiesPlan, build_scenario, plan_strategies
 from simulator.scenarios.stress.strategies.rows import Strategy
 from simulator.scenarios.stress.strategies.server_fault import find_server_fault
-from simulator.scenarios.stress.tasks import SETUP, Beat, Limits, Performed, Plan, Results, Task, Watched
+from simulator.scenarios.stress.tasks import Beat, Limits, Performed, Results, Task, Watched
 
 
-def plan(document: ScenarioDocument, request: StressRequest, inputs: Inputs, limits: Limits) -> Plan:
+def plan(document: ScenarioDocument, request: StressRequest, inputs: Inputs, limits: Limits) -> StrategiesPlan:
     """Raises Mistake."""
     has_file = document.proxy is not None and request.proxy in (None, document.proxy.product)
     return plan_strategies(document, request, inputs, limits, partial(_adapt_to_file, document) if has_file else lambda strategy: strategy)
 
 
-def list_tasks(document: ScenarioDocument, plan: Plan, results: Results) -> list[Task]:
+def list_tasks(document: ScenarioDocument, plan: StrategiesPlan, results: Results) -> list[Task]:
     """The cells row by row, and then the search for a better load if they call for one."""
-    grid = Grid(document, read_details(plan), results)
+    grid = Grid(document, plan["details"], results)
     if not grid.has_all_cells:
         return [Task(row, test) for row in grid.rows for test in grid.tests]
     return [grid.load_search] if grid.load_search else []
 
 
-def perform(document: ScenarioDocument, plan: Plan, task: Task, setup: JsonValue, inputs: Inputs, beat: Beat) -> Performed:
+def perform(document: ScenarioDocument, plan: StrategiesPlan, task: Task, setup: Setup | None, inputs: Inputs, beat: Beat) -> Performed:
     """Compute a task."""
-    details, known = read_details(plan), cast(Setup, setup)
+    details = plan["details"]
     runner = Runner(details["late_ms"], inputs, beat)
-    result: object
-    if task == SETUP:
-        result = run_setup(document, details, runner, inputs) | {"warnings": list_log_warnings(document, inputs)}
+    result: Setup | BetterLoad | CellResult | None
+    if setup is None:
+        result = run_setup(document, details, runner, inputs)
+        result["warnings"] = list_log_warnings(document, inputs)
     elif task in (LOWER_LOADS, HIGHER_LOADS):
         objective = Objective.model_validate(details["objective"])
-        loads = list_loads(get_balancer(document), known, is_higher=task == HIGHER_LOADS)
-        result = find_better_load(document, details, known, runner, loads, lambda cell: Judged(cell, objective).passes)
+        loads = list_loads(get_balancer(document), setup, is_higher=task == HIGHER_LOADS)
+        result = find_better_load(document, details, setup, runner, loads, lambda cell: Judged(cell, objective).passes)
     else:
         test, seeds = details["tests"][task.test], range(details["first_seed"], details["first_seed"] + details["seeds"])
-        scenario = build_scenario(document, details, details["rows"][task.row]["strategy"], test, known["victims"])
-        fault = find_server_fault(document, test, known["victims"])
+        scenario = build_scenario(document, details, details["rows"][task.row]["strategy"], test, setup["victims"])
+        fault = find_server_fault(document, test, setup["victims"])
         result = runner.measure(scenario, seeds, fault.servers if fault else ())
-    return Performed(cast(JsonValue, result), runner.events, runner.requests)
+    return Performed(result, runner.events, runner.requests)
 
 
-def describe(document: ScenarioDocument, plan: Plan, results: Results) -> StressResult:
+def describe(document: ScenarioDocument, plan: StrategiesPlan, results: Results) -> StressResult:
     """The table so far."""
-    grid = Grid(document, read_details(plan), results)
+    grid = Grid(document, plan["details"], results)
     if not grid.has_all_cells:
         return describe_strategies(grid, plan, ())
     return describe_strategies(grid, plan, list_input_warnings(document, grid.setup))
@@ -77,9 +77,10 @@ def list_input_warnings(document: ScenarioDocument, setup: Setup) -> list[str]:
     return [*of_log, *scenario_warnings(document)]
 
 
-def watch(document: ScenarioDocument, plan: Plan, results: Results, row: str, test: str) -> Watched:
+def watch(document: ScenarioDocument, plan: StrategiesPlan, results: Results, row: str, test: str) -> Watched:
     """The cell's median run. The user's setup is the first lane."""
-    grid = Grid(document, details := read_details(plan), results)
+    details = plan["details"]
+    grid = Grid(document, details, results)
     keys = {(details["rows"][place[0]]["key"], details["tests"][place[1]]["key"]): place for place in grid.cells}
     if (row, test) not in keys:
         raise Mistake("row", Phrase(N_("The stress test has no result for {row} in {test}."), row=row[:100], test=test[:100]), status=404)

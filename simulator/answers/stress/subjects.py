@@ -10,15 +10,13 @@ from collections.abc import Mapping
 from importlib import import_module
 from typing import Protocol, cast
 
-from pydantic import JsonValue
-
 from simulator.engine.words import N_
 from simulator.reports.stress.model import StressResult
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.stress.request import StressRequest, read_request
-from simulator.scenarios.stress.tasks import SETUP, Beat, Limits, Performed, Plan, Results, Task, Watched
+from simulator.scenarios.stress.tasks import SETUP, Beat, Limits, Performed, Plan, Results, Task, TaskResult, Watched
 
 Inputs = Mapping[str, Recording]
 
@@ -28,7 +26,10 @@ DEFAULT_LIMITS = Limits()
 
 
 class Subject(Protocol):
-    """The functions of a module of this package that is named in SUBJECTS."""
+    """The functions of a module of this package that is named in SUBJECTS.
+
+    A module declares its own types for the plan and the setup. A plan names its subject, so each gets back only what it has made.
+    """
 
     def plan(self, document: ScenarioDocument, request: StressRequest, inputs: Inputs, limits: Limits) -> Plan:
         """See `plan_stress`."""
@@ -36,7 +37,7 @@ class Subject(Protocol):
     def list_tasks(self, document: ScenarioDocument, plan: Plan, results: Results) -> list[Task]:
         """The tasks that these results, which include the setup, call for; also those that are done."""
 
-    def perform(self, document: ScenarioDocument, plan: Plan, task: Task, setup: JsonValue, inputs: Inputs, beat: Beat) -> Performed:
+    def perform(self, document: ScenarioDocument, plan: Plan, task: Task, setup: TaskResult, inputs: Inputs, beat: Beat) -> Performed:
         """See `perform_task`."""
 
     def describe(self, document: ScenarioDocument, plan: Plan, results: Results) -> StressResult:
@@ -62,7 +63,7 @@ def list_next_tasks(document: ScenarioDocument, plan: Plan, results: Results) ->
 
 
 def perform_task(
-    document: ScenarioDocument, plan: Plan, task: Task, setup: JsonValue, inputs: Inputs, beat: Beat = lambda: None
+    document: ScenarioDocument, plan: Plan, task: Task, setup: TaskResult, inputs: Inputs, beat: Beat = lambda: None
 ) -> Performed:
     """Compute a task. setup: the result of SETUP, or None for that task itself."""
     return _load(plan["subject"]).perform(document, plan, task, setup, inputs, beat)

@@ -4,8 +4,6 @@ from dataclasses import dataclass, field
 from time import monotonic
 from typing import Literal
 
-from pydantic import JsonValue
-
 from simulator.answers.stress.subjects import list_next_tasks, perform_task, plan_stress
 from simulator.browser_engine import budget
 from simulator.browser_engine.failures import as_mistake
@@ -16,7 +14,7 @@ from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.stress.tasks import SETUP, Limits, Plan, Task
+from simulator.scenarios.stress.tasks import SETUP, Limits, Plan, Task, TaskResult
 
 LIMITS = Limits(seeds=3, cell_requests=120_000)
 MAX_REQUESTS = 100_000_000
@@ -37,7 +35,7 @@ class LinkedStress:
     id: str
     document: ScenarioDocument
     plan: Plan
-    results: dict[Task, JsonValue] = field(default_factory=dict)
+    results: dict[Task, TaskResult] = field(default_factory=dict)
     stage: list[Task] = field(default_factory=lambda: [SETUP])
     state: Literal["running", "done", "cancelled", "failed", "budget"] = "running"
     error: Phrase | None = None
@@ -79,7 +77,7 @@ def advance(stress: LinkedStress) -> None:
         stress.error = mistake.sentence
 
 
-def restore(stress: LinkedStress, results: dict[Task, JsonValue]) -> None:
+def restore(stress: LinkedStress, results: dict[Task, TaskResult]) -> None:
     """Take the results that an earlier worker computed for the same id."""
     stress.stage = list_next_tasks(stress.document, stress.plan, results)
     stress.results = results

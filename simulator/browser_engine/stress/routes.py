@@ -3,7 +3,7 @@
 import json
 from typing import cast
 
-from pydantic import Field, JsonValue
+from pydantic import Field
 
 from simulator.answers.stress import exports
 from simulator.answers.stress.colours import choose_colours
@@ -21,7 +21,7 @@ from simulator.presentation.told import said
 from simulator.reports.stress.model import StressResult
 from simulator.scenarios.content import Part
 from simulator.scenarios.document import with_config
-from simulator.scenarios.stress.tasks import Task
+from simulator.scenarios.stress.tasks import Task, TaskResult
 from simulator.stage.data import JsonObject
 
 KEPT = 4
@@ -69,7 +69,7 @@ def list_results(call: Call) -> JsonObject:
 def restore_results(call: Call) -> JsonObject:
     """The stress test with what `list_results` gave for a finished one."""
     stress = _find(call)
-    results = {Task(*task): result for task, result in cast(list[tuple[list[int], JsonValue]], call.body["results"])}
+    results = {Task(*task): result for task, result in cast(list[tuple[list[int], TaskResult]], call.body["results"])}
     computation.restore(stress, results)
     return _show(stress)
 

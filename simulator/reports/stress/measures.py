@@ -1,9 +1,5 @@
 """The three measures of a stress test, its SLO, and how a cell is judged by them."""
 
-from typing import cast
-
-from pydantic import JsonValue
-
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
 from simulator.reports.stress.model import Measure, Slo, State
@@ -57,4 +53,4 @@ def describe_slo(objective: Objective, is_default: bool) -> Slo:
     else:
         template = N_("SLO: {share} % succeed within {time}, at most {most} % errors")
     text = Phrase(template, time=duration(objective.below_ms), **values)
-    return Slo(text, cast(dict[str, JsonValue], objective.model_dump()), is_default)
+    return Slo(text, objective.model_dump(), is_default)

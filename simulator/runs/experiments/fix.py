@@ -3,8 +3,6 @@
 from collections.abc import Callable
 from typing import cast
 
-from pydantic import JsonValue
-
 from simulator.answers.fix import steps
 from simulator.engine.runtime.compiled import expect_runs
 from simulator.engine.words import N_
@@ -14,7 +12,7 @@ from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.scheduling.task_queue import CHAINS
 from simulator.scenarios.fix.conclusion import conclude
-from simulator.scenarios.fix.tasks import CONCLUSION, SETUP, Plan, Task, read_task
+from simulator.scenarios.fix.tasks import CONCLUSION, SETUP, Plan, Results, Setup, Task, read_task
 from simulator.scenarios.stress.tasks import Performed
 
 KIND = "fix"
@@ -27,7 +25,7 @@ def get_plan(row: Experiment) -> Plan:
 
 def heading(row: Experiment) -> Phrase:
     """What lists call it."""
-    load = cast(float, get_plan(row)["request"].get("load", 1))
+    load = staged.get_load(get_plan(row)["request"])
     return Phrase(N_("Search for a fix")) if load == 1 else Phrase(N_("Search for a fix at {factor}× the load"), factor=f"{load:.3g}")
 
 
@@ -44,15 +42,15 @@ def perform(row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> 
     document, plan, task = staged.load_document(row), get_plan(row), read_task(cell.at)
     if task == CONCLUSION:
         return staged.build_record(document, Performed(conclude(read_results(row)), 0, 0))
-    setup = None if task == SETUP else staged.load_setup(row)
+    setup = None if task == SETUP else cast(Setup, staged.load_setup(row))
     with expect_runs(steps.estimate_kernel_runs(plan) / CHAINS):
         performed = steps.perform_task(document, plan, task, setup, inputs_of(document, row), beat)
     return staged.build_record(document, performed)
 
 
-def read_results(row: Experiment) -> dict[Task, JsonValue]:
+def read_results(row: Experiment) -> Results:
     """The results of the finished tasks."""
-    return {read_task(at): result for at, result in staged.read_finished(row)}
+    return staged.read_finished(row, read_task)
 
 
 def measure_progress(row: Experiment) -> float:

@@ -1,27 +1,28 @@
 """What stress tests and searches for a fix share as experiments: each task is a cell with one slot, and the first is the setup."""
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Mapping
 from hashlib import sha256
-from typing import cast
+from typing import TypeVar, cast
 from uuid import UUID
-
-from pydantic import JsonValue
 
 from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.runs.models import Experiment
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.fix.request import SHARED
 from simulator.scenarios.stress.request import read_request
-from simulator.scenarios.stress.tasks import Performed
+from simulator.scenarios.stress.tasks import Performed, TaskResult
 
 Json = Mapping[str, object]
+
+TaskT = TypeVar("TaskT")
+StoredT = TypeVar("StoredT")
 
 Origin = tuple[str, str]
 """The kind and the id of the run, comparison or experiment from which one was started."""
 
 _documents: SingleFlight[UUID, ScenarioDocument] = SingleFlight(4)
-_setups: SingleFlight[tuple[UUID, str], JsonValue] = SingleFlight(4)
+_setups: SingleFlight[tuple[UUID, str], TaskResult] = SingleFlight(4)
 """By experiment and engine version: another engine restarts the experiment."""
 
 
@@ -48,9 +49,14 @@ def load_document(row: Experiment) -> ScenarioDocument:
     return _documents.do(row.pk, lambda: parse(row.document))
 
 
-def load_setup(row: Experiment) -> JsonValue:
+def get_load(request: Json) -> float:
+    """The factor for the scenario's load in a request that has been checked."""
+    return cast(float, request.get("load", 1))
+
+
+def load_setup(row: Experiment) -> TaskResult:
     """The result of the first task. A worker reads it only once."""
-    return _setups.do((row.pk, row.engine_version), lambda: cast(JsonValue, row.read_cell(0, "records").records[0]["result"]))
+    return _setups.do((row.pk, row.engine_version), lambda: cast(TaskResult, row.read_cell(0, "records").records[0]["result"]))
 
 
 def build_record(document: ScenarioDocument, performed: Performed) -> dict[str, object]:
@@ -58,7 +64,7 @@ def build_record(document: ScenarioDocument, performed: Performed) -> dict[str, 
     return {"seed": document.seed, "events": performed.events, "sent": performed.requests, "result": performed.result}
 
 
-def read_finished(row: Experiment) -> Iterator[tuple[list[JsonValue], JsonValue]]:
-    """Each finished task, as JSON, with its result."""
+def read_finished(row: Experiment, read_task: Callable[[StoredT], TaskT]) -> dict[TaskT, TaskResult]:
+    """The results of the finished tasks. read_task: makes a task of the `at` of its cell."""
     cells = row.cells.order_by("number").values_list("at", "records")
-    return ((at, records[0]["result"]) for at, records in cells if records)
+    return {read_task(at): records[0]["result"] for at, records in cells if records}

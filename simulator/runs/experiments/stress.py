@@ -3,8 +3,6 @@
 from collections.abc import Callable
 from typing import cast
 
-from pydantic import JsonValue
-
 from simulator.answers.stress.subjects import list_next_tasks, perform_task
 from simulator.engine.runtime.compiled import expect_runs
 from simulator.engine.words import N_
@@ -13,7 +11,7 @@ from simulator.runs.experiments import staged
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.scheduling.task_queue import CHAINS
-from simulator.scenarios.stress.tasks import SETUP, Plan, Task
+from simulator.scenarios.stress.tasks import SETUP, Plan, Results, Task
 
 KIND = "stress"
 
@@ -25,7 +23,7 @@ def get_plan(row: Experiment) -> Plan:
 
 def heading(row: Experiment) -> Phrase:
     """What lists call it."""
-    load = cast(float, get_plan(row)["request"].get("load", 1))
+    load = staged.get_load(get_plan(row)["request"])
     return Phrase(N_("Stress test")) if load == 1 else Phrase(N_("Stress test at {factor}× the load"), factor=f"{load:.3g}")
 
 
@@ -44,6 +42,6 @@ def perform(row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> 
     return staged.build_record(document, performed)
 
 
-def read_results(row: Experiment) -> dict[Task, JsonValue]:
+def read_results(row: Experiment) -> Results:
     """The results of the finished tasks."""
-    return {Task(*cast(list[int], at)): result for at, result in staged.read_finished(row)}
+    return staged.read_finished(row, Task._make)

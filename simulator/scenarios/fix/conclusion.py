@@ -6,8 +6,6 @@ a search still opens with the fixes that it found.
 
 from typing import TypedDict, cast
 
-from pydantic import JsonValue
-
 from simulator.scenarios.fix.evidence import Evidence, Losses
 from simulator.scenarios.fix.necessity import Need, NeedKind
 from simulator.scenarios.fix.search import Found, Outcome, search
@@ -25,7 +23,7 @@ class _StoredRival(TypedDict):
     test: int
 
 
-class _Conclusion(TypedDict):
+class Conclusion(TypedDict):
     """A fix is the list of its changes in their order, which a database would not keep for the keys of an object. Empty: no such fix."""
 
     settings: list[_StoredNeed]
@@ -33,19 +31,19 @@ class _Conclusion(TypedDict):
     rejected: list[_StoredRival]
 
 
-def conclude(results: Results) -> JsonValue:
+def conclude(results: Results) -> Conclusion:
     """The result of CONCLUSION. results: those of a finished search."""
     outcome = search(results)
     assert not outcome.tasks, "the search has finished"
     rejected = [_StoredRival(candidate=[*candidate], test=test) for candidate, test in outcome.rejected]
-    return cast(JsonValue, _Conclusion(settings=_write_fix(outcome.settings), servers=_write_fix(outcome.servers), rejected=rejected))
+    return Conclusion(settings=_write_fix(outcome.settings), servers=_write_fix(outcome.servers), rejected=rejected)
 
 
 def read_outcome(results: Results, losses: Losses | None = None) -> Outcome:
     """The conclusion if there is one, or else the outcome of the search so far."""
     if CONCLUSION not in results:
         return search(results, losses)
-    stored = cast(_Conclusion, results[CONCLUSION])
+    stored = cast(Conclusion, results[CONCLUSION])
     rejected = [(tuple(rival["candidate"]), rival["test"]) for rival in stored["rejected"]]
     return Outcome(Evidence(results), _read_fix(stored["settings"]), _read_fix(stored["servers"]), rejected, progress=1.0)
 

@@ -8,7 +8,7 @@ from typing import cast
 from simulator.judges.objective import Objective
 from simulator.judges.ordering import Verdict
 from simulator.judges.shares import relate_shares
-from simulator.scenarios.fix.tasks import SETUP, Candidate, Measured, Phase, Results, Setup, Task
+from simulator.scenarios.fix.tasks import Candidate, Measured, Phase, Results, Task, get_setup
 
 ORIGINAL: Candidate = ()
 TASKS = 16
@@ -68,7 +68,7 @@ class Evidence:
     """
 
     def __init__(self, results: Results, losses: Losses | None = None) -> None:
-        self.setup = cast(Setup, results[SETUP])
+        self.setup = get_setup(results)
         self.objective = Objective.model_validate(self.setup["objective"])
         self.tests = range(len(self.setup["tests"]))
         self.goals = [test for test in self.tests if self.setup["tests"][test]["role"] != "check"]

@@ -1,7 +1,6 @@
 """A lock names a kind of remedy, or an option by its dotted path. An item of a list is addressed by its index or its name."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from typing import cast
 
 from pydantic import BaseModel
 
@@ -43,4 +42,4 @@ def _descend(value: object, name: str) -> Iterator[object]:
     elif isinstance(value, BaseModel) and name in type(value).model_fields:
         yield getattr(value, name)
     elif isinstance(value, dict) and name in value:
-        yield cast(dict[str, object], value)[name]
+        yield value[name]

@@ -1,9 +1,11 @@
 """The search is computed in stages of independent tasks, like a stress test. Their results are plain JSON, without texts."""
 
 from collections.abc import Mapping
-from typing import Literal, NamedTuple, NotRequired, TypedDict, cast
+from typing import Generic, Literal, NamedTuple, NotRequired, TypedDict, TypeVar, cast
 
 from pydantic import JsonValue
+
+from simulator.scenarios.stress.tasks import TaskResult
 
 Candidate = tuple[str, ...]
 """The keys of some remedies, in the order of the menu, which is that in which they are applied. () is the user's setup."""
@@ -17,8 +19,10 @@ Role = Literal["first", "goal", "check"]
 Flaw = Literal["", "unstable", "no_recovery", "violation", "single_point", "messages", "hanging"]
 """What fails a test, however few requests fail or are late. messages: some are lost or overdue. hanging: users wait for ever."""
 
+DetailsT = TypeVar("DetailsT")
 
-class Plan(TypedDict):
+
+class PlanOf(TypedDict, Generic[DetailsT]):
     """What is decided before anything runs. With the scenario, it fixes every number.
 
     request: the FixRequest, as given. runs, requests: how many to expect in all. seeds: those of each phase. details: the subject's own.
@@ -29,7 +33,11 @@ class Plan(TypedDict):
     runs: int
     requests: float
     seeds: dict[str, list[int]]
-    details: dict[str, JsonValue]
+    details: DetailsT
+
+
+Plan = PlanOf[object]
+"""A plan of any subject. The search and its schedulers only hand the details back to that subject."""
 
 
 class Task(NamedTuple):
@@ -45,7 +53,10 @@ SETUP = Task("setup")
 CONCLUSION = Task("conclusion")
 """The last task of a search that is stored; see conclusion.py."""
 
-Results = Mapping[Task, JsonValue]
+StoredTask = tuple[Phase, list[str], list[int]]
+"""A Task that has been through JSON."""
+
+Results = Mapping[Task, TaskResult]
 
 
 class Item(TypedDict):
@@ -68,7 +79,7 @@ class SetupTest(TypedDict):
     role: Role
 
 
-class Setup(TypedDict):
+class SetupOf(TypedDict, Generic[DetailsT]):
     """menu: the remedies that apply and are allowed; of equally good ones, the earlier is taken. objective: the SLO.
 
     load: without a fault, as a share of the bottleneck's capacity. details: the subject's own, such as the measured service times.
@@ -78,7 +89,11 @@ class Setup(TypedDict):
     tests: list[SetupTest]
     objective: dict[str, JsonValue]
     load: float
-    details: dict[str, JsonValue]
+    details: DetailsT
+
+
+Setup = SetupOf[object]
+"""A setup of any subject."""
 
 
 class Measured(TypedDict):
@@ -96,7 +111,12 @@ class Measured(TypedDict):
     flaw: NotRequired[Flaw]
 
 
-def read_task(stored: JsonValue) -> Task:
-    """A task that has been through JSON."""
-    phase, candidate, tests = cast(tuple[Phase, list[str], list[int]], stored)
+def read_task(stored: StoredTask) -> Task:
+    """The task with tuples instead of lists, so that it can be a key again."""
+    phase, candidate, tests = stored
     return Task(phase, tuple(candidate), tuple(tests))
+
+
+def get_setup(results: Results) -> Setup:
+    """The result of the first task, which must be done."""
+    return cast(Setup, results[SETUP])

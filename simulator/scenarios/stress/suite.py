@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import TypedDict, cast
+from typing import TypedDict
 
 from pydantic import JsonValue
 
@@ -62,7 +62,7 @@ def select_tests(suite: Sequence[SuiteTest], request: StressRequest) -> list[Pla
 def _plan_custom(test: ChosenTest, suite: dict[str, SuiteTest], field: str) -> PlannedTest:
     if test.key in (*suite, NO_FAULT, OWN) or test.params:
         raise Mistake(f"{field}.key", N_("A test with actions needs a key that the suite does not use, and has no params."))
-    actions = [cast(dict[str, JsonValue], action.model_dump(mode="json")) for action in test.actions]
+    actions = [action.model_dump(mode="json") for action in test.actions]
     return PlannedTest(key=test.key, params={}, title=test.title or test.key, actions=actions)
 
 

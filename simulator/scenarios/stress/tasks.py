@@ -1,12 +1,15 @@
 """A stress test is computed in stages of independent tasks: the setup, the cells, and whatever their results call for."""
 
-from collections.abc import Callable, Mapping
-from typing import Literal, NamedTuple, TypedDict
+import json
+from collections.abc import Callable, Mapping, Sequence
+from typing import Generic, Literal, NamedTuple, TypedDict, TypeVar, cast
 
 from pydantic import JsonValue
 
+DetailsT = TypeVar("DetailsT")
 
-class Plan(TypedDict):
+
+class PlanOf(TypedDict, Generic[DetailsT]):
     """What is decided before anything runs. It is stored as JSON, without texts. With the scenario, it fixes every number.
 
     request: the StressRequest, as given. runs, requests: how many to expect in all. details: the subject's own.
@@ -16,7 +19,11 @@ class Plan(TypedDict):
     request: dict[str, JsonValue]
     runs: int
     requests: float
-    details: dict[str, JsonValue]
+    details: DetailsT
+
+
+Plan = PlanOf[object]
+"""A plan of any subject. Whoever schedules its tasks only stores the details, and hands them back to that subject."""
 
 
 class Task(NamedTuple):
@@ -30,8 +37,11 @@ class Task(NamedTuple):
 SETUP = Task(-1)
 """The only task of the first stage. All others get its result."""
 
-Results = Mapping[Task, JsonValue]
-"""Those of the finished tasks: plain JSON, without texts."""
+TaskResult = Mapping[str, object] | Sequence[Mapping[str, object]] | None
+"""Plain JSON, without texts. The subject declares the TypedDict of each kind of task."""
+
+Results = Mapping[Task, TaskResult]
+"""Those of the finished tasks."""
 
 Beat = Callable[[], None]
 """Is called often, and may raise to stop the work."""
@@ -40,9 +50,13 @@ Beat = Callable[[], None]
 class Performed(NamedTuple):
     """The result of a task, and what it cost."""
 
-    result: JsonValue
+    result: TaskResult
     events: int
     requests: int
+
+    def as_stored(self) -> TaskResult:
+        """The result as a database would return it: with lists for tuples, and with strings for all keys."""
+        return cast(TaskResult, json.loads(json.dumps(self.result)))
 
 
 class Limits(NamedTuple):

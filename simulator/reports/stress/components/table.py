@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import cast
 
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
@@ -22,12 +21,20 @@ from simulator.scenarios.questions.recovery import GOODPUT
 from simulator.scenarios.questions.wording import load_text, significant
 from simulator.scenarios.stress.components import suite
 from simulator.scenarios.stress.components.planning import list_available
-from simulator.scenarios.stress.components.records import SYSTEM_ROW, CellRecord, Details, Setup, TimedTest, read_details
+from simulator.scenarios.stress.components.records import (
+    SYSTEM_ROW,
+    ComponentsPlan,
+    Details,
+    Setup,
+    TimedTest,
+    find_cell,
+    get_setup,
+)
 from simulator.scenarios.stress.components.runs import has_cell
 from simulator.scenarios.stress.components.trials import FOLLOWED_SEEDS
 from simulator.scenarios.stress.request import StressRequest, read_request
 from simulator.scenarios.stress.suite import NO_FAULT, SuiteTest
-from simulator.scenarios.stress.tasks import SETUP, Plan, Results, Task
+from simulator.scenarios.stress.tasks import SETUP, Results, Task
 
 OFFERED_LOAD = 0.7
 """The load to offer instead of one that is too high, as a share of the highest that meets the SLO."""
@@ -41,50 +48,67 @@ DETAILS = {
 RECOVERED = N_("Recovery counts from the end of the disturbance until queues are normal and goodput stays above {share} of normal.")
 
 
-def describe_components(document: ScenarioDocument, plan: Plan, results: Results, doubts: Doubts, assumed: Sequence[str]) -> StressResult:
-    """assumed: further assumptions of the report."""
-    details, request, setup = read_details(plan), read_request(plan["request"]), cast(Setup | None, results.get(SETUP))
+def describe_components(
+    document: ScenarioDocument, plan: ComponentsPlan, results: Results, doubts: Doubts, assumed: Sequence[str]
+) -> StressResult:
+    """The table so far, and its verdict once all tasks are done. assumed: further assumptions of the report."""
+    details = plan["details"]
+    setup = get_setup(results) if SETUP in results else None
     judged = judge_cells(details, results)
-    chosen_slo, keys = request.objective or document.objective, [test["key"] for test in details["tests"]]
-    slo = Objective.model_validate(setup["slo"]) if setup else chosen_slo
+    result = _describe_table(document, plan, setup, judged)
+    has_pending_cell = any(cell.state == "pending" for row in result.rows for cell in row.cells)
+    # The variants of the guesses run last. They change no cell, but they can change the verdict.
+    variant_count = len(details["variants"]) - 1
+    has_pending_variant = any(len(cell.variants) < variant_count for cell in judged.values())
+    if setup is None or has_pending_cell or has_pending_variant:
+        return result
+    return _conclude(result, details, setup, read_request(plan["request"]), judged, doubts, assumed)
+
+
+def _describe_table(document: ScenarioDocument, plan: ComponentsPlan, setup: Setup | None, judged: Mapping[Task, Judged]) -> StressResult:
+    details = plan["details"]
+    timing = details["timing"]
+    chosen_slo = read_request(plan["request"]).objective or document.objective
+    slo = Objective.model_validate(setup["slo"]) if setup else chosen_slo  # a default SLO is known only after the setup
     available = list_available(document)
-    shown = [
-        row
-        for row in range(len(details["rows"]))
-        if row != SYSTEM_ROW or any(has_cell(details, setup, row, test) for test in range(len(keys)))
-    ]
-    result = StressResult(
+    selected = [test["key"] for test in details["tests"]]
+    legend = dict(LEGEND)
+    if suite.ALL_DOWN in selected:
+        legend["pass"] = Phrase(N_("meets the SLO, or recovers from “All down”"))
+    return StressResult(
         subject="components",
         title=Phrase(N_("What breaks it? {title}"), title=document.told(get_language())["title"]),
         request=plan["request"],
         measures=MEASURES,
         tests=tuple(describe_column(test, available) for test in details["tests"]),
-        rows=tuple(_describe_row(details, setup, row, judged) for row in shown),
-        slo=describe_slo(slo, chosen_slo is None) if slo else None,
-        unused_tests=tuple(_describe_standard(test, {}) for test in available if test.key not in keys),
+        rows=tuple(_describe_row(details, setup, row, judged) for row in _list_shown_rows(details, setup)),
+        slo=describe_slo(slo, is_default=chosen_slo is None) if slo else None,
+        unused_tests=tuple(_describe_standard(test, {}) for test in available if test.key not in selected),
         basis=_state_basis(details, setup),
-        legend={**LEGEND, "pass": Phrase(N_("meets the SLO, or recovers from “All down”"))} if suite.ALL_DOWN in keys else LEGEND,
+        legend=legend,
         seeds=len(details["seeds"]),
-        fault_s=details["timing"]["until_s"] - details["timing"]["from_s"],
+        fault_s=timing["until_s"] - timing["from_s"],
     )
-    is_pending = any(cell.state == "pending" for row in result.rows for cell in row.cells)
-    if setup is None or is_pending or any(len(cell.variants) + 1 < len(details["variants"]) for cell in judged.values()):
-        return result
-    return _conclude(result, details, setup, request, judged, doubts, assumed)
+
+
+def _list_shown_rows(details: Details, setup: Setup | None) -> list[int]:
+    """Every component has a row. The whole system has one only if a selected test is about it."""
+    has_system_test = any(has_cell(details, setup, SYSTEM_ROW, test) for test in range(len(details["tests"])))
+    return [row for row in range(len(details["rows"])) if row != SYSTEM_ROW or has_system_test]
 
 
 def judge_cells(details: Details, results: Results) -> dict[Task, Judged]:
     """The cells of the diagram as drawn that are done, each with its variants."""
-    setup = cast(Setup | None, results.get(SETUP))
-    if setup is None:
+    if SETUP not in results:
         return {}
+    setup = get_setup(results)
     slo, judged = Objective.model_validate(setup["slo"]), {}
     for column, test in enumerate(details["tests"]):
         if test["key"] == NO_FAULT:
             judged[Task(SYSTEM_ROW, column)] = _judge_healthy(details, setup)
         for row in (row for row in range(len(details["rows"])) if Task(row, column) in results):
-            records = [(baseline, results.get(Task(row, column, baseline["variant"]))) for baseline in setup["baselines"]]
-            found = [judge_cell(details, row, test, cast(CellRecord, record), baseline, slo) for baseline, record in records if record]
+            records = [(baseline, find_cell(results, Task(row, column, baseline["variant"]))) for baseline in setup["baselines"]]
+            found = [judge_cell(details, row, test, record, baseline, slo) for baseline, record in records if record]
             judged[Task(row, column)] = _with_variants(found)
     return judged
 

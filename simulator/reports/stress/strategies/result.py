@@ -19,12 +19,12 @@ from simulator.reports.stress.strategies.names import annotate_row, describe_tes
 from simulator.reports.stress.tables import build_tables, count_passes
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.stress.tasks import Plan
+from simulator.scenarios.stress.strategies.plan import StrategiesPlan
 
 MORE = (N_("Test again with {count} more strategy"), N_("Test again with {count} more strategies"))
 
 
-def describe_strategies(grid: Grid, plan: Plan, warnings: Sequence[str]) -> StressResult:
+def describe_strategies(grid: Grid, plan: StrategiesPlan, warnings: Sequence[str]) -> StressResult:
     """warnings: those of the scenario."""
     details, (tests, unused) = grid.details, describe_tests(grid)
     result = StressResult(

@@ -10,12 +10,12 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.balancer.checks import CHECKS, list_check_actions
 from simulator.scenarios.fix.locks import check_locks
 from simulator.scenarios.fix.request import FixRequest, list_seeds
-from simulator.scenarios.fix.tasks import Phase, Plan
+from simulator.scenarios.fix.tasks import Phase, PlanOf
 from simulator.scenarios.stress import tasks as stress
 from simulator.scenarios.stress.strategies import plan as stress_plan
 from simulator.scenarios.stress.strategies.options import get_balancer
 from simulator.scenarios.stress.strategies.plan import CALM, Json
-from simulator.scenarios.stress.strategies.rows import Strategy
+from simulator.scenarios.stress.strategies.rows import get_strategy
 from simulator.scenarios.stress.strategies.timing import MIN_SEEDS, follows_schedule, shorten
 from simulator.scenarios.stress.suite import PlannedTest
 from simulator.systems.load_balancer.remedies.base import KINDS
@@ -36,10 +36,13 @@ class Details(TypedDict):
     fault_s: dict[str, float]
 
 
-def plan_search(document: ScenarioDocument, request: FixRequest, tested: stress.Plan, limits: stress.Limits) -> Plan:
+BalancerPlan = PlanOf[Details]
+
+
+def plan_search(document: ScenarioDocument, request: FixRequest, tested: stress_plan.StrategiesPlan, limits: stress.Limits) -> BalancerPlan:
     """tested: the plan of the stress test for the same request. Raises Mistake."""
     check_locks(request.locks, KINDS, document.options)
-    details, run_requests = stress_plan.read_details(tested), max(1.0, tested["requests"] / tested["runs"])
+    details, run_requests = tested["details"], max(1.0, tested["requests"] / tested["runs"])
     fault_s, affordable = details["fault_s"], {phase: share * limits.cell_requests / run_requests for phase, share in SHARES.items()}
     seeds = request.seeds or min(details["seeds"], max(MIN_CONFIRM_SEEDS, floor(affordable["confirm"])))
     faults_s = {phase: _shorten(document, details, affordable[phase], least) for phase, least in LATE_LIMITS.items()}
@@ -48,25 +51,20 @@ def plan_search(document: ScenarioDocument, request: FixRequest, tested: stress.
     searching = 1 if is_large else min(MAX_SEARCH_SEEDS, max(MIN_SEEDS, floor(affordable["search"])))
     full_runs = CONFIRMED_CELLS * seeds + sum(runs * faults_s[phase] / fault_s for phase, runs in RUNS.items())
     planned = Details(stress=details | {"seeds": seeds}, fault_s={**faults_s, "confirm": fault_s})
-    return Plan(
+    return BalancerPlan(
         subject="balancer",
         request=request.model_dump(mode="json", exclude_unset=True),
         runs=CONFIRMED_CELLS * seeds + sum(RUNS.values()),
         requests=full_runs * run_requests,
         seeds=list_seeds(request, seeds, searching),
-        details=cast(Json, planned),
+        details=planned,
     )
-
-
-def read_details(plan: Plan) -> Details:
-    """The part of a plan that this subject has written."""
-    return cast(Details, plan["details"])
 
 
 def build_scenario(document: ScenarioDocument, details: Details, phase: Phase, test: PlannedTest, victims: Sequence[int]) -> Json:
     """The scenario of a test, without a seed. document: with the candidate's options."""
     timed = details["stress"] | {"fault_s": details["fault_s"][phase if not test["actions"] else "confirm"]}
-    is_check, strategy = test["key"] in CHECKS and not test["actions"], cast(Strategy, document.config["strategy"])
+    is_check, strategy = test["key"] in CHECKS and not test["actions"], get_strategy(document)
     scenario = stress_plan.build_scenario(document, timed, strategy, CALM if is_check else test, victims)
     if not is_check:
         return scenario

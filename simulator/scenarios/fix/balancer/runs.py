@@ -15,7 +15,7 @@ from simulator.scenarios.document import ScenarioDocument, configured
 from simulator.scenarios.experiments.cell import is_stable
 from simulator.scenarios.fix.balancer.checks import plan_checks
 from simulator.scenarios.fix.balancer.plan import Details, build_scenario
-from simulator.scenarios.fix.tasks import Measured, Phase, Role, Setup, SetupTest
+from simulator.scenarios.fix.tasks import Measured, Phase, Role, SetupOf, SetupTest
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.stress.request import read_request
 from simulator.scenarios.stress.strategies import pilots
@@ -47,17 +47,15 @@ class SetupDetails(TypedDict):
     cut_off: NotRequired[int]
 
 
-def read_setup(setup: Setup) -> SetupDetails:
-    """The part of a setup that this subject has written."""
-    return cast(SetupDetails, setup["details"])
+BalancerSetup = SetupOf[SetupDetails]
 
 
-def read_scale(setup: Setup) -> Scale:
+def read_scale(setup: BalancerSetup) -> Scale:
     """What the values of the remedies are derived from."""
-    return Scale(**read_setup(setup)["scale"])  # type: ignore[arg-type]  # JSON of its fields
+    return Scale(**setup["details"]["scale"])  # type: ignore[arg-type]  # JSON of its fields
 
 
-def build_setup(document: ScenarioDocument, details: Details, pilot: pilots.Setup, inputs: Mapping[str, Recording]) -> Setup:
+def build_setup(document: ScenarioDocument, details: Details, pilot: pilots.Setup, inputs: Mapping[str, Recording]) -> BalancerSetup:
     """The setup without its menu. The tests of the suite that the user left out become checks."""
     config, goals = get_balancer(document), details["stress"]["tests"]
     suite = select_tests(list_suite(document, config), read_request({}))
@@ -78,23 +76,24 @@ def build_setup(document: ScenarioDocument, details: Details, pilot: pilots.Setu
         knows_times=not is_example,
         knows_workers=not is_example and all(_shows_workers(inputs[key]) for key in document.recordings()),
     )
-    roles = [*map(_choose_role, goals), *["check"] * (len(others) + len(checks))]
+    roles = [_choose_role(goal) for goal in goals]
+    roles += ["check" for _test in (*others, *checks)]
     cut_off = sum(_count_cut_off(inputs[key], config.retries.try_timeout_ms) for key in document.recordings())
     own = SetupDetails(pilot=pilot, tests=[*goals, *others, *checks], scale=asdict(scale), permissions=[], cut_off=cut_off)
-    return Setup(
+    return BalancerSetup(
         menu=[],
-        tests=[SetupTest(key=test["key"], role=cast(Role, role)) for test, role in zip(own["tests"], roles, strict=True)],
+        tests=[SetupTest(key=test["key"], role=role) for test, role in zip(own["tests"], roles, strict=True)],
         objective=details["stress"]["objective"],
         load=pilot["load"] if config.scaling.maximum is None else 0.0,
-        details=cast(dict[str, JsonValue], own),
+        details=own,
     )
 
 
 def measure_test(
-    document: ScenarioDocument, details: Details, setup: Setup, phase: Phase, test: int, seeds: list[int], runner: Runner
+    document: ScenarioDocument, details: Details, setup: BalancerSetup, phase: Phase, test: int, seeds: list[int], runner: Runner
 ) -> Measured:
     """document: with the candidate's options. Until a fix is confirmed, a check is only to reveal large harm, which one seed does."""
-    own, is_rough = read_setup(setup), phase != "confirm" and setup["tests"][test]["role"] == "check"
+    own, is_rough = setup["details"], phase != "confirm" and setup["tests"][test]["role"] == "check"
     scenario = build_scenario(document, details, phase, own["tests"][test], own["pilot"]["victims"])
     is_custom = bool(own["tests"][test]["actions"])  # the user's actions may lack their defaults
     cell = runner.total(scenario if is_custom else _adopt(document, scenario), seeds[:1] if is_rough else seeds)

@@ -1,24 +1,21 @@
 """Decides how many tests and seeds the search for a diagram's fix can afford, and how long its faults last."""
 
 from collections.abc import Mapping
-from typing import NamedTuple, cast
-
-from pydantic import JsonValue
+from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.diagram.candidates import check_diagram_locks
 from simulator.scenarios.fix.diagram.checks import CHECKS, list_checks
-from simulator.scenarios.fix.diagram.records import Layout
+from simulator.scenarios.fix.diagram.records import DiagramPlan, Layout
 from simulator.scenarios.fix.request import FixRequest, list_seeds
-from simulator.scenarios.fix.tasks import Plan
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.questions.guesses import AS_DRAWN
 from simulator.scenarios.questions.trials import Lab, get_diagram, is_steady
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.stress.components import suite
 from simulator.scenarios.stress.components.planning import SHORT_HORIZON_UNITS, estimate_rate, list_available, plan_components
-from simulator.scenarios.stress.components.records import Details, TimedTest, Timing, read_details
+from simulator.scenarios.stress.components.records import Details, TimedTest, Timing
 from simulator.scenarios.stress.components.trials import build_drawn
 from simulator.scenarios.stress.request import ChosenTest
 from simulator.scenarios.stress.suite import NO_FAULT, OWN
@@ -46,7 +43,7 @@ class Size(NamedTuple):
 SIZES = (Size(False, 6, 2, 10), Size(False, 5, 1, 5), Size(False, 4, 0, 5), Size(True, 4, 0, 5), Size(True, 3, 0, 4), Size(True, 2, 0, 3))
 
 
-def plan_diagram(document: ScenarioDocument, request: FixRequest, inputs: Mapping[str, Recording], limits: Limits) -> Plan:
+def plan_diagram(document: ScenarioDocument, request: FixRequest, inputs: Mapping[str, Recording], limits: Limits) -> DiagramPlan:
     """Raises Mistake if the diagram cannot be tested, or the request does not suit it."""
     check_diagram_locks(request.locks, get_diagram(document))
     config = build_drawn(document, request.as_stress()).config
@@ -72,13 +69,13 @@ def plan_diagram(document: ScenarioDocument, request: FixRequest, inputs: Mappin
         spare_checks=size.spare_checks,
         scouted=max(scouted, 4 * size.goals),
     )
-    return Plan(
+    return DiagramPlan(
         subject="diagram",
         request=request.model_dump(mode="json", exclude_unset=True),
         runs=runs,
         requests=span_s * rate,
         seeds=phase_seeds,
-        details=cast(dict[str, JsonValue], layout),
+        details=layout,
     )
 
 
@@ -88,7 +85,7 @@ def _lay_out(document: ScenarioDocument, request: FixRequest, inputs: Mapping[st
     chosen = [test for test in stress.tests or [] if test.key != OWN or document.actions or not has_own]
     others = [ChosenTest(key=test.key) for test in list_available(document) if all(test.key != other.key for other in chosen)]
     stress = stress.model_copy(update={"tests": [*chosen, *others], "seeds": None})
-    details = read_details(plan_components(document, stress, inputs, Limits(cell_requests=0) if is_short else limits))
+    details = plan_components(document, stress, inputs, Limits(cell_requests=0) if is_short else limits)["details"]
     own = [_time_whole_run(document)] if has_own and not document.actions else []
     tests = [*details["tests"], *own, *list_checks(build_drawn(document, stress), details["timing"])]
     return details | {"tests": tests, "variants": [AS_DRAWN], "horizon_units": SHORT_HORIZON_UNITS}

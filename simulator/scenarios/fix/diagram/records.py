@@ -1,8 +1,8 @@
 """What the search for a diagram's fix stores in its plan and its setup. All of it is plain JSON."""
 
-from typing import TypedDict, cast
+from typing import TypedDict
 
-from simulator.scenarios.fix.tasks import Plan, Role, Setup
+from simulator.scenarios.fix.tasks import PlanOf, Role, SetupOf
 from simulator.scenarios.stress.components import records as stress
 from simulator.systems.architecture.remedies.observed import Observed
 
@@ -40,11 +40,5 @@ class Findings(TypedDict):
     unscouted: int
 
 
-def read_layout(plan: Plan) -> Layout:
-    """The part of a plan that belongs to this subject."""
-    return cast(Layout, plan["details"])
-
-
-def read_findings(setup: Setup) -> Findings:
-    """The part of a setup that belongs to this subject."""
-    return cast(Findings, setup["details"])
+DiagramPlan = PlanOf[Layout]
+DiagramSetup = SetupOf[Findings]

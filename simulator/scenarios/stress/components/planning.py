@@ -3,9 +3,6 @@
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from math import ceil
-from typing import cast
-
-from pydantic import JsonValue
 
 from simulator.engine.clock import S
 from simulator.engine.words import N_
@@ -17,11 +14,11 @@ from simulator.scenarios.questions.recovery_setup import uses_recorded_work
 from simulator.scenarios.questions.trials import AUTOSCALING_WARM_UP_S, Lab, get_diagram, trial_document
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.stress.components import suite
-from simulator.scenarios.stress.components.records import Details, PlannedRow, TimedTest, Timing
+from simulator.scenarios.stress.components.records import ComponentsPlan, Details, PlannedRow, TimedTest, Timing
 from simulator.scenarios.stress.components.trials import FOLLOWED_SEEDS, build_drawn, list_variants, read_actions
 from simulator.scenarios.stress.request import StressRequest
 from simulator.scenarios.stress.suite import OWN, PlannedTest, SuiteTest, select_tests
-from simulator.scenarios.stress.tasks import Limits, Plan
+from simulator.scenarios.stress.tasks import Limits
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.diagram import Link
 from simulator.systems.architecture.options.names import valid_name
@@ -36,7 +33,7 @@ MAX_EVENTS, RUN_EVENTS = 40_000_000, 100_000
 """The estimated events of a table, and the fixed cost of one run in events. Together they keep a table within about 25 s of CPU time."""
 
 
-def plan_components(document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording], limits: Limits) -> Plan:
+def plan_components(document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording], limits: Limits) -> ComponentsPlan:
     """Raises Mistake if the diagram cannot be tested, or the request does not suit it."""
     config = build_drawn(document, request).config
     _check(config, request)
@@ -65,8 +62,9 @@ def plan_components(document: ScenarioDocument, request: StressRequest, inputs: 
         is_reduced=is_reduced,
     )
     given = request.model_dump(mode="json", exclude_unset=True)
-    stored = cast(dict[str, JsonValue], details)
-    return Plan(subject="components", request=given, runs=runs * len(spans_s), requests=runs * sum(spans_s) * rate, details=stored)
+    return ComponentsPlan(
+        subject="components", request=given, runs=runs * len(spans_s), requests=runs * sum(spans_s) * rate, details=details
+    )
 
 
 def _check(config: Config, request: StressRequest) -> None:

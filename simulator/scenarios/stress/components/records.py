@@ -5,7 +5,7 @@ from typing import Literal, NotRequired, TypedDict, cast
 from pydantic import JsonValue
 
 from simulator.scenarios.stress.suite import PlannedTest
-from simulator.scenarios.stress.tasks import Plan
+from simulator.scenarios.stress.tasks import SETUP, PlanOf, Results, Task
 
 SYSTEM_ROW = 0
 """The row of the tests that are about no single component."""
@@ -50,6 +50,9 @@ class Details(TypedDict):
     seeds: list[int]
     variants: list[int]
     is_reduced: bool
+
+
+ComponentsPlan = PlanOf[Details]
 
 
 class Finding(TypedDict):
@@ -134,9 +137,14 @@ class Setup(TypedDict):
     capacity: float
 
 
-def read_details(plan: Plan) -> Details:
-    """The part of a plan that belongs to this subject."""
-    return cast(Details, plan["details"])
+def get_setup(results: Results) -> Setup:
+    """The result of the first task, which must be done."""
+    return cast(Setup, results[SETUP])
+
+
+def find_cell(results: Results, task: Task) -> CellRecord | None:
+    """The result of any other task; None until it is done."""
+    return cast(CellRecord | None, results.get(task))
 
 
 def find_baseline(setup: Setup, variant: int) -> Baseline:

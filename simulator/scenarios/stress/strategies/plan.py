@@ -23,7 +23,7 @@ from simulator.scenarios.stress.strategies.rows import Adapt, PlannedRow, Strate
 from simulator.scenarios.stress.strategies.server_fault import find_largest_server, measure_remaining
 from simulator.scenarios.stress.strategies.timing import STEPS, STEPS_BEFORE, STEPS_DURING, choose_timing
 from simulator.scenarios.stress.suite import NO_FAULT, OWN, PlannedTest, select_tests
-from simulator.scenarios.stress.tasks import Limits, Plan
+from simulator.scenarios.stress.tasks import Limits, PlanOf
 from simulator.systems.load_balancer.slowest import find_slowest_ms
 
 Json = dict[str, JsonValue]
@@ -61,9 +61,12 @@ class Details(TypedDict):
     first_seed: int
 
 
+StrategiesPlan = PlanOf[Details]
+
+
 def plan_strategies(
     document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording], limits: Limits, adapt: Adapt
-) -> Plan:
+) -> StrategiesPlan:
     """Raises Mistake."""
     config = get_balancer(document)
     servers = sum(group.count for group in config.servers)
@@ -101,12 +104,7 @@ def plan_strategies(
     requests = sum(count_requests(test, timing.fault_s) for test in tests) * len(rows) * timing.seeds
     given = request.model_dump(mode="json", exclude_unset=True)
     runs = len(rows) * len(tests) * timing.seeds
-    return Plan(subject="strategies", request=given, runs=runs, requests=requests, details=cast(Json, details))
-
-
-def read_details(plan: Plan) -> Details:
-    """The part of a plan that this subject has written."""
-    return cast(Details, plan["details"])
+    return StrategiesPlan(subject="strategies", request=given, runs=runs, requests=requests, details=details)
 
 
 def count_warm_up_steps(document: ScenarioDocument, fault_s: float) -> int:

@@ -89,7 +89,7 @@ class PlannedRow(TypedDict):
 def list_rows(document: ScenarioDocument, request: StressRequest, product: str, adapt: Adapt) -> list[PlannedRow]:
     """All rows, folded ones last. A strategy that conflicts with another option, or equals an earlier row, is left out."""
     _check_names(request)
-    own = cast(Strategy, document.config["strategy"])
+    own = get_strategy(document)
     rows = [PlannedRow(key=OWN, kind=str(own["name"]), strategy=own, directive="", availability="offered", is_folded=False)]
     taken: set[str] = set()
     for row in _list_candidates(get_balancer(document), request, product, adapt):
@@ -101,6 +101,11 @@ def list_rows(document: ScenarioDocument, request: StressRequest, product: str, 
         if all(whole != earlier["strategy"] for earlier in rows):
             rows.append(row | {"strategy": whole})
     return rows
+
+
+def get_strategy(document: ScenarioDocument) -> Strategy:
+    """That of a scenario, with all its defaults."""
+    return cast(Strategy, document.config["strategy"])
 
 
 def is_custom(name: str) -> bool:
@@ -179,6 +184,6 @@ def _list_candidates(config: Config, request: StressRequest, product: str, adapt
 
 def _complete(document: ScenarioDocument, strategy: Strategy) -> Strategy | None:
     try:
-        return cast(Strategy, configured(document, document.config | {"strategy": strategy}).config["strategy"])
+        return get_strategy(configured(document, document.config | {"strategy": strategy}))
     except Mistake:
         return None
