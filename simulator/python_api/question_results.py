@@ -5,7 +5,7 @@ import os
 from copy import deepcopy
 from dataclasses import replace
 from functools import cached_property
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from pydantic import TypeAdapter
 
@@ -107,7 +107,7 @@ class Answer(Outcome):
     @property
     def _change(self) -> Change | None:
         answer = self._content["answer"]
-        return cast(Change | None, answer["change"]) if answer and self.certain else None
+        return answer["change"] if answer and self.certain else None
 
     def to_dict(self) -> dict[str, object]:
         """A copy of `summary`."""

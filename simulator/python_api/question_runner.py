@@ -3,7 +3,7 @@
 import json
 from collections.abc import Iterator
 from pathlib import Path
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from simulator.answers.stress.subjects import Inputs
 from simulator.answers.what_if.stages import restore_result, run_stages, store_result
@@ -37,7 +37,7 @@ def run_question(
 
         def perform(tasks: list[Task], setup: Setup | None) -> Iterator[object]:
             is_last = question["key"] != plan.RECOVERY or setup is not None
-            arguments = [(path, task, store_result(setup)) for task in tasks]
+            arguments = [(path, task, setup) for task in tasks]
             for done, stored in enumerate(pool.map(_perform, arguments), 1):
                 if progress and is_last:
                     progress(done, len(tasks))
@@ -46,9 +46,9 @@ def run_question(
         return run_stages(document, question, perform)
 
 
-def _perform(path: Path, task: Task, setup: object) -> object:
+def _perform(path: Path, task: Task, setup: Setup | None) -> object:
     """The result of a task, as a database would return it."""
     work = _works.read(path)
     with compiled.allow_compiling(lambda: None):  # a fresh worker process inherits no permission
-        result = plan.perform(Lab(work.document, work.inputs), work.question, task, cast(Setup | None, setup))
+        result = plan.perform(Lab(work.document, work.inputs), work.question, task, setup)
     return json.loads(json.dumps(store_result(result)))

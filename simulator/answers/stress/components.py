@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import cast
 
 from simulator.answers.stress.subjects import Inputs
 from simulator.answers.what_if.doubts import SETTLE_LOAD, range_sentence
@@ -78,9 +77,7 @@ def collect_doubts(document: ScenarioDocument) -> Doubts:
     sampled = Phrase(N_("The traces may be only a sample of the load. {advice}"), advice=Phrase(SETTLE_LOAD)) if may_be_sampled else ""
 
     def describe_range(claims: Mapping[int, str], differ: bool) -> str:
-        results = {
-            variant: Result(text=cast(Phrase, claim), kind=str(variant) if differ else "", value=0) for variant, claim in claims.items()
-        }
+        results = {variant: Result(text=claim, kind=str(variant) if differ else "", value=0) for variant, claim in claims.items()}
         return range_sentence(guesses, results, limits) if guesses or limits else ""
 
     return Doubts(marks, describe_range, unrecorded or sampled)

@@ -59,7 +59,7 @@ def conclusion(question: Question, doubts: Doubts, answers: Answers) -> Conclusi
 
 def _at_drawn_load(question: Question, doubts: Doubts, answers: Answers) -> Conclusion:
     answer, results = answers[AS_DRAWN], _results(answers)
-    claim, result = clause_of(cast(Phrase, answer["sentence"])), answer["result"]
+    claim, result = clause_of(answer["sentence"]), answer["result"]
     if len(answers) <= len(doubts.variants):
         pending = _undecided(doubt.PENDING, claim, result["value"], Phrase(doubt.CANNOT_TELL))
         return pending._replace(assumed=tuple(doubts.as_drawn), closing=Phrase(doubt.UNCHECKED))
@@ -99,7 +99,7 @@ def _range(question: Question, answers: Answers) -> Conclusion:
     elif question["key"] == "capacity":
         found = _capacity_range(results)
     else:
-        found = _size_range(cast(Phrase, answers[AS_DRAWN]["sentence"]).values.get("name", question["component"]), results)
+        found = _size_range(answers[AS_DRAWN]["sentence"].values.get("name", question["component"]), results)
     is_negative = all(map(_is_negative, answers.values()))
     return found._replace(severity=SEVERITIES[answers[AS_DRAWN]["tone"]]) if is_negative else found
 
@@ -122,12 +122,17 @@ def _what_if_range(question: Question, results: list[Result]) -> Conclusion:
 
 def _capacity_range(results: list[Result]) -> Conclusion:
     low, *_others, high = sorted(results, key=lambda result: result["value"])
-    top = cast(Phrase, high["text"])
-    if top.template == AT_LEAST:
-        template, top = N_("the system can take between {low} and {high} or more"), top.values["load"]
+    if top := _read_lower_bound(high):
+        template = N_("the system can take between {low} and {high} or more")
     else:
-        template = N_("the system can take between {low} and {high}")
+        template, top = N_("the system can take between {low} and {high}"), high["text"]
     return _undecided(doubt.RANGE, Phrase(template, low=number(low["value"], 4), high=top), low["value"])
+
+
+def _read_lower_bound(capacity: Result) -> str | None:
+    """The highest load that was tried, in words, if nothing saturated at it. None if the capacity was found."""
+    text = cast(Phrase, capacity["text"])
+    return text.values["load"] if text.template == AT_LEAST else None
 
 
 def _size_range(name: str, results: list[Result]) -> Conclusion:
@@ -143,9 +148,8 @@ def _size_range(name: str, results: list[Result]) -> Conclusion:
 
 
 def _first_to_saturate(answers: Answers) -> list[str]:
-    sentences = [cast(Phrase, answer["sentence"]) for _variant, answer in sorted(answers.items())]
-    has_limit = [cast(Phrase, answer["result"]["text"]).template != AT_LEAST for _variant, answer in sorted(answers.items())]
-    names = dict.fromkeys(sentence.values["name"] for sentence, counts in zip(sentences, has_limit, strict=True) if counts)
+    saturated = [answer for _variant, answer in sorted(answers.items()) if _read_lower_bound(answer["result"]) is None]
+    names = dict.fromkeys(answer["sentence"].values["name"] for answer in saturated)
     return sorted(names, key=lambda name: isinstance(name, Phrase))  # pools last: "the pool from a to b or c" is ambiguous
 
 
@@ -156,7 +160,7 @@ def _either(names: list[str]) -> str:
 
 def settling_note(question: Question, config: Config, doubts: Doubts, answers: Answers, found: Conclusion) -> Phrase | None:
     """What would settle an answer, or a part of it, that an unknown load or the unknown limits leave open."""
-    is_reassuring = any(cast(Phrase, note).template == what_if.ONE_DOWN[True] for note in answers[AS_DRAWN]["notes"])
+    is_reassuring = any(note.template == what_if.ONE_DOWN[True] for note in answers[AS_DRAWN]["notes"])
     if doubts.may_be_sampled and found.outcome != doubt.PENDING and (found.outcome == doubt.UNKNOWN or is_reassuring):
         return Phrase(doubt.SETTLE_LOAD)
     is_missed = question["key"] in CONDITIONS and all(map(_is_negative, answers.values()))
@@ -205,7 +209,7 @@ def _traces(question: Question, config: Config, answers: Answers) -> Phrase:
 
 
 def _one_down_differs(answers: Answers) -> bool:
-    templates = {cast(Phrase, note).template for answer in answers.values() for note in answer["notes"]}
+    templates = {note.template for answer in answers.values() for note in answer["notes"]}
     return templates >= {*what_if.ONE_DOWN.values()}
 
 
@@ -218,7 +222,7 @@ def notes(doubts: Doubts, answers: Answers, found: Conclusion) -> Iterator[str]:
         yield from _capacity_notes(doubts, answers)
     is_unchecked = doubts.is_unrecorded or doubts.may_be_sampled
     for note in answer["notes"]:
-        template = cast(Phrase, note).template
+        template = note.template
         is_open = template in REASSURING and (is_unchecked or any(note not in other["notes"] for other in answers.values()))
         if template in what_if.ONE_DOWN.values() and (is_open or _one_down_differs(answers) or (margins and margins["flips"])):
             yield Phrase(N_("Cannot tell whether the SLO is met with one of its instances down."))

@@ -1,7 +1,7 @@
 """The report of a question about an architecture. Its headline names the faults, guesses and unknown limits that the answer includes."""
 
 from dataclasses import replace
-from typing import cast
+from typing import TypedDict, cast
 
 from simulator.answers.what_if import answer_range, recovery
 from simulator.answers.what_if.answer_range import SEVERITIES as SEVERITIES
@@ -12,8 +12,9 @@ from simulator.answers.what_if.doubts import range_sentence as range_sentence
 from simulator.answers.what_if.limits import MAX_NAMED as MAX_NAMED
 from simulator.answers.what_if.limits import inferred_assumption, unrecorded_warning
 from simulator.answers.what_if.recovery_range import RecoveryMap
-from simulator.answers.what_if.recovery_range import Results as Results
 from simulator.answers.what_if.recovery_range import rows as rows
+from simulator.answers.what_if.results import Results as Results
+from simulator.answers.what_if.results import get_answers
 from simulator.engine.words import N_
 from simulator.importers.report.rows import warnings_of
 from simulator.judges.objective import Objective
@@ -25,7 +26,7 @@ from simulator.reports.sentences import Statement, capitalised, joined, listed, 
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.questions import faults, plan
-from simulator.scenarios.questions.answers import Answer, Case, Result, Tone
+from simulator.scenarios.questions.answers import Answer, Case, Change, Result, Tone
 from simulator.scenarios.questions.guesses import AS_DRAWN
 from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.trials import get_diagram, lasting_faults
@@ -40,6 +41,19 @@ THROUGHOUT, LEFT_OUT, NO_FAULTS = ABOUT_FAULTS = (
     N_("No faults from the scenario."),
 )
 """Earlier releases stored these with an answer."""
+
+
+class FinalAnswer(TypedDict):
+    """An Answer once its variants have been weighed. certain: they leave the diagram's own answer standing."""
+
+    sentence: str
+    tone: Tone
+    result: Result
+    cases: list[Case]
+    notes: list[str]
+    assumptions: list[str]
+    change: Change | None
+    certain: bool
 
 
 def question_report(document: ScenarioDocument, question: Question, found: Results) -> Report | None:
@@ -63,14 +77,14 @@ def _calibration_warning(document: ScenarioDocument) -> Phrase | None:
     return sentence if verdict in ("rough", "poor") else None
 
 
-def final_answer(document: ScenarioDocument, question: Question, found: Results) -> Answer:
+def final_answer(document: ScenarioDocument, question: Question, found: Results) -> FinalAnswer:
     """The diagram's own answer as its variants leave it. Without lower bounds, its `result` and `change` stay, as they were released."""
     doubts, answers = _doubts_and_answers(document, question, found)
-    answer, concluded = cast(Answer, found[Task()]), answer_range.conclusion(question, doubts, answers)
+    answer, concluded = answers[AS_DRAWN], answer_range.conclusion(question, doubts, answers)
     settling = answer_range.settling_note(question, get_diagram(document), doubts, answers, concluded)
     claim = headline(_assumed(document, question, answer, concluded), concluded.claim)
     is_bounded = doubts.may_be_sampled or bool(unknown_limits(get_diagram(document)))
-    return Answer(
+    return FinalAnswer(
         sentence=joined(concluded.opening, if_unsampled(claim) if concluded.needs_all_traces else claim, concluded.closing),
         tone=TONES[concluded.severity],
         result=concluded.result if is_bounded else answer["result"],
@@ -84,8 +98,9 @@ def final_answer(document: ScenarioDocument, question: Question, found: Results)
 
 def _doubts_and_answers(document: ScenarioDocument, question: Question, found: Results) -> tuple[Doubts, answer_range.Answers]:
     """A sizing may have run variants that do not count, because only its answer shows which value it is about."""
-    doubts = doubts_of(document, question, "sizes_connections" in cast(Answer, found[Task()]))
-    return doubts, {task.variant: cast(Answer, answer) for task, answer in found.items() if task.variant in (AS_DRAWN, *doubts.variants)}
+    answers = get_answers(found)
+    doubts = doubts_of(document, question, "sizes_connections" in answers[AS_DRAWN])
+    return doubts, {variant: answer for variant, answer in answers.items() if variant in (AS_DRAWN, *doubts.variants)}
 
 
 def method(document: ScenarioDocument, answer: Answer) -> list[str]:
@@ -93,7 +108,7 @@ def method(document: ScenarioDocument, answer: Answer) -> list[str]:
     names = _included(document, answer)
     about = [Phrase(THROUGHOUT, faults=listed(names))] if names else []
     about += [Phrase(LEFT_OUT)] if recovery.leaves_out(document, lasting_faults(document)) else []
-    *first, last = (text for text in answer["assumptions"] if cast(Phrase, text).template not in ABOUT_FAULTS)
+    *first, last = (text for text in answer["assumptions"] if text.template not in ABOUT_FAULTS)
     inferred = inferred_assumption(get_diagram(document))
     return [*first, *(about or [Phrase(NO_FAULTS)]), *([sentence(inferred)] if inferred else []), last]
 
@@ -124,7 +139,7 @@ def _answer_report(document: ScenarioDocument, question: Question, found: Result
     config, (doubts, answers) = get_diagram(document), _doubts_and_answers(document, question, found)
     answer, concluded = final_answer(document, question, found), answer_range.conclusion(question, doubts, answers)
     settling = answer_range.settling_note(question, config, doubts, answers, concluded)
-    assumed = [*_assumed(document, question, cast(Answer, found[Task()]), concluded), *doubts.assumed, inferred_assumption(config)]
+    assumed = [*_assumed(document, question, answers[AS_DRAWN], concluded), *doubts.assumed, inferred_assumption(config)]
     is_priced = any(case["cost_per_h"] for case in answer["cases"])
     kinds = {True: ("settle", Severity.UNDECIDED), False: ("note", Severity.NOTE)}
     return Report(
@@ -150,7 +165,10 @@ def guess_range(document: ScenarioDocument, question: Question, found: Results) 
     """Names the guesses and unknown limits, if there are any. Once all variants are known, it gives their results."""
     if Task() not in found:
         return None
-    doubts, _answers = _doubts_and_answers(document, question, found)
+    if question["key"] == plan.RECOVERY:
+        doubts = doubts_of(document, question)
+    else:
+        doubts, _answers = _doubts_and_answers(document, question, found)
     if not (doubts.guesses or doubts.limits):
         return None
     return range_sentence(doubts.guesses, variant_results(document, question, found), doubts.limits)

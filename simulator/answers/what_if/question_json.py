@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import TypedDict, cast
 
 from simulator.answers.what_if import answer_range, recovery, recovery_range
-from simulator.answers.what_if.question import TONES, Results, final_answer, guess_range, question_report, variant_results
+from simulator.answers.what_if.question import TONES, FinalAnswer, Results, final_answer, guess_range, question_report, variant_results
 from simulator.answers.what_if.recovery_range import RecoveryMap
 from simulator.answers.what_if.stages import map_phrases
 from simulator.engine.words import N_
@@ -15,7 +15,7 @@ from simulator.reports.sentences import listed
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.questions import mitigations, plan
-from simulator.scenarios.questions.answers import Answer, Result
+from simulator.scenarios.questions.answers import Change, Result, Tone
 from simulator.scenarios.questions.guesses import AS_DRAWN
 from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.recovery import Cell
@@ -73,6 +73,20 @@ class MapJson(TypedDict):
     definitions: list[dict[str, str]]
 
 
+class AnswerJson(TypedDict):
+    """A FinalAnswer whose cases have no `trial`. guesses: the sentence on guessed values and unknown limits, if there are any."""
+
+    sentence: str
+    tone: Tone
+    result: Result
+    cases: list[Json]
+    notes: list[str]
+    assumptions: list[str]
+    change: Change | None
+    certain: bool
+    guesses: str | None
+
+
 class QuestionJson(TypedDict):
     """A recovery question has a `map`, and any other an `answer`. What is not known yet is None."""
 
@@ -81,7 +95,7 @@ class QuestionJson(TypedDict):
     heading: str
     report: Json | None
     range: Range | None
-    answer: Json | None
+    answer: AnswerJson | None
     map: MapJson | None
 
 
@@ -97,10 +111,10 @@ def describe_question(document: ScenarioDocument, question: Question, found: Res
         heading=plan.title(question),
         report=report.document() if report else None,
         range=_find_range(results, is_map) if results else None,
-        answer=_describe_answer(final_answer(document, question, found)) | {"guesses": guessed} if report and not is_map else None,
+        answer=_describe_answer(final_answer(document, question, found), guessed) if report and not is_map else None,
         map=cast(MapJson, _describe_map(document, recovery_map, report) | {"guesses": guessed}) if recovery_map else None,
     )
-    return map_phrases(content, said)
+    return cast(QuestionJson, map_phrases(content, said))  # a Phrase becomes a plain string
 
 
 def _find_range(results: Mapping[int, Result], is_map: bool) -> Range:
@@ -114,9 +128,9 @@ def _find_range(results: Mapping[int, Result], is_map: bool) -> Range:
     return Range(as_drawn=results[AS_DRAWN], pessimistic=max(ordered, key=rank), optimistic=min(ordered, key=rank))
 
 
-def _describe_answer(answer: Answer) -> Json:
+def _describe_answer(answer: FinalAnswer, guessed: str | None) -> AnswerJson:
     cases = [{name: value for name, value in case.items() if name != "trial"} for case in answer["cases"]]
-    return {**answer, "cases": cases}
+    return {**answer, "cases": cases, "guesses": guessed}
 
 
 def _describe_map(document: ScenarioDocument, found: RecoveryMap, report: Report | None) -> Json:
@@ -147,7 +161,7 @@ def list_rows(content: QuestionJson) -> list[Json]:
     """A table with a row for each finished cell of a recovery map, or for each case of another answer."""
     found = content["map"]
     if found is None:
-        return cast(list[Json], content["answer"]["cases"]) if content["answer"] else []
+        return content["answer"]["cases"] if content["answer"] else []
     load = "load_per_s" if found["unit"] == "requests" else "users"
     return [
         {

@@ -1,14 +1,14 @@
 """The verdict of a recovery map, from the row of the diagram's own load and its variants: certain, a range, or cannot tell."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import replace
 from functools import cached_property
-from typing import cast
 
 from simulator.answers.what_if import doubts as doubt
 from simulator.answers.what_if import recovery
 from simulator.answers.what_if.limits import inferred_assumption
 from simulator.answers.what_if.recovery import Cells, Rows, Verdict
+from simulator.answers.what_if.results import Results, find_row, get_lifted_row, get_setup
 from simulator.engine.words import N_
 from simulator.reports.assumptions import AMPLE_LIMITS, headline, with_doubts
 from simulator.reports.model import Report, ReportFinding, Severity
@@ -18,13 +18,12 @@ from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.answers import Result
 from simulator.scenarios.questions.guesses import AS_DRAWN, WORSE
-from simulator.scenarios.questions.plan import LiftedRow, Question, Task
+from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.recovery import Cell
 from simulator.scenarios.questions.recovery_setup import Setup
 from simulator.scenarios.questions.trials import get_diagram
 from simulator.systems.architecture.config import Config
 
-Results = Mapping[Task, object]
 WORST_LAST = ("recovers", "slow", "never", "unstable")
 MAY_NOT_RECOVER = N_(
     "The clients propagate their deadline, so services drop abandoned requests. Services that finish them, as ordinary HTTP services "
@@ -34,7 +33,7 @@ MAY_NOT_RECOVER = N_(
 
 def rows(setup: Setup, found: Results, is_mitigated: bool) -> Rows:
     """One of the two maps."""
-    return cast(Rows, [found.get(Task(row=row, is_mitigated=is_mitigated)) for row in range(len(setup["loads"]))])
+    return [find_row(found, Task(row=row, is_mitigated=is_mitigated)) for row in range(len(setup["loads"]))]
 
 
 class RecoveryMap:
@@ -42,7 +41,7 @@ class RecoveryMap:
 
     def __init__(self, document: ScenarioDocument, question: Question, found: Results) -> None:
         self._document, self._found, self._config = document, found, get_diagram(document)
-        self.setup, self.doubts = cast(Setup, found[Task()]), doubt.doubts_of(document, question)
+        self.setup, self.doubts = get_setup(found), doubt.doubts_of(document, question)
         self._own = self.setup["loads"].index(self.setup["load"])
         checks = plan.checks(document, question, self.setup)
         self.is_pending = any(task not in found for task in checks)
@@ -50,7 +49,7 @@ class RecoveryMap:
         self._others = sorted({*self.doubts.variants, *self._bounded})
 
     def _row(self, variant: int, is_mitigated: bool = False) -> Cells | None:
-        return cast(Cells | None, self._found.get(Task(variant, self._own, is_mitigated)))
+        return find_row(self._found, Task(variant, self._own, is_mitigated))
 
     def _result(self, row: Cells) -> Result:
         return recovery.deciding_result(self.setup, row)
@@ -91,8 +90,11 @@ class RecoveryMap:
 
     def _worst_mitigated(self) -> Cells | None:
         """What may be said about the mitigation: nothing without lower bounds, and otherwise what holds at them too."""
-        found = [self._row(variant, True) for variant in (AS_DRAWN, *self._bounded)]
-        return None if self.doubts.is_unrecorded or None in found else max(cast(list[Cells], found), key=self._rank)
+        variants = (AS_DRAWN, *self._bounded)
+        done = [row for variant in variants if (row := self._row(variant, True)) is not None]
+        if self.doubts.is_unrecorded or len(done) < len(variants):
+            return None
+        return max(done, key=self._rank)
 
     def _conclusion(self) -> tuple[str, Severity, str]:
         """(outcome, severity, headline). Unless no variant recovers, the headline is about the worst."""
@@ -143,7 +145,7 @@ class RecoveryMap:
         if self.doubts.may_be_sampled and outcome == doubt.UNKNOWN:
             yield _finding("settle", Severity.UNDECIDED, Phrase(doubt.SETTLE_LOAD))
         elif self._bounded and (is_range or outcome in (doubt.RANGE, doubt.UNKNOWN)):
-            row = cast(LiftedRow, self._found[Task(plan.LIFTED, self._own)])
+            row = get_lifted_row(self._found, Task(plan.LIFTED, self._own))
             limit = None if doubt.agree(self.results[AS_DRAWN], self.results[WORSE]) else doubt.limit_from(row["limit"])
             is_alone = doubt.agree(self.results[WORSE], self.results.get(plan.UNTHROTTLED, self.results[WORSE]))
             lifted, traces = self._result(row["cells"]) if limit and is_alone else None, Phrase(N_("traces recorded during an overload"))

@@ -1,15 +1,14 @@
 """The order of a question's tasks and the stored form of their results. A server's workers and local processes share both."""
 
 from collections.abc import Callable, Iterable, Mapping
-from typing import TypeVar, cast
 
+from simulator.answers.what_if.results import get_setup
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase, kept
 from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.recovery_setup import Setup
 
-Value = TypeVar("Value")
 Perform = Callable[[list[Task], Setup | None], Iterable[object]]
 """Gives the results of a stage's tasks, in their order. It also gets the setup of a recovery map, once that is known."""
 
@@ -27,17 +26,17 @@ def run_stages(document: ScenarioDocument, question: Question, perform: Perform)
     setup = None
     while tasks := list_next_tasks(document, question, len(found), setup):
         found.update(zip(tasks, perform(tasks, setup), strict=True))
-        setup = cast(Setup, found[Task()]) if question["key"] == plan.RECOVERY else None
+        setup = get_setup(found) if question["key"] == plan.RECOVERY else None
     return found
 
 
-def map_phrases(value: Value, change: Callable[[Phrase], object]) -> Value:
+def map_phrases(value: object, change: Callable[[Phrase], object]) -> object:
     """A copy of nested dicts and lists with `change` applied to each Phrase."""
     if isinstance(value, Phrase):
-        return cast(Value, change(value))
+        return change(value)
     if isinstance(value, Mapping):
-        return cast(Value, {key: map_phrases(item, change) for key, item in value.items()})
-    return cast(Value, [map_phrases(item, change) for item in value]) if isinstance(value, list | tuple) else value
+        return {key: map_phrases(item, change) for key, item in value.items()}
+    return [map_phrases(item, change) for item in value] if isinstance(value, list | tuple) else value
 
 
 def store_result(result: object) -> object:

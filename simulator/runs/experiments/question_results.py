@@ -3,16 +3,16 @@
 from collections.abc import Mapping
 from dataclasses import replace
 from math import ceil
-from typing import cast
 
 from pydantic import JsonValue
 
 from simulator.answers.what_if import recovery
 from simulator.answers.what_if.question import TONES as TONES
+from simulator.answers.what_if.question import FinalAnswer, final_answer, rows
 from simulator.answers.what_if.question import Results as Results
-from simulator.answers.what_if.question import final_answer, rows
 from simulator.answers.what_if.question_json import SETUP_FIELDS as SETUP_FIELDS
 from simulator.answers.what_if.question_json import QuestionJson, describe_question, list_rows
+from simulator.answers.what_if.results import get_setup
 from simulator.engine.words import N_
 from simulator.presentation.told import said
 from simulator.runs import Mistake
@@ -24,9 +24,8 @@ from simulator.runs.privacy.redaction import redact
 from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.scenarios.document import bare, parse
 from simulator.scenarios.questions import mitigations, plan
-from simulator.scenarios.questions.answers import Answer
 from simulator.scenarios.questions.plan import Task
-from simulator.scenarios.questions.recovery_setup import Setup, cell_trial, lasting_of
+from simulator.scenarios.questions.recovery_setup import cell_trial, lasting_of
 from simulator.scenarios.questions.trials import Trial, get_diagram, situation, trial_document
 
 ENTRY_FIELDS = ("id", "state", "title", "done", "total", "compiled", "unattended", "events", "seconds", "error", "visibility", "mine")
@@ -48,7 +47,7 @@ def _describe(row: Experiment) -> QuestionJson:
     return describe_question(parse(row.document), row.plan["question"], results(row))
 
 
-def _main_answer(row: Experiment) -> Answer:
+def _main_answer(row: Experiment) -> FinalAnswer:
     found, question = results(row), row.plan["question"]
     if Task() not in found or question["key"] == plan.RECOVERY:
         raise Mistake("case", NOT_YET, status=409)
@@ -85,7 +84,7 @@ def run_map_cell(row: Experiment, who: Who, load: float, length_s: float, is_mit
 def compare_map_cell(row: Experiment, who: Who, load: float, length_s: float) -> Comparison:
     """Both variants of a cell of a recovery map side by side, with the seed of the first."""
     drawn, mitigated = (_cell_trial(row, load, length_s, is_mitigated) for is_mitigated in (False, True))
-    titles = recovery.titles(drawn.config, cast(Setup, setup_of(row)))
+    titles = recovery.titles(drawn.config, get_setup(results(row)))
     lanes = [
         {"title": said(title), "config": config}
         for title, config in zip(titles, ({}, mitigated.config.model_dump(mode="json", include={"parts", "links"})), strict=True)

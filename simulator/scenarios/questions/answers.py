@@ -63,23 +63,23 @@ class Lifted(TypedDict):
 
 
 class Answer(TypedDict):
-    """All texts are Phrases. `deciding` is not stored: plan.py replaces it with `margins` or `lifted`, if they apply.
+    """The report tells its sentences apart by their templates, so they are stored as Phrases.
 
-    sizes_connections: present if a sizing is about the connections to its component. certain: added by the report.
+    `deciding` is not stored: plan.py replaces it with `margins` or `lifted`, if they apply.
+    sizes_connections: present if a sizing is about the connections to its component.
     """
 
-    sentence: str
+    sentence: Phrase
     tone: Tone
     result: Result
     cases: list[Case]
-    notes: list[str]
-    assumptions: list[str]
+    notes: list[Phrase]
+    assumptions: list[Phrase]
     change: Change | None
     deciding: NotRequired[Deciding]
     margins: NotRequired[Margins]
     lifted: NotRequired[Lifted]
     sizes_connections: NotRequired[bool]
-    certain: NotRequired[bool]
 
 
 class Tested(NamedTuple):
@@ -101,7 +101,7 @@ class Tested(NamedTuple):
             trial=self.trial.overrides(),
         )
 
-    def diagnosis(self) -> list[str]:
+    def diagnosis(self) -> list[Phrase]:
         """The sentence about what is saturated, if anything is."""
         limiter = self.measured.limiter
         return [Phrase(limiter.template, **limiter.values)] if limiter and limiter.saturated else []
@@ -127,7 +127,7 @@ def tested(lab: Lab, trial: Trial) -> Tested:
     return Tested(trial, lab.measure(trial))
 
 
-def assumptions(lab: Lab, now: Tested, more: Sequence[str] = ()) -> list[str]:
+def assumptions(lab: Lab, now: Tested, more: Sequence[Phrase] = ()) -> list[Phrase]:
     """The SLO, the load and the length of the runs. `now` is the unchanged situation."""
     assert now.trial.slo, "every question has an SLO"
     slo = N_("SLO: {slo}.") if lab.document.objective else N_("Assumed SLO: {slo}.")

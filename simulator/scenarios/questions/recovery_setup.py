@@ -93,17 +93,27 @@ class OnScreen(NamedTuple):
 
 def on_screen(document: ScenarioDocument, component: str = "") -> OnScreen:
     """The fault that the scenario lists last, of `component` if one is given, with those of its kind and time."""
-    parts = get_diagram(document).parts
-    room = {part.name: max(len(edits.instances(part)), getattr(getattr(part, "autoscaling", None), "max_instances", 0)) for part in parts}
-    found = [
-        action
-        for action in document.deeds()
-        if faults.is_disturbance(action) and component in ("", _component(action))
-        if all(edits.fewest_instances(name, [action]) <= most for name, most in room.items())
-    ]
-    fault = [action for action in found if (action.at_ns, action.kind) == (found[-1].at_ns, found[-1].kind)]
+    config = get_diagram(document)
+    disturbances = [action for action in document.deeds() if faults.is_disturbance(action) and _has_target(config, action)]
+    if component:
+        disturbances = [action for action in disturbances if _component(action) == component]
+    fault = []
+    if disturbances:
+        # A fault of several instances is one action for each of them.
+        last = disturbances[-1]
+        fault = [action for action in disturbances if action.at_ns == last.at_ns and action.kind == last.kind]
     others = [other for other in lasting_faults(document) if not any(faults.is_same(other, action) for action in fault)]
     return OnScreen(fault, faults.in_force(others))
+
+
+def _has_target(config: Config, action: Action) -> bool:
+    """False for a fault of an instance that only another action adds, because the cells of a map leave that action out."""
+    for part in config.parts:
+        autoscaling = getattr(part, "autoscaling", None)
+        most_instances = max(len(edits.instances(part)), autoscaling.max_instances if autoscaling else 0)
+        if edits.fewest_instances(part.name, [action]) > most_instances:
+            return False
+    return True
 
 
 def _component(action: Action) -> str:
