@@ -4,13 +4,13 @@ import os
 from collections.abc import Collection, Iterable, Mapping, Sequence, Set
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING
 
 from simulator.moved import forward
 from simulator.python_api import display
 from simulator.python_api.arguments import ActionLike, Options, check_progress
 from simulator.python_api.errors import DistvizError, user_errors
-from simulator.python_api.runs import Run, simulate
+from simulator.python_api.runs import Run, measures_of, simulate
 from simulator.python_api.scenarios import Scenario, Source, load_scenario, variable
 from simulator.python_api.tables import Table
 from simulator.reports.comparison import comparison_report
@@ -102,7 +102,7 @@ class Comparison:
 
     def _repr_html_(self) -> str:
         runs = list(self.runs.values())
-        events = sum(cast(int, run.summary["events"]) for run in runs)
+        events = sum(run.result.summary["events"] for run in runs)
         stage = display.inline_stage(self.html, runs[0].scenario.document.facts.kernel, events)
         return display.report_html(self.report, tables=True) + stage
 
@@ -134,7 +134,9 @@ def compare(
     runs: dict[str, Run] = {}
 
     def report(done_ns: int, _total_ns: int) -> None:
-        cast("Progress", progress)(sum(run.scenario.document.duration_ns for run in runs.values()) + done_ns, total_ns)
+        finished_ns = sum(run.scenario.document.duration_ns for run in runs.values())
+        if progress:
+            progress(finished_ns + done_ns, total_ns)
 
     for label, variant in variants.items():
         runs[label] = simulate(variant, progress=report if progress else None)
@@ -173,4 +175,4 @@ def _lane(base: Scenario, label: str, changes: Options) -> Scenario:
 
 
 def _figures(run: Run) -> dict[str, float | None]:
-    return {str(row["key"]): cast(float | None, row["value"]) for row in run.metrics}
+    return {row["key"]: row["before"] for row in measures_of(run)}

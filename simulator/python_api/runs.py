@@ -1,14 +1,14 @@
 """`simulate`, and the `Run` that it returns."""
 
 import os
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Self, cast
+from typing import TYPE_CHECKING, Self
 
 from simulator.answers.advice.simulation_advice import advice_for
-from simulator.engine.measure import compared
+from simulator.engine.measure import MeasureChange, compared
 from simulator.engine.metrics.timeline import Timeline
 from simulator.inputs.simulation_inputs import log_summary
 from simulator.presentation.told import told
@@ -27,6 +27,7 @@ from simulator.scenarios.kernels import compile_on_demand
 if TYPE_CHECKING:
     from simulator.python_api.pool import Progress
     from simulator.reports.causes import Causes
+    from simulator.scenarios import summary as summary_types
 
 Row = dict[str, object]
 SUMMARY_TABLES = {
@@ -51,10 +52,10 @@ class Violation:
     seed: int
 
     @classmethod
-    def of(cls, finding: Mapping[str, object], seed: int) -> Self:
+    def of(cls, finding: "summary_types.Violation", seed: int) -> Self:
         """From a row of a summary's `breaches`, or a hunt's finding."""
         message = told({"template": finding["template"], "values": finding["values"]})
-        return cls(str(finding["property"]), cast(int, finding["at_ns"]), message, seed)
+        return cls(finding["property"], finding["at_ns"], message, seed)
 
     def __str__(self) -> str:
         return f"{self.invariant} violated at {display.seconds(self.at_ns)}: {self.message}"
@@ -84,12 +85,12 @@ class Run(Outcome):
     @property
     def digest(self) -> str:
         """The hash of the whole trace. It is the same on every machine."""
-        return str(self.result.raw["digest"])
+        return self.result.summary["digest"]
 
     @property
     def violations(self) -> list[Violation]:
         """The violated invariants, earliest first."""
-        return [Violation.of(row, self.seed) for row in cast(list[Row], self.result.raw.get("breaches", []))]
+        return [Violation.of(row, self.seed) for row in self.result.summary.get("breaches", ())]
 
     @property
     def ok(self) -> bool:
@@ -99,8 +100,8 @@ class Run(Outcome):
         """
         if self.scenario.document.facts.replays_program:
             return self.report.severity is Severity.OK
-        slo = cast(Row | None, self.result.raw.get("objective"))
-        return not self.violations and self.result.raw.get("served") is not False and (slo is None or slo["met"] is True)
+        slo = self.result.summary.get("objective")
+        return not self.violations and self.result.summary.get("served") is not False and (slo is None or slo["met"] is True)
 
     @cached_property
     def report(self) -> Report:  # type: ignore[override]  # a cached property can be assigned too
@@ -122,12 +123,12 @@ class Run(Outcome):
     @cached_property
     def metrics(self) -> Table:
         """The system's main figures: key, title, value and unit. The unit "share" is a fraction of 1."""
-        rows = compared(self.scenario.document.facts.measures, self.result.raw, None)
+        rows = measures_of(self)
         return Table.from_rows({"key": row["key"], "title": row["title"], "value": row["before"], "unit": row["unit"]} for row in rows)
 
     def metric(self, key: str) -> float | None:
         """A number by its dotted path in the summary, such as "latency_ms.p99" or "metrics.elections". None if it is unknown."""
-        own = {f"metrics.{row['key']}": row["value"] for row in cast(list[Row], self.result.raw.get("metrics", []))}
+        own = {f"metrics.{row['key']}": row["value"] for row in self.result.summary.get("metrics", ())}
         values = flattened(self.result.raw) | own | {str(row["key"]): row["value"] for row in self.metrics}
         numbers = {name: value for name, value in values.items() if isinstance(value, int | float | None)}
         require_choice("key", key, list(numbers))
@@ -136,8 +137,7 @@ class Run(Outcome):
     @property
     def table_names(self) -> list[str]:
         """The names that `table` accepts for this system."""
-        stored = [name for name, key in SUMMARY_TABLES.items() if isinstance(self.result.raw.get(key), list)]
-        return ["metrics", *run_tables.readers(self.scenario.document.facts), *stored]
+        return ["metrics", *run_tables.readers(self.scenario.document.facts), *self._stored_tables]
 
     def table(self, name: str) -> Table:
         """One of `table_names`."""
@@ -147,7 +147,7 @@ class Run(Outcome):
         if name == "metrics":
             return self.metrics
         if name in SUMMARY_TABLES:
-            return Table.from_rows(map(flattened, cast(list[Row], self.result.raw[SUMMARY_TABLES[name]])))
+            return Table.from_rows(map(flattened, self._stored_tables[name]))
         if name not in self._tables:
             self._tables[name] = self._again(run_tables.readers(self.scenario.document.facts)[name])
         return self._tables[name]
@@ -204,8 +204,13 @@ class Run(Outcome):
         return "\n".join([text, *(display.printable(f"Invariant {violation}") for violation in self.violations)])
 
     def _repr_html_(self) -> str:
-        stage = display.inline_stage(self.html, self.scenario.document.facts.kernel, cast(int, self.result.raw["events"]))
+        stage = display.inline_stage(self.html, self.scenario.document.facts.kernel, self.result.summary["events"])
         return display.report_html(self.report) + stage
+
+    @property
+    def _stored_tables(self) -> dict[str, list[Row]]:
+        """The rows of those SUMMARY_TABLES that this system has."""
+        return {name: rows for name, key in SUMMARY_TABLES.items() if isinstance(rows := self.result.raw.get(key), list)}
 
     def _again(self, read: run_tables.Reader) -> Table:
         with user_errors():
@@ -239,6 +244,11 @@ def simulate(
         advice, timeline = advice_for(inputs, playing), playing.timeline()
         playing.close()
     return Run(loaded, summary | advice.document(always_warnings=bool(inputs.log or inputs.setup)), advice.warnings, timeline)
+
+
+def measures_of(run: Run) -> list[MeasureChange]:
+    """The rows of `run.metrics`, with each value as "before"."""
+    return compared(run.scenario.document.facts.measures, run.result.raw, None)
 
 
 def _prepare(scenario: Scenario) -> play.Playing:

@@ -1,9 +1,8 @@
 """The faults, changes and guesses that a verdict rests on, as noun phrases."""
 
-from collections.abc import Container, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby
-from typing import cast
 
 from simulator.engine.action import Action
 from simulator.engine.words import N_
@@ -199,8 +198,8 @@ def conditions(result: Result) -> list[str]:
         found.append(N_("random faults"))
     if result.document.proxy and result.document.proxy.reports("example_traffic"):
         found.append(EXAMPLE_TRAFFIC)
-    if result.raw.get("guess_note"):
-        named = cast(Container[str], result.raw.get("guess_note_values", ("guesses",)))
+    if result.summary.get("guess_note"):
+        named = result.summary.get("guess_note_values", ("guesses",))
         found += [text for key, text in (("guesses", GUESSED), ("limit", AMPLE_LIMITS)) if key in named]
     stopped = [] if result.stopped_ns is None else [Phrase(N_("the run stopped early at {time}"), time=time(result.stopped_ns))]
     return [*map(Phrase, found), *(declared_conditions(result) if result.raw else ()), *stopped]

@@ -1,9 +1,9 @@
-"""What the report of a run is made from, with types for the parts of a summary that it reads."""
+"""What the report of a run is made from, with types for the advice that its summary may hold."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from typing import NotRequired, TypedDict, cast
+from typing import TYPE_CHECKING, NotRequired, TypedDict, cast
 
 from pydantic import BaseModel
 
@@ -14,119 +14,68 @@ from simulator.engine.metrics.timeline import Queue, Timeline
 from simulator.judges.thresholds import NOTICEABLE_NS, USUAL_LATENCIES
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase, restored
+from simulator.scenarios.summary import Bottleneck as Bottleneck
+from simulator.scenarios.summary import FailureOrigin as FailureOrigin
+from simulator.scenarios.summary import Latencies, RunSummary
+from simulator.scenarios.summary import Messages as Messages
+from simulator.scenarios.summary import Metric as Metric
+from simulator.scenarios.summary import Server as Server
+from simulator.scenarios.summary import Slo as Slo
+from simulator.scenarios.summary import Values as Values
+from simulator.scenarios.summary import Violation as Violation
 
-Values = dict[str, object]
-
-
-class Violation(TypedDict):
-    """A row of `breaches`."""
-
-    property: str
-    at_ns: int
-    template: str
-    values: Values
-
-
-class Metric(TypedDict):
-    """A figure that a system declares."""
-
-    key: str
-    title: str
-    value: float | str | None
-    unit: str
+if TYPE_CHECKING:
+    from simulator.importers.proxies.changes import ChangesJson
+    from simulator.importers.report.rows import Row as ImportRow
 
 
-class Slo(TypedDict):
-    """The SLO with its outcome. spent: the error budgets over time."""
+class Calibration(TypedDict):
+    """The latencies of a log and of its replay, in ms by name, such as "p99_ms"."""
 
-    met: bool
-    template: str
-    values: Values
-    late_budget: float | None
-    failure_budget: float | None
-    spent: dict[str, list[float]]
-
-
-class Bottleneck(TypedDict):
-    """The component that limits an architecture, and the one at which requests queue for it."""
-
-    component: str
-    resource: str
-    saturated: bool
-    utilisation: float
-    queued_at: str | None
-    since_ns: NotRequired[int]  # from when the share of refused calls is measured
-    target: NotRequired[str | None]  # of the link, if it is a connection pool of `component`
-
-
-class FailureOrigin(TypedDict):
-    """A component of an architecture at which requests failed, and why."""
-
-    component: str
-    reason: str
-
-
-class Messages(TypedDict):
-    """The messages of an architecture's queue."""
-
-    name: str
-    accepted: int
-    dead_letters: int
-    lost: int
-    pending: int
-
-
-class Server(TypedDict):
-    """A server behind a load balancer. sent: every attempt."""
-
-    sent: int
-
-
-class Prediction(TypedDict, total=False):
-    """The prediction from a replayed log. withheld: there is none, because the baseline misses the log."""
-
-    sentence: str
-    notes: list[str]
-    withheld: bool
+    trusted: bool
+    log: Latencies
+    replay: Latencies
 
 
 class Log(TypedDict):
-    """The requests of a replayed log. failed: None if the log does not say."""
+    """A replayed log, as far as typed code reads `provenance` of importers/logs/provenance.py."""
 
+    format_title: str | None
+    mapping: Mapping[str, object] | None
     rows: int
-    failed: NotRequired[int | None]
-
-
-class Summary(TypedDict, total=False):
-    """Each kernel has some of these fields, and earlier releases stored fewer."""
-
-    events: int
+    refused: int
     span_s: float
-    sent: int
-    ok: int
-    failed: int
-    in_system: int
-    operations: dict[str, int]
-    users: dict[str, int]
-    outcomes: dict[str, int]
-    overdue: int
-    latency_ms: dict[str, float | None]
-    stable: bool
-    stability_template: str
-    stability_values: dict[str, str]
-    service_template: str
-    service_values: dict[str, str]
-    objective: Slo | None
-    bottleneck_details: Bottleneck | None
-    failure_origins: list[FailureOrigin]
-    queues: list[Messages]
-    servers: list[Server]
-    breaches: list[Violation]
-    promises: list[str]
-    reached: dict[str, int | None]
-    metrics: list[Metric]
+    tick_s: float
+    time_is: str
+    mean_duration_s: float | None
+    mean_demand_s: float | None
+    work: str | None
+    setup: Mapping[str, object] | None
+    calibration: Calibration | None
+    failed: NotRequired[int | None]  # None if the log does not say
+    import_report: list["ImportRow[str]"]
+
+
+class Prediction(TypedDict):
+    """The prediction from a replayed log; see `Prediction.document`. A figure has "value", "low" and "high"."""
+
+    p50_ms: Latencies | None
+    p99_ms: Latencies | None
+    mean_ms: Latencies | None
+    failed: Latencies | None
+    trusted: bool
+    withheld: bool  # there are no figures, because the baseline misses the log; earlier releases did not store it
+    sentence: str
+    notes: list[str]
+    logged: Latencies | None
+
+
+class Summary(RunSummary, total=False):
+    """A summary with what is added to it for a replayed log or a proxy configuration."""
+
     prediction: Prediction
     recording: Log
+    changes: "ChangesJson[str]"
 
 
 @dataclass(frozen=True)
@@ -198,7 +147,9 @@ class Result:
     def latency_limit_ns(self) -> float:
         """The wait that is no longer normal. Without a success there is no usual latency, and half the run takes its place."""
         median_ms = self.summary.get("latency_ms", {}).get("p50")
-        return max(NOTICEABLE_NS, self.end_ns / 2 if median_ms is None else USUAL_LATENCIES * median_ms * MS)
+        unusual_ns = self.end_ns / 2 if median_ms is None else USUAL_LATENCIES * median_ms * MS
+        # In a fast system, several times the median is still a wait that no client would notice.
+        return max(NOTICEABLE_NS, unusual_ns)
 
     @property
     def slowest_ns(self) -> float:

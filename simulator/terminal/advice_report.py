@@ -1,11 +1,15 @@
 """What a report says about its inputs: the log, the calibration, the prediction and the proxy configuration."""
 
-from collections.abc import Iterator, Mapping
-from typing import TYPE_CHECKING, TypedDict, cast
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, cast
 
 from simulator.answers.advice.simulation_advice import Advice
+from simulator.reports.result import Calibration as Calibration
+from simulator.reports.result import Log as Log
+from simulator.reports.result import Prediction as Prediction
 from simulator.reports.units import UNKNOWN, duration, number, quantity, titled
 from simulator.scenarios.mistake import counted
+from simulator.scenarios.summary import Latencies as Latencies
 from simulator.terminal.import_rows import status_cell, write_import_report
 from simulator.terminal.page import Figure, Page, Styled, Tone
 
@@ -13,9 +17,7 @@ if TYPE_CHECKING:  # only a load balancer's advice loads the importers
     from simulator.answers.experiment_report.calibration import Entry
     from simulator.importers.proxies.changes import ChangesJson
     from simulator.importers.proxies.report import Report, Row
-    from simulator.importers.report.rows import Row as ImportRow
 
-Latencies = Mapping[str, float | None]
 _LATENCIES = {"p50_ms": "p50", "p90_ms": "p90", "p99_ms": "p99", "mean_ms": "Mean"}
 _COLUMNS = {
     "time": "time",
@@ -29,47 +31,6 @@ _COLUMNS = {
 }
 _SOURCES = {"log": "inferred from the log", "given": "as given", "guessed": "guessed"}
 _DIFF_STYLES = {"+": "green", "-": "red", "#": "dim"}
-
-
-class Calibration(TypedDict):
-    """The latencies of a log and of its replay."""
-
-    trusted: bool
-    log: Latencies
-    replay: Latencies
-
-
-class Log(TypedDict):
-    """What is shown of `provenance` in importers/logs/provenance.py."""
-
-    format_title: str | None
-    mapping: Mapping[str, object] | None
-    rows: int
-    refused: int
-    span_s: float
-    tick_s: float
-    time_is: str
-    mean_duration_s: float | None
-    mean_demand_s: float | None
-    work: str | None
-    setup: Mapping[str, object] | None
-    calibration: Calibration | None
-    failed: int | None
-    import_report: list["ImportRow[str]"]
-
-
-class Prediction(TypedDict):
-    """See `Prediction.document`. A figure has "value", "low" and "high"."""
-
-    p50_ms: Latencies | None
-    p99_ms: Latencies | None
-    mean_ms: Latencies | None
-    failed: Latencies | None
-    trusted: bool
-    withheld: bool
-    sentence: str
-    notes: list[str]
-    logged: Latencies | None
 
 
 def write_advice(page: Page, log: Log | None, advice: Advice, overridden: bool) -> None:

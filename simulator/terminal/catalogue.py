@@ -3,10 +3,11 @@
 import json
 from collections.abc import Iterator, Sequence
 from math import inf
-from typing import TYPE_CHECKING, Required, TypedDict, cast
+from typing import TYPE_CHECKING, cast
 
 from simulator.custom_systems import folder
 from simulator.engine.system import System, find_system, registered, system_keys
+from simulator.scenarios.document_json import ScenarioJson, Text
 from simulator.scenarios.files import BUILTIN, builtin_files
 from simulator.scenarios.spelling import did_you_mean
 from simulator.terminal.command import CommandError
@@ -18,18 +19,10 @@ Row = dict[str, object]
 _OF_THE_SCENARIO = (("duration_s", "Simulated time", "s"), ("warm_up_s", "Warm-up that is not measured", "s"), ("seed", "Seed", ""))
 
 
-class _Listed(TypedDict, total=False):
-    system: Required[str]
-    order: float
-    title: str | dict[str, str]
-    summary: str | dict[str, str] | None
-    concepts: list[str]
-
-
 def scenarios() -> list[Row]:
     """Built-in and custom scenarios by system, each system's in the order of the gallery."""
-    documents: dict[str, _Listed] = {key: json.loads(file.read_bytes()) for key, file in builtin_files().items()}
-    documents |= {key: cast(_Listed, document.document()) for key, document in folder.scenarios().items()}
+    documents: dict[str, ScenarioJson] = {key: json.loads(file.read_bytes()) for key, file in builtin_files().items()}
+    documents |= {key: cast(ScenarioJson, document.document()) for key, document in folder.scenarios().items()}
     return [
         {
             "key": key,
@@ -154,5 +147,5 @@ def _all_systems() -> dict[str, System]:
     return registered()
 
 
-def _english(text: str | dict[str, str] | None) -> str:
+def _english(text: Text | None) -> str:
     return text["en"] if isinstance(text, dict) else text or ""

@@ -1,17 +1,15 @@
 """The report of `compare`: one column for each lane."""
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, cast
 
 from simulator.python_api.comparisons import Comparison
+from simulator.reports.result import Prediction
 from simulator.reports.sentences import by_lanes
 from simulator.reports.units import UNKNOWN, duration, quantity
-from simulator.terminal.advice_report import Latencies, Prediction, write_changes
+from simulator.scenarios.summary import Latencies
+from simulator.terminal.advice_report import write_changes
 from simulator.terminal.page import Page, Tone
 from simulator.terminal.report_page import described, write_report
-
-if TYPE_CHECKING:
-    from simulator.importers.proxies.changes import ChangesJson
 
 
 def write_comparison(page: Page, comparison: Comparison) -> None:
@@ -20,9 +18,10 @@ def write_comparison(page: Page, comparison: Comparison) -> None:
     write_report(
         page, comparison.report, [*described(*(run.scenario.document for run in runs.values())), f"seed {next(iter(runs.values())).seed}"]
     )
-    _predictions(page, {label: cast(Prediction, run.summary["prediction"]) for label, run in runs.items() if run.summary.get("prediction")})
-    for label, run in runs.items():
-        changes = cast("ChangesJson[str] | None", run.summary.get("changes"))
+    summaries = {label: run.result.summary for label, run in runs.items()}
+    _predictions(page, {label: summary["prediction"] for label, summary in summaries.items() if summary.get("prediction")})
+    for label, summary in summaries.items():
+        changes = summary.get("changes")
         if changes and changes["edits"]:
             write_changes(page, changes, f"Lines to change for {label}")
 

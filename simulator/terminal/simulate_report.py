@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from simulator.inputs.simulation_inputs import Inputs
     from simulator.reports.causes import Causes
     from simulator.reports.model import Report
-    from simulator.reports.result import Result
+    from simulator.reports.result import Log, Result
 
 forward(__name__, "simulator.former.terminal")
 
@@ -76,7 +76,7 @@ def report_text(screen: Screen, options: Mapping[str, object], finished: Finishe
     else:
         seed = inputs.document.seed if inputs.seed is None else inputs.seed
         write_report(page, finished.report, [*described(inputs.document), f"seed {seed}"])
-        advice_report.write_advice(page, cast("advice_report.Log | None", summary.get("recording")), finished.advice, inputs.overridden)
+        advice_report.write_advice(page, cast("Log | None", summary.get("recording")), finished.advice, inputs.overridden)
     page.section()
     computed = f"{summary['events']:,} events, engine {summary['engine_version']}"
     page.prose(Styled("Replayed from a recording; the program did not run." if inputs.programs else computed, "dim"))

@@ -1,13 +1,14 @@
 """The output of `simulate` for pipes: `key: value` lines, or JSON."""
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from typing import TYPE_CHECKING, cast
 
 if TYPE_CHECKING:
     from simulator.answers.advice.simulation_advice import Advice
     from simulator.inputs.simulation_inputs import Inputs
     from simulator.reports.model import Report
+    from simulator.scenarios.summary import RunSummary
 
 Summary = dict[str, object]
 
@@ -29,9 +30,10 @@ def as_lines(summary: Summary, advice: "Advice", report: "Report | None" = None)
         if report
         else []
     )
-    tables = [*_classes(summary), *_connection_pools(summary)]
+    typed = cast("RunSummary", summary)
+    tables = [*_classes(typed), *_connection_pools(typed)]
     leading = [*_verdicts(summary), *advice.beside_verdicts()]
-    lines = [*leading, *tables, *_found(summary), *_without_repeats(_lines(summary), leading), *reported]
+    lines = [*leading, *tables, *_found(typed), *_without_repeats(_lines(summary), leading), *reported]
     if not advice.calibration:  # there is none, or a missed baseline overrules it
         lines = [line for line in lines if not line.startswith("recording.calibration.")]
     return "\n\n".join(["\n".join(lines), *advice.sections])
@@ -48,10 +50,6 @@ def _without_repeats(lines: Iterator[str], leading: list[str]) -> Iterator[str]:
     return (line for line in lines if line.partition(": ")[2] not in sentences)
 
 
-def _rows(summary: Summary, name: str) -> list[Summary]:
-    return cast(list[Summary], summary.get(name) or [])
-
-
 def _verdicts(summary: Summary) -> Iterator[str]:
     for name in VERDICTS:
         found = summary.get(name)
@@ -59,26 +57,26 @@ def _verdicts(summary: Summary) -> Iterator[str]:
             yield f"{name}: {found['sentence'] if isinstance(found, dict) else found}"
 
 
-def _classes(summary: Summary) -> Iterator[str]:
-    for row in _rows(summary, "classes"):
-        figures = cast(Mapping[str, float | None], row["latency_ms"]).items()
+def _classes(summary: "RunSummary") -> Iterator[str]:
+    for row in summary.get("classes") or ():
+        figures = row["latency_ms"].items()
         latency = ", ".join(f"{name} {value:.4g} ms" for name, value in figures if name in ("mean", "p50", "p99") and value is not None)
         yield f"classes.{row['name']}: {row['sent']} sent, {row['failed']} failed{latency and f', {latency}'}"
 
 
-def _connection_pools(summary: Summary) -> Iterator[str]:
-    for row in _rows(summary, "connection_pools"):
+def _connection_pools(summary: "RunSummary") -> Iterator[str]:
+    for row in summary.get("connection_pools") or ():
         yield (
             f"connection_pools.{row['source']}.{row['target']}: size {row['size']}, {row['open']} open, "
             f"utilisation {row['utilisation']:.3g}, mean queue {row['mean_queued']:.3g}, {row['waits']} waits, {row['timeouts']} timeouts"
         )
 
 
-def _found(summary: Summary) -> Iterator[str]:
+def _found(summary: "RunSummary") -> Iterator[str]:
     """The violated invariants, and the system's own metrics."""
-    for violation in _rows(summary, "breaches"):
-        yield f"breaches.{violation['property']}: after {cast(int, violation['at_ns']) / 1e9:.6g} s"
-    for row in _rows(summary, "metrics"):
+    for violation in summary.get("breaches") or ():
+        yield f"breaches.{violation['property']}: after {violation['at_ns'] / 1e9:.6g} s"
+    for row in summary.get("metrics") or ():
         value = row["value"]
         yield f"metrics.{row['key']}: {value:.6g}" if isinstance(value, float) else f"metrics.{row['key']}: {value}"
 

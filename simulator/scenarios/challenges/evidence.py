@@ -2,12 +2,15 @@
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, TypedDict, cast
+from typing import TYPE_CHECKING, cast
 
 from simulator.engine.action import Action
 from simulator.judges.consistency.history import History, of_rows
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.play import prepare
+from simulator.scenarios.summary import RunSummary as RunSummary
+from simulator.scenarios.summary import Slo
+from simulator.scenarios.summary import Violation as Violation
 
 if TYPE_CHECKING:
     import numpy as np
@@ -15,33 +18,7 @@ if TYPE_CHECKING:
 
 Sample = tuple[int, float]
 """A time in ns and the value of a gauge at that time."""
-
-
-class Violation(TypedDict):
-    """The key of a violated invariant, and the time."""
-
-    property: str
-    at_ns: int
-
-
-class SloResult(TypedDict):
-    """Whether the SLO is met, and the message that reports it."""
-
-    met: bool
-    template: str
-    values: dict[str, object]
-
-
-class RunSummary(TypedDict, total=False):
-    """The fields of a run's summary that goals refer to. Which of them exist depends on the system."""
-
-    breaches: list[Violation]
-    reached: dict[str, int | None]
-    operations: dict[str, int]
-    ok: int
-    failed: int
-    objective: SloResult | None
-    servers: list[object]
+SloResult = Slo  # a released name
 
 
 @dataclass(frozen=True, slots=True)

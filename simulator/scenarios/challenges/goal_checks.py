@@ -2,9 +2,8 @@
 
 from functools import singledispatch
 from math import isnan
-from typing import TypedDict, cast
 
-from simulator.engine.measure import compared
+from simulator.engine.measure import MeasureChange, compared
 from simulator.engine.properties import Property
 from simulator.engine.system import System
 from simulator.engine.words import N_
@@ -27,13 +26,8 @@ from simulator.scenarios.challenges.goals import (
 )
 from simulator.scenarios.mistake import Phrase
 
-
-class MetricRow(TypedDict):
-    """A metric of a run. `after` is its value."""
-
-    title: str
-    unit: str
-    after: float | None
+MetricRow = MeasureChange
+"""A metric of a run. `after` is its value."""
 
 
 @singledispatch
@@ -151,7 +145,7 @@ def _check_consistency(goal: ConsistencyGoal, evidence: Evidence) -> tuple[bool,
 
 def metrics_of(system: System, summary: RunSummary) -> dict[str, MetricRow]:
     """The comparable metrics of a summary, by key."""
-    return {row["key"]: cast(MetricRow, row) for row in compared(system.measures, None, summary)}
+    return {row["key"]: row for row in compared(system.measures, None, summary)}
 
 
 @describe_goal.register

@@ -1,0 +1,24 @@
+"""The type of a scenario as JSON. Unlike document.py, this module loads no system."""
+
+from typing import TYPE_CHECKING, NotRequired, TypedDict
+
+if TYPE_CHECKING:
+    from pydantic import JsonValue
+
+Text = str | dict[str, str]
+"""In English, or by language code. English is always among those."""
+
+
+class ScenarioJson(TypedDict):
+    """The fields of a ScenarioDocument that typed code reads. A file may leave out those with a default."""
+
+    format: str
+    system: str
+    title: NotRequired[Text]
+    summary: NotRequired[Text]
+    concepts: NotRequired[list[str]]
+    order: NotRequired[int]  # the place in the gallery
+    config: NotRequired[dict[str, "JsonValue"]]
+    seed: NotRequired[int]
+    duration_s: NotRequired[float]
+    warm_up_s: NotRequired[float]
