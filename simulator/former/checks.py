@@ -1,7 +1,7 @@
 """Former names of hunts and of tests of programs."""
 
 from collections.abc import Mapping
-from typing import Literal, NamedTuple, cast
+from typing import Literal, NamedTuple
 
 from simulator.judges.consistency.verdict import UNKNOWN
 from simulator.reports import hunt, program
@@ -10,6 +10,7 @@ from simulator.reports.hunt import unchecked_reason as unchecked_reason
 from simulator.reports.model import Severity
 from simulator.reports.sentences import sentence
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.hunts.results import HuntJson
 from simulator.scenarios.mistake import Phrase, restored
 
 ActionFields = hunt.Step
@@ -24,18 +25,18 @@ class Verdict(NamedTuple):
     caveat: str = ""
 
 
-def hunt_verdict(document: ScenarioDocument, found: Mapping[str, object]) -> Verdict:
+def hunt_verdict(document: ScenarioDocument, found: HuntJson) -> Verdict:
     """The verdict on `found`, which is what `hunt --json` prints."""
-    search = hunt.Search.of(document, {**found, "shrunk": None}, False)  # without a schedule, the only warning is the caveat
+    search = hunt.Search(document, found["model"], found, None)  # without a schedule, the only warning is the caveat
     report = hunt.hunt_report(search)
     if report.severity is Severity.UNDECIDED:
         return Verdict("unchecked", report.headline)
     return Verdict("passed" if report.severity is Severity.OK else "violated", report.headline, *report.warnings)
 
 
-def schedule_advice(shrinking: Mapping[str, object], stop_option: str = "") -> str:
+def schedule_advice(shrinking: hunt.Shrinking, stop_option: str = "") -> str:
     """What to do about a fault schedule that is long or may not be minimal. stop_option: not empty if the first failure ended the hunt."""
-    return hunt.schedule_advice(cast(hunt.Shrinking, shrinking), bool(stop_option))
+    return hunt.schedule_advice(shrinking, bool(stop_option))
 
 
 def undecided_reason(summary: Mapping[str, object] | None) -> Phrase | None:

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterable, Mapping
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Required, TypedDict, cast
 
 from simulator.custom_systems.folder import MAX_VERSION_LENGTH
 from simulator.engine import ENGINE_VERSION
@@ -21,7 +21,19 @@ DIGEST = re.compile("[0-9a-f]{64}")
 PARTS = {"format", "engine_version", "scenario", "seed", "journal", "recordings", "state", "digest", "summary", "series"}
 
 
-def check_document(document: object) -> dict[str, object]:
+class RunDocument(TypedDict, total=False):
+    """An exported run, or only the scenario of one. `check_document` checks the kind of each part, but not what is in it."""
+
+    scenario: Required[dict[str, object]]
+    engine_version: str
+    seed: object  # not checked yet
+    journal: list[dict[str, object]]
+    recordings: dict[str, object]
+    digest: str | None
+    summary: dict[str, object]
+
+
+def check_document(document: object) -> RunDocument:
     """`document` with the parts that make a Run; Mistake names the part that is wrong."""
     if not isinstance(document, dict) or document.get("format") != FORMAT:
         sentence = N_('format must be "{format}". To get a valid file, export a run as a single document.')
@@ -41,7 +53,7 @@ def check_document(document: object) -> dict[str, object]:
         if not isinstance(whole[name], kind):
             wanted = "a list" if kind is list else "an object"
             raise Mistake(name, Phrase(N_("{field} must be {wanted}."), field=name, wanted=wanted))
-    return whole
+    return cast(RunDocument, whole)
 
 
 def _known_engine(version: object) -> bool:

@@ -7,10 +7,14 @@ from difflib import get_close_matches
 from importlib import import_module
 from pathlib import Path
 from pkgutil import iter_modules
+from typing import TYPE_CHECKING
 
 from simulator.inputs.errors import InputError
 from simulator.parts.plugins import SYSTEMS, plugins
 from simulator.scenarios.files import builtin_files
+
+if TYPE_CHECKING:
+    from simulator.inputs.documents import RunDocument
 
 
 def installed_systems() -> list[str]:
@@ -41,7 +45,7 @@ def _is_unlisted(name: str) -> bool:
     return name in UNLISTED_MODULES
 
 
-def document_in(name: str) -> dict[str, object]:
+def document_in(name: str) -> "RunDocument":
     """The run's document in the file `name`, or one around the Scenario in it. A system's key means its default scenario."""
     from simulator.custom_systems import folder
     from simulator.custom_systems.keys import custom_scenario

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 
 from simulator.custom_systems.keys import custom_scenario
 from simulator.engine.action import Action
-from simulator.inputs.documents import checked_journal, recordings_in
+from simulator.inputs.documents import RunDocument, checked_journal, recordings_in
 from simulator.inputs.errors import InputError
 from simulator.inputs.overrides import overridden
 from simulator.inputs.scenario_files import document_in
@@ -139,19 +139,18 @@ def named_inputs(name: str) -> Inputs:
     return replace(inputs, scenario_file=name if not is_key and Path(name).is_file() else None)
 
 
-def inputs_of(exported: dict[str, object]) -> Inputs:
+def inputs_of(exported: RunDocument) -> Inputs:
     """The inputs in a run's document, of which only `scenario` is required."""
-    scenario, journal, seed = (exported.get(name) for name in ("scenario", "journal", "seed"))
-    assert isinstance(scenario, dict)
-    document = parse(scenario)
+    document, seed = parse(exported["scenario"]), exported.get("seed")
     if not isinstance(seed, int | None):
         raise InputError("seed must be an integer.")
+    journal = exported.get("journal") or []
     if document.facts.replays_program:
-        return _of_program(exported, document, checked_journal(document, journal if isinstance(journal, list) else []), seed)
-    return Inputs(document, recordings_in(exported), checked_journal(document, journal if isinstance(journal, list) else []), seed)
+        return _of_program(exported, document, checked_journal(document, journal), seed)
+    return Inputs(document, recordings_in(exported), checked_journal(document, journal), seed)
 
 
-def _of_program(exported: dict[str, object], document: ScenarioDocument, journal: Sequence[Action], seed: int | None) -> Inputs:
+def _of_program(exported: RunDocument, document: ScenarioDocument, journal: Sequence[Action], seed: int | None) -> Inputs:
     from simulator.inputs.exported_programs import programs_in
 
     return Inputs(document, {}, journal, seed, programs=programs_in(exported, document))

@@ -4,18 +4,15 @@ import json
 from collections.abc import Callable, Iterator
 from functools import lru_cache, partial
 from time import process_time
-from typing import cast
 
 from simulator.python_api.parallel_shrinking import Reproduced, Schedule, finish
 from simulator.python_api.pool import Pool, Progress
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.hunts import minimization, search
+from simulator.scenarios.hunts.results import HuntJson
+from simulator.scenarios.hunts.results import Shrinking as Shrinking
+from simulator.scenarios.hunts.results import Tally as Tally
 from simulator.scenarios.hunts.seed_note import note_seed
-
-Tally = dict[str, object]
-"""See scenarios/hunts/search.py."""
-Shrinking = dict[str, object]
-"""See scenarios/hunts/minimization.py."""
 
 MANY_SEEDS = 100
 CHUNK_S = 0.1
@@ -59,21 +56,27 @@ def search_with(pool: Pool, document: ScenarioDocument, seeds: range, model: str
             progress(tally["done"], len(seeds))
         if stop_at_first and tally["violations"]:
             break
-    return cast(Tally, tally)
+    return tally
 
 
 def shrink_with(pool: Pool, document: ScenarioDocument, tally: Tally, attempted: Callable[[int], None] | None = None) -> Shrinking | None:
     """The result of `minimization.shrink`, computed on all cores if the pool can fork."""
     if not tally["earliest"]:
         return None
-    earliest = cast(list[dict[str, object]], tally["earliest"])[0]
-    case = json.dumps(document.document()), cast(int, earliest["seed"]), cast(str, earliest["property"])
+    earliest = tally["earliest"][0]
+    case = json.dumps(document.document()), earliest["seed"], earliest["property"]
     try:
         (shrinking,) = pool.map(_begin, [case])  # in a forked worker if there is one, since it has loaded the system's kernel
         return finish(shrinking, partial(_attempt, *case), pool.forked, attempted)
     except Exception as error:
         note_seed(error, case[1], shrinking=True)
         raise
+
+
+def hunt_json(tally: Tally, model: str, shrinking: Shrinking | None) -> HuntJson:
+    """The result of a finished hunt, which has run at least one seed."""
+    violations, seeds = tally["violations"], tally["done"]
+    return {**tally, "model": model, "rate": violations / seeds, "interval": search.interval(violations, seeds), "shrunk": shrinking}
 
 
 def _begin(text: str, seed: int, invariant: str) -> Shrinking:

@@ -10,7 +10,7 @@ from simulator.judges.consistency.verdict import MODELS
 from simulator.python_api import display
 from simulator.python_api.arguments import ActionLike, Options, as_int, as_pairs, check_progress, check_token, require_choice, require_type
 from simulator.python_api.errors import DistvizError, user_errors
-from simulator.python_api.hunt_search import Shrinking, Tally, search_seeds
+from simulator.python_api.hunt_search import hunt_json, search_seeds
 from simulator.python_api.outcome import Outcome
 from simulator.python_api.pool import Progress
 from simulator.python_api.runs import Run, Violation, simulate
@@ -20,6 +20,7 @@ from simulator.reports.hunt import Search, hunt_report
 from simulator.reports.model import Severity
 from simulator.scenarios.hunts import minimization, search
 from simulator.scenarios.hunts.rejection import check_model
+from simulator.scenarios.hunts.results import HuntJson, Shrinking, Tally
 from simulator.scenarios.hunts.unchecked import unchecked_seeds
 from simulator.scenarios.kernels import compile_on_demand
 
@@ -38,13 +39,13 @@ class Hunt(Outcome):
         self, scenario: Scenario, model: str, tally: Tally, shrinking: Shrinking | None, stop_at_first: bool = False, url: str | None = None
     ) -> None:
         self.scenario, self.url = scenario, url
-        self.seeds, self.violations = cast(int, tally["done"]), cast(int, tally["violations"])
+        self.seeds, self.violations = tally["done"], tally["violations"]
         self.unchecked = unchecked_seeds(tally)
         self.rate, self.interval = self.violations / self.seeds, search.interval(self.violations, self.seeds)
-        self.summary: Row = json.loads(
-            json.dumps(tally | {"model": model, "rate": self.rate, "interval": self.interval, "shrunk": shrinking})
-        )
-        found = Search.of(scenario.document, self.summary, stop_at_first)
+        # Through JSON, so that a local hunt has the same lists and plain strings as one from a server.
+        self._found = cast(HuntJson, json.loads(json.dumps(hunt_json(tally, model, shrinking))))
+        self.summary: Row = dict(self._found)
+        found = Search.of(scenario.document, self._found, stop_at_first)
         self.report, self._model = hunt_report(found), model
         self._shrinking = found.shrinking if found.shrinking and found.shrinking["breach"] else None
 
@@ -56,15 +57,16 @@ class Hunt(Outcome):
     @property
     def violation(self) -> Violation | None:
         """The violation that is earliest in simulated time, in the run with all the faults of its seed."""
-        earliest = cast(list[Row], self.summary["earliest"])
-        return Violation.of(earliest[0], cast(int, earliest[0]["seed"])) if earliest else None
+        earliest = self._found["earliest"]
+        return Violation.of(earliest[0], earliest[0]["seed"]) if earliest else None
 
     @property
     def minimal_violation(self) -> Violation | None:
         """The violation in `minimal_run`. It is of the same invariant as `violation`, but its time and details may differ."""
-        if self._shrinking is None:
+        shrinking = self._shrinking
+        if shrinking is None or shrinking["breach"] is None:
             return None
-        return Violation.of(cast(Row, self._shrinking["breach"]) | {"property": self._shrinking["property"]}, self._shrinking["seed"])
+        return Violation.of({**shrinking["breach"], "property": shrinking["property"]}, shrinking["seed"])
 
     @property
     def failing_seed(self) -> int | None:
@@ -82,7 +84,7 @@ class Hunt(Outcome):
     def table(self) -> Table:
         """One row per invariant and coverage check, with the number of seeds that violated or reached it."""
         document = self.scenario.document
-        violated, reached = (cast(dict[str, int], self.summary[name]) for name in ("properties", "reached"))
+        violated, reached = self._found["properties"], self._found["reached"]
         rows: list[Row] = [{"key": self._model, "kind": "model", "seeds": self.violations, "statement": None}] if self._model else []
         rows += [
             {
@@ -106,7 +108,7 @@ class Hunt(Outcome):
         """The run of the failing seed with only the minimal schedule. Save its `scenario` as a regression test."""
         if self._shrinking is None:
             return None
-        document = minimization.scheduled(self.scenario.document, dict(self._shrinking))
+        document = minimization.scheduled(self.scenario.document, self._shrinking)
         return simulate(Scenario(replace(self.scenario.inputs, document=document, seed=None)))
 
     def __bool__(self) -> bool:

@@ -5,46 +5,54 @@ would follow if the running ones do not. An outcome is used only when the sequen
 """
 
 from collections.abc import Callable, Hashable, Iterator
-from typing import cast
+from copy import copy
+from typing import TypeVar, cast
 
-from simulator.python_api.forked_workers import ForkedWorkers, Outcome
+from simulator.python_api.forked_workers import ForkedWorkers
 from simulator.scenarios.hunts import minimization
+from simulator.scenarios.hunts.results import Reproduction, ShrinkingProgress, Step
+from simulator.scenarios.hunts.results import Shrinking as Shrinking
 
-Shrinking = dict[str, object]
-"""See scenarios/hunts/minimization.py."""
-Schedule = list[dict[str, object]]
-Reproduced = dict[str, object] | None
+Resumable = TypeVar("Resumable", bound=ShrinkingProgress)
+Schedule = list[Step]
+Reproduced = Reproduction | None
 """The result of `minimization.attempt`."""
 
 
 def finish(
-    shrinking: Shrinking,
+    shrinking: Resumable,
     attempt: Callable[[Schedule], Reproduced],
     workers: ForkedWorkers,
     attempted: Callable[[int], None] | None = None,
     max_attempts: int | None = None,
-) -> Shrinking:
+) -> Resumable:
     """`shrinking` at its end. `attempt` must be picklable. If it fails in a worker, it is repeated here in its turn."""
-    outcomes: dict[Hashable, Outcome] = {}
+    results: dict[Hashable, Reproduced] = {}
+    failed: set[Hashable] = set()  # until their turn, they count as not reproducing the violation
     while shrinking["state"] not in minimization.OVER:
         schedule = minimization.next_schedule(shrinking)
         if schedule is None:
             shrinking = minimization.advanced(shrinking, None)
             continue
         if shrinking["tried"] == max_attempts:
-            return shrinking | {"state": "exhausted"}
+            exhausted = copy(shrinking)
+            exhausted["state"] = "exhausted"
+            return exhausted
         key = repr(schedule)
-        while key not in outcomes:
-            _start_attempts(_likely_schedules(shrinking, outcomes), attempt, workers)
+        while key not in results:
+            _start_attempts(_likely_schedules(shrinking, results), attempt, workers)
             if not workers.running:  # there is no worker
                 break
             finished, outcome = workers.finished()
-            outcomes[finished] = outcome
-        if key not in outcomes or outcomes[key].failure:
-            outcomes[key] = Outcome(attempt(schedule))
-        shrinking = minimization.advanced(shrinking, cast(Reproduced, outcomes[key].result))
+            results[finished] = cast(Reproduced, outcome.result)
+            if outcome.failure:
+                failed.add(finished)
+        if key not in results or key in failed:
+            results[key] = attempt(schedule)
+            failed.discard(key)
+        shrinking = minimization.advanced(shrinking, results[key])
         if attempted:
-            attempted(cast(int, shrinking["tried"]))
+            attempted(shrinking["tried"])
     return shrinking
 
 
@@ -56,11 +64,11 @@ def _start_attempts(schedules: Iterator[Schedule], attempt: Callable[[Schedule],
             workers.start(repr(schedule), attempt, (schedule,))
 
 
-def _likely_schedules(shrinking: Shrinking, outcomes: dict[Hashable, Outcome]) -> Iterator[Schedule]:
-    """The schedules without an outcome, in the order in which they are needed if none of them reproduces the violation."""
+def _likely_schedules(shrinking: ShrinkingProgress, results: dict[Hashable, Reproduced]) -> Iterator[Schedule]:
+    """The schedules without a result, in the order in which they are needed if none of them reproduces the violation."""
     while shrinking["state"] not in minimization.OVER:
         schedule = minimization.next_schedule(shrinking)
-        outcome = outcomes.get(repr(schedule))
-        if schedule is not None and outcome is None:
+        key = repr(schedule)
+        if schedule is not None and key not in results:
             yield schedule
-        shrinking = minimization.advanced(shrinking, cast(Reproduced, outcome.result if outcome else None))
+        shrinking = minimization.advanced(shrinking, results.get(key))

@@ -20,6 +20,7 @@ from simulator.python_api.remote_client import CONNECT_S, Client, ServerError
 from simulator.python_api.remote_recordings import upload_recordings
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments.preparation import requested_fields
+from simulator.scenarios.hunts.results import Shrinking, Tally
 from simulator.scenarios.recordings.recording import Recording
 
 FIRST_POLL_S, LAST_POLL_S = 0.1, 1.0
@@ -27,6 +28,13 @@ UNATTENDED_POLLS = 15
 """A server may start its workers on demand, so a job is not reported at once if it has none."""
 
 Json = dict[str, object]
+
+
+class RawHunt(TypedDict):
+    """The results of a hunt as the server stores them."""
+
+    tally: Tally
+    shrinking: Shrinking | None
 
 
 class Job(TypedDict):
@@ -42,7 +50,7 @@ class Job(TypedDict):
     seeds: NotRequired[int]
     total: NotRequired[int]
     stamp: NotRequired[int]
-    raw: NotRequired[dict[str, Json]]
+    raw: NotRequired[RawHunt]
     stress: NotRequired[Json]
     fix: NotRequired[Json]
 
@@ -90,7 +98,7 @@ def remote_experiment(
 
 def remote_hunt(
     server: str, token: str | None, document: ScenarioDocument, first_seed: int, seeds: int, model: str, progress: Progress | None
-) -> tuple[Json, Json | None, str]:
+) -> tuple[Tally, Shrinking | None, str]:
     """The tally of a hunted `document` and the shrinking of its earliest violation, as the server computes them, and its page's URL."""
     # `config` keeps the server from turning on a nemesis whose rate is 0.
     body = {"document": document.document(), "config": document.config, "first_seed": first_seed, "seeds": seeds, "model": model}

@@ -1,8 +1,8 @@
 """The report of a hunt, finished or not."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import NotRequired, Self, TypedDict, cast
+from typing import Self
 
 from simulator.engine.system import System
 from simulator.engine.words import N_
@@ -16,6 +16,11 @@ from simulator.reports.result import Result
 from simulator.reports.sentences import Statement, capitalised, clauses, counted, joined, quoted
 from simulator.reports.units import number, percent, time
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.hunts.results import HuntJson
+from simulator.scenarios.hunts.results import Shrinking as Shrinking
+from simulator.scenarios.hunts.results import Step as Step
+from simulator.scenarios.hunts.results import Tally as Tally
+from simulator.scenarios.hunts.results import Violation as Violation
 from simulator.scenarios.hunts.search import interval
 from simulator.scenarios.hunts.unchecked import has_invariants
 from simulator.scenarios.mistake import Phrase, restored
@@ -23,50 +28,6 @@ from simulator.scenarios.mistake import Phrase, restored
 LONG_SCHEDULE = 20
 """A minimal schedule with more actions than this is hard to read, and another seed usually has a shorter one."""
 SEEDS = (N_("{count} seed"), N_("{count} seeds"))
-
-
-class Step(TypedDict):
-    """An action of a fault schedule."""
-
-    at_ns: int
-    kind: str
-    target: str
-    params: dict[str, float | str]
-
-
-class Violation(TypedDict):
-    """The first violation in a seed. That of a shrunk schedule has no seed and property of its own."""
-
-    at_ns: int
-    seed: int
-    property: str
-    template: str
-    values: dict[str, object]
-
-
-class Tally(TypedDict):
-    """See scenarios/hunts/search.py."""
-
-    done: int
-    events: int
-    violations: int
-    properties: dict[str, int]
-    reached: dict[str, int]
-    first: dict[str, Violation]
-    earliest: list[Violation]
-    unchecked: NotRequired[int]
-
-
-class Shrinking(TypedDict):
-    """See scenarios/hunts/minimization.py."""
-
-    seed: int
-    property: str
-    state: str
-    tried: int
-    schedule: list[Step]
-    actions: list[Step]
-    breach: Violation | None
 
 
 @dataclass(frozen=True)
@@ -81,9 +42,9 @@ class Search:
     planned: int = 0
 
     @classmethod
-    def of(cls, document: ScenarioDocument, found: Mapping[str, object], stop_at_first: bool) -> Self:
-        """found: a tally with "model" and "shrunk", as `distviz hunt --json` prints it."""
-        return cls(document, str(found["model"]), cast(Tally, found), cast(Shrinking | None, found["shrunk"]), stop_at_first)
+    def of(cls, document: ScenarioDocument, found: HuntJson, stop_at_first: bool) -> Self:
+        """From the result of a finished hunt."""
+        return cls(document, found["model"], found, found["shrunk"], stop_at_first)
 
     @property
     def checked(self) -> int:

@@ -15,7 +15,6 @@ from simulator.programs.hunt import Found, hunt
 from simulator.programs.runner import Trial, run_and_choose_files, run_test
 from simulator.programs.search.space import Space, has_targets, with_faults
 from simulator.python_api.pool import MAX_JOBS
-from simulator.reports.hunt import Tally
 from simulator.reports.program import HIDDEN_RACES, program_hunt_report, with_shrunk_test
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.hunts.search import check_seeds
@@ -69,7 +68,7 @@ def run_hunt(command: "Command") -> int:
         remarks.append(f"To see the wrong reply of seed {found.warned.seed}: {command_line(['maelstrom', 'serve', str(folder)])}")
     if count == 1 and options["strategy"] == "guided" and has_targets(trial.config) and space.variant(trial.config, first):
         remarks.append("Availability and targets were not checked, because they apply only to odd seeds.")
-    tally = cast(Tally, found.tally)
+    tally = found.tally
     needs_no_fault = found.minimal and not found.minimal.actions and tally["violations"] == 1
     tried = replace(trial, config=with_faults(trial.config, () if needs_no_fault else tuple(found.coverage.faults)))
     report = found.coverage.extended(

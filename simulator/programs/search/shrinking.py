@@ -12,8 +12,8 @@ from simulator.programs.runner import Trial
 from simulator.programs.search.seeds import SeedResult, patient, run_schedule, with_longer_recovery
 from simulator.python_api.forked_workers import ForkedWorkers
 from simulator.python_api.parallel_shrinking import Reproduced, Schedule, finish
-from simulator.reports.hunt import Step
 from simulator.scenarios.hunts.minimization import TRIES_AT_MOST
+from simulator.scenarios.hunts.results import ShrinkingProgress
 
 STEPS_PER_S = 10
 """The time limit is shrunk to a multiple of a tenth of a second."""
@@ -36,12 +36,12 @@ def shrink(failing: SeedResult, extends_recovery: bool, workers: ForkedWorkers, 
     group = failing.check.group
     shorter = _shortest(failing, group)
     cost = shorter.inputs + INPUTS_PER_START * len(shorter.trial.config.nodes)
-    begun: dict[str, object] = {"state": "began", "actions": _schedule(shorter), "size": 0, "place": 0, "shorter": False, "tried": 0}
+    begun: ShrinkingProgress = {"state": "began", "actions": _schedule(shorter), "size": 0, "place": 0, "shorter": False, "tried": 0}
     most = min(TRIES_AT_MOST, max(MIN_ATTEMPTS, MAX_INPUTS // cost))
     ended = finish(begun, partial(_attempt, shorter.trial, group), workers, attempted, most)
     minimal = shorter
     if ended["actions"] != begun["actions"]:
-        minimal = _shortest(run_schedule(_with_actions(shorter.trial, cast(Schedule, ended["actions"]))), group)
+        minimal = _shortest(run_schedule(_with_actions(shorter.trial, ended["actions"])), group)
     if extends_recovery and with_longer_recovery(minimal):  # shrinking has turned a loss into a mere delay
         return shrink(run_schedule(patient(failing.trial)), False, workers, attempted)
     return Shrunk(minimal.trial, ended["state"] == "done")
@@ -53,11 +53,11 @@ def _attempt(trial: Trial, group: str, schedule: Schedule) -> Reproduced:
 
 
 def _schedule(result: SeedResult) -> Schedule:
-    return [action.document() for action in result.trial.actions]
+    return cast(Schedule, [action.document() for action in result.trial.actions])
 
 
 def _with_actions(trial: Trial, schedule: Schedule) -> Trial:
-    return replace(trial, actions=[Action(**action) for action in cast(list[Step], schedule)])
+    return replace(trial, actions=[Action(**action) for action in schedule])
 
 
 def _shortest(result: SeedResult, group: str) -> SeedResult:

@@ -5,7 +5,7 @@ from argparse import ArgumentParser
 from collections.abc import Iterator
 from contextlib import ExitStack
 from pathlib import Path
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING
 
 from simulator.inputs.scenario_files import check_name, document_in
 from simulator.judges.consistency.verdict import MODELS
@@ -20,8 +20,10 @@ if TYPE_CHECKING:
     from simulator.python_api.pool import Pool
     from simulator.reports.hunt import Search
     from simulator.scenarios.document import ScenarioDocument
+    from simulator.scenarios.hunts.results import HuntJson, Shrinking, Tally
 
 Result = dict[str, object]
+FIRST_SEED, SEEDS = 1, 1000
 
 
 class Command(TerminalCommand):
@@ -34,7 +36,7 @@ class Command(TerminalCommand):
     _seeds: range
     _cleanup: ExitStack
     _pool: "Pool"
-    _from_server: tuple[Result | None] | None
+    _from_server: tuple["Shrinking | None"] | None
     _failing: "ScenarioDocument | None"
     _violation_ns: int
 
@@ -45,8 +47,8 @@ class Command(TerminalCommand):
             metavar="SCENARIO",
             help="a scenario's JSON file, an exported run, - for standard input, or the key of a scenario or system",
         )
-        parser.add_argument("--seeds", type=int, default=1000, help="number of seeds (default: 1000)")
-        parser.add_argument("--first-seed", type=int, default=1, help="first seed (default: 1)")
+        parser.add_argument("--seeds", type=int, default=SEEDS, help=f"number of seeds (default: {SEEDS})")
+        parser.add_argument("--first-seed", type=int, default=FIRST_SEED, help=f"first seed (default: {FIRST_SEED})")
         parser.add_argument(
             "--set",
             action="append",
@@ -72,7 +74,9 @@ class Command(TerminalCommand):
         add_output(parser, "save the scenario with the minimal fault schedule, for simulate and as a regression test")
         add_open(parser, "the minimal failing run")
 
-    def handle(self, *args: object, systems: Path | None = None, **options: object) -> None:
+    def handle(
+        self, *args: object, systems: Path | None = None, first_seed: int = FIRST_SEED, seeds: int = SEEDS, **options: object
+    ) -> None:
         """Print the result, then save and open the failing run."""
         path = output_path(options)
         if options.get("stop_at_first") and options.get("server") is not None:
@@ -81,7 +85,7 @@ class Command(TerminalCommand):
             check_name(str(options["scenario"]))
         with compile_on_demand(), self.start(), self.forking(), ExitStack() as self._cleanup, reported_errors(self):
             use_systems(systems, self.stderr)
-            document, found = self._hunt(cast(int, options["first_seed"]), cast(int, options["seeds"]), str(options["model"]))
+            document, found = self._hunt(first_seed, seeds, str(options["model"]))
         self.stdout.write(self._output(found, document))
         if self._failing is None:
             if path or options.get("open"):
@@ -92,20 +96,19 @@ class Command(TerminalCommand):
         if options.get("open"):
             show(self, self._stage, self._failing.system)
 
-    def _hunt(self, first_seed: int, seeds: int, model: str) -> tuple["ScenarioDocument", Result]:
+    def _hunt(self, first_seed: int, seeds: int, model: str) -> tuple["ScenarioDocument", "HuntJson"]:
         from simulator.inputs.overrides import overridden
+        from simulator.python_api.hunt_search import hunt_json
         from simulator.scenarios.document import parse  # not for --help or a mistyped key: these load the systems
         from simulator.scenarios.hunts import search
         from simulator.scenarios.hunts.rejection import check_model
 
         search.check_seeds(first_seed, seeds, search.MAX_SEED)
-        scenario, pairs = cast(Result, document_in(str(self.options["scenario"]))["scenario"]), texts(self.options, "pairs")
+        scenario, pairs = document_in(str(self.options["scenario"]))["scenario"], texts(self.options, "pairs")
         document = search.hunted(overridden(parse(scenario), pairs), pairs=pairs)
         check_model(model, document.facts)
         tally = self._search(document, range(first_seed, first_seed + seeds), model)
-        violations, done = cast(int, tally["violations"]), cast(int, tally["done"])
-        rate = {"model": model, "rate": violations / done, "interval": search.interval(violations, done)}
-        return document, tally | rate | {"shrunk": self._shrink(document, tally)}
+        return document, hunt_json(tally, model, self._shrink(document, tally))
 
     def _save(self, path: Path, document: "ScenarioDocument") -> None:
         try:
@@ -142,7 +145,7 @@ class Command(TerminalCommand):
     def _same(self) -> list[str]:
         return ["hunt", str(self.options["scenario"]), *self.flags("pairs", "model", "systems")]
 
-    def _search(self, document: "ScenarioDocument", seeds: range, model: str) -> Result:
+    def _search(self, document: "ScenarioDocument", seeds: range, model: str) -> "Tally":
         from simulator.python_api.errors import DistvizError
         from simulator.python_api.hunt_search import pool_for, search_with
 
@@ -153,7 +156,7 @@ class Command(TerminalCommand):
                 stop_at_first = bool(self.options.get("stop_at_first"))
                 self._pool = self._cleanup.enter_context(pool_for(seeds, jobs, stop_at_first))
                 tally = search_with(self._pool, document, seeds, model, update, stop_at_first)
-                self._seeds = seeds[: cast(int, tally["done"])]
+                self._seeds = seeds[: tally["done"]]
                 return tally
             from simulator.python_api.remote import remote_hunt
 
@@ -166,7 +169,7 @@ class Command(TerminalCommand):
             self._report_exception(error, document)
             raise
 
-    def _shrink(self, document: "ScenarioDocument", tally: Result) -> Result | None:
+    def _shrink(self, document: "ScenarioDocument", tally: "Tally") -> "Shrinking | None":
         from simulator.python_api.hunt_search import shrink_with
 
         try:
@@ -180,7 +183,7 @@ class Command(TerminalCommand):
             self._cleanup.close()
             self.progress.close()
 
-    def _output(self, found: Result, document: "ScenarioDocument") -> str:
+    def _output(self, found: "HuntJson", document: "ScenarioDocument") -> str:
         from simulator.reports.hunt import Search, hunt_report
         from simulator.terminal import hunt_text
         from simulator.terminal.simulation_text import assumption_lines
@@ -188,9 +191,9 @@ class Command(TerminalCommand):
         search = Search.of(document, found, bool(self.options.get("stop_at_first")))
         report, (self._failing, self._violation_ns) = hunt_report(search), _failing_run(search)
         if self.options["json"]:
-            return json.dumps(found | {"report": report.document(str)}, indent=1, ensure_ascii=False, allow_nan=False)
+            return json.dumps({**found, "report": report.document(str)}, indent=1, ensure_ascii=False, allow_nan=False)
         if not self.screen.is_terminal:
-            return "\n".join([*hunt_text.lines(found, search), *assumption_lines(report), f"verdict: {report.headline}"])
+            return "\n".join([*hunt_text.lines(dict(found), search), *assumption_lines(report), f"verdict: {report.headline}"])
         from simulator.terminal.page import Page
         from simulator.terminal.report_page import described, write_ending, write_report
 
@@ -230,5 +233,5 @@ def _failing_run(search: "Search") -> tuple["ScenarioDocument | None", int]:
     if not (shrunk := search.shrinking):
         return None, 0
     if shrunk["breach"]:
-        return minimization.scheduled(search.document, dict(shrunk)), shrunk["breach"]["at_ns"]
+        return minimization.scheduled(search.document, shrunk), shrunk["breach"]["at_ns"]
     return search.document.model_copy(update={"seed": shrunk["seed"]}), search.tally["earliest"][0]["at_ns"]
