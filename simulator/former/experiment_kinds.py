@@ -1,7 +1,7 @@
 """Former names of runs/experiments: `kinds`, `latency`, `metrics` and `results`."""
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Protocol, cast
+from typing import TYPE_CHECKING, Protocol
 
 from simulator.answers.experiments import kinds, latency, metrics
 from simulator.answers.experiments.data import ExperimentData
@@ -12,7 +12,10 @@ from simulator.presentation.told import said
 from simulator.reports.experiment import headlines
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments.design import LATENCY, design_of
-from simulator.scenarios.experiments.results import Size
+from simulator.scenarios.experiments.readings import (
+    sizes_in,
+)
+from simulator.scenarios.experiments.results import ExperimentAnswer
 from simulator.scenarios.mistake import Phrase
 
 COLOURS = ("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#8a6d00", "#56b4e9", "#000000", "#7f7f7f")
@@ -72,10 +75,10 @@ def grid_answer(conclusion: Conclusion | None) -> Json | None:
 
 def sizing_answer(row: ExperimentData, document: ScenarioDocument) -> Json:
     """The translated `answer` of a sizing, so far."""
-    sizes = cast(dict[str, list[Size]], answer_of(row))["sizes"]
+    sizes = sizes_in(answer_of(row))
     rows = [{**size, "said": said(experiments.said(row.plan, size))} for size in sizes]
     return {"sizes": rows, "sentence": said(experiments.sentence(document, row.plan, sizes))}
 
 
-def _concluded(row: ExperimentData, document: ScenarioDocument, answer: Mapping[str, object]) -> Conclusion:
-    return answer, cast(dict[str, Phrase], headlines(grid_of(row, document, answer)))
+def _concluded(row: ExperimentData, document: ScenarioDocument, answer: ExperimentAnswer) -> Conclusion:
+    return answer, headlines(grid_of(row, document, answer))

@@ -1,7 +1,7 @@
 """Former names of scenarios/experiments: `ranking`, `sizing` and `server_groups`."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from simulator.reports.experiment import experiment_report, headlines
 from simulator.reports.experiment_grid import Configuration, Grid
@@ -9,7 +9,14 @@ from simulator.reports.experiment_sizing import NONE_PROVEN as NONE_PROVEN
 from simulator.reports.experiment_sizing import TOTAL, size_sentence
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import axes, ranking
-from simulator.scenarios.experiments.results import MetricAnswer, MetricCell, Plan, PoolSize, Size, SizingTarget
+from simulator.scenarios.experiments.results import (
+    ExperimentAnswer,
+    MetricAnswer,
+    MetricCell,
+    Plan,
+    PoolSize,
+    Size,
+)
 from simulator.scenarios.experiments.server_groups import pool_size
 from simulator.scenarios.mistake import Phrase
 
@@ -22,12 +29,12 @@ class Name(NamedTuple):
 
 
 def grid_headlines(
-    document: ScenarioDocument, plan: Plan, answer: Mapping[str, object], facts: Iterable[Mapping[str, object] | None]
+    document: ScenarioDocument, plan: Plan, answer: ExperimentAnswer, facts: Iterable[Mapping[str, object] | None]
 ) -> dict[str, Phrase]:
     """The headline for each metric, from the statistics of all cells in order."""
     positions = axes.cells([dict(axis) for axis in plan["axes"]])
     cells = [Configuration(number, *cell) for number, cell in enumerate(zip(positions, facts, strict=True))]
-    return cast(dict[str, Phrase], headlines(Grid(document, plan, cells, answer)))
+    return headlines(Grid(document, plan, cells, answer))
 
 
 def conclusion(document: ScenarioDocument, plan: Plan, stored: Iterable[MetricCell]) -> tuple[MetricAnswer, dict[str, Phrase]]:
@@ -37,16 +44,22 @@ def conclusion(document: ScenarioDocument, plan: Plan, stored: Iterable[MetricCe
     return answer, grid_headlines(document, plan, answer, [cell["facts"] for cell in cells])
 
 
-def said(plan: Plan, size: Size, pool: PoolSize | None = None) -> Phrase:
+def said(plan: Plan, size: Size, pool: PoolSize | None = None) -> str:
     """What a sizing has found at one point."""
-    return cast(Phrase, size_sentence(cast(SizingTarget, plan["sizing"]), {**size, "pool": pool} if pool else size))
+    target = plan["sizing"]
+    assert target is not None, "only a sizing has sizes"
+    return size_sentence(target, {**size, "pool": pool} if pool else size)
 
 
-def sentence(document: ScenarioDocument, plan: Plan, found: Sequence[Size]) -> Phrase:
+def sentence(document: ScenarioDocument, plan: Plan, found: Sequence[Size]) -> str:
     """The headline of a sizing."""
-    sizes = [{**size, "pool": pool_size(document, plan, size["at"], size["servers"])} for size in found]
-    answer = {"sizes": [{key: value for key, value in size.items() if value or key != "pool"} for size in sizes]}
-    return cast(Phrase, experiment_report(Grid(document, plan, [], answer, not all(size["over"] for size in found))).headline)
+    sizes = [size.copy() for size in found]
+    for size in sizes:
+        size.pop("pool", None)
+        if pool := pool_size(document, plan, size["at"], size["servers"]):
+            size["pool"] = pool
+    is_unfinished = not all(size["over"] for size in found)
+    return experiment_report(Grid(document, plan, [], {"sizes": sizes}, is_unfinished)).headline
 
 
 def total_note(pool: PoolSize) -> Phrase:

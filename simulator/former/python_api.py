@@ -2,25 +2,38 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import cast
+from typing import TypedDict
 
 from pydantic import TypeAdapter
 
 from simulator.engine.simulation import Plan, plan
 from simulator.python_api.errors import user_errors
 from simulator.python_api.experiment_summary import LabelledAxis, Summary
-from simulator.python_api.experiment_tables import Row, overview_of, quantities
+from simulator.python_api.experiment_tables import Row, latency_quantities, overview_of
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.tables import Table
 from simulator.reports import model, units
 from simulator.reports.columns import P99 as P99_COLUMN
 from simulator.reports.experiment_tables import BRIEF, RESULT
 from simulator.reports.experiment_tables import POOLED as POOLED
+from simulator.scenarios.experiments.results import LatencyPoint, LoadLimit, MetricPoint, Size
 from simulator.stage import lanes
 from simulator.stage.data import JsonObject
 
 P99, NOISE, SHOWN_METRICS = P99_COLUMN.key, units.NOISE, len(BRIEF)
-LATENCY_QUANTITIES = tuple(quantities(cast(Summary, {}), Table({})).values())
+LATENCY_QUANTITIES = tuple(latency_quantities().values())
+
+
+class Answer(TypedDict, total=False):
+    """The overall result: `points` and `loads` for a grid, `sizes` for a sizing."""
+
+    sentence: str
+    sentences: dict[str, str]
+    compared: int | None
+    measures: list[str]
+    points: list[LatencyPoint] | list[MetricPoint]
+    loads: list[LoadLimit]
+    sizes: list[Size]
 
 
 @dataclass(frozen=True)

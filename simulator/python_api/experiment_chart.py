@@ -12,6 +12,9 @@ from simulator.python_api.experiment_summary import Summary, place
 from simulator.python_api.experiment_tables import Quantity, sized_title
 from simulator.python_api.tables import Table, printable
 from simulator.reports import units
+from simulator.scenarios.experiments.readings import (
+    sizes_in,
+)
 
 MAX_LINES, MAX_BARS = len(MARKS), 40
 LOG_RATIO = 30
@@ -83,10 +86,12 @@ def metric_chart(summary: Summary, cells: Table, positions: Sequence[list[int]],
 
 def sizing_chart(summary: Summary) -> Drawing:
     """The answer for each combination of the axes' values. Without axes, the latency of each tested value beside the SLO."""
-    sizes, target = summary["answer"]["sizes"], summary["sizing"]
+    sizes, target = sizes_in(summary["answer"]), summary["sizing"]
     assert target is not None, "it is a sizing"
     probes = sizes[0]["probes"]
-    points = [(float(probe["servers"]), ms, cast(float | None, None)) for probe in probes if (ms := probe["percentile_ms"]) is not None]
+    points: list[tuple[float, float, float | None]] = [
+        (float(probe["servers"]), ms, None) for probe in probes if (ms := probe["percentile_ms"]) is not None
+    ]
     if summary["axes"] or not points:
         bars = [
             Bar(

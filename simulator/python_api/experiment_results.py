@@ -8,22 +8,22 @@ from dataclasses import replace
 from functools import cached_property
 from html import escape
 from pathlib import Path
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING
 
 from simulator.answers.experiments import tables
+from simulator.answers.experiments.data import worst_seed
 from simulator.answers.experiments.results import grid_of
 from simulator.python_api import display, experiment_tables
 from simulator.python_api.arguments import as_int, file_name
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.experiment_runner import LocalExperiment
-from simulator.python_api.experiment_summary import Summary, summarise
+from simulator.python_api.experiment_summary import summarise
 from simulator.python_api.runs import Run, simulate
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.tables import Table
 from simulator.reports.experiment import experiment_report
 from simulator.reports.model import Report
 from simulator.scenarios.experiments.plan import cell_document
-from simulator.scenarios.experiments.results import WorstSeed
 
 if TYPE_CHECKING:
     from simulator.python_api.experiment_chart import Drawing
@@ -38,9 +38,9 @@ class Experiment:
 
     def __init__(self, scenario: Scenario, data: LocalExperiment, url: str | None = None) -> None:
         self.scenario, self.url = scenario, url
-        self.summary = summarise(data, scenario.document, scenario.recordings)
+        self._data, self._summary = data, summarise(data, scenario.document, scenario.recordings)
+        self.summary = dict(self._summary)
         self.cells = Table.from_rows(tables.export_cells(data))
-        self._data, self._summary = data, cast(Summary, self.summary)
         self._positions = [cell.at for cell in data.cells]
 
     @cached_property
@@ -107,8 +107,8 @@ class Experiment:
         chosen = self._data.cells[cell]
         with user_errors():
             document = cell_document(self.scenario.document, dict(self._data.plan), tuple(chosen.at), chosen.servers)
-        assert chosen.facts is not None, "the experiment is complete"
-        worst = cast(WorstSeed, chosen.facts["worst"])
+        worst = worst_seed(chosen)
+        assert worst is not None, "the experiment is complete"
         return simulate(Scenario(replace(self.scenario.inputs, document=document)), seed=worst["seed"] if seed is None else seed)
 
     def html(self) -> str:

@@ -4,8 +4,6 @@ import json
 from collections.abc import Mapping
 from typing import NotRequired, TypedDict, cast
 
-from pydantic import JsonValue
-
 from simulator.answers.advice.warnings import grid_warnings
 from simulator.answers.experiments import results
 from simulator.moved import forward
@@ -13,41 +11,13 @@ from simulator.python_api.experiment_runner import LocalExperiment
 from simulator.python_api.notebook_systems import engine_version
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.preparation import requested_fields
-from simulator.scenarios.experiments.results import LatencyPoint, LoadLimit, Metric, MetricPoint, Size, SizingTarget
+from simulator.scenarios.experiments.results import AxisValue as AxisValue
+from simulator.scenarios.experiments.results import ExperimentAnswer, Metric, SizingTarget
+from simulator.scenarios.experiments.results import LabelledAxis as LabelledAxis
 from simulator.scenarios.experiments.results import Probe as Probe  # a released name
 from simulator.scenarios.recordings.recording import Recording
 
 forward(__name__, "simulator.former.python_api")
-
-
-class AxisValue(TypedDict):
-    """A value with its label. `setting` also names the option; only metric experiments have it."""
-
-    value: JsonValue
-    label: str
-    setting: NotRequired[str]
-
-
-class LabelledAxis(TypedDict):
-    """An axis. `load`: whether it varies the load."""
-
-    path: str
-    title: str
-    unit: str
-    load: bool
-    values: list[AxisValue]
-
-
-class Answer(TypedDict, total=False):
-    """The overall result: `points` and `loads` for a grid, `sizes` for a sizing."""
-
-    sentence: str
-    sentences: dict[str, str]
-    compared: int | None
-    measures: list[str]
-    points: list[LatencyPoint] | list[MetricPoint]
-    loads: list[LoadLimit]
-    sizes: list[Size]
 
 
 class Summary(TypedDict):
@@ -57,12 +27,12 @@ class Summary(TypedDict):
     seeds: int
     axes: list[LabelledAxis]
     sizing: SizingTarget | None
-    answer: Answer
+    answer: ExperimentAnswer
     warnings: list[str]
     metrics: NotRequired[list[Metric]]
 
 
-def summarise(data: LocalExperiment, document: ScenarioDocument, recordings: Mapping[str, Recording]) -> dict[str, object]:
+def summarise(data: LocalExperiment, document: ScenarioDocument, recordings: Mapping[str, Recording]) -> Summary:
     """The summary of a complete experiment, as plain JSON values."""
     answer = results.answer_of(data)
     totals = {
@@ -90,7 +60,7 @@ def summarise(data: LocalExperiment, document: ScenarioDocument, recordings: Map
     )
     for cell in summary["cells"]:
         del cell["stamp"]  # a server's change counter
-    return cast(dict[str, object], summary)
+    return cast(Summary, summary)
 
 
 def place(summary: Summary, at: list[int] | list[int | None]) -> str:

@@ -12,7 +12,19 @@ from simulator.python_api.tables import Table
 from simulator.reports import model
 from simulator.reports.experiment_standings import FAILED_OR_LATE
 from simulator.reports.experiment_tables import BRIEF, FURTHER_ESTIMATES, MAIN_ESTIMATES, brief
-from simulator.scenarios.experiments.results import LatencyPoint, MetricPoint, PairedDifference, Position
+from simulator.scenarios.experiments.readings import (
+    compared_in,
+    differences_in,
+    loads_in,
+    measures_in,
+    points_in,
+    sizes_in,
+)
+from simulator.scenarios.experiments.results import (
+    LatencyPoint,
+    MetricPoint,
+    Position,
+)
 
 forward(__name__, "simulator.former.python_api")
 
@@ -46,11 +58,17 @@ def quantities(summary: Summary, cells: Table) -> dict[str, Quantity]:
         return {
             metric["key"]: Quantity(f"metrics.{metric['key']}", metric["title"], *shown_in(metric["unit"])) for metric in summary["metrics"]
         }
+    known = latency_quantities()
+    return known | {name: Quantity(name, name) for name in cells.columns if f"{name}_half" in cells.columns and name not in known}
+
+
+def latency_quantities() -> dict[str, Quantity]:
+    """The quantities that every latency experiment estimates, by metric key."""
     known = {}
     for of in (*BRIEF, *MAIN_ESTIMATES, *FURTHER_ESTIMATES, FAILED_OR_LATE):
         name = f"{of.key.partition('.')[2]}_ms" if of.unit == "ms" else of.key
         known[name] = Quantity(name, of.title, *(("requests/s", 1) if of.unit == "1/s" else shown_in(of.unit)))
-    return known | {name: Quantity(name, name) for name in cells.columns if f"{name}_half" in cells.columns and name not in known}
+    return known
 
 
 def overview_of(whole: model.Table) -> Table:
@@ -66,10 +84,13 @@ def overview_of(whole: model.Table) -> Table:
 def differences(summary: Summary) -> Table:
     """The paired differences, b minus a, for each point, pair of compared values and metric."""
     answer, rows = summary["answer"], []
-    for point in answer.get("points", ()):
-        for pair in cast(list[Row], point["pairs"]):
-            by_metric = cast(Mapping[str, PairedDifference | None], pair.get("metrics", pair))
-            sides = {side: _compared_value(summary, cast(int, pair[side])) for side in ("a", "b")}
+    compared = compared_in(answer)
+    if compared is None:
+        return Table.from_rows((), DIFFERENCE_COLUMNS)
+    for point in points_in(answer):
+        for pair in point["pairs"]:
+            by_metric = differences_in(pair)
+            sides = {"a": _value(summary, compared, pair["a"]), "b": _value(summary, compared, pair["b"])}
             rows += [
                 _values(summary, point["at"])
                 | sides
@@ -83,7 +104,7 @@ def differences(summary: Summary) -> Table:
                     "a_mean": found["mean_a"],
                     "b_mean": found["mean_a"] + found["difference"],
                 }
-                for metric in answer["measures"]
+                for metric in measures_in(answer)
                 if (found := by_metric.get(metric))
             ]
     return Table.from_rows(rows, () if rows else DIFFERENCE_COLUMNS)
@@ -95,12 +116,12 @@ def ranking(summary: Summary, cells: Table, replications: Table) -> Table:
     by_cell: dict[object, list[Row]] = {}
     for replication in replications:
         by_cell.setdefault(replication["cell"], []).append(replication)
-    for point in summary["answer"].get("points", ()):
-        ranks = _metric_ranks(cast(MetricPoint, point)) if "metrics" in summary else _latency_ranks(cast(LatencyPoint, point), cells)
+    for point in points_in(summary["answer"]):
+        ranks = _metric_ranks(point) if "ranks" in point else _latency_ranks(point, cells)
         for metric, index, status in ranks:
             cell, column = cells[point["cells"][index]], estimated[metric].column
             at = [index if other is None else other for other in point["at"]]
-            seeds = [cast(float, row[column]) for row in by_cell[cell["cell"]] if row.get(column) is not None]
+            seeds = [value for row in by_cell[cell["cell"]] if isinstance(value := row.get(column), int | float)]
             rows.append(
                 {
                     "metric": metric,
@@ -119,7 +140,7 @@ def load_limits(summary: Summary) -> Table:
     """The highest load that is stable and within the error limit, and the knee, for each combination of the other axes' values."""
     return Table.from_rows(
         _values(summary, limit["at"]) | {name: value for name, value in limit.items() if name not in ("at", "axis", "power")}
-        for limit in summary["answer"].get("loads", ())
+        for limit in loads_in(summary["answer"])
     )
 
 
@@ -132,7 +153,7 @@ def sizes(summary: Summary) -> Table:
             "cell": next((probe["cell"] for probe in size["probes"] if probe["servers"] == size["servers"]), None),
             "verdict": size["said"],
         }
-        for size in summary["answer"].get("sizes", ())
+        for size in sizes_in(summary["answer"])
     ]
     return Table.from_rows(rows, () if rows else ("servers", "cell", "verdict"))
 
@@ -163,10 +184,6 @@ def _values(summary: Summary, at: Position | list[int]) -> Row:
         for number, (axis, index) in enumerate(zip(summary["axes"], at, strict=True))
         if index is not None
     }
-
-
-def _compared_value(summary: Summary, index: int) -> object:
-    return _value(summary, cast(int, summary["answer"]["compared"]), index)
 
 
 def _value(summary: Summary, axis: int, index: int) -> object:

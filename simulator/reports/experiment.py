@@ -51,7 +51,7 @@ def experiment_report(grid: Grid, warnings: Sequence[str] = ()) -> Report:
     return with_planned_log(report, grid.plan["log"], general, _leading(claims)) if "log" in grid.plan else report
 
 
-def headlines(grid: Grid) -> dict[str, str]:
+def headlines(grid: Grid) -> dict[str, Phrase]:
     """The headline of a grid as it would be if one metric decided, for each metric."""
     (general, _faults), lines = _assumptions(grid), rank_lines(grid, 1)
     claims = _claims(grid, lines)

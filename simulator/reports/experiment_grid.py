@@ -14,7 +14,17 @@ from simulator.reports.units import number
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import verdicts
 from simulator.scenarios.experiments.axes import name_of, setting_of
-from simulator.scenarios.experiments.results import LatencyFacts, MetricFacts, Plan, Size
+from simulator.scenarios.experiments.readings import (
+    compared_in,
+    sizes_in,
+)
+from simulator.scenarios.experiments.results import (
+    ExperimentAnswer,
+    LatencyFacts,
+    MetricFacts,
+    Plan,
+    Size,
+)
 from simulator.scenarios.mistake import Phrase
 
 MAX_NAMED = 3
@@ -58,12 +68,12 @@ class Claim:
 
 @dataclass(frozen=True)
 class Grid:
-    """An experiment with its cells in order. answer: a LatencyAnswer, a MetricAnswer or {"sizes"}; None while there are too few seeds."""
+    """An experiment with its cells in order. answer: None while there are too few seeds."""
 
     document: ScenarioDocument
     plan: Plan
     cells: Sequence[Configuration]
-    answer: Mapping[str, object] | None
+    answer: ExperimentAnswer | None
     unfinished: bool = False
     has_guesses: bool = False
 
@@ -85,12 +95,14 @@ class Grid:
     @property
     def sizes(self) -> list[Size]:
         """The results of a sizing."""
-        return cast(list[Size], (self.answer or {}).get("sizes", []))
+        return sizes_in(self.answer)
 
     @property
     def compared_axis(self) -> int:
         """The axis whose values are ranked. Only for a grid whose answer has points."""
-        return cast(int, (self.answer or {})["compared"])
+        axis = compared_in(self.answer)
+        assert axis is not None, "a grid without a compared axis has no points"
+        return axis
 
     def name(self, axis: int, index: int) -> Phrase:
         """A value of an axis, as it can be understood without the axis' title."""

@@ -1,7 +1,7 @@
 """The claims about a latency grid: growing queues, errors, the SLO and the highest load."""
 
 from collections.abc import Iterator, Sequence
-from typing import Literal, cast
+from typing import Literal
 
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
@@ -13,7 +13,12 @@ from simulator.reports.sentences import joined
 from simulator.reports.units import number, percent
 from simulator.scenarios.experiments import verdicts
 from simulator.scenarios.experiments.axes import amount
-from simulator.scenarios.experiments.results import LatencyAnswer, LatencyFacts
+from simulator.scenarios.experiments.readings import (
+    baselines_in,
+    compared_in,
+    loads_in,
+)
+from simulator.scenarios.experiments.results import LatencyFacts
 from simulator.scenarios.mistake import Phrase
 
 State = Literal["growing", "errors", "undecided", "slo", "keeps_up"]
@@ -38,12 +43,11 @@ def state_of(facts: LatencyFacts, slo: Objective | None) -> State:
 
 def latency_claims(grid: Grid) -> Iterator[Claim]:
     """Every load sweep is meant to reach overload, so its highest load comes before the problems beyond that."""
-    answer = cast(LatencyAnswer, grid.answer)
     by_state: dict[State, list[Configuration]] = {}
     for cell in grid.cells:
         by_state.setdefault(state_of(cell.latency, grid.slo), []).append(cell)
-    if answer["loads"] and by_state.keys() & {"slo", "keeps_up"}:
-        yield _highest_load(grid, answer, "slo" if grid.slo else "errors" if "errors" in by_state else "growing")
+    if loads_in(grid.answer) and by_state.keys() & {"slo", "keeps_up"}:
+        yield _highest_load(grid, "slo" if grid.slo else "errors" if "errors" in by_state else "growing")
     elif by_state.keys() == {"keeps_up"}:
         passed = N_("every configuration meets the SLO") if grid.slo else N_("every configuration keeps up and is within the error limit")
         yield Claim("keeps_up", Severity.OK, Phrase(passed))
@@ -82,10 +86,11 @@ def _errors(grid: Grid, cells: Sequence[Configuration]) -> str:
     )
 
 
-def _highest_load(grid: Grid, answer: LatencyAnswer, goal: str) -> Claim:
+def _highest_load(grid: Grid, goal: str) -> Claim:
     """The highest load of the best and the worst configurations. Tied configurations are all named, except ideal baselines."""
-    compared, baselines = answer["compared"], answer.get("baselines", ())
-    limits = [limit for limit in answer["loads"] if compared is None or limit["at"][compared] not in baselines] or answer["loads"]
+    compared, baselines = compared_in(grid.answer), baselines_in(grid.answer)
+    all_limits = loads_in(grid.answer)
+    limits = [limit for limit in all_limits if compared is None or limit["at"][compared] not in baselines] or all_limits
     axis = grid.plan["axes"][limits[0]["axis"]]
     loads = [limit.get("largest_met") if goal == "slo" else limit["largest_served"] for limit in limits]
     least, most = (pick(loads, key=lambda load: -1 if load is None else load) for pick in (min, max))

@@ -1,9 +1,9 @@
 """The order of an experiment's configurations at each point of its grid, by the rule that also decides between lanes."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from math import hypot, inf
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from pydantic import JsonValue
 
@@ -19,7 +19,8 @@ from simulator.reports.model import Column
 from simulator.reports.sentences import invariant_name
 from simulator.scenarios.experiments import metric_replication
 from simulator.scenarios.experiments.axes import value_at
-from simulator.scenarios.experiments.results import Estimate, LatencyPoint, MetricPoint, PairedDifference
+from simulator.scenarios.experiments.readings import baselines_in, compared_in, differences_in, estimates_in, points_in
+from simulator.scenarios.experiments.results import Estimate, LatencyPoint, MetricPoint
 
 Point = LatencyPoint | MetricPoint
 FAILED_OR_LATE = column("failed_or_late", common.FAILED_OR_LATE.title, "share", -1)
@@ -57,7 +58,7 @@ class Line(NamedTuple):
 
 def rank_lines(grid: Grid, most: int | None = None) -> list[Line]:
     """A line for each point or for `most` of them, that of `main_position` first. Empty if nothing can be ranked."""
-    points, criteria = cast(Sequence[Point], (grid.answer or {}).get("points", ())), list_criteria(grid)
+    points, criteria = points_in(grid.answer), list_criteria(grid)
     if not points or not criteria:
         return []
     main = main_position(grid)
@@ -67,7 +68,7 @@ def rank_lines(grid: Grid, most: int | None = None) -> list[Line]:
 def rank_line(grid: Grid, point: Point, criteria: Sequence[Criterion]) -> Line:
     """The order at `point` by these criteria."""
     cells = [grid.cells[number] for number in point["cells"]]
-    baselines = cast(Sequence[int], (grid.answer or {}).get("baselines", ()))
+    baselines = baselines_in(grid.answer)
     # If several keep up, that is not what sets the winner apart.
     is_load_decisive = sum(not _is_unstable(cell) for index, cell in enumerate(cells) if index not in baselines) <= 1
     setups = [
@@ -87,7 +88,7 @@ def rank_line(grid: Grid, point: Point, criteria: Sequence[Criterion]) -> Line:
 
 def main_position(grid: Grid) -> list[int | None]:
     """The point of the headline: on each axis that is not compared, the scenario's own value or the nearest."""
-    compared = (grid.answer or {}).get("compared")
+    compared = compared_in(grid.answer)
     return [
         None if number == compared else _find_nearest(axis["values"], value_at(grid.document, axis["path"]))
         for number, axis in enumerate(grid.plan["axes"])
@@ -133,14 +134,12 @@ def _list_load_criteria(grid: Grid) -> Iterator[Criterion]:
 def _measure(grid: Grid, point: Point, cells: Sequence[Configuration], criterion: Criterion) -> Measured:
     estimates = [_find_estimate(grid, cell, criterion) for cell in cells]
     values = [_read(cell, found, criterion.measure) for cell, found in zip(cells, estimates, strict=True)]
-    pairs = {(pair["a"], pair["b"]): cast(Mapping[str, object], pair) for pair in point["pairs"]}
+    differences = {(pair["a"], pair["b"]): differences_in(pair).get(criterion.key) for pair in point["pairs"]}
 
     def noise(first: int, second: int) -> float:
         if criterion.measure.noise == "defect" and not (values[first] and values[second]):
             return 0.0
-        pair = pairs.get((min(first, second), max(first, second)), {})
-        group = pair.get(criterion.column.key.partition(".")[0], {}) if criterion.key not in pair else pair
-        if paired := cast(Mapping[str, PairedDifference | None], group).get(criterion.key):
+        if paired := differences.get((min(first, second), max(first, second))):
             return paired["half"]
         # A large grid has only the pairs of its leaders.
         return hypot(*((found["half"] or 0.0) if found else 0.0 for found in (estimates[first], estimates[second])))
@@ -153,9 +152,7 @@ def _find_estimate(grid: Grid, cell: Configuration, criterion: Criterion) -> Est
     if grid.of_metrics:
         found = metric_replication.estimates(cell.metrics).get(criterion.key)
         return found if found and found["count"] == cell.metrics["done"] else None
-    group, _dot, name = criterion.column.key.partition(".")
-    entry = (cell.facts or {}).get(group)
-    return cast(Mapping[str, Estimate], entry or {}).get(name) if name else cast(Estimate | None, entry)
+    return estimates_in(cell.latency).get(criterion.column.key)
 
 
 def _read(cell: Configuration, found: Estimate | None, measure: ClientMeasure) -> float | None:

@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import islice
-from typing import cast
 
 from simulator.engine.words import N_
 from simulator.judges.ordering import Verdict
@@ -19,7 +18,17 @@ from simulator.reports.units import UNKNOWN, estimate, number
 from simulator.scenarios.experiments import metric_replication
 from simulator.scenarios.experiments.axes import amount, label_of, title_of, unit_of
 from simulator.scenarios.experiments.cell import LATENCIES
-from simulator.scenarios.experiments.results import Estimate, LatencyPoint, LoadLimit, MetricPoint, PairedDifference
+from simulator.scenarios.experiments.readings import (
+    differences_in,
+    estimates_in,
+    loads_in,
+    points_in,
+)
+from simulator.scenarios.experiments.results import (
+    Estimate,
+    LoadLimit,
+    PairedDifference,
+)
 from simulator.scenarios.experiments.server_groups import pool_size
 from simulator.scenarios.experiments.verdicts import check_slo, request_counts
 from simulator.scenarios.mistake import Phrase
@@ -143,11 +152,11 @@ def _estimates(grid: Grid, cell: Configuration) -> Mapping[str, Estimate | None]
         return {}
     if grid.of_metrics:
         return {f"metrics.{key}": found for key, found in metric_replication.estimates(cell.metrics).items()}
-    found = cast(dict[str, Estimate | None], {**cell.facts, TIMELY.key: cell.facts.get("within")})
+    found = estimates_in(cell.latency) | {TIMELY.key: cell.latency.get("within")}
     hours, (succeeded, _failed) = found.get("server_hours"), request_counts(cell.latency)
     if hours and succeeded:
         found[COST.key] = {"mean": 1e6 * hours["mean"] * hours["count"] / succeeded, "half": None, "count": hours["count"]}
-    return found | {f"latency_ms.{name}": value for name, value in (cell.latency["latency_ms"] or {}).items()}
+    return found
 
 
 def _figure(of: Column, found: Estimate | None, seeds: int, best: bool) -> Cell:
@@ -176,15 +185,11 @@ def _result(grid: Grid, cell: Configuration) -> Cell:
     return Cell(state, Phrase(RESULTS[state][0]), severity=Severity.WARNING if is_default_limit else RESULTS[state][1])
 
 
-def _points(grid: Grid) -> Sequence[LatencyPoint | MetricPoint]:
-    return cast(Sequence[LatencyPoint | MetricPoint], (grid.answer or {}).get("points", ()))
-
-
 def _differences(grid: Grid, paired: Mapping[str, Column]) -> Table:
     def rows() -> Iterator[Row]:
-        for point in _points(grid):
+        for point in points_in(grid.answer):
             for pair in point["pairs"]:
-                by_metric = cast(Mapping[str, PairedDifference | None], pair.get("metrics", pair))
+                by_metric = differences_in(pair)
                 if any(by_metric[name] for name in paired):
                     names = Phrase("{first} → {second}", first=grid.compared(pair["a"]), second=grid.compared(pair["b"]))
                     title = dotted([name for name in (grid.place(point["at"]), names) if name])
@@ -205,17 +210,21 @@ def _difference(of: Column, found: PairedDifference | None) -> Cell:
 
 
 def _loads(grid: Grid) -> Table:
-    limits = cast(Sequence[LoadLimit], (grid.answer or {}).get("loads", ()))
-    shown = {column("largest_served", N_("Stable and within the error limit"), "", 1): "served_open"}
-    shown |= {column("largest_met", N_("SLO met"), "", 1): "met_open"} if grid.slo else {}
-    shown |= {column("knee", N_("Knee"), "", 1): "knee_open"}
+    served = column("largest_served", N_("Stable and within the error limit"), "", 1)
+    met = column("largest_met", N_("SLO met"), "", 1)
+    knee = column("knee", N_("Knee"), "", 1)
+    shown = (served, met, knee) if grid.slo else (served, knee)
 
-    def bound(limit: LoadLimit, key: str, is_open: str) -> Cell:
-        load = cast(float | None, limit.get(key))
+    def bound(limit: LoadLimit, of: Column) -> Cell:
+        load, is_open = {
+            served: (limit["largest_served"], limit["served_open"]),
+            met: (limit.get("largest_met"), limit.get("met_open", False)),
+            knee: (limit["knee"], limit["knee_open"]),
+        }[of]
         if load is None:
-            return Cell(None, UNKNOWN if key == "knee" else Phrase(N_("below {load}"), load=grid.name(limit["axis"], 0)))
+            return Cell(None, UNKNOWN if of is knee else Phrase(N_("below {load}"), load=grid.name(limit["axis"], 0)))
         text = amount(grid.document, grid.plan["axes"][limit["axis"]]["path"], load)
-        return Cell(load, Phrase("≥ {load}", load=text) if limit.get(is_open) else text)
+        return Cell(load, Phrase("≥ {load}", load=text) if is_open else text)
 
-    rows = tuple(Row(grid.place(limit["at"]), tuple(bound(limit, of.key, flag) for of, flag in shown.items())) for limit in limits)
-    return Table("loads", Phrase(N_("Highest load")), tuple(shown), rows)
+    rows = tuple(Row(grid.place(limit["at"]), tuple(bound(limit, of) for of in shown)) for limit in loads_in(grid.answer))
+    return Table("loads", Phrase(N_("Highest load")), shown, rows)

@@ -7,7 +7,7 @@ from uuid import UUID
 from pydantic import JsonValue
 
 from simulator.scenarios.experiments import cell, results
-from simulator.scenarios.experiments.results import LatencyFacts, Plan
+from simulator.scenarios.experiments.results import LatencyFacts, Plan, WorstSeed
 
 result_types, LATENCIES = results, cell.LATENCIES
 """REST derives its shapes from these."""
@@ -52,3 +52,9 @@ class ExperimentData(Protocol):
 def latency_facts(cell: CellData) -> LatencyFacts | None:
     """The statistics of a cell of a latency experiment; None before its first seed."""
     return cast(LatencyFacts | None, cell.facts)
+
+
+def worst_seed(cell: CellData) -> WorstSeed | None:
+    """The worst seed of a cell; None before its first seed. Both kinds of experiment store it in the same way."""
+    facts = latency_facts(cell)
+    return facts["worst"] if facts else None

@@ -11,7 +11,13 @@ from simulator.answers.experiments.metrics import MetricExperiment
 from simulator.judges.tail import Tail
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.design import LATENCY, METRICS, Design, design_of
-from simulator.scenarios.experiments.results import Axis, AxisOption, Plan
+from simulator.scenarios.experiments.results import (
+    Axis,
+    AxisOption,
+    LatencyAnswer,
+    MetricAnswer,
+    Plan,
+)
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.recordings.recording import Recording
 
@@ -39,7 +45,7 @@ class ExperimentKind(Protocol):
 
     # Presentation
 
-    def answer(self, row: ExperimentData, document: ScenarioDocument) -> Mapping[str, object]:
+    def answer(self, row: ExperimentData, document: ScenarioDocument) -> LatencyAnswer | MetricAnswer:
         """The result of a grid with at least two seeds in every cell."""
 
     def assumptions(self, row: ExperimentData, document: ScenarioDocument) -> list[Phrase]:

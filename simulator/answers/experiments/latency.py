@@ -20,7 +20,16 @@ from simulator.scenarios.experiments.cell import LATENCIES, RATES
 from simulator.scenarios.experiments.cell import facts as cell_facts
 from simulator.scenarios.experiments.current import is_current_strategy
 from simulator.scenarios.experiments.proposal import shortlisted, strategy_axes, with_lane_choices
-from simulator.scenarios.experiments.results import Axis, AxisOption, Estimate, LatencyFacts, Plan
+from simulator.scenarios.experiments.readings import (
+    estimates_in,
+)
+from simulator.scenarios.experiments.results import (
+    Axis,
+    AxisOption,
+    LatencyAnswer,
+    LatencyFacts,
+    Plan,
+)
 from simulator.scenarios.experiments.server_groups import pool_size
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.recordings.recording import Recording
@@ -84,10 +93,10 @@ class LatencyExperiment:
         """Rates, stability, and the percentiles of the merged histogram."""
         return cell_facts([dict(record) for record in cell.records], tail)
 
-    def answer(self, row: ExperimentData, document: ScenarioDocument) -> Mapping[str, object]:
+    def answer(self, row: ExperimentData, document: ScenarioDocument) -> LatencyAnswer:
         """The highest load served and the paired latency differences."""
         cells = ({"facts": cell.facts, "records": cell.records} for cell in row.read_cells("records"))
-        return findings.answer(document, dict(row.plan), cells)
+        return cast(LatencyAnswer, findings.answer(document, dict(row.plan), cells))
 
     def assumptions(self, row: ExperimentData, document: ScenarioDocument) -> list[Phrase]:
         """The assumptions about warm-up, stability and percentiles."""
@@ -108,14 +117,14 @@ class LatencyExperiment:
 
     def cell_fields(self, row: ExperimentData, document: ScenarioDocument, cell: CellData) -> dict[str, object]:
         """Verdicts, latencies and rates; null before the first seed."""
-        facts, slo = cell.facts or {"unstable": 0}, verdicts.objective_of(document, row.plan)
+        facts, slo = latency_facts(cell) or NO_FACTS, verdicts.objective_of(document, row.plan)
         service, result = verdicts.served(latency_facts(cell), slo), verdicts.check_slo(latency_facts(cell), slo)
         return {
             "servers": cell.servers,
             **({"pool": pool} if (pool := pool_size(document, row.plan, cell.at, cell.servers)) else {}),
             "stable": facts.get("stable"),
             "unstable": facts["unstable"],
-            "stability": told(cast(dict[str, object], facts["stability"])) if facts.get("stability") else None,
+            "stability": told(stability) if (stability := facts.get("stability")) else None,
             "served": service and service.served,
             "service": service and gettext(service.template).format(**service.params),
             "objective": result
@@ -129,7 +138,7 @@ class LatencyExperiment:
             "broken": facts.get("broken", 0),
             "warm_up_s": _warm_up_s(cell),
             "latency_ms": facts.get("latency_ms"),
-            **{name: facts.get(name) for name in CELL_FIELDS},
+            **{name: (cell.facts or {}).get(name) for name in CELL_FIELDS},
         }
 
     def cell_details(self, cell: CellData) -> dict[str, object]:
@@ -169,7 +178,7 @@ def _warm_up_s(cell: CellData) -> float | None:
 
 def _cell_row(cell: CellData, extras: Sequence[str], outcomes: Sequence[str], slo: Objective | None) -> dict[str, object]:
     facts = latency_facts(cell) or NO_FACTS
-    latency, rates = facts["latency_ms"] or {}, cast(Mapping[str, Estimate | None], facts)
+    latency, rates = facts["latency_ms"] or {}, estimates_in(facts)
     service = verdicts.served(latency_facts(cell), slo)
     columns: dict[str, object] = {
         "seeds": facts["done"],

@@ -16,7 +16,16 @@ from simulator.scenarios.experiments.assumptions import metric_assumptions
 from simulator.scenarios.experiments.axes import setting_of, unit_of
 from simulator.scenarios.experiments.plan import compared_axis
 from simulator.scenarios.experiments.proposal import proposed_axes
-from simulator.scenarios.experiments.results import Axis, AxisOption, Metric, MetricCell, MetricFacts, MetricRecord, Plan
+from simulator.scenarios.experiments.results import (
+    Axis,
+    AxisOption,
+    Metric,
+    MetricAnswer,
+    MetricCell,
+    MetricFacts,
+    MetricRecord,
+    Plan,
+)
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.recordings.recording import Recording
 
@@ -44,7 +53,7 @@ class MetricExperiment:
         """The estimate of each metric, and the violations."""
         return metric_replication.facts(document, _records(cell))
 
-    def answer(self, row: ExperimentData, document: ScenarioDocument) -> Mapping[str, object]:
+    def answer(self, row: ExperimentData, document: ScenarioDocument) -> MetricAnswer:
         """The ranking of the configurations on each metric."""
         cells = (MetricCell(facts=_facts(cell), records=_records(cell)) for cell in row.read_cells("records"))
         return ranking.answer(document, row.plan, cells)

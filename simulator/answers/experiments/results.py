@@ -1,6 +1,6 @@
 """The settings and results of an experiment as JSON, in the active language. REST and the Python API both use it."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from typing import cast
 
 from simulator.answers.advice.experiment_changes import experiment_changes
@@ -8,7 +8,7 @@ from simulator.answers.advice.guesses import guess_warnings, limit_warnings
 from simulator.answers.advice.imported import calibration_of, import_warnings
 from simulator.answers.experiments.data import CellData, ExperimentData
 from simulator.answers.experiments.kinds import kind_of
-from simulator.answers.experiments.slots import probes
+from simulator.answers.experiments.slots import probes_among
 from simulator.engine.clock import MS, ns_from_s
 from simulator.judges.tail import unpacked
 from simulator.moved import forward
@@ -20,12 +20,19 @@ from simulator.reports.experiment_standings import rank_lines
 from simulator.reports.language import gettext
 from simulator.reports.model import Report
 from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.document_json import Text
 from simulator.scenarios.experiments import sizing
 from simulator.scenarios.experiments.axes import label_of, title_of
-from simulator.scenarios.experiments.cell import estimate
+from simulator.scenarios.experiments.metric_replication import estimate_mean
 from simulator.scenarios.experiments.plan import cell_document, load_axis
-from simulator.scenarios.experiments.prediction_interval import widened, widening
-from simulator.scenarios.experiments.results import Plan
+from simulator.scenarios.experiments.prediction_interval import widening
+from simulator.scenarios.experiments.results import (
+    ExperimentAnswer,
+    LatencyRecord,
+    Plan,
+    Probe,
+    Size,
+)
 from simulator.scenarios.experiments.server_groups import pool_size
 from simulator.scenarios.mistake import Phrase
 
@@ -41,7 +48,7 @@ def settings_json(row: ExperimentData, document: ScenarioDocument) -> Json:
     plan, stored = row.plan, row.document
     return {
         "kind": plan["kind"],
-        "title": in_language(cast(str, stored["title"])),
+        "title": in_language(cast(Text, stored["title"])),
         "system": stored["system"],
         "config": stored["config"],
         "duration_ns": ns_from_s(document.duration_s),
@@ -58,7 +65,7 @@ def results_json(
     row: ExperimentData,
     document: ScenarioDocument,
     cells: Iterable[CellData],
-    answer: Json | None,
+    answer: ExperimentAnswer | None,
     reading: Json | None,
     warnings: Sequence[Phrase],
 ) -> Json:
@@ -70,7 +77,7 @@ def results_json(
     return {
         **kind.experiment_fields(row, document),
         "cells": [_cell(row, document, cell) for cell in cells],
-        "answer": answer and answer | _sentences(grid, report),
+        "answer": answer and {**answer, **_sentences(grid, report)},
         "report": report.document(),
         "assumptions": [sentence.say(gettext) for sentence in kind.assumptions(row, document)],
         "recording": reading,
@@ -110,20 +117,20 @@ def axes_json(document: ScenarioDocument, plan: Plan) -> list[Json]:
     ]
 
 
-def grid_of(row: ExperimentData, document: ScenarioDocument, answer: Mapping[str, object] | None) -> Grid:
+def grid_of(row: ExperimentData, document: ScenarioDocument, answer: ExperimentAnswer | None) -> Grid:
     """What the report is made from."""
     cells = [Configuration(cell.number, cell.at, cell.facts, cell.servers) for cell in row.read_cells()]
     return Grid(document, row.plan, cells, answer, row.unfinished, has_guesses=bool(guess_warnings(document)))
 
 
-def answer_of(row: ExperimentData) -> Json | None:
+def answer_of(row: ExperimentData) -> ExperimentAnswer | None:
     """The numbers of `answer`, so far. None while a cell of a grid has fewer than two seeds."""
     document = parse(row.document)
     if row.plan["sizing"]:
         return {"sizes": _sizes(row, document)}
     if any([cell.facts is None or cell.facts["done"] in (0, 1) for cell in row.read_cells()]):
         return None
-    return dict(kind_of(document).answer(row, document))
+    return kind_of(document).answer(row, document)
 
 
 def _list_best_first(grid: Grid) -> list[int]:
@@ -131,17 +138,18 @@ def _list_best_first(grid: Grid) -> list[int]:
     return [line.cells[setup].number for line in rank_lines(grid, 1) for setup in line.order]
 
 
-def _sizes(row: ExperimentData, document: ScenarioDocument) -> list[Json]:
-    known, is_baseline = probes(row), document.facts.is_baseline
-    return [
-        {
-            **size,
-            **({"pool": pool} if (pool := pool_size(document, row.plan, size["at"], size["servers"])) else {}),
-            **({"baseline": True} if is_baseline and is_baseline(cell_document(document, dict(row.plan), size["at"]).options) else {}),
-            "probes": [probe | _probe(row, known[tuple(size["at"])][probe["servers"]]) for probe in size["probes"]],
-        }
-        for size in sizing.sizes(dict(row.plan), known)
-    ]
+def _sizes(row: ExperimentData, document: ScenarioDocument) -> list[Size]:
+    cells = {(tuple(cell.at), cell.servers): cell for cell in row.read_cells("records")}
+    sizes = cast(list[Size], sizing.sizes(dict(row.plan), probes_among(cells.values())))
+    is_baseline = document.facts.is_baseline
+    for size in sizes:
+        at = tuple(size["at"])
+        if pool := pool_size(document, row.plan, at, size["servers"]):
+            size["pool"] = pool
+        if is_baseline and is_baseline(cell_document(document, dict(row.plan), at).options):
+            size["baseline"] = True
+        size["probes"] = [_measure_probe(row, probe, cells[at, probe["servers"]]) for probe in size["probes"]]
+    return sizes
 
 
 def _sentences(grid: Grid, report: Report) -> Json:
@@ -152,16 +160,20 @@ def _sentences(grid: Grid, report: Report) -> Json:
     return {"sentence": said(report.headline), "sentences": {metric: said(text) for metric, text in headlines(grid).items()}}
 
 
-def _probe(row: ExperimentData, probe: Json) -> Json:
-    """A probe's cell, its fraction of timely requests, and its latency at the target percentile. Failed requests are infinitely slow."""
-    number, records, target = cast(int, probe["number"]), cast(list[dict[str, int]], probe["records"]), row.plan["sizing"]
+def _measure_probe(row: ExperimentData, probe: Probe, cell: CellData) -> Probe:
+    """Add its cell, its fraction of timely requests, and its latency at the target percentile. Failed requests are infinitely slow."""
+    records, target = cast(list[LatencyRecord], cell.records), row.plan["sizing"]
     assert target is not None, "only a sizing has probes"
-    tail = unpacked(bytes(row.read_cell(number, "tail").tail))
+    tail = unpacked(bytes(row.read_cell(cell.number, "tail").tail))
     stable = bool(records) and all(record["stable"] for record in records)
     limit_ns = tail.quantile(target["percentile"], sum(record["failed"] for record in records)) if stable else None
+    share = estimate_mean([record["within"] for record in records])
+    if share and share["half"] is not None:
+        share["half"] *= widening(records)
     return {
-        "cell": number,
-        "share": widened(estimate([record["within"] for record in records]), widening(records)),
+        **probe,
+        "cell": cell.number,
+        "share": share,
         "percentile_ms": None if limit_ns is None else limit_ns / MS,
     }
 

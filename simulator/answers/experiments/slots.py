@@ -1,6 +1,6 @@
 """Computes the slots of an experiment and adds their results to its cells. The workers and the Python API both use it."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from simulator.answers.experiments.data import CellData, ExperimentData, Record
@@ -74,8 +74,13 @@ def apply_pilots(document: ScenarioDocument, plan: Plan, cells: Sequence[CellDat
 
 def probes(experiment: ExperimentData) -> dict[tuple[int, ...], dict[int, dict[str, object]]]:
     """The cells of a sizing by position and server count, each as {"number", "records", "warm_ns"}."""
+    return probes_among(experiment.read_cells("records"))
+
+
+def probes_among(cells: Iterable[CellData]) -> dict[tuple[int, ...], dict[int, dict[str, object]]]:
+    """`probes` of cells that were read with their records."""
     found: dict[tuple[int, ...], dict[int, dict[str, object]]] = {}
-    for cell in experiment.read_cells("records"):
+    for cell in cells:
         assert cell.servers is not None, "every cell of a sizing has a server count"
         found.setdefault(tuple(cell.at), {})[cell.servers] = {"number": cell.number, "records": cell.records, "warm_ns": cell.warm_ns}
     return found

@@ -1,7 +1,6 @@
 """What is added to an experiment's plan before it runs, because it holds for all cells: the late limit, and the facts of a replayed log."""
 
 from collections.abc import Callable, Mapping
-from typing import cast
 
 import numpy as np
 
@@ -16,11 +15,11 @@ from simulator.scenarios.recordings.recording import Recording
 PREPARED = ("late_ms", "log")
 
 
-def prepare_plan(document: ScenarioDocument, plan: Plan, inputs_for: Callable[[ScenarioDocument], Mapping[str, object]]) -> None:
+def prepare_plan(document: ScenarioDocument, plan: Plan, inputs_for: Callable[[ScenarioDocument], Mapping[str, Recording]]) -> None:
     """Add the PREPARED fields that apply. `late_ms` is the limit of the SLO, or else the highest default of a grid's cells."""
     cells = list(documents(document, dict(plan)))
     if replay := next((cell for cell in cells if cell.recordings()), None):
-        plan["log"] = examine_log(replay, cast(Mapping[str, Recording], inputs_for(replay)))
+        plan["log"] = examine_log(replay, inputs_for(replay))
     if not plan["sizing"] and document.facts.service_time_ms is not None:
         plan["late_ms"] = max(late_limit_ms(cell, inputs_for(cell)) or 0 for cell in cells)
 

@@ -1,6 +1,6 @@
 """The types of an experiment's plan, stored records and results. All are JSON, and their keys are part of the released formats."""
 
-from typing import Literal, NotRequired, TypedDict
+from typing import Literal, NotRequired, TypedDict, final
 
 from pydantic import JsonValue
 
@@ -77,6 +77,24 @@ class AxisOption(TypedDict):
     nullable: bool
 
 
+class AxisValue(TypedDict):
+    """A value with its label. `setting` also names the option; only metric experiments have it."""
+
+    value: JsonValue
+    label: str
+    setting: NotRequired[str]
+
+
+class LabelledAxis(TypedDict):
+    """An axis. `load`: whether it varies the load."""
+
+    path: str
+    title: str
+    unit: str
+    load: bool
+    values: list[AxisValue]
+
+
 # Statistics
 
 
@@ -114,8 +132,17 @@ class WorstSeed(TypedDict):
 # Latency experiments
 
 
+class LatencyRecord(TypedDict):
+    """The result of one seed, as far as typed code reads it; see replication.py."""
+
+    seed: int
+    stable: bool
+    failed: int
+    within: NotRequired[float]  # the share of requests that succeeded in time; only with an SLO or in a sizing
+
+
 class LatencyFacts(TypedDict):
-    """The statistics of a cell, as far as typed code reads them; see cell.py. Older versions stored none of the optional fields."""
+    """The statistics of a cell, as far as typed code reads them; see cell.py. The optional fields may be missing in stored ones."""
 
     done: int
     unstable: int
@@ -126,6 +153,11 @@ class LatencyFacts(TypedDict):
     worst: WorstSeed | None
     latency_ms: dict[str, Estimate] | None
     failure_share: Estimate | None
+    throughput_per_s: NotRequired[Estimate | None]
+    goodput_per_s: NotRequired[Estimate | None]
+    offered_per_s: NotRequired[Estimate | None]
+    utilisation: NotRequired[Estimate | None]
+    server_hours: NotRequired[Estimate | None]
     outcomes: dict[str, float]
     answered: NotRequired[int]
     unanswered: NotRequired[int]
@@ -138,6 +170,7 @@ class LatencyFacts(TypedDict):
     breaches: NotRequired[dict[str, int]]
 
 
+@final
 class LatencyPair(TypedDict):
     """The differences between the values with indices `a` and `b` on the compared axis. stable: which of the two are.
 
@@ -154,6 +187,7 @@ class LatencyPair(TypedDict):
     stable: Literal["both", "a", "b", "neither"]
 
 
+@final
 class LatencyPoint(TypedDict):
     """The compared values at one point of the other axes. served: those that are stable and within the error limit.
 
@@ -187,13 +221,15 @@ class LoadLimit(TypedDict):
     power: list[float | None]
 
 
+@final
 class LatencyAnswer(TypedDict):
     """The result of a grid. compared: the axis whose values are compared. served: the number of cells that serve their load.
 
-    baselines: the indices of the compared values that are ideal baselines.
+    measures: the keys of the differences in each pair. baselines: the indices of the compared values that are ideal baselines.
     """
 
     compared: int | None
+    measures: list[str]
     baselines: NotRequired[list[int]]
     points: list[LatencyPoint]
     loads: list[LoadLimit]
@@ -239,6 +275,13 @@ class Size(TypedDict):
     over: bool
     said: str
     probes: list[Probe]
+
+
+@final
+class SizingAnswer(TypedDict):
+    """The result of a sizing so far: one Size for each combination of the axes' values. Only its JSON for REST has their `said`."""
+
+    sizes: list[Size]
 
 
 # Metric experiments
@@ -292,6 +335,7 @@ class MetricCell(TypedDict):
     records: list[MetricRecord]
 
 
+@final
 class MetricPair(TypedDict):
     """The differences, by metric key, between the values with indices `a` and `b` on the compared axis."""
 
@@ -313,6 +357,7 @@ class Rank(TypedDict):
     lacking: list[int]
 
 
+@final
 class MetricPoint(TypedDict):
     """The compared values at one point of the other axes, with their cell numbers and their ranking by metric key."""
 
@@ -322,6 +367,7 @@ class MetricPoint(TypedDict):
     pairs: list[MetricPair]
 
 
+@final
 class MetricAnswer(TypedDict):
     """The result of a grid. compared: the axis whose values are compared. measures: metric keys. broken: seeds with a violation."""
 
@@ -329,3 +375,7 @@ class MetricAnswer(TypedDict):
     measures: list[str]
     points: list[MetricPoint]
     broken: int
+
+
+ExperimentAnswer = LatencyAnswer | MetricAnswer | SizingAnswer
+"""They are final, so that a test for a key tells them apart. readings.py reads what only some of them have."""
