@@ -3,11 +3,11 @@
 import inspect
 import json
 import os
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from math import isfinite
 from numbers import Integral, Real
 from types import UnionType
-from typing import TypeAlias, cast
+from typing import TypeAlias
 
 from simulator.engine.clock import S, ns_from_s
 from simulator.python_api.errors import DistvizError
@@ -88,16 +88,10 @@ def require_type(name: str, value: object, kind: type | UnionType, wanted: str) 
 
 def check_progress(progress: object) -> None:
     """Raise DistvizError unless `progress` is None or can be called with two arguments."""
-    if progress is None:
-        return
-    try:
-        inspect.signature(cast(Callable[..., object], progress)).bind(0, 1)
-    except ValueError:
-        pass  # some built-in functions have no signature
-    except TypeError:
+    if progress is not None and not _takes_two_arguments(progress):
         raise DistvizError(
             "progress must be a function of the work done and the total, such as lambda done, total: print(done / total).", "progress"
-        ) from None
+        )
 
 
 def check_token(server: str | None, token: str | None) -> None:
@@ -114,3 +108,15 @@ def _text(value: object, key: str) -> str:
         except ValueError:
             return value
     return as_json(value, key)
+
+
+def _takes_two_arguments(function: object) -> bool:
+    if not callable(function):
+        return False
+    try:
+        inspect.signature(function).bind(0, 1)
+    except ValueError:
+        return True  # some built-in functions have no signature
+    except TypeError:
+        return False
+    return True

@@ -6,9 +6,10 @@ import sys
 from collections.abc import Iterable, Mapping, Sequence
 from math import isnan
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeAlias, cast
+from typing import TYPE_CHECKING, TypeAlias
 
-from simulator.histories import files, verdicts
+from simulator.histories import files
+from simulator.histories.checking import CheckedHistory, check_history, printed_json
 from simulator.histories.uploads import Hints, UploadedHistory, histories
 from simulator.judges.consistency.history import of_rows
 from simulator.judges.consistency.objects.kind import KINDS, recognised
@@ -22,7 +23,6 @@ from simulator.python_api.outcome import Outcome
 from simulator.python_api.runs import Run
 from simulator.python_api.tables import Table
 from simulator.reports.history import histories_report
-from simulator.reports.model import Report
 
 if TYPE_CHECKING:
     from types import EllipsisType
@@ -37,10 +37,11 @@ RESULTS = {YES: "holds", NO: "violated", UNKNOWN: "unknown"}
 class Check(Outcome):
     """The verdicts on one or several histories. `summary` has one entry per history, as `distviz judge --json` prints it."""
 
-    def __init__(self, answers: Sequence[Row]) -> None:
-        self.report = histories_report([(str(answer["name"]), cast(Report, answer["report"])) for answer in answers])
-        self._operations = [cast(list[Row], answer["operations"]) for answer in answers]
-        self.summary: list[Row] = json.loads(json.dumps([*map(verdicts.printed, answers)]))
+    def __init__(self, answers: Sequence[CheckedHistory]) -> None:
+        self.report = histories_report([(answer["name"], answer["report"]) for answer in answers])
+        self._operations = [answer["operations"] for answer in answers]
+        self._verdicts = [(number, row) for number, answer in enumerate(answers) for row in answer["verdicts"]]
+        self.summary: list[Row] = json.loads(json.dumps([*map(printed_json, answers)]))
 
     @property
     def ok(self) -> bool:
@@ -52,8 +53,8 @@ class Check(Outcome):
         """One row per model: its result ("holds", "violated" or "unknown") and the reason. Several histories add a column."""
         return Table.from_rows(
             (
-                self._named(number) | {"model": row["model"], "result": RESULTS[str(row["verdict"])], "reason": row["sentence"]}
-                for number, row in self._rows()
+                self._named(number) | {"model": row["model"], "result": RESULTS[row["verdict"]], "reason": str(row["sentence"])}
+                for number, row in self._verdicts
             )
         )
 
@@ -65,9 +66,9 @@ class Check(Outcome):
     def holds(self, model: str) -> bool | None:
         """Whether `model` holds in every history, or None if it is undecided."""
         require_type("model", model, str, "a string")
-        results = {row["verdict"] for _, row in self._rows() if row["model"] == model}
+        results = {row["verdict"] for _, row in self._verdicts if row["model"] == model}
         if not results:
-            checked = dict.fromkeys(str(row["model"]) for _, row in self._rows())
+            checked = dict.fromkeys(row["model"] for _, row in self._verdicts)
             raise DistvizError(f"{model} was not checked. The checked models are: {', '.join(checked) or 'none'}.")
         return False if NO in results else None if UNKNOWN in results else True
 
@@ -75,9 +76,9 @@ class Check(Outcome):
         """The operations that violate `model`, by default the first violated one. Empty if there are none."""
         if model is not None:
             self.holds(model)
-        for number, row in self._rows():
+        for number, row in self._verdicts:
             if row["verdict"] == NO and model in (None, row["model"]):
-                ids = set(cast(list[int], row["conflict"] or []))
+                ids = set(row["conflict"] or [])
                 return Table.from_rows(self._named(number) | operation for operation in self._operations[number] if operation["id"] in ids)
         return Table({})
 
@@ -89,9 +90,6 @@ class Check(Outcome):
 
     def _repr_html_(self) -> str:
         return display.report_html(self.report)
-
-    def _rows(self) -> list[tuple[int, Row]]:
-        return [(number, row) for number, answer in enumerate(self.summary) for row in cast(list[Row], answer["verdicts"])]
 
     def _named(self, number: int) -> Row:
         return {"history": self.summary[number]["name"] or str(number)} if len(self.summary) > 1 else {}
@@ -115,7 +113,7 @@ def check(
     hints = Hints(None if initial is ... else (json.loads(as_json(initial, "initial")),), data_type)
     with user_errors():
         found = [_of_run(history)] if isinstance(history, Run) and hints == Hints() else histories(_texts(history), hints)
-        return Check([verdicts.checked(parsed, wanted) for parsed in found])
+        return Check([check_history(parsed, wanted) for parsed in found])
 
 
 def _of_run(run: Run) -> UploadedHistory:

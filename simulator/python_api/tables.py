@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from html import escape
 from importlib import import_module
-from typing import TYPE_CHECKING, cast, overload
+from typing import TYPE_CHECKING, overload
 
 if TYPE_CHECKING:
     import pandas
@@ -59,7 +59,7 @@ class Table:
 
         def dtype(values: list[object]) -> str | None:
             types = set(map(type, values))
-            exact = types == {int, type(None)} and all(value is None or cast(int, value).bit_length() < 64 for value in values)
+            exact = types == {int, type(None)} and all(value.bit_length() < 64 for value in values if isinstance(value, int))
             return "Int64" if exact else "float64" if types == {type(None)} else None
 
         return pandas.DataFrame({name: pandas.Series(values, dtype=dtype(values)) for name, values in self._columns.items()})
@@ -154,7 +154,7 @@ def _cell(value: object) -> str:
 def _of_one_type(values: list[object]) -> list[object]:
     types = set(map(type, values)) - {type(None)}
     if types == {int, float}:
-        return [None if value is None else float(cast(float, value)) for value in values]
+        return [float(value) if isinstance(value, int) else value for value in values]
     if all(issubclass(kind, str) for kind in types) or (len(types) == 1 and types <= set(_SCALARS)):
         return values
     return [None if value is None else json.dumps(value, ensure_ascii=False) for value in values]

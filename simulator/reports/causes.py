@@ -11,7 +11,7 @@ from simulator.reports.alternatives import ALL_FAULTS, Alternative
 from simulator.reports.assumptions import ADDITIONS, faults_of
 from simulator.reports.language import gettext
 from simulator.reports.measures import VIOLATION, Measured, define_late, late_limit_ms, measure_runs
-from simulator.reports.model import as_json
+from simulator.reports.model import fields_as_json
 from simulator.reports.recovery_time import find_recovery_ns
 from simulator.reports.result import Result
 from simulator.reports.run import facts_of
@@ -69,7 +69,7 @@ class Causes:
 
     def document(self, translate: Callable[[str], str] = gettext) -> dict[str, object]:
         """The report as JSON, by default in the active language."""
-        return cast(dict[str, object], as_json(self, translate))
+        return fields_as_json(self, translate)
 
     def __repr__(self) -> str:
         lines = [*(f"- {cause.sentence}" for cause in self.causes), *(note.sentence for note in self.notes), self.basis, *self.untried]

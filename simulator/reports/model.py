@@ -3,12 +3,15 @@
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, fields, is_dataclass
 from enum import StrEnum
-from typing import Literal, cast
+from typing import TYPE_CHECKING, Literal
 
 from simulator.engine.words import N_
 from simulator.reports.language import gettext
 from simulator.reports.sentences import enumerated
 from simulator.scenarios.mistake import Phrase
+
+if TYPE_CHECKING:
+    from _typeshed import DataclassInstance
 
 Value = float | str | None
 Kind = Literal["run", "comparison", "experiment", "repeats", "hunt", "question", "history", "program", "stress", "fix"]
@@ -157,7 +160,7 @@ class Report:
 
     def document(self, translate: Callable[[str], str] = gettext) -> dict[str, object]:
         """The report as JSON, by default in the active language."""
-        return cast(dict[str, object], as_json(self, translate))
+        return fields_as_json(self, translate)
 
     def table(self, key: str) -> Table | None:
         """The table called `key`."""
@@ -177,6 +180,11 @@ def as_json(value: object, translate: Callable[[str], str]) -> object:
         return [item if item is None or isinstance(item, int | float) else as_json(item, translate) for item in value]
     if isinstance(value, Mapping):
         return {name: as_json(item, translate) for name, item in value.items()}
-    if is_dataclass(value):
-        return {part.name: as_json(getattr(value, part.name), translate) for part in fields(value)}
+    if is_dataclass(value) and not isinstance(value, type):
+        return fields_as_json(value, translate)
     return value
+
+
+def fields_as_json(part: "DataclassInstance", translate: Callable[[str], str]) -> dict[str, object]:
+    """`as_json` of a dataclass."""
+    return {member.name: as_json(getattr(part, member.name), translate) for member in fields(part)}

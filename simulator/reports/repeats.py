@@ -1,11 +1,11 @@
 """The report of a run or comparison that was repeated with other seeds: how often its verdict holds, and how its figures vary."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import combinations, permutations
 from math import isfinite
 from statistics import fmean
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.judges.ordering import Verdict, relate
@@ -151,14 +151,7 @@ def _other_verdict(others: Sequence[Repeat], severity: Severity) -> ReportFindin
 
 def _estimates(columns: Sequence[Column], repeats: Sequence[Repeat]) -> Iterator[ReportFinding]:
     """A lane is left out of a figure that is unknown in some seed, because the mean of the other seeds would be biased."""
-    samples = [
-        {
-            lane: cast(Sequence[float], values)
-            for lane, values in enumerate(zip(*(repeat.values[index] for repeat in repeats), strict=True))
-            if None not in values
-        }
-        for index in range(len(columns))
-    ]
+    samples = [_complete_lanes(repeat.values[index] for repeat in repeats) for index in range(len(columns))]
     extremes = {index: sorted(lanes.values(), key=sum) for index, lanes in enumerate(samples) if len(lanes) > 1}
     pairs = sum(len([*combinations(lanes, 2)]) for lanes in samples)  # the extremes are chosen from all of these
     ps = [difference(ordered[0], ordered[-1]).p for ordered in extremes.values()]
@@ -173,10 +166,21 @@ def _estimate_measures(pooled: Contest, repeats: Sequence[Repeat]) -> Iterator[R
     ordered = [pooled.measures[index] for index in dict.fromkeys([*pooled.conclusion.evidence, *range(len(pooled.measures))])]
     for measured in [measured for measured in ordered if any(measured.scores.values)][:MAX_FIGURES]:
         known = [lane for lane, mean in enumerate(measured.scores.values) if mean is not None and isfinite(mean)]
-        lanes = {lane: [cast(float, repeat.measures[measured.column.key][lane]) for repeat in repeats] for lane in known}
+        complete = _complete_lanes(repeat.measures[measured.column.key] for repeat in repeats)
+        lanes = {lane: complete[lane] for lane in known}
         is_clear = any(relate([measured.scores], *pair).verdict is Verdict.BETTER for pair in permutations(known, 2))
         if lanes:
             yield _estimate(measured.column, lanes, is_clear if known[1:] else None)
+
+
+def _complete_lanes(by_seed: Iterable[Sequence[float | None]]) -> dict[int, list[float]]:
+    """The values of one figure by lane, for the lanes that have one in every seed."""
+    lanes = {}
+    for lane, values in enumerate(zip(*by_seed, strict=True)):
+        known = [value for value in values if value is not None]
+        if len(known) == len(values):
+            lanes[lane] = known
+    return lanes
 
 
 def _estimate(of: Column, lanes: Mapping[int, Sequence[float]], is_clear: bool | None) -> ReportFinding:

@@ -2,8 +2,8 @@
 
 import json
 from argparse import ArgumentParser
+from collections.abc import Sequence
 from pathlib import Path
-from typing import cast
 
 from simulator.scenarios.kernels import compile_on_demand
 from simulator.terminal.command import CommandError, TerminalCommand
@@ -31,7 +31,7 @@ class Command(TerminalCommand):
         parser.add_argument("--force", action="store_true", help="replace the output file if it exists")
         add_import_options(parser)
 
-    def handle(self, *args: object, **options: object) -> None:
+    def handle(self, *args: object, files: Sequence[str] = (), **options: object) -> None:
         """Write the scenario and print the report, to standard error if the scenario goes to standard output."""
         from simulator.terminal.import_report import report  # not for --help: it loads every system
 
@@ -40,7 +40,7 @@ class Command(TerminalCommand):
             raise CommandError(f"{output} already exists. Add --force to replace it.")
         try:
             with compile_on_demand():  # traces are calibrated by simulating
-                document = import_files(cast(list[str], options["files"]), options)
+                document = import_files(list(files), options)
             text = json.dumps(document, indent=1, ensure_ascii=output is None)  # a terminal or a pipe may not be UTF-8
             if output:
                 with output.open("w" if options["force"] else "x", encoding="utf-8") as file:

@@ -7,14 +7,14 @@ from itertools import chain
 from pathlib import Path
 from typing import cast
 
-from simulator.histories import files, verdicts
+from simulator.histories import files
+from simulator.histories.checking import CheckedHistory, check_history, printed_json
 from simulator.histories.uploads import Hints, UploadedHistory, histories, parse_value
 from simulator.judges.consistency.objects.kind import KINDS
 from simulator.judges.consistency.verdict import MODELS
 from simulator.judges.delivery.judging import GUARANTEES
 from simulator.judges.transactions.anomaly import LEVELS
 from simulator.reports.history import histories_report
-from simulator.reports.model import Report
 from simulator.scenarios.mistake import Mistake
 from simulator.terminal import judge_text
 from simulator.terminal.arguments import texts
@@ -65,21 +65,21 @@ class Command(TerminalCommand):
                 raise CommandError(str(error.sentence), returncode=2) from None
             except OSError as error:
                 raise CommandError(f"{error.filename}: {error.strerror}.", returncode=2) from None
-            answers = [verdicts.checked(parsed, texts(options, "models")) for parsed in found]
+            answers = [check_history(parsed, texts(options, "models")) for parsed in found]
         self.stdout.write(self._output(answers, found))
         codes = [CODES[answer["verdict"]] for answer in answers]
         if any(codes):
             self.stdout.flush()
             sys.exit(1 if 1 in codes else 2)
 
-    def _output(self, answers: list[dict[str, object]], found: list[UploadedHistory]) -> str:
+    def _output(self, answers: list[CheckedHistory], found: list[UploadedHistory]) -> str:
         if self.options["json"]:
-            return json.dumps([*map(verdicts.printed, answers)], indent=1, ensure_ascii=False)
-        reports = [(parsed.name, cast(Report, answer["report"])) for answer, parsed in zip(answers, found, strict=True)]
+            return json.dumps([*map(printed_json, answers)], indent=1, ensure_ascii=False)
+        reports = [(parsed.name, answer["report"]) for answer, parsed in zip(answers, found, strict=True)]
         overall = histories_report(reports)
         if not self.screen.is_terminal:
             last = [f"overall verdict: {overall.headline}"] if reports[1:] else []
-            return "\n".join([*chain.from_iterable(map(judge_text.lines, answers, found)), *last])
+            return "\n".join([*chain.from_iterable(map(judge_text.lines, map(dict, answers), found)), *last])
         from simulator.terminal.page import Page
         from simulator.terminal.report_page import write_ending, write_report
 
@@ -88,7 +88,7 @@ class Command(TerminalCommand):
             write_report(page, overall)
         for answer, (name, report) in zip(answers, reports, strict=True):
             page.section(name)
-            write_report(page, report, [*judge_text.hints(answer)])
+            write_report(page, report, [*judge_text.hints(dict(answer))])
         write_ending(page, overall, ())
         return page.render()
 

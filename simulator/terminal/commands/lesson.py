@@ -5,7 +5,6 @@ import shlex
 from argparse import ArgumentParser
 from collections.abc import Sequence
 from pathlib import Path
-from typing import cast
 
 from simulator.terminal.arguments import add_systems, use_systems
 from simulator.terminal.command import CommandError, TerminalCommand
@@ -40,7 +39,14 @@ class Command(TerminalCommand):
         add_systems(parser)
 
     def handle(
-        self, *args: object, action: str, names: Sequence[str], step: str | None = None, show: list[str] | None = None, **options: object
+        self,
+        *args: object,
+        action: str,
+        names: Sequence[str],
+        step: str | None = None,
+        show: list[str] | None = None,
+        systems: Path | None = None,
+        **options: object,
     ) -> None:
         """Copy or check."""
         if action == "copy" and (len(names) != 2 or step or show):
@@ -52,7 +58,7 @@ class Command(TerminalCommand):
             if action == "copy":
                 self._copy(names[0], paths[1])
             else:
-                use_systems(cast(Path | None, options.get("systems")), self.stderr)
+                use_systems(systems, self.stderr)
                 self._check(paths, step, show or [])
 
     def _copy(self, chapter: str, folder: Path) -> None:
