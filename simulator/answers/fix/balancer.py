@@ -1,9 +1,6 @@
 """The search for a fix in a load balancer: the functions of subjects.Subject."""
 
 from functools import partial
-from typing import cast
-
-from pydantic import JsonValue
 
 from simulator.answers.fix import balancer_texts
 from simulator.answers.fix.subjects import Inputs
@@ -20,6 +17,7 @@ from simulator.scenarios.fix.tasks import Candidate, Task
 from simulator.scenarios.stress.strategies.cells import Runner
 from simulator.scenarios.stress.strategies.pilots import run_setup
 from simulator.scenarios.stress.strategies.timing import STEPS
+from simulator.scenarios.stress.suite import read_actions
 from simulator.scenarios.stress.tasks import Beat, Limits, Performed, Watched
 
 FEW_STEPS = 12
@@ -72,8 +70,8 @@ def watch(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, 
     """It opens in the middle of the fault."""
     own, changed = setup["details"], with_options(document, _apply(document, plan, setup, candidate).config.model_dump(mode="json"))
     scenario = build_scenario(changed, plan["details"], "confirm", own["tests"][test], own["pilot"]["victims"])
-    times_ns = [cast(int, action["at_ns"]) for action in cast(list[dict[str, JsonValue]], scenario["actions"])] or [0]
-    until_ns = max(times_ns) if max(times_ns) > min(times_ns) else round(cast(float, scenario["duration_s"]) * S)
+    times_ns = [action.at_ns for action in read_actions(scenario["actions"])] or [0]
+    until_ns = max(times_ns) if max(times_ns) > min(times_ns) else round(scenario["duration_s"] * S)
     return Watched(scenario, [], (min(times_ns) + until_ns) // 2)
 
 

@@ -24,4 +24,4 @@ def compare_runs(before: Watched, after: Watched, is_fix: bool) -> Watched:
         {"title": said(Phrase(title)), "config": {name: value for name, value in config.items() if value != shared.get(name)}}
         for title, config in zip(titles, (old, new), strict=True)
     ]
-    return Watched(before.document | {"config": shared}, lanes, before.at_ns)
+    return Watched({**before.document, "config": shared}, lanes, before.at_ns)

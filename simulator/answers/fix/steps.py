@@ -92,7 +92,7 @@ def watch_cell(document: ScenarioDocument, plan: Plan, results: Results, row: st
     watch = partial(load_subject(plan["subject"]).watch, document, plan, evidence.setup)
     before, after = watch(ORIGINAL, column), watch(rows[row], column)
     watched = compare_runs(before, after, is_fix=row in (SETTINGS, SERVERS)) if rows[row] else before
-    return watched._replace(document=watched.document | {"seed": seed})
+    return watched._replace(document={**watched.document, "seed": seed})
 
 
 def apply_fix(document: ScenarioDocument, plan: Plan, results: Results, key: str) -> dict[str, JsonValue]:

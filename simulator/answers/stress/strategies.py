@@ -91,7 +91,7 @@ def watch(document: ScenarioDocument, plan: StrategiesPlan, results: Results, ro
     lanes = [_build_lane(grid, lane) for lane in sorted((index, other))] if other is not None else []
     # The stage describes the run up to the cursor, so before the fault it could contradict the cell.
     at_ns = ns_from_s((cell.result["from_s"] + find_end_s(cell.result)) / 2)
-    return Watched(scenario | {"seed": details["first_seed"] + median}, lanes, at_ns)
+    return Watched({**scenario, "seed": details["first_seed"] + median}, lanes, at_ns)
 
 
 def list_log_warnings(document: ScenarioDocument, inputs: Inputs) -> list[JsonValue]:

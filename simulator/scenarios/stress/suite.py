@@ -6,7 +6,10 @@ from typing import TypedDict
 
 from pydantic import JsonValue
 
+from simulator.engine.action import Action
 from simulator.engine.words import N_
+from simulator.scenarios.content import ScheduledAction
+from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.stress.request import ChosenTest, StressRequest
 
@@ -57,6 +60,20 @@ def select_tests(suite: Sequence[SuiteTest], request: StressRequest) -> list[Pla
             raise Mistake(f"{field}.key", Phrase(N_("The test {key} is selected twice."), key=test.key))
         planned.append(_plan_custom(test, by_key, field) if test.actions else _plan_standard(test, by_key, field))
     return planned
+
+
+def list_given_actions(document: ScenarioDocument, test: PlannedTest) -> list[Action]:
+    """The actions that the user gave a test, in order of time: the scenario's own, or a custom test's. Empty for the other tests."""
+    return _sort_by_time(document.deeds()) if test["key"] == OWN else read_actions(test["actions"])
+
+
+def read_actions(stored: list[dict[str, JsonValue]]) -> list[Action]:
+    """Stored actions, in order of time."""
+    return _sort_by_time([Action(**ScheduledAction.model_validate(action).model_dump()) for action in stored])
+
+
+def _sort_by_time(actions: list[Action]) -> list[Action]:
+    return sorted(actions, key=lambda action: action.at_ns)
 
 
 def _plan_custom(test: ChosenTest, suite: dict[str, SuiteTest], field: str) -> PlannedTest:

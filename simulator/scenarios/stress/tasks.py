@@ -75,6 +75,6 @@ class Watched(NamedTuple):
     lanes: {"title", "config"} of a comparison, where `config` overrides the document's. Without lanes it is a single run.
     """
 
-    document: dict[str, JsonValue]
+    document: Mapping[str, object]
     lanes: list[dict[str, JsonValue]]
     at_ns: int

@@ -2,9 +2,7 @@
 
 from collections.abc import Sequence
 from math import ceil, floor
-from typing import TypedDict, cast
-
-from pydantic import JsonValue
+from typing import TypedDict
 
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.balancer.checks import CHECKS, list_check_actions
@@ -14,7 +12,7 @@ from simulator.scenarios.fix.tasks import Phase, PlanOf
 from simulator.scenarios.stress import tasks as stress
 from simulator.scenarios.stress.strategies import plan as stress_plan
 from simulator.scenarios.stress.strategies.options import get_balancer
-from simulator.scenarios.stress.strategies.plan import CALM, Json
+from simulator.scenarios.stress.strategies.plan import CALM, CellScenario
 from simulator.scenarios.stress.strategies.rows import get_strategy
 from simulator.scenarios.stress.strategies.timing import MIN_SEEDS, follows_schedule, shorten
 from simulator.scenarios.stress.suite import PlannedTest
@@ -61,7 +59,7 @@ def plan_search(document: ScenarioDocument, request: FixRequest, tested: stress_
     )
 
 
-def build_scenario(document: ScenarioDocument, details: Details, phase: Phase, test: PlannedTest, victims: Sequence[int]) -> Json:
+def build_scenario(document: ScenarioDocument, details: Details, phase: Phase, test: PlannedTest, victims: Sequence[int]) -> CellScenario:
     """The scenario of a test, without a seed. document: with the candidate's options."""
     timed = details["stress"] | {"fault_s": details["fault_s"][phase if not test["actions"] else "confirm"]}
     is_check, strategy = test["key"] in CHECKS and not test["actions"], get_strategy(document)
@@ -70,7 +68,7 @@ def build_scenario(document: ScenarioDocument, details: Details, phase: Phase, t
         return scenario
     window = stress_plan.find_window(document, timed["fault_s"])
     actions = list_check_actions(test["key"], test["params"], get_balancer(document), window)
-    return scenario | {"actions": cast(JsonValue, [action.document() for action in actions])}
+    return scenario | {"actions": [action.document() for action in actions]}
 
 
 def _shorten(document: ScenarioDocument, details: stress_plan.Details, factor: float, late_limits: int) -> float:

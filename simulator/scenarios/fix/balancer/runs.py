@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import asdict
-from typing import NotRequired, TypedDict, cast
+from typing import NotRequired, TypedDict
 
 import numpy as np
 from pydantic import JsonValue
@@ -22,8 +22,8 @@ from simulator.scenarios.stress.strategies import pilots
 from simulator.scenarios.stress.strategies.cells import Runner, judge_cell
 from simulator.scenarios.stress.strategies.faults import SPIKE, list_suite
 from simulator.scenarios.stress.strategies.options import get_balancer
-from simulator.scenarios.stress.strategies.plan import Json
-from simulator.scenarios.stress.suite import NO_FAULT, OWN, PlannedTest, select_tests
+from simulator.scenarios.stress.strategies.plan import CellScenario
+from simulator.scenarios.stress.suite import NO_FAULT, OWN, PlannedTest, list_given_actions, select_tests
 from simulator.systems.load_balancer.comparison import service_time_ms
 from simulator.systems.load_balancer.remedies.base import Scale
 from simulator.systems.load_balancer.slowest import find_slowest_ms
@@ -108,11 +108,11 @@ def measure_test(
     )
 
 
-def _adopt(document: ScenarioDocument, scenario: Json) -> ScenarioDocument:
+def _adopt(document: ScenarioDocument, scenario: CellScenario) -> ScenarioDocument:
     """`scenario`, which was built from `document`. Validating all of it again would cost a quarter of a small run."""
-    actions = [ScheduledAction.model_validate(action) for action in cast(list[Json], scenario["actions"])]
+    actions = [ScheduledAction.model_validate(action) for action in scenario["actions"]]
     timed = document.model_copy(update={"duration_s": scenario["duration_s"], "warm_up_s": scenario["warm_up_s"], "actions": actions})
-    return timed if scenario["config"] == document.config else configured(timed, cast(Json, scenario["config"]))
+    return timed if scenario["config"] == document.config else configured(timed, scenario["config"])
 
 
 def _choose_role(test: PlannedTest) -> Role:
@@ -121,8 +121,7 @@ def _choose_role(test: PlannedTest) -> Role:
 
 def _find_peak(document: ScenarioDocument, test: PlannedTest) -> float:
     """The highest factor by which a test raises the load."""
-    actions = [action.model_dump() for action in document.actions] if test["key"] == OWN else test["actions"]
-    factors = [cast(dict[str, float], action["params"]).get("factor", 2) for action in actions if action["kind"] == "rate"]
+    factors = [action.params.get("factor", 2) for action in list_given_actions(document, test) if action.kind == "rate"]
     return max([1.0, *factors, *([test["params"]["factor"]] if test["key"] == SPIKE else [])])
 
 

@@ -15,9 +15,9 @@ from simulator.scenarios.questions.trials import AUTOSCALING_WARM_UP_S, Lab, get
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.stress.components import suite
 from simulator.scenarios.stress.components.records import ComponentsPlan, Details, PlannedRow, TimedTest, Timing
-from simulator.scenarios.stress.components.trials import FOLLOWED_SEEDS, build_drawn, list_variants, read_actions
+from simulator.scenarios.stress.components.trials import FOLLOWED_SEEDS, build_drawn, list_variants
 from simulator.scenarios.stress.request import StressRequest
-from simulator.scenarios.stress.suite import OWN, PlannedTest, SuiteTest, select_tests
+from simulator.scenarios.stress.suite import OWN, PlannedTest, SuiteTest, list_given_actions, read_actions, select_tests
 from simulator.scenarios.stress.tasks import Limits
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.diagram import Link
@@ -145,7 +145,7 @@ def _estimate_audit_s(config: Config) -> float:
 
 
 def _time_test(document: ScenarioDocument, test: PlannedTest, timing: Timing) -> TimedTest:
-    actions = sorted(document.deeds(), key=lambda action: action.at_ns) if test["key"] == OWN else read_actions(test["actions"])
+    actions = list_given_actions(document, test)
     is_lasting = any(fault.kind not in ("deploy", *faults.SCALINGS) for fault in faults.in_force(actions))
     if actions:
         first_s, last_s = actions[0].at_ns / S, actions[-1].at_ns / S

@@ -2,12 +2,9 @@
 
 from dataclasses import replace
 
-from pydantic import JsonValue
-
 from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.judges.objective import Objective
-from simulator.scenarios.content import ScheduledAction
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.questions import edits, faults, guesses
 from simulator.scenarios.questions.recovery_setup import steady
@@ -15,7 +12,7 @@ from simulator.scenarios.questions.trials import Trial, situation
 from simulator.scenarios.stress.components import suite
 from simulator.scenarios.stress.components.records import Baseline, Details, Setup, TimedTest, Timing, find_baseline
 from simulator.scenarios.stress.request import StressRequest
-from simulator.scenarios.stress.suite import NO_FAULT
+from simulator.scenarios.stress.suite import NO_FAULT, read_actions
 from simulator.scenarios.stress.tasks import Task
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.unknown_limits import unknown_limits
@@ -68,12 +65,6 @@ def build_cell_trial(document: ScenarioDocument, request: StressRequest, details
     else:
         added = [] if test["key"] == NO_FAULT else _list_episode(trial, test, details["rows"][task.row]["name"], baseline)
     return replace(trial, actions=sorted([*trial.actions, *added], key=lambda action: action.at_ns))
-
-
-def read_actions(stored: list[dict[str, JsonValue]]) -> list[Action]:
-    """Stored actions, in order of time."""
-    actions = [Action(**ScheduledAction.model_validate(action).model_dump()) for action in stored]
-    return sorted(actions, key=lambda action: action.at_ns)
 
 
 def _list_episode(trial: Trial, test: TimedTest, name: str, baseline: Baseline) -> list[Action]:

@@ -17,7 +17,7 @@ from simulator.scenarios.experiments.cell import is_stable
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.replayed import replayed
 from simulator.scenarios.stress.strategies.options import get_balancer
-from simulator.scenarios.stress.strategies.plan import Json
+from simulator.scenarios.stress.strategies.plan import CellScenario
 from simulator.scenarios.stress.strategies.timing import STEPS
 from simulator.scenarios.stress.tasks import Beat
 from simulator.systems.load_balancer.observation import SERIES, Observation, observe
@@ -69,21 +69,21 @@ class Runner:
         self._late_ns, self._inputs, self._beat, self._steps = round(late_ms * MS), inputs, beat, steps
         self.events = self.requests = 0
 
-    def observe(self, scenario: Json | ScenarioDocument, seeds: Sequence[int], watched: Sequence[int] = ()) -> list[Observation]:
+    def observe(self, scenario: CellScenario | ScenarioDocument, seeds: Sequence[int], watched: Sequence[int] = ()) -> list[Observation]:
         """One run for each seed."""
         document = _read(scenario)
         runs = [observe(get_balancer(document), seed, self._build_order(document, seed), watched) for seed in seeds]
         self._count_cost([run.totals for run in runs])
         return runs
 
-    def total(self, scenario: Json | ScenarioDocument, seeds: Sequence[int]) -> CellTotals:
+    def total(self, scenario: CellScenario | ScenarioDocument, seeds: Sequence[int]) -> CellTotals:
         """The part of `measure` that decides whether a cell passes. It is faster, because it does not locate the late requests."""
         document = _read(scenario)
         runs = [count_totals(get_balancer(document), seed, self._build_order(document, seed)) for seed in seeds]
         self._count_cost(runs)
         return self._add_up(runs)
 
-    def measure(self, scenario: Json | ScenarioDocument, seeds: Sequence[int], watched: Sequence[int] = ()) -> CellResult:
+    def measure(self, scenario: CellScenario | ScenarioDocument, seeds: Sequence[int], watched: Sequence[int] = ()) -> CellResult:
         """The result of a cell. watched: the servers that its fault hits."""
         document = _read(scenario)
         runs = self.observe(document, seeds, watched)
@@ -132,8 +132,8 @@ def judge_cell(result: CellTotals, objective: Objective) -> SloResult:
     return judge(objective, is_stable(result["unstable"], len(result["counted"])), counts)
 
 
-def _read(scenario: Json | ScenarioDocument) -> ScenarioDocument:
-    return scenario if isinstance(scenario, ScenarioDocument) else parse(scenario)
+def _read(scenario: CellScenario | ScenarioDocument) -> ScenarioDocument:
+    return scenario if isinstance(scenario, ScenarioDocument) else parse(dict(scenario))
 
 
 def _count_steps(document: ScenarioDocument, steps: int) -> int:

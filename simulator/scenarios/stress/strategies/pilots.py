@@ -1,7 +1,7 @@
 """The runs around a load balancer's table: before it, the load and the servers to hit; after it, a load at which strategies differ."""
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import TypedDict, cast
+from typing import TypedDict
 
 from pydantic import JsonValue
 
@@ -66,7 +66,7 @@ def run_setup(document: ScenarioDocument, details: Details, runner: Runner, inpu
         result = runner.measure(build_scenario(document, details, own, CRASH, [server]), seeds)
         return result["harmed"][0] / max(1, result["counted"][0])
 
-    span_s = cast(float, scenario["duration_s"]) - cast(float, scenario["warm_up_s"])
+    span_s = scenario["duration_s"] - scenario["warm_up_s"]
     victims = _rank_victims(config, calm.attempts.tolist(), measure_loss)
     measured, stated = calm.totals.sent / span_s, _find_peak_rate(config) * details["load"] * details["example_scale"]
     scale = stated / measured if stated and measured and not config.attacks else 1.0

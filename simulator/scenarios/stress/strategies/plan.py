@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from math import ceil
-from typing import TypedDict, cast
+from typing import NotRequired, TypedDict
 
 from pydantic import JsonValue
 
@@ -24,12 +24,11 @@ from simulator.scenarios.stress.strategies.server_fault import find_largest_serv
 from simulator.scenarios.stress.strategies.timing import STEPS, STEPS_BEFORE, STEPS_DURING, choose_timing
 from simulator.scenarios.stress.suite import NO_FAULT, OWN, PlannedTest, select_tests
 from simulator.scenarios.stress.tasks import Limits, PlanOf
+from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.slowest import find_slowest_ms
 
 Json = dict[str, JsonValue]
 CALM = PlannedTest(key=NO_FAULT, params={}, title="", actions=[])
-KEPT = ("format", "system", "title", "proxy")
-"""The fields that a cell's scenario takes over. The texts describe another run."""
 USUAL_REMAINING = 0.9
 """The capacity that ten equal servers have left after a crash."""
 LONE_SERVER_SCALE = 0.5
@@ -64,6 +63,20 @@ class Details(TypedDict):
 StrategiesPlan = PlanOf[Details]
 
 
+class CellScenario(TypedDict):
+    """The scenario document of a cell, without a seed. It leaves out the user's texts, which describe another run."""
+
+    format: str
+    system: str
+    title: JsonValue
+    proxy: NotRequired[Json]
+    config: Json
+    objective: Json
+    duration_s: float
+    warm_up_s: float
+    actions: list[Json]
+
+
 def plan_strategies(
     document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording], limits: Limits, adapt: Adapt
 ) -> StrategiesPlan:
@@ -94,7 +107,7 @@ def plan_strategies(
     )
 
     def count_requests(test: PlannedTest, fault_s: float) -> float:
-        cell = parse(build_scenario(document, details | {"fault_s": fault_s}, rows[0]["strategy"], test, range(servers)))
+        cell = parse(dict(build_scenario(document, details | {"fault_s": fault_s}, rows[0]["strategy"], test, range(servers))))
         return expected_work(cell, cell.deeds(), inputs)
 
     timing = choose_timing(config, document.duration_s, late_ms, request, limits, lambda fault_s: count_requests(CALM, fault_s))
@@ -118,20 +131,32 @@ def find_window(document: ScenarioDocument, fault_s: float) -> Window:
     return Window(*(ns_from_s(step_s * (warm + STEPS_BEFORE + steps)) for steps in (0, STEPS_DURING)))
 
 
-def build_scenario(document: ScenarioDocument, details: Details, strategy: Strategy, test: PlannedTest, victims: Sequence[int]) -> Json:
-    """The scenario of a cell, without a seed. victims: see `list_actions`."""
-    raw, is_own = document.document(), test["key"] == OWN
-    arrivals = _scale_arrivals(raw["config"]["arrivals"], details["load"] * details["example_scale"], is_own)
-    config = raw["config"] | {"strategy": strategy, "arrivals": arrivals}
-    scenario = {name: raw[name] for name in KEPT if name in raw} | {"config": config, "objective": details["objective"]}
+def build_scenario(
+    document: ScenarioDocument, details: Details, strategy: Strategy, test: PlannedTest, victims: Sequence[int]
+) -> CellScenario:
+    """The scenario of a cell. victims: see `list_actions`."""
+    raw, config, is_own = document.document(), get_balancer(document), test["key"] == OWN
+    arrivals = raw["config"]["arrivals"] | _scale_arrivals(config, details["load"] * details["example_scale"], is_own)
+    scenario = CellScenario(
+        format=raw["format"],
+        system=raw["system"],
+        title=raw["title"],
+        config=raw["config"] | {"strategy": strategy, "arrivals": arrivals},
+        objective=details["objective"],
+        duration_s=raw["duration_s"],
+        warm_up_s=raw["warm_up_s"],
+        actions=raw["actions"],
+    )
+    if "proxy" in raw:
+        scenario["proxy"] = raw["proxy"]
     if is_own:
-        return scenario | {name: raw[name] for name in ("duration_s", "warm_up_s", "actions")}
+        return scenario
     step_s, warm = details["fault_s"] / STEPS_DURING, count_warm_up_steps(document, details["fault_s"])
-    window = find_window(document, details["fault_s"])
-    faults = list_actions(test["key"], test["params"], get_balancer(document), victims, window)
-    actions = test["actions"] or [action.document() for action in faults]
-    times = {"duration_s": round(step_s * (warm + STEPS), 9), "warm_up_s": round(step_s * warm, 9)}
-    return scenario | times | {"actions": cast(JsonValue, actions)}
+    faults = list_actions(test["key"], test["params"], config, victims, find_window(document, details["fault_s"]))
+    scenario["duration_s"] = round(step_s * (warm + STEPS), 9)
+    scenario["warm_up_s"] = round(step_s * warm, 9)
+    scenario["actions"] = test["actions"] or [action.document() for action in faults]
+    return scenario
 
 
 def _choose_slo(document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording]) -> tuple[Objective, float]:
@@ -153,21 +178,23 @@ def _scale_example(document: ScenarioDocument) -> float:
     return min(1.0, round(remaining / USUAL_REMAINING, 2)) or LONE_SERVER_SCALE
 
 
-def _scale_arrivals(arrivals: Json, factor: float, is_whole: bool) -> Json:
-    """Each seed resamples a recording. Unless it `is_whole`, a run is shorter than most recordings, and so takes their busiest hour."""
-    scaled = arrivals | {name: float(f"{cast(float, arrivals[name]) * factor:.12g}") for name in RATES if name in arrivals}
-    match arrivals["law"]:
-        case "closed":
-            return scaled | {"clients": max(1, round(cast(int, arrivals["clients"]) * factor))}
-        case "curve":
-            return scaled | {"points": [[at_s, rate * factor] for at_s, rate in cast(list[list[float]], arrivals["points"])]}
-        case "recorded":
-            return scaled | {"resampled": True} | ({} if is_whole else {"part": "peak_hour", "repeated": True})
-    return scaled
+def _scale_arrivals(config: Config, factor: float, is_whole: bool) -> Json:
+    """The options of the arrivals that change in a cell, whose load is `factor` times the scenario's."""
+    arrivals = config.arrivals
+    # Twelve digits hide the rounding error of the product from whoever opens the cell's run.
+    rates: Json = {name: float(f"{getattr(arrivals, name) * factor:.12g}") for name in RATES if hasattr(arrivals, name)}
+    if arrivals.law == "closed":
+        return rates | {"clients": max(1, round(arrivals.clients * factor))}
+    if arrivals.law == "curve":
+        return rates | {"points": [[at_s, rate * factor] for at_s, rate in arrivals.points]}
+    if arrivals.law == "recorded":
+        # Each seed resamples the recording. A standard test is shorter than most recordings, and so takes their busiest hour.
+        return rates | {"resampled": True} | ({} if is_whole else {"part": "peak_hour", "repeated": True})
+    return rates
 
 
 def _check_custom_actions(document: ScenarioDocument, details: Details) -> None:
-    duration_s = cast(float, build_scenario(document, details, details["rows"][0]["strategy"], CALM, ())["duration_s"])
+    duration_s = build_scenario(document, details, details["rows"][0]["strategy"], CALM, ())["duration_s"]
     for index, test in enumerate(details["tests"]):
         for place, action in enumerate(test["actions"]):
             check_action(document.facts, document.options, action, ns_from_s(duration_s), test["actions"], f"tests.{index}.actions.{place}")

@@ -1,14 +1,13 @@
 """The fault of a test that singles out some servers, whether it comes from the suite or from the user's actions."""
 
 import re
-from collections.abc import Mapping, Sequence
-from typing import NamedTuple, cast
+from collections.abc import Sequence
+from typing import NamedTuple
 
-from pydantic import JsonValue
-
+from simulator.engine.action import Action
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.stress.strategies.faults import SERVER_FAULTS
-from simulator.scenarios.stress.suite import OWN, PlannedTest
+from simulator.scenarios.stress.suite import PlannedTest, list_given_actions
 from simulator.systems.load_balancer.config import Config
 
 BEGUN_BY = {begin: key for key, (begin, _end, _normal) in SERVER_FAULTS.items()}
@@ -26,8 +25,7 @@ def find_server_fault(document: ScenarioDocument, test: PlannedTest, ranked: Seq
     """ranked: servers, the one whose loss hurts most first."""
     if test["key"] in SERVER_FAULTS:
         return ServerFault(test["key"], ranked[: int(test["params"]["servers"])], int(test["params"].get("status", 500)))
-    actions = [action.model_dump(mode="json") for action in document.actions] if test["key"] == OWN else test["actions"]
-    return _recognise_fault(sorted(actions, key=lambda action: cast(int, action["at_ns"])))
+    return _recognise_fault(list_given_actions(document, test))
 
 
 def measure_remaining(config: Config, lost: Sequence[int]) -> float:
@@ -49,13 +47,16 @@ def _list_capacities(config: Config) -> list[float]:
     return [0.0 if group.backup or group.disabled else group.speed * group.slots for group in groups]
 
 
-def _recognise_fault(actions: Sequence[Mapping[str, JsonValue]]) -> ServerFault | None:
+def _recognise_fault(actions: Sequence[Action]) -> ServerFault | None:
     """One fault on one server, which begins during the run and may end."""
-    if len(actions) not in (1, 2) or actions[0]["target"] != actions[-1]["target"] or not actions[0]["at_ns"]:
+    if len(actions) not in (1, 2):
         return None
-    key, server = BEGUN_BY.get(str(actions[0]["kind"])), re.fullmatch(r"server-([0-9]+)", str(actions[0]["target"]))
-    if key is None or server is None or (actions[1:] and actions[1]["kind"] != SERVER_FAULTS[key][1]):
+    begin, *ends = actions
+    key, server = BEGUN_BY.get(begin.kind), re.fullmatch(r"server-([0-9]+)", begin.target)
+    if key is None or server is None or begin.at_ns == 0:
         return None
-    params = cast(Mapping[str, float], actions[0]["params"])
-    is_harmless = params.get("factor", 2) <= 1 or params.get("share") == 0
-    return None if is_harmless else ServerFault(key, [int(server[1])], int(params.get("status", 500)))
+    _begin_kind, end_kind, _end_params = SERVER_FAULTS[key]
+    if any(end.kind != end_kind or end.target != begin.target for end in ends):
+        return None
+    is_harmless = begin.params.get("factor", 2) <= 1 or begin.params.get("share") == 0
+    return None if is_harmless else ServerFault(key, [int(server[1])], int(begin.params.get("status", 500)))

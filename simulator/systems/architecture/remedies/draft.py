@@ -3,7 +3,7 @@
 import json
 from collections.abc import Iterator, Mapping
 from functools import cached_property
-from typing import TypedDict, Unpack, cast
+from typing import TypedDict, Unpack
 
 from simulator.engine.remedy import Permission, Remedy
 from simulator.systems.architecture.config import Config
@@ -79,9 +79,9 @@ def apply_remedy(config: Config, remedy: Remedy) -> Config:
 
 
 def _merge(options: Mapping[str, object], changes: Mapping[str, object]) -> dict[str, object]:
-    """A strategy is replaced, since each has options of its own."""
+    """A strategy is replaced, since each has options of its own. So is a group that was off, and is therefore None."""
     merged = dict(options)
-    for name, value in changes.items():
-        is_group = isinstance(value, dict) and name != "strategy"
-        merged[name] = {**cast(dict[str, object], options.get(name) or {}), **cast(dict[str, object], value)} if is_group else value
+    for name, new in changes.items():
+        old = options.get(name)
+        merged[name] = old | new if isinstance(old, dict) and isinstance(new, dict) and name != "strategy" else new
     return merged
