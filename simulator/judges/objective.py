@@ -33,6 +33,13 @@ class Objective(Option, title=N_("SLO")):
         MAX_ERROR_RATE, N_("Maximum error rate"), ge=0, lt=1, about=N_("0.001: one request in a thousand may fail.")
     )
 
+    @property
+    def error_budget(self) -> float:
+        """The share of the requests that may fail or be late."""
+        if self.below_ms is None:
+            return self.failure_share
+        return round(1 - self.percentile, 12)  # in floating point, 1 - 0.99 is not 0.01
+
 
 @dataclass(frozen=True, slots=True)
 class RequestCounts:

@@ -63,7 +63,7 @@ class Sheet:
 
     def name_flaw(self, score: Score) -> str:
         """A few words on why it fails although its share is within the SLO. Otherwise "", because the share says it."""
-        if score.passes or score.share > self.evidence.allowance:
+        if score.passes or score.share > self.evidence.objective.error_budget:
             return ""
         if score.error_share > self.evidence.objective.failure_share:
             return Phrase(N_("too many errors"))
@@ -72,7 +72,7 @@ class Sheet:
 
     def format(self, score: Score) -> str:
         """Its share, as a cell shows it."""
-        return format_share(score.share, self.evidence.allowance)
+        return format_share(score.share, self.evidence.objective.error_budget)
 
     def list_passed(self, entry: Entry) -> list[int]:
         """The goals that it is known to pass."""
@@ -113,7 +113,7 @@ def _describe_cell(sheet: Sheet, entry: Entry, test: int) -> StressCell:
 
 def _compare(sheet: Sheet, entry: Entry, test: int, score: Score) -> Phrase:
     def estimate(shown: Score) -> str:
-        return format_estimate(shown.share, _find_half(shown), sheet.evidence.allowance)
+        return format_estimate(shown.share, _find_half(shown), sheet.evidence.objective.error_budget)
 
     before = sheet.evidence.find(entry.phase, ORIGINAL, test)
     if not entry.candidate or before is None:

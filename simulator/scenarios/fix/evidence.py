@@ -114,11 +114,6 @@ class Evidence:
         """Those that have been simulated, without the user's setup."""
         return len({candidate for _phase, candidate, _test in self._scores} - {ORIGINAL})
 
-    @cached_property
-    def allowance(self) -> float:
-        """The share that the SLO allows to fail or be late."""
-        return round(1 - self.objective.percentile, 12) if self.objective.below_ms else self.objective.failure_share
-
 
 def _divide(phase: Phase, cells: Sequence[tuple[Candidate, int]]) -> list[Task]:
     """The tasks that measure each candidate in its tests."""

@@ -20,7 +20,7 @@ TINY = 1e-6
 def measure_risk(evidence: Evidence, score: Score) -> float:
     """From 0 if the test is sure to pass, to 1 if it fails."""
     errors = score.error_share / max(evidence.objective.failure_share, TINY)
-    spent = max(score.share / max(evidence.allowance, TINY), errors)
+    spent = max(score.share / max(evidence.objective.error_budget, TINY), errors)
     if score.passes != (spent <= 1):  # another rule has decided, such as a queue that keeps growing
         return float(not score.passes)
     return min(1.0, max(0.0, (spent - SAFE) / (MISSED - SAFE)))
@@ -28,7 +28,7 @@ def measure_risk(evidence: Evidence, score: Score) -> float:
 
 def measure_size(evidence: Evidence, score: Score) -> float:
     """It ranks failures by their timely responses. The logarithm tells small shares apart, and the share itself large ones."""
-    floor = max(SAFE * evidence.allowance, TINY)
+    floor = max(SAFE * evidence.objective.error_budget, TINY)
     return log10(max(score.share, floor) / floor) / 2 + score.share
 
 

@@ -203,5 +203,5 @@ def _name_outcome(cell: Judged) -> Phrase:
 
 def _name_other_limit(cell: Judged) -> str:
     """The number in the cell does not show the SLO's error rate, or a growing queue."""
-    is_hidden = not cell.passes and (cell.share <= cell.allowance or cell.objective.below_ms is None)
+    is_hidden = not cell.passes and (cell.share <= cell.objective.error_budget or cell.objective.below_ms is None)
     return Phrase(cell.slo.template, **cell.slo.params) if is_hidden else ""

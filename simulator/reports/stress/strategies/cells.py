@@ -65,7 +65,7 @@ def _choose_mark(grid: Grid, row: int, test: int, is_worse: bool) -> str:
 
 
 def _describe_share(cell: Judged) -> Value:
-    return Value(cell.share, format_share(cell.share, cell.allowance), cell.half) if cell.counted else Value(None, UNKNOWN)
+    return Value(cell.share, format_share(cell.share, cell.objective.error_budget), cell.half) if cell.counted else Value(None, UNKNOWN)
 
 
 def _describe_p99(cell: Judged) -> Value:
@@ -89,12 +89,12 @@ def _compare(grid: Grid, row: int, test: int, other: int | None) -> str:
     cell = grid.cells[row, test]
     if not cell.counted:
         return ""
-    own = format_estimate(cell.share, cell.half, cell.allowance)
+    own = format_estimate(cell.share, cell.half, cell.objective.error_budget)
     if other is None:
         return Phrase(N_("{share} failed or were late, over {count} runs."), share=own, count=number(len(cell.shares)))
     rival, verdict = grid.cells[other, test], grid.relate(row, test, other)
     name = Phrase(N_("your setup")) if other == OWN_ROW else mention_row(grid, other)
-    against = format_estimate(rival.share, rival.half, rival.allowance)
+    against = format_estimate(rival.share, rival.half, rival.objective.error_budget)
     sign = 1 if verdict is Verdict.WORSE else -1
     count = sum(sign * (mine - theirs) > 0 for mine, theirs in zip(cell.shares, rival.shares, strict=True))
     return joined(

@@ -74,15 +74,11 @@ class Judged:
         return self.slo.met and self.counted > 0
 
     @property
-    def allowance(self) -> float:
-        """The share that the SLO allows to fail or be late."""
-        return round(1 - self.objective.percentile, 12) if self.objective.below_ms else self.objective.failure_share
-
-    @property
     def is_borderline(self) -> bool:
         """Whether other seeds might well put it on the other side of the SLO."""
-        is_within_reach = min(self.shares) / CLEAR_FACTOR < self.allowance < max(self.shares) * CLEAR_FACTOR
-        return self.objective.below_ms is not None and abs(self.share - self.allowance) < self.half and is_within_reach
+        budget = self.objective.error_budget
+        is_within_reach = min(self.shares) / CLEAR_FACTOR < budget < max(self.shares) * CLEAR_FACTOR
+        return self.objective.below_ms is not None and abs(self.share - budget) < self.half and is_within_reach
 
 
 @dataclass(frozen=True)
