@@ -1,6 +1,6 @@
 """A lock names a kind of remedy, or an option by its dotted path. An item of a list is addressed by its index or its name."""
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
 from pydantic import BaseModel
 
@@ -14,6 +14,15 @@ def check_locks(locks: Sequence[str], kinds: Collection[str], config: object) ->
         if lock not in kinds and not find_values(config, lock):
             sentence = N_("There is no setting “{name}” to lock. Name an option by its path, or one of: {kinds}.")
             raise Mistake(f"locks.{index}", Phrase(sentence, name=lock[:60], kinds=", ".join(kinds)))
+
+
+def list_locked_options(locks: Iterable[str], kinds: Collection[str], implied: Mapping[str, Sequence[str]]) -> list[str]:
+    """The paths of the options that must not change. implied: by kind, its options that a remedy of another kind can change too."""
+    paths: list[str] = []
+    for lock in locks:
+        # The remedies of a locked kind are not on the menu, so only the side effects of the others have to be checked.
+        paths += implied.get(lock, ()) if lock in kinds else (lock,)
+    return paths
 
 
 def breaks_lock(locks: Iterable[str], before: object, after: object) -> bool:

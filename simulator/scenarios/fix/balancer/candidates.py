@@ -2,12 +2,13 @@
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import NamedTuple, cast
 
 from simulator.engine.remedy import SERVERS, Permission
 from simulator.scenarios.checked import checked
 from simulator.scenarios.document import ScenarioDocument, merged
-from simulator.scenarios.fix.locks import breaks_lock, find_values
+from simulator.scenarios.fix.locks import breaks_lock, find_values, list_locked_options
 from simulator.scenarios.fix.request import FixRequest
 from simulator.scenarios.fix.tasks import Candidate, Item
 from simulator.scenarios.mistake import Mistake
@@ -18,8 +19,8 @@ from simulator.systems.load_balancer.remedies import list_remedies
 from simulator.systems.load_balancer.remedies.base import KINDS, BalancerRemedy, Scale
 from simulator.systems.load_balancer.remedies.retries import repeats_more
 
-GUARDED = {"retries": ("retries.retries", "retries.idempotent_only")}
-"""By kind, the options that a remedy of another kind can change as a side effect."""
+IMPLIED_LOCKS = {"retries": ("retries.retries", "retries.idempotent_only")}
+"""See `list_locked_options`."""
 
 ReadBack = Callable[[Mapping[str, object]], Mapping[str, object]]
 """From the wanted options to those that the user's file gives once it is patched. It may raise Mistake."""
@@ -49,20 +50,25 @@ class Candidates:
 
     def build_menu(self) -> list[Item]:
         """The remedies that change something, alone or after one of their companions."""
-        known = {remedy.key: remedy for _before, remedy in self._explore()}
-        usable = {remedy.key for before, remedy in self._explore() if self._is_useful(before, remedy)}
-        remedies = sorted((known[key] for key in known if key in usable), key=lambda remedy: [*KINDS].index(remedy.kind))
-        menu = [Item(key=item.key, setting=item.setting or item.key, companions=[*item.companions], added=item.added) for item in remedies]
-        first = {remedy.key for remedy in self._list_remedies(self.original)}
-        required = {remedy.key: before[0] for before, remedy in self._explore() if remedy.key not in first}
-        for item in menu:
-            if item["key"] in required:
-                item["requires"] = required[item["key"]]
+        explored = self._explored
+        by_key = {remedy.key: remedy for _before, remedy in explored}
+        useful = {remedy.key for before, remedy in explored if self._is_useful(before, remedy)}
+        direct = {remedy.key for before, remedy in explored if not before}
+        required = {remedy.key: before[0] for before, remedy in explored if remedy.key not in direct}
+        menu = []
+        # Of equally good remedies the search takes the earlier, so KINDS is the order of preference.
+        for remedy in sorted(by_key.values(), key=lambda remedy: [*KINDS].index(remedy.kind)):
+            if remedy.key not in useful:
+                continue
+            item = Item(key=remedy.key, setting=remedy.setting or remedy.key, companions=[*remedy.companions], added=remedy.added)
+            if remedy.key in required:
+                item["requires"] = required[remedy.key]
+            menu.append(item)
         return menu
 
     def list_permissions(self) -> set[Permission]:
         """Those that some remedy needs."""
-        return {remedy.needs for _before, remedy in self._explore() if remedy.needs}
+        return {remedy.needs for _before, remedy in self._explored if remedy.needs}
 
     def apply(self, candidate: Candidate) -> Applied | None:
         """None if its remedies do not go together or are not allowed, or if the proxy cannot do what one of them says."""
@@ -81,13 +87,14 @@ class Candidates:
             return None
         is_kept = all(_is_realised(remedy, wanted, config) for remedy in remedies)
         is_safe = "unsafe_retries" in self.request.allow or not repeats_more(self.original, config)
-        options = [path for lock in self.request.locks for path in (GUARDED.get(lock, ()) if lock in KINDS else (lock,))]
+        options = list_locked_options(self.request.locks, KINDS, IMPLIED_LOCKS)
         return Applied(config, remedies) if is_kept and is_safe and not breaks_lock(options, self.original, config) else None
 
-    def _explore(self) -> Iterator[tuple[Candidate, BalancerRemedy]]:
+    @cached_property
+    def _explored(self) -> list[tuple[Candidate, BalancerRemedy]]:
         """The remedies of the user's setup, and then those that appear after a remedy that others name as their companion."""
         first = {remedy.key: remedy for remedy in self._list_remedies(self.original)}
-        yield from (((), remedy) for remedy in first.values())
+        explored: list[tuple[Candidate, BalancerRemedy]] = [((), remedy) for remedy in first.values()]
         for key in [key for key in ("one_retry", "health_checks", "slot_connections") if key in first]:
             try:
                 changed = _change(self.original, first[key].config)
@@ -95,7 +102,8 @@ class Candidates:
                 continue
             later = [remedy for remedy in self._list_remedies(changed) if remedy.key not in first or key in remedy.companions]
             setting = first[key].setting or key
-            yield from (((key,), remedy) for remedy in later if remedy.setting != setting)
+            explored += [((key,), remedy) for remedy in later if remedy.setting != setting]
+        return explored
 
     def _is_useful(self, before: Candidate, remedy: BalancerRemedy) -> bool:
         """A ladder's rungs differ only in their number, so the search finds out whether they work."""

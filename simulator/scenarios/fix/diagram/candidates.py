@@ -7,7 +7,7 @@ from pydantic import ValidationError
 
 from simulator.engine.remedy import SERVERS, Remedy
 from simulator.scenarios.document import ScenarioDocument, bare, parse
-from simulator.scenarios.fix.locks import breaks_lock, check_locks
+from simulator.scenarios.fix.locks import breaks_lock, check_locks, list_locked_options
 from simulator.scenarios.fix.request import FixRequest
 from simulator.scenarios.fix.tasks import Candidate, Item
 from simulator.scenarios.mistake import Mistake
@@ -22,7 +22,7 @@ IMPLIED_LOCKS = {
     "timeouts": ("parts.patience_ms", "parts.header_s", "links.pool_timeout_ms"),
     "limits": ("parts.threads", "parts.backlog", "parts.connections"),
 }
-"""The options of a kind that remedies of another kind change too."""
+"""See `list_locked_options`."""
 
 
 class Changed(NamedTuple):
@@ -95,7 +95,7 @@ def _accept(document: ScenarioDocument, request: FixRequest, config: Config | No
 
 def _is_locked(locks: Sequence[str], before: Config, after: Config) -> bool:
     """A remedy may spell out a link that was implicit, which changes their order."""
-    paths = [path for lock in locks for path in (IMPLIED_LOCKS.get(lock, ()) if lock in KINDS else (lock,))]
+    paths = list_locked_options(locks, KINDS, IMPLIED_LOCKS)
     if not paths:
         return False
     before, after = with_all_links(before), with_all_links(after)
