@@ -52,7 +52,8 @@ def describe_search(start: FixResult, outcome: Outcome, texts: SetupTexts, descr
     evidence, locks = sheet.evidence, read_request(start.request).locks
     found = [(key, fix) for key, fix in ((SETTINGS, outcome.settings), (SERVERS, outcome.servers)) if fix]
     fixes = [Entry(key, letter, fix.candidate, describe(fix.candidate), fix.needs) for letter, (key, fix) in zip("AB", found, strict=False)]
-    best, (heading, caveat) = verdict.choose_best(sheet, fixes), verdict.describe_progress(sheet, fixes)
+    best = verdict.recommend_fix(sheet, fixes).fix
+    heading, caveat = verdict.describe_progress(sheet, fixes)
     checks = evidence.checks if fixes else []
     result = replace(
         start,

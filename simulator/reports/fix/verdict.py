@@ -1,6 +1,7 @@
 """The headline of the search for a fix, the line below it, and which fix comes first."""
 
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.reports.fix.fixes import find_most_improved, list_worse
@@ -26,14 +27,26 @@ OUT_OF_REACH = N_("Nothing that was found meets the SLO even without a fault, so
 BOTH = N_("{first}; {second}")
 
 
-def choose_best(sheet: Sheet, fixes: Sequence[Entry]) -> Entry | None:
+class Recommendation(NamedTuple):
+    """fix: the one to show first, if there is one. reason: a sentence; empty unless there is a choice."""
+
+    fix: Entry | None
+    reason: str = ""
+
+
+def recommend_fix(sheet: Sheet, fixes: Sequence[Entry]) -> Recommendation:
     """Settings are free. More servers come first only if the usual load or the user's own faults need them, or the settings do harm."""
-
-    def rank(entry: Entry) -> tuple[int, bool]:
-        is_harmless = not any(sheet.is_worse(entry, test) for test in sheet.evidence.goals)
-        return sum(map(sheet.evidence.is_first, sheet.list_passed(entry))), is_harmless
-
-    return max(fixes, key=rank, default=None)
+    if len(fixes) < 2:
+        return Recommendation(fixes[0] if fixes else None)
+    settings, servers = fixes
+    with_settings, with_servers = _list_first_passed(sheet, settings), _list_first_passed(sheet, servers)
+    avoids_harm = _does_harm(sheet, settings) and not _does_harm(sheet, servers)
+    needs_servers = len(with_servers) > len(with_settings) or (len(with_servers) == len(with_settings) and avoids_harm)
+    if not needs_servers:
+        return Recommendation(settings, Phrase(N_("Fix A comes first, because it needs no more servers.")))
+    if gained := [sheet.quote(test) for test in with_servers if test not in with_settings]:
+        return Recommendation(servers, Phrase(N_("Fix B comes first, because only it passes {tests}."), tests=listed(gained)))
+    return Recommendation(servers, Phrase(N_("Fix B comes first, because Fix A makes a test worse.")))
 
 
 def list_claims(sheet: Sheet, own: Entry, fixes: Sequence[Entry]) -> list[str]:
@@ -69,7 +82,7 @@ def write_caveat(sheet: Sheet, own: Entry, fixes: Sequence[Entry], seeds: int) -
         for entry in fixes
         if (worse := list_worse(sheet, entry))
     ]
-    return joined(counted(len(fixes), SMALLEST, **values), *harm, _explain_choice(sheet, fixes))
+    return joined(counted(len(fixes), SMALLEST, **values), *harm, recommend_fix(sheet, fixes).reason)
 
 
 def list_doubts(sheet: Sheet, own: Entry, fixes: Sequence[Entry]) -> list[str]:
@@ -112,17 +125,13 @@ def _list_rises(sheet: Sheet, entry: Entry, tests: Sequence[int]) -> str:
     return listed(map(describe, tests))
 
 
-def _explain_choice(sheet: Sheet, fixes: Sequence[Entry]) -> str:
-    """The reason of `choose_best`, if there is a choice."""
-    if len(fixes) < 2:
-        return ""
-    settings, servers = fixes
-    if choose_best(sheet, fixes) is settings:
-        return Phrase(N_("Fix A comes first, because it needs no more servers."))
-    needed = [test for test in sheet.list_passed(servers) if sheet.evidence.is_first(test) and test not in sheet.list_passed(settings)]
-    if needed:
-        return Phrase(N_("Fix B comes first, because only it passes {tests}."), tests=listed(map(sheet.quote, needed)))
-    return Phrase(N_("Fix B comes first, because Fix A makes a test worse."))
+def _list_first_passed(sheet: Sheet, entry: Entry) -> list[int]:
+    """Those of its passed tests that have the usual load or the user's own faults."""
+    return [test for test in sheet.list_passed(entry) if sheet.evidence.is_first(test)]
+
+
+def _does_harm(sheet: Sheet, entry: Entry) -> bool:
+    return any(sheet.is_worse(entry, test) for test in sheet.evidence.goals)
 
 
 def _claim_settings(sheet: Sheet, own: Entry, entry: Entry) -> Phrase:
