@@ -42,6 +42,15 @@ class SuiteArguments(TypedDict):
     token: str | None
 
 
+class _Numbers(TypedDict):
+    """The numeric options of `add_suite`, as argparse has converted them. None: not given."""
+
+    load: float | None
+    fault_duration: float | None
+    seeds: int | None
+    first_seed: int | None
+
+
 def add_suite(parser: ArgumentParser) -> None:
     """The scenario, and the options that select its tests and seeds."""
     parser.add_argument(
@@ -67,14 +76,15 @@ def read_suite(options: Mapping[str, object]) -> SuiteArguments:
     from simulator.scenarios.slo_text import parse_slo
 
     jobs, server, token = workers(options)
+    numbers = cast(_Numbers, options)
     return SuiteArguments(
         tests=[*map(_read_test, split_names(options, "tests"))] or None,
         params=_read_params(options) or None,
         objective=None if options["objective"] is None else parse_slo(str(options["objective"]), "--objective"),
-        load=1 if options["load"] is None else cast(float, options["load"]),
-        fault_s=cast(float | None, options["fault_duration"]),
-        seeds=cast(int | None, options["seeds"]),
-        first_seed=1 if options["first_seed"] is None else cast(int, options["first_seed"]),
+        load=1 if numbers["load"] is None else numbers["load"],
+        fault_s=numbers["fault_duration"],
+        seeds=numbers["seeds"],
+        first_seed=1 if numbers["first_seed"] is None else numbers["first_seed"],
         jobs=jobs,
         server=server,
         token=token,

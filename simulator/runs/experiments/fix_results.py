@@ -1,6 +1,8 @@
 """The result of a search for a fix as a viewer may see it, and what can be made of a fix: runs, a scenario and a patch."""
 
+from collections.abc import Mapping
 from dataclasses import replace
+from typing import TypedDict
 
 from pydantic import JsonValue
 
@@ -27,14 +29,21 @@ SUFFIX_LENGTH = 20
 """Room in a title for the words that mark a fix, in any language."""
 
 
+class ShownFix(TypedDict):
+    """What a viewer gets of a search besides the fields of every experiment."""
+
+    fix: Mapping[str, JsonValue]  # a FixResult
+    document: Mapping[str, object]  # its scenario
+
+
 def describe_result(row: Experiment, who: Who) -> FixResult:
     """The result so far. It is made from the redacted scenario, because exports do not pass through JSON."""
     return steps.describe_fix(*_read(row, who))
 
 
-def show_result(row: Experiment, who: Who) -> dict[str, object]:
-    """{"fix": the result so far, "document": its scenario}."""
-    return {"fix": redact(describe_result(row, who).document(), row, who), "document": redacted_document(row, who)}
+def show_result(row: Experiment, who: Who) -> ShownFix:
+    """The result so far, as JSON."""
+    return ShownFix(fix=redact(describe_result(row, who).document(), row, who), document=redacted_document(row, who))
 
 
 def show_suite(row: Experiment, who: Who) -> dict[str, JsonValue] | None:

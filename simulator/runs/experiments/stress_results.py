@@ -1,6 +1,9 @@
 """A stress test's table as a viewer may see it, and the runs behind its cells."""
 
-from typing import NamedTuple
+from collections.abc import Mapping
+from typing import NamedTuple, TypedDict
+
+from pydantic import JsonValue
 
 from simulator.answers.stress.colours import choose_colours
 from simulator.answers.stress.subjects import describe_stress, watch_cell
@@ -21,16 +24,23 @@ class Opened(NamedTuple):
     at_ns: int
 
 
+class ShownStress(TypedDict):
+    """What a viewer gets of a stress test besides the fields of every experiment."""
+
+    stress: Mapping[str, JsonValue]  # a StressResult
+    document: Mapping[str, object]  # its scenario
+    colours: Mapping[str, str]  # a CSS variable by the key of each row of a strategy
+
+
 def describe_result(row: Experiment, who: Who) -> StressResult:
     """The table so far. It is made from the redacted scenario, because exports do not pass through JSON."""
     return describe_stress(parse(redacted_document(row, who)), get_plan(row), read_results(row))
 
 
-def show_result(row: Experiment, who: Who) -> dict[str, object]:
-    """{"stress": the table so far, "document": its scenario, "colours": a CSS variable by the key of each row of a strategy}."""
+def show_result(row: Experiment, who: Who) -> ShownStress:
+    """The table so far, as JSON."""
     result = describe_result(row, who)
-    shown = {"stress": redact(result.document(), row, who), "document": redacted_document(row, who)}
-    return shown | {"colours": choose_colours(result)}
+    return ShownStress(stress=redact(result.document(), row, who), document=redacted_document(row, who), colours=choose_colours(result))
 
 
 def open_cell(row: Experiment, who: Who, row_key: str, test_key: str) -> Opened:

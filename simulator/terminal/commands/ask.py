@@ -5,7 +5,7 @@ import sys
 from argparse import ArgumentParser
 from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING
 
 from simulator.inputs.errors import InputError
 from simulator.scenarios.kernels import compile_on_demand
@@ -59,14 +59,23 @@ exit codes:
         add_output(parser, "save the measured cases or the cells of the recovery maps (.csv), or the answer (.json)")
         parser.add_argument("--json", action="store_true", help="print the answer, or the questions, as JSON")
 
-    def handle(self, *args: object, scenario: str, question: str | None = None, systems: Path | None = None, **options: object) -> None:
+    def handle(
+        self,
+        *args: object,
+        scenario: str,
+        question: str | None = None,
+        component: str | None = None,
+        mitigation: str | None = None,
+        systems: Path | None = None,
+        **options: object,
+    ) -> None:
         """Print the answer and exit with its verdict, or print the questions."""
         try:
             with reported_errors(self), compile_on_demand():  # traces are calibrated by simulating
                 use_systems(systems, self.stderr)
                 if question is None:
                     return self._list(scenario)
-                answer = self._answer(scenario, question)
+                answer = self._answer(scenario, question, component, mitigation)
         except InputError as error:  # CI must be able to tell a broken file from a bad answer
             raise CommandError(str(error), returncode=INVALID_INPUT) from None
         if not answer.ok:
@@ -96,14 +105,14 @@ exit codes:
             page.command("What breaks it? Test each component against each fault:", command_line(stress))
         self.stdout.write(page.render())
 
-    def _answer(self, name: str, question: str) -> "Answer":
+    def _answer(self, name: str, question: str, component: str | None, mitigation: str | None) -> "Answer":
         from simulator.terminal.ask_inputs import read_diagram
 
         path = output_path(self.options)
         if path and path.suffix.lower() not in SUFFIXES:
             raise CommandError(f"--output must end in {' or '.join(SUFFIXES)}.")
         with self.start():
-            answer = self._ask(read_diagram(name, self.options), question)
+            answer = self._ask(read_diagram(name, self.options), question, component, mitigation)
         self.stdout.write(json.dumps(answer.summary, indent=1, ensure_ascii=False) if self.options["json"] else self._format(answer))
         if answer.url:
             self.say(f"The question on the server: {answer.url}")
@@ -112,11 +121,10 @@ exit codes:
             self.say(f"Saved the answer as {path}.")
         return answer
 
-    def _ask(self, scenario: "Scenario", question: str) -> "Answer":
+    def _ask(self, scenario: "Scenario", question: str, component: str | None, mitigation: str | None) -> "Answer":
         from simulator.python_api.questions import ask
 
         jobs, server, token = workers(self.options)
-        component, mitigation = (cast(str | None, self.options[name]) for name in ("component", "mitigation"))
         progress = self.progress.step("Simulating")
         with reworded_errors(), self.forking():
             return ask(scenario, question, component, mitigation=mitigation, jobs=jobs, server=server, token=token, progress=progress)

@@ -5,7 +5,7 @@ import sys
 from argparse import ArgumentParser
 from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING
 
 from simulator.inputs.errors import InputError
 from simulator.scenarios.kernels import compile_on_demand
@@ -70,24 +70,26 @@ exit codes:
         parser.add_argument("--json", action="store_true", help="print all results as JSON")
         add_open(parser, "the table with each cell's cause")
 
-    def handle(self, *args: object, scenario: str | None = None, systems: Path | None = None, **options: object) -> None:
+    def handle(
+        self, *args: object, scenario: str | None = None, systems: Path | None = None, proxy: str | None = None, **options: object
+    ) -> None:
         """Print the result, save and open it, and exit with its verdict."""
         try:
-            found = self._report(scenario, systems)
+            found = self._report(scenario, systems, proxy)
         except InputError as error:  # CI must be able to tell a broken file from a failed test
             raise CommandError(str(error), returncode=INVALID_INPUT) from None
         if not found.ok:
             self.stdout.flush()
             sys.exit(NOT_PASSED)
 
-    def _report(self, name: str | None, systems: Path | None) -> "Stress":
+    def _report(self, name: str | None, systems: Path | None, proxy: str | None) -> "Stress":
         path = output_path(self.options)
         if path and path.suffix.lower() not in SUFFIXES:
             raise CommandError(f"--output must end in {', '.join(SUFFIXES[:-1])} or {SUFFIXES[-1]}.")
         with reported_errors(self), compile_on_demand():  # reading a log also simulates
             use_systems(systems, self.stderr)
             with self.start():
-                found = self._run(name)
+                found = self._run(name, proxy)
             self.stdout.write(json.dumps(found.summary, indent=1, ensure_ascii=False) if self.options["json"] else self._format(found))
             if self.options["json"] and found.passed is None:
                 self.say("There is no verdict on your setup, so the exit code is 1.")
@@ -100,7 +102,7 @@ exit codes:
             show(self, found.html, "stress")
         return found
 
-    def _run(self, name: str | None) -> "Stress":
+    def _run(self, name: str | None, proxy: str | None) -> "Stress":
         from simulator.python_api.stress_tests import stress
         from simulator.terminal.inputs import read_scenario
 
@@ -112,7 +114,7 @@ exit codes:
                 **arguments,
                 strategies=split_names(options, "strategies"),
                 all_strategies=bool(options["all_strategies"]),
-                proxy=cast(str | None, options["proxy"]),
+                proxy=proxy,
                 progress=self.progress.step("Testing"),
             )
 

@@ -1,7 +1,6 @@
 """Searches for a fix. They are listed, cancelled, shared and deleted as experiments."""
 
 from collections.abc import Mapping
-from typing import cast
 from uuid import UUID
 
 from django.http import HttpResponse
@@ -17,7 +16,7 @@ from simulator.runs.deduplication.idempotency import attempt
 from simulator.runs.experiments import fix, fix_results
 from simulator.runs.experiments.counterparts import get_request
 from simulator.runs.experiments.fix_creation import create_search
-from simulator.runs.experiments.staged import Json, select_shared
+from simulator.runs.experiments.staged import select_shared
 from simulator.runs.models import Experiment
 from simulator.runs.recordings.proxy_config import proxy_file
 from simulator.web import shown
@@ -38,7 +37,7 @@ from simulator.web.sharing.display import ANONYMOUS
 def show_search(row: Experiment, who: Who) -> dict[str, object]:
     """A search as its page and the API show it."""
     result = fix_results.show_result(row, who)
-    return staged_api.show_entry(row, cast(Json, result["fix"]), who) | result
+    return {**staged_api.show_entry(row, result["fix"], who), **result}
 
 
 def _inherit_choices(wanted: Mapping[str, UUID], who: Who) -> dict[str, object]:

@@ -1,6 +1,5 @@
 """Stress tests. They are listed, cancelled, shared and deleted as experiments."""
 
-from typing import cast
 from uuid import UUID
 
 from django.http import HttpResponse
@@ -14,7 +13,6 @@ from simulator.runs import access
 from simulator.runs.access import Who
 from simulator.runs.deduplication.idempotency import attempt
 from simulator.runs.experiments import stress, stress_results
-from simulator.runs.experiments.staged import Json
 from simulator.runs.experiments.stress_creation import create_stress_test
 from simulator.runs.models import Experiment
 from simulator.web.api.base import CONFIRM, Api, checked, whole
@@ -38,7 +36,7 @@ from simulator.web.sharing.display import ANONYMOUS
 def show_stress_test(row: Experiment, who: Who) -> dict[str, object]:
     """A stress test as its page and the API show it."""
     result = stress_results.show_result(row, who)
-    return staged_api.show_entry(row, cast(Json, result["stress"]), who) | result
+    return {**staged_api.show_entry(row, result["stress"], who), **result}
 
 
 class StressTests(Api):
