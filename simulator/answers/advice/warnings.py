@@ -82,18 +82,32 @@ def scenario_notes(document: ScenarioDocument) -> dict[str, object]:
 
 
 def grid_warnings(document: ScenarioDocument, plan: Plan) -> list[Phrase]:
-    """The warnings of an experiment's configurations. The axes are varied one at a time."""
-    from simulator.scenarios.experiments.plan import cell_document, load_axis
+    """The warnings of an experiment's configurations."""
+    from simulator.scenarios.experiments.plan import cell_document
+
+    cells = [cell_document(document, dict(plan), at) for at in _list_checked_cells(document, plan)] or [document]
+    # A setting that has no effect in one cell may be there for another, so only one that no cell uses deserves a warning.
+    used: set[str] = set()
+    for cell in cells:
+        used.update(setting.name for setting in settings_of(cell.options) if not setting.obstacles)
+    warnings = [warning for cell in cells for warning in scenario_warnings(cell, used)]
+    return list(dict.fromkeys(warnings))
+
+
+def _list_checked_cells(document: ScenarioDocument, plan: Plan) -> list[tuple[int, ...]]:
+    """Their positions on the axes. A grid has too many to check all, so each axis is varied while the others keep their first value."""
+    from simulator.scenarios.experiments.plan import load_axis
 
     axes, load = plan["axes"], load_axis(document, plan)
-    positions = {
-        tuple(index if other == number else 0 for other in range(len(axes)))
-        for number, axis in enumerate(axes)
-        for index in range(1 if number == load else min(len(axis["values"]), MAX_VALUES))
-    }
-    documents = [cell_document(document, dict(plan), at) for at in sorted(positions)] or [document]
-    used = {setting.name for cell in documents for setting in settings_of(cell.options) if not setting.obstacles}
-    return list(dict.fromkeys(warning for cell in documents for warning in scenario_warnings(cell, used)))
+    positions = set()
+    for number, axis in enumerate(axes):
+        # The load does not decide whether a setting has an effect.
+        count = 1 if number == load else min(len(axis["values"]), MAX_VALUES)
+        for index in range(count):
+            at = [0] * len(axes)
+            at[number] = index
+            positions.add(tuple(at))
+    return sorted(positions)
 
 
 def lane_warnings(lanes: Sequence[tuple[str, Sequence[str]]]) -> list[str]:
