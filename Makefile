@@ -7,6 +7,7 @@
 # make lint   runs the static checks; make format formats; make durations, make transcripts and make witnesses update the tests' recordings
 # make validate compares the simulator with real NGINX, HAProxy, Caddy, Traefik, etcd, Mosquitto and traced services (docs/validation.md)
 # make kernels compiles the kernels with Numba; make bench measures; make messages compiles the translations; make docs generates the manual's tables
+# make pictures retakes the manual's pictures in Chromium; ONLY=stage,raft those of some pages
 # make lock updates the lock files; make wheels and make ranges check them and the version ranges (docs/operations/install.md)
 
 PORT ?= 8000
@@ -35,7 +36,7 @@ NAMED = $(CHECK_PATHS) $(PATHS) $(KEYWORDS)
 AFFECTED ?= $(if $(ONLY)$(SHARE)$(FULL),,1)
 
 .PHONY: run tools chromium firefox browser-runtime kernels proof-tools test test-slow proof soak durations transcripts witnesses
-.PHONY: validate bench docs messages lint format lock wheels ranges
+.PHONY: validate bench docs pictures messages lint format lock wheels ranges
 
 run:
 	$(INSTALL) requirements.txt
@@ -110,6 +111,9 @@ docs: tools
 	@$(VENV) -m tests.tools.doc_tables
 	@$(VENV) -m tests.tools.status_thresholds
 	@$(VENV) -m tests.tools.browser_outcomes
+
+pictures: chromium browser-runtime
+	@$(VENV) -m tests.tools.doc_pictures $(LISTED)
 
 messages: tools
 	@.venv/bin/python -m tests.tools.messages
