@@ -25,7 +25,7 @@ FORMATTED_FILE_AT_MOST = 500
 """For the JavaScript that Prettier formats at 100 columns, which takes two thirds more lines for the same code."""
 TO_SPLIT = {"static/distviz/marks/field_labels.js", "static/distviz/results/finding_chart.js"}
 """The first has a function above those limits, and the second is a file above them. The list only shrinks."""
-EXEMPT = 644
+EXEMPT = 643
 """Files that `make lint` leaves as they are. One that goes lowers the number; it never rises: what is new is checked."""
 
 SKIPPED_PARTS = {".git", ".venv", "var", "node_modules", "__pycache__", "vendor", "migrations", "staticfiles",

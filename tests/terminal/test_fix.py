@@ -12,7 +12,7 @@ from django.core.management import CommandError
 
 import distviz
 from simulator.terminal.example_files import read_example
-from tests.manual_pages import DOCS, ROOT, TEXTS, blocks
+from tests.manual_pages import blocks, page
 from tests.python_api.fix_cases import SLO, apply_patch, write_proxy_files
 from tests.python_api.stress_cases import POOL, SMALL, SMALL_FLAGS
 from tests.terminal.processes import read, run, start
@@ -224,6 +224,5 @@ def test_the_example_log_is_that_of_its_script():
 
 def test_the_manual_quotes_the_real_report_of_the_example(tmp_path):
     report = piped("fix", "--example", tmp_path).splitlines()
-    for page in (ROOT / "README.md", DOCS / "guides/find-a-fix.md"):
-        (excerpt,) = (block for block in blocks(TEXTS[page], "text") if "Your setup (" in block)
-        assert [line for line in excerpt.splitlines() if line not in (*report, "…")] == [], page.name
+    (excerpt,) = (block for block in blocks(page("guides/find-a-fix.md"), "text") if "Your setup (" in block)
+    assert [line for line in excerpt.splitlines() if line not in (*report, "…")] == []

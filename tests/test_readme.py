@@ -1,0 +1,51 @@
+"""The README shows what its commands really print, and the accuracy that the validation measured."""
+
+import re
+import shlex
+import subprocess
+import sys
+
+import pytest
+
+from tests.manual_pages import ROOT, TEXTS, page
+
+README = TEXTS[ROOT / "README.md"]
+EXAMPLES = re.findall(r"```sh\n([^`]*)```\n\n```text\n([^`]*)```", README)
+"""Each block of commands that its output follows. The last line is the command."""
+
+
+def is_excerpt(shown: str, printed: str) -> bool:
+    """Whether `shown` is `printed`, with a line of "…" wherever lines are left out."""
+    pattern = "".join(r"(?:.*\n)+?" if line == "…" else f"{re.escape(line)}\n" for line in shown.splitlines())
+    return re.fullmatch(pattern, printed) is not None
+
+
+@pytest.mark.parametrize(("shown", "matches"), [("a\n…\nd", True), ("a\nb\n…", True), ("a\nc\nd", False), ("…\nc\n…\nb\n…", False)])
+def test_an_excerpt_keeps_the_order_and_marks_every_gap(shown, matches):
+    assert is_excerpt(shown, "a\nb\nc\nd\n") == matches
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("command", ["stress", "fix"])
+def test_the_shown_output_is_that_of_the_shown_command(command, monkeypatch):
+    ((commands, shown),) = (example for example in EXAMPLES if f"distviz {command} " in example[0])
+    (folder,) = re.findall(r"^cd (\S+)$", README, re.MULTILINE)
+    monkeypatch.setenv("PYTHONPATH", str(ROOT))
+    monkeypatch.delenv("COLUMNS", raising=False)
+    arguments = [sys.executable, "-m", *shlex.split(commands.splitlines()[-1])]
+    done = subprocess.run(arguments, cwd=ROOT / folder, capture_output=True, encoding="utf-8", check=False)
+    assert is_excerpt(shown, done.stdout), done.stdout + done.stderr
+
+
+def test_the_accuracy_is_that_of_the_validation():
+    """tests/validation/services/test_replayed.py checks the figures from traces."""
+    validation = page("validation.md")
+    (proxies,) = re.findall(r"^\| Same arrivals and work, .* \| (\d+ of \d+) ", validation, re.MULTILINE)
+    (predictions,) = re.findall(r"^\| Predictions from log and configuration \| .* \| (\d+ of \d+) ", validation, re.MULTILINE)
+    fix_sets = re.findall(r"^\*\*Later result,\*\* .*?: (\d+) of (\d+) improve as predicted", validation, re.MULTILINE)
+    improved, setups = (sum(map(int, counts)) for counts in zip(*fix_sets, strict=True))
+    assert re.findall(r"\d+ of \d+ (?:cases|setups)", README) == [
+        f"{proxies} cases",
+        f"{predictions} cases",
+        f"{improved} of {setups} setups",
+    ]
