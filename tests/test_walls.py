@@ -112,6 +112,16 @@ def test_no_import_runs_in_a_circle():
     assert circle(ROOT / "simulator") == []
 
 
+def test_the_translation_of_a_diagram_has_no_cycle_even_in_annotations():
+    assert circle(ROOT / "simulator", "systems/architecture/translation", with_annotations=True) == []
+
+
+def test_a_cycle_in_annotations_is_found(house):
+    root = house("simulator/runs/tasks.py", "if TYPE_CHECKING:\n    from simulator.runs import worker\n")
+    house("simulator/runs/worker.py", "from simulator.runs.tasks import run\n")
+    assert circle(root / "simulator", "runs", with_annotations=True) and not circle(root / "simulator", "runs")
+
+
 def test_an_import_circle_is_found(house):
     root = house("simulator/runs/tasks.py", "def run():\n    from simulator.runs import worker\n")
     house("simulator/runs/worker.py", "from simulator.runs.tasks import run\n")

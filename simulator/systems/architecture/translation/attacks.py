@@ -3,10 +3,6 @@
 A diagram without threats has none of these operations. Attacks always precede their call, so they need not know what follows it.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from simulator.engine.chance import key
 from simulator.engine.clock import NEVER, S
 from simulator.engine.words import N_
@@ -22,9 +18,7 @@ from simulator.systems.architecture.options.diagram import Drawn
 from simulator.systems.architecture.options.threats import Alteration, Forgery, is_active
 from simulator.systems.architecture.options.wiring import first_server
 from simulator.systems.architecture.results.result_types import Metric, metric
-
-if TYPE_CHECKING:
-    from simulator.systems.architecture.translation.program import Program
+from simulator.systems.architecture.translation.assembler import Assembler
 
 REJECT, REFRESH, REPLAY = "(refuses)", "(refreshes)", "(replays)"
 """Extra endpoints: they reject a call that is not authentic, issue a new token, and replay a recorded call. Traces hold the names."""
@@ -36,7 +30,7 @@ def constant_time(ms: float) -> DeterministicService:
     return DeterministicService.model_construct(mean_ms=ms)
 
 
-def extra_endpoints(program: Program, component: Drawn) -> list[str]:
+def extra_endpoints(program: Assembler, component: Drawn) -> list[str]:
     """The endpoints that a component has because of threats."""
     if not is_active(program.threats):
         return []
@@ -51,7 +45,7 @@ def is_extra_endpoint(name: str) -> bool:
     return name in (REJECT, REFRESH) or name.startswith(REPLAY)
 
 
-def emit_endpoint(program: Program, component: Drawn, name: str) -> None:
+def emit_endpoint(program: Assembler, component: Drawn, name: str) -> None:
     """Emit an extra endpoint."""
     threats = program.threats
     if name == REJECT:
@@ -63,11 +57,11 @@ def emit_endpoint(program: Program, component: Drawn, name: str) -> None:
     else:
         program.endpoint.thread_use = ThreadUse.NONE
         program.emit_timed(Op(code=Opcode.SLEEP), constant_time(threats.replayed.after_s * 1000))
-        program.emit_best_effort_call(threats.replayed.target, name.removeprefix(f"{REPLAY} "))
+        _emit_own_call(program, threats.replayed.target, name.removeprefix(f"{REPLAY} "))
         program.emit(Op(code=Opcode.RETURN))
 
 
-def emit_defences(program: Program, component: Drawn) -> None:
+def emit_defences(program: Assembler, component: Drawn) -> None:
     """Emit the work that a component does first for every call: verifying a MAC, and looking up the token in a revocation list."""
     threats = program.threats
     work_ms = threats.changed.check_ms if threats.changed.coded and threats.changed.target == component.name else 0.0
@@ -82,7 +76,7 @@ def _entry_points(config: Config) -> set[str]:
     return {name for client in config.clients for name in [ask.part for ask in client.asks] or [first_server(config.parts)]}
 
 
-def emit_before_call(program: Program, target: str, endpoint: str, probability: float) -> int | None:
+def emit_before_call(program: Assembler, target: str, endpoint: str, probability: float) -> int | None:
     """Emit the attacks on a call that is made with this probability. Returns the JUMP that has to skip the call, if there is one."""
     threats, (source, calling_endpoint) = program.threats, program.current
     if not is_active(threats) or endpoint.startswith("(") or calling_endpoint.startswith(REPLAY):
@@ -98,36 +92,36 @@ def emit_before_call(program: Program, target: str, endpoint: str, probability: 
     return _emit_forgery(program, threats.forged, probability) if link == (threats.forged.source, threats.forged.target) else None
 
 
-def _emit_random_branch(program: Program, probability: float, stream: str) -> int:
+def _emit_random_branch(program: Assembler, probability: float, stream: str) -> int:
     """The operations up to its `otherwise` run with this probability, for the same requests with and without a defence."""
     return program.emit(Op(code=Opcode.RANDOM_BRANCH, probability=1.0 - probability, key=key(program.seed, stream)))
 
 
-def _emit_tampering(program: Program, tampering: Alteration, probability: float) -> None:
+def _emit_tampering(program: Assembler, tampering: Alteration, probability: float) -> None:
     """A call that fails its MAC check is rejected, and then sent again."""
     accepted = not tampering.coded or program.config.faulty == BUG_SKIPS_CHECKS
     branch = _emit_random_branch(program, probability * tampering.share, f"changed/{tampering.target}")
     program.emit(Op(code=Opcode.RECORD_THREAT, operand=ThreatKind.TAMPERED_CALL, flag=accepted))
     if not accepted:
-        program.emit_best_effort_call(tampering.target, REJECT)
+        _emit_own_call(program, tampering.target, REJECT)
     program.ops[branch].otherwise = program.next_pc
 
 
-def _emit_token_check(program: Program, caller: Drawn, target: str) -> None:
+def _emit_token_check(program: Assembler, caller: Drawn, target: str) -> None:
     """Thieves present a stolen token, and are rejected once it is invalid. Legitimate users refresh theirs when it has expired."""
     thieves = program.threats.stolen.thieves
     if not thieves or caller.kind != "clients" or (caller.hostile and caller.name != thieves):
         return
     if caller.name == thieves:
         check = program.emit(Op(code=Opcode.USE_STOLEN_TOKEN, flag=program.config.faulty != BUG_SKIPS_CHECKS))
-        program.emit_call(target, REJECT, retry=RetryMode.NO_RETRY)
+        _emit_own_call(program, target, REJECT, is_needed=True)
     else:
         check = program.emit(Op(code=Opcode.CHECK_TOKEN))
-        program.emit_best_effort_call(target, REFRESH)
+        _emit_own_call(program, target, REFRESH)
     program.ops[check].otherwise = program.next_pc
 
 
-def _emit_forgery(program: Program, forgery: Forgery, probability: float) -> int | None:
+def _emit_forgery(program: Assembler, forgery: Forgery, probability: float) -> int | None:
     """A caller that accepts a forged response skips the real call."""
     if forgery.authenticated and forgery.check_ms:  # the deadline does not cancel the check, which would leave a saga half done
         program.emit_timed(Op(code=Opcode.SLEEP, flag=True), constant_time(forgery.check_ms))
@@ -139,7 +133,22 @@ def _emit_forgery(program: Program, forgery: Forgery, probability: float) -> int
     return skip
 
 
-def emit_quorum_read(program: Program, database: str, probability: float, count: int) -> int:
+def _emit_own_call(program: Assembler, target: str, endpoint: str, is_needed: bool = False) -> None:
+    """A call that is part of an attack or of its defence. It is neither attacked itself nor retried."""
+    pc = emit_call_or_quorum_read(program, target, endpoint, Op(retry=RetryMode.NO_RETRY))
+    if not is_needed:
+        program.ops[pc].otherwise = pc + 1
+
+
+def emit_call_or_quorum_read(program: Assembler, target: str, endpoint: str, call: Op) -> int:
+    """Emit `call`, or a quorum read if it reads from a database that is defended with one. Returns the operation that can fail."""
+    lying = program.threats.lying
+    if target == lying.store and lying.asked > 1 and endpoint in ("", "read"):
+        return emit_quorum_read(program, target, call.probability, call.count)
+    return program.emit_direct_call(target, endpoint, call)
+
+
+def emit_quorum_read(program: Assembler, database: str, probability: float, count: int) -> int:
     """Emit a read from several replicas in parallel. Returns its last operation, the TALLY."""
     replicas, first = program.threats.lying.asked, len(program.branches)
     branch = program.emit(Op(code=Opcode.RANDOM_BRANCH, probability=1.0 - probability)) if probability < 1.0 else None

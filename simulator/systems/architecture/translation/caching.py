@@ -1,18 +1,12 @@
 """Emits the endpoints of read-through and look-aside caches, and the calls of the cache-aside pattern."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from simulator.systems.architecture.kernel.enums import Opcode, Routing
 from simulator.systems.architecture.kernel.records import Op
 from simulator.systems.architecture.options.diagram import CachePart, Drawn
 from simulator.systems.architecture.options.steps import Call
 from simulator.systems.architecture.options.wiring import LOOKUP
 from simulator.systems.architecture.translation import sample_tables
-
-if TYPE_CHECKING:
-    from simulator.systems.architecture.translation.program import Program
+from simulator.systems.architecture.translation.calls import CallAssembler
 
 FILL, INVALIDATE, UNLOCK = "(set)", "(delete)", "(refresh failed)"
 """The endpoints of a look-aside cache that only the cache-aside pattern calls. Traces hold the names."""
@@ -25,7 +19,7 @@ def internal_endpoints(component: Drawn) -> list[str]:
     return [FILL, INVALIDATE, *([UNLOCK] if component.serves_stale else [])]
 
 
-def emit_endpoint(program: Program, cache: CachePart, name: str) -> None:
+def emit_endpoint(program: CallAssembler, cache: CachePart, name: str) -> None:
     """Emit an endpoint of a cache."""
     program.emit_work(cache.work)
     if cache.target:
@@ -37,7 +31,7 @@ def emit_endpoint(program: Program, cache: CachePart, name: str) -> None:
     program.emit(Op(code=Opcode.RETURN))
 
 
-def _emit_read_through(program: Program, cache: CachePart, name: str) -> None:
+def _emit_read_through(program: CallAssembler, cache: CachePart, name: str) -> None:
     if program.wiring.writes(cache.name, name):
         program.emit_call(cache.target, name)
         if _invalidates(program, cache):
@@ -51,18 +45,18 @@ def _emit_read_through(program: Program, cache: CachePart, name: str) -> None:
             sample_tables.emit_background(program, lambda: _emit_own_refresh(program, cache, name), only_to_refresh=True)
 
 
-def _emit_own_refresh(program: Program, cache: CachePart, name: str) -> None:
+def _emit_own_refresh(program: CallAssembler, cache: CachePart, name: str) -> None:
     fetch = program.emit_call(cache.target, name)
     program.emit(Op(code=Opcode.CACHE_PUT))
     program.emit(Op(code=Opcode.RETURN))
     program.ops[fetch].otherwise = program.emit(Op(code=Opcode.CACHE_INVALIDATE, flag=True))
 
 
-def _invalidates(program: Program, cache: CachePart) -> bool:
+def _invalidates(program: CallAssembler, cache: CachePart) -> bool:
     return cache.forgets and program.config.faulty != "keeps_what_was_written"
 
 
-def emit_cache_aside(program: Program, step: Call) -> None:
+def emit_cache_aside(program: CallAssembler, step: Call) -> None:
     """Emit a call step with a look-aside cache. Each repetition runs as a branch, because a task can count only one loop."""
     first = program.next_pc
     skip = program.emit(Op(code=Opcode.RANDOM_BRANCH, probability=1.0 - step.share)) if step.share < 1.0 else None
@@ -76,7 +70,7 @@ def emit_cache_aside(program: Program, step: Call) -> None:
         program.emit(Op(code=Opcode.REPEAT, target=first, count=step.times))
 
 
-def _emit_access(program: Program, step: Call) -> None:
+def _emit_access(program: CallAssembler, step: Call) -> None:
     """A read looks in the cache first, and fills it after a miss. A write invalidates the entry afterwards."""
     cache = program.components[step.cache]
     assert cache.kind == "cache"
@@ -98,7 +92,7 @@ def _emit_access(program: Program, step: Call) -> None:
         sample_tables.emit_background(program, lambda: _emit_refresh(program, step), only_to_refresh=True)
 
 
-def _emit_refresh(program: Program, step: Call) -> None:
+def _emit_refresh(program: CallAssembler, step: Call) -> None:
     fetch = _emit_call(program, step, step.part, step.endpoint, True)
     fill = _emit_call(program, step, step.cache, FILL, True)
     program.emit(Op(code=Opcode.RETURN))
@@ -106,7 +100,7 @@ def _emit_refresh(program: Program, step: Call) -> None:
     _emit_call(program, step, step.cache, UNLOCK, False)
 
 
-def _emit_call(program: Program, step: Call, target: str, endpoint: str, needed: bool) -> Op:
+def _emit_call(program: CallAssembler, step: Call, target: str, endpoint: str, needed: bool) -> Op:
     """A call that is part of `step`, and so is made only in the samples that make that."""
     pc = program.emit_call(target, endpoint)
     sample_tables.add_counts(program, program.ops[pc], step)

@@ -1,18 +1,12 @@
 """Emits the operations with which a proxy forwards a call, or a queue delivers a message, over one of its routes."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from simulator.systems.architecture.kernel.enums import Opcode, RetryMode
 from simulator.systems.architecture.kernel.records import Op
-
-if TYPE_CHECKING:
-    from simulator.systems.architecture.translation.program import Program
+from simulator.systems.architecture.translation.calls import CallAssembler
 
 
 def emit_forward(
-    program: Program, endpoint: str, probability: float = 1.0, retry: RetryMode = RetryMode.LINK_POLICY, operand: int = 0
+    program: CallAssembler, endpoint: str, probability: float = 1.0, retry: RetryMode = RetryMode.LINK_POLICY, operand: int = 0
 ) -> list[int]:
     """Emit a call over each of the current component's routes for `endpoint`, of which a task makes one. Returns the calls.
 

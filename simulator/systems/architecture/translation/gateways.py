@@ -1,8 +1,6 @@
 """The program of a gateway, and the kernel's arrays for rate limits and connections."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from simulator.engine.clock import S
 from simulator.parts.jit.tables import Table, table_of
@@ -13,10 +11,8 @@ from simulator.systems.architecture.kernel.feature_records import RateLimiter
 from simulator.systems.architecture.kernel.records import Op
 from simulator.systems.architecture.options.diagram import Drawn, GatewayPart
 from simulator.systems.architecture.translation import attacks
+from simulator.systems.architecture.translation.calls import CallAssembler
 from simulator.systems.architecture.translation.forwarding import emit_forward
-
-if TYPE_CHECKING:
-    from simulator.systems.architecture.translation.program import Program
 
 STALL = "(stalls)"
 """The endpoint of a gateway that is reached by clients that never finish their requests, as in a Slowloris attack."""
@@ -43,7 +39,7 @@ def rate_limits(config: Config) -> list[RateLimit]:
     ]
 
 
-def emit_endpoint(program: Program, gateway: GatewayPart, name: str) -> None:
+def emit_endpoint(program: CallAssembler, gateway: GatewayPart, name: str) -> None:
     """Emit an endpoint of a gateway. Refusals that cost no work come first."""
     if name == STALL:
         _emit_stall(program, gateway)
@@ -72,7 +68,7 @@ def emit_endpoint(program: Program, gateway: GatewayPart, name: str) -> None:
     program.emit(Op(code=Opcode.RETURN))
 
 
-def _emit_stall(program: Program, gateway: GatewayPart) -> None:
+def _emit_stall(program: CallAssembler, gateway: GatewayPart) -> None:
     """A stalled request holds a connection until the header timeout, unless a bug lets it in with a forged SYN cookie."""
     if gateway.cookies and program.config.faulty == "takes_any_cookie":
         program.endpoint.thread_use = ThreadUse.OPTIONAL

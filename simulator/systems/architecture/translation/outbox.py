@@ -4,71 +4,19 @@ With a dual write, a crash between the two can leave one of them missing forever
 the database. A relay there sends the message until the queue acknowledges it, and only then marks it as sent: delivery is at least once.
 """
 
-from __future__ import annotations
-
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
-from typing import TYPE_CHECKING
-
 import numpy as np
 
 from simulator.systems.architecture.kernel.enums import Opcode, Recovery, RetryMode, ThreadUse
 from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.kernel.records import Op
-from simulator.systems.architecture.options.diagram import Drawn, QueuePart, StorePart
-from simulator.systems.architecture.options.steps import Publish, Step
-from simulator.systems.architecture.options.wiring import programs
-
-if TYPE_CHECKING:
-    from simulator.systems.architecture.translation.program import Program
-
-ROW, MESSAGE, RELAY = "write", "put", "relay"
-"""The roles of a publication's endpoints: the database writes the row, the queue accepts the message, the database relays it."""
+from simulator.systems.architecture.options.diagram import QueuePart, StorePart
+from simulator.systems.architecture.options.steps import Publish
+from simulator.systems.architecture.translation.calls import CallAssembler
+from simulator.systems.architecture.translation.publications import MESSAGE, RELAY, ROW, Publication
+from simulator.systems.architecture.translation.publications import publications as publications  # released here
 
 
-@dataclass(frozen=True, slots=True)
-class Publication:
-    """A write-and-publish step. name: of the endpoint that contains it, such as "orders.place"."""
-
-    step: Publish
-    name: str
-
-    def endpoint(self, role: str) -> str:
-        """The name of the endpoint with this role, which is also that of its side effect."""
-        return f"{role} ({self.name})"
-
-    @property
-    def endpoints(self) -> list[tuple[str, str]]:
-        """(component, endpoint) of all endpoints that it needs."""
-        both = [(self.step.part, self.endpoint(ROW)), (self.step.queue, self.endpoint(MESSAGE))]
-        return [*both, (self.step.part, self.endpoint(RELAY))] if self.step.way == "outbox" else both
-
-
-def publications(components: Iterable[Drawn]) -> list[Publication]:
-    """The write-and-publish steps of all components, each with a unique name."""
-    found: dict[str, Publication] = {}
-    for component in components:
-        for endpoint, _path, steps in programs(component):
-            stem = component.name if component.kind == "function" else f"{component.name}.{endpoint}"
-            name, number = stem, 0
-            for step in _publish_steps(steps):
-                while name in found:
-                    number += 1
-                    name = f"{stem} {number}"
-                found[name] = Publication(step, name)
-    return list(found.values())
-
-
-def _publish_steps(steps: Iterable[Step]) -> Iterator[Publish]:
-    for step in steps:
-        if step.do == "publish":
-            yield step
-        elif step.do == "together":
-            for branch in step.branches:
-                yield from _publish_steps(branch)
-
-
-def emit_write_and_publish(program: Program, step: Publish) -> None:
+def emit_write_and_publish(program: CallAssembler, step: Publish) -> None:
     """Emit the calls of the component that has the step. With an outbox it only writes the row."""
     publication = next(publication for publication in program.publications if publication.step is step)
     write, publish = publication.endpoints[:2]
@@ -76,7 +24,7 @@ def emit_write_and_publish(program: Program, step: Publish) -> None:
         program.emit_call(target, endpoint)
 
 
-def emit_commit(program: Program, component: StorePart | QueuePart, name: str) -> None:
+def emit_commit(program: CallAssembler, component: StorePart | QueuePart, name: str) -> None:
     """If the endpoint stores a publication's row or message, emit its side effect, and start the relay of an outbox."""
     if not any(name in (publication.endpoint(ROW), publication.endpoint(MESSAGE)) for publication in program.publications):
         return
@@ -86,7 +34,7 @@ def emit_commit(program: Program, component: StorePart | QueuePart, name: str) -
         program.emit(Op(code=Opcode.SPAWN, endpoint=program.endpoint_id(*relay)))
 
 
-def emit_relay(program: Program, database: StorePart, publication: Publication) -> None:
+def emit_relay(program: CallAssembler, database: StorePart, publication: Publication) -> None:
     """Emit the relay of an outbox. After a crash it resends every message that is not marked as sent."""
     program.endpoint.thread_use, program.endpoint.recovery = ThreadUse.NONE, Recovery.COMPENSATE
     if program.config.faulty == "marks_before_it_sends":
@@ -98,7 +46,7 @@ def emit_relay(program: Program, database: StorePart, publication: Publication) 
         program.ops[send].otherwise = program.ops[mark].otherwise = send
 
 
-def unmatched(program: Program, state: State) -> tuple[int, int]:
+def unmatched(program: CallAssembler, state: State) -> tuple[int, int]:
     """(rows without their message, messages without their row) at this moment, among the requests that are still tracked."""
     unpublished = unwritten = 0
     for publication in program.publications:

@@ -1,9 +1,5 @@
 """The endpoints of readiness and liveness probes, and the kernel's table of probes."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from simulator.parts.jit.tables import Table, new_table
 from simulator.parts.load.options import DeterministicService
 from simulator.systems.architecture.kernel.enums import PROBE_KINDS, Opcode, ProbeKind
@@ -11,9 +7,7 @@ from simulator.systems.architecture.kernel.feature_records import Probe
 from simulator.systems.architecture.kernel.records import Endpoint, Node, Op
 from simulator.systems.architecture.options.diagram import Drawn
 from simulator.systems.architecture.options.health import ProbeOptions
-
-if TYPE_CHECKING:
-    from simulator.systems.architecture.translation.program import Program
+from simulator.systems.architecture.translation.assembler import Assembler
 
 PROBE_WORK = DeterministicService(mean_ms=0.1)
 
@@ -24,7 +18,7 @@ def probes_of(part: Drawn) -> dict[ProbeKind, ProbeOptions]:
     return {ProbeKind(kind): probe for kind, probe in enumerate(probes) if probe}
 
 
-def emit_endpoints(program: Program) -> None:
+def emit_endpoints(program: Assembler) -> None:
     """Append an endpoint for each probe. They come last, so that turning a probe on changes no random stream."""
     for number, part in enumerate(program.config.parts):
         for kind in probes_of(part):
@@ -34,7 +28,7 @@ def emit_endpoints(program: Program) -> None:
             program.emit(Op(code=Opcode.RETURN))
 
 
-def probe_table(program: Program, nodes: Table[Node]) -> Table[Probe]:
+def probe_table(program: Assembler, nodes: Table[Node]) -> Table[Probe]:
     """See State.probes."""
     endpoints = {number: endpoint for number, endpoint in enumerate(program.endpoints.values()) if endpoint.probe >= 0}
     probes = new_table(Probe, PROBE_KINDS * len(nodes) if endpoints else 0)

@@ -1,19 +1,14 @@
 """Emits transactions: steps during which a task keeps the pooled connection of a call."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING
 
 from simulator.systems.architecture.kernel.enums import Opcode
 from simulator.systems.architecture.kernel.records import Op
 from simulator.systems.architecture.options.steps import Step
-
-if TYPE_CHECKING:
-    from simulator.systems.architecture.translation.program import Program
+from simulator.systems.architecture.translation.assembler import Assembler
 
 
-def with_transactions(program: Program, steps: Sequence[Step]) -> Iterator[Step]:
+def with_transactions(program: Assembler, steps: Sequence[Step]) -> Iterator[Step]:
     """The steps, each of which the caller emits before it takes the next. A transaction that begins within another one is ignored."""
     pooled = {link.target for link in program.config.links if link.source == program.current[0] and link.pool_size}
     target, last = "", -1
