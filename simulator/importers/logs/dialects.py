@@ -82,18 +82,31 @@ DIALECTS = {
 
 def dialect_of(columns: list[str]) -> tuple[dict[str, str], dict[str, object]]:
     """The columns by role and the further Mapping fields of the product that writes `columns`; empty if it is unknown."""
-    names: dict[str, str] = {}
+    by_suffix = _index_by_suffix(columns)
+    for dialect in DIALECTS.values():
+        if all(normalized(mark) in by_suffix for mark in dialect.marks):
+            return _assign_roles(dialect, by_suffix), dict(dialect.settings)
+    return {}, {}
+
+
+def _index_by_suffix(columns: list[str]) -> dict[str, str]:
+    """Each column under every ending of its dotted name, because a collector may nest a product's fields. The least nested one wins."""
+    by_suffix: dict[str, str] = {}
     for column in sorted(columns, key=lambda name: name.count(".")):
         parts = column.split(".")
         for start in range(len(parts)):
-            names.setdefault(normalized("".join(parts[start:])), column)
-    for dialect in DIALECTS.values():
-        if all(normalized(mark) in names for mark in dialect.marks):
-            found = {
-                role: " + ".join(names[normalized(part)] for part in option.split(" + "))
-                for role, options in dialect.columns.items()
-                for option in reversed(options)
-                if all(normalized(part) in names for part in option.split(" + "))
-            }
-            return found, dict(dialect.settings)
-    return {}, {}
+            suffix = normalized("".join(parts[start:]))
+            by_suffix.setdefault(suffix, column)
+    return by_suffix
+
+
+def _assign_roles(dialect: Dialect, by_suffix: dict[str, str]) -> dict[str, str]:
+    """For each role, the first alternative that the log has. An alternative may be a sum of columns, such as "a + b"."""
+    assigned = {}
+    for role, alternatives in dialect.columns.items():
+        for alternative in alternatives:
+            terms = [normalized(term) for term in alternative.split(" + ")]
+            if all(term in by_suffix for term in terms):
+                assigned[role] = " + ".join(by_suffix[term] for term in terms)
+                break
+    return assigned

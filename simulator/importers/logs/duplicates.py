@@ -84,12 +84,23 @@ def _ids(cells: dict[str, list[str]]) -> list[str]:
 def _inner_kinds(kinds: Sequence[str], ids: Sequence[str], durations: Sequence[str] | None) -> list[str]:
     """The kinds of row that share request IDs with the main kind, which has one row per ID and the longest durations."""
     rows: dict[str, list[int]] = defaultdict(list)
+    requests: dict[str, set[str]] = defaultdict(set)
     for row, (kind, request) in enumerate(zip(kinds, ids, strict=False)):
         if request:
             rows[kind].append(row)
-    own = {kind: {ids[row] for row in numbers} for kind, numbers in rows.items()}
+            requests[kind].add(request)
+    most_requests = max(map(len, requests.values()), default=0)
+    once_per_request = [kind for kind in rows if len(requests[kind]) == len(rows[kind])]
+    candidates = [kind for kind in once_per_request if len(requests[kind]) * 2 > most_requests]
+    if not candidates:
+        return []
+
+    # The unit is still unknown, but any one gives the same order.
     took = lengths(Decimal(1_000)).column(durations).clip(0).tolist() if durations else [0] * len(kinds)
-    most = max(map(len, own.values()), default=0)
-    single = [kind for kind in rows if len(own[kind]) == len(rows[kind]) and len(own[kind]) * 2 > most]
-    main = max(single, key=lambda kind: fmean(took[row] for row in rows[kind]), default=None)
-    return [kind for kind in rows if main is not None and kind != main and len(own[kind] & own[main]) * 2 > len(own[kind])]
+    main = max(candidates, key=lambda kind: fmean(took[row] for row in rows[kind]))
+
+    def belongs_to_main(kind: str) -> bool:
+        shared = requests[kind] & requests[main]
+        return len(shared) * 2 > len(requests[kind])
+
+    return [kind for kind in rows if kind != main and belongs_to_main(kind)]

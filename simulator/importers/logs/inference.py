@@ -120,18 +120,30 @@ def _addresses(tokens: list[Token], rest: list[Token]) -> dict[str, str]:
 
 def _tokens(head: Sequence[str]) -> list[Token]:
     """The fields of the most common line shape."""
-    fields = [[(found[1] or "", found[2]) for found in _TOKEN.finditer(line)] for line in head if line.strip()]
-    shapes = [tuple((key, text[0] if text[0] in '["' else "") for key, text in line) for line in fields]
-    if not shapes:
+    lines = [_split_fields(line) for line in head if line.strip()]
+    if not lines:
         return []
-    common = Counter(shapes).most_common(1)[0][0]
-    matching = [line for line, shape in zip(fields, shapes, strict=True) if shape == common]
-    return [
-        Token(
-            key, opening, [line[at][1][1:-1] if opening else line[at][1] for line in matching], re.sub(r"\W", "_", key) or f"value_{at + 1}"
-        )
-        for at, (key, opening) in enumerate(common)
-    ]
+    shapes = [_shape_of(fields) for fields in lines]
+    [(common, _count)] = Counter(shapes).most_common(1)
+    matching = [fields for fields, shape in zip(lines, shapes, strict=True) if shape == common]
+    tokens = []
+    for at, (key, opening) in enumerate(common):
+        values = [fields[at][1] for fields in matching]
+        if opening:
+            values = [value[1:-1] for value in values]
+        name = re.sub(r"\W", "_", key) or f"value_{at + 1}"
+        tokens.append(Token(key, opening, values, name))
+    return tokens
+
+
+def _split_fields(line: str) -> list[tuple[str, str]]:
+    """The key, which may be empty, and the text of each field."""
+    return [(found[1] or "", found[2]) for found in _TOKEN.finditer(line)]
+
+
+def _shape_of(fields: list[tuple[str, str]]) -> tuple[tuple[str, str], ...]:
+    """What all lines of one format share: the key of each field, and its opening bracket or quote."""
+    return tuple((key, text[0] if text[0] in '["' else "") for key, text in fields)
 
 
 def _first(tokens: list[Token], test: Callable[[Token], bool]) -> int | None:

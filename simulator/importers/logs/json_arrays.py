@@ -66,8 +66,13 @@ def line_of(value: dict[str, object]) -> str:
 
 def _short(value: dict[str, object], depth: int = 0) -> dict[str, object]:
     """The object without arrays and with long strings truncated, which drops most of the headers and bodies."""
-    return {
-        name: _short(inner, depth + 1) if isinstance(inner, dict) else inner[:_MAX_STRING_LENGTH] if isinstance(inner, str) else inner
-        for name, inner in value.items()
-        if not isinstance(inner, list) and not (isinstance(inner, dict) and depth == _MAX_DEPTH)
-    }
+    kept: dict[str, object] = {}
+    for name, inner in value.items():
+        if isinstance(inner, dict):
+            if depth < _MAX_DEPTH:
+                kept[name] = _short(inner, depth + 1)
+        elif isinstance(inner, str):
+            kept[name] = inner[:_MAX_STRING_LENGTH]
+        elif not isinstance(inner, list):
+            kept[name] = inner
+    return kept

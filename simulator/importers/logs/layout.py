@@ -95,20 +95,33 @@ def has_header(head: list[str], delimiter: str) -> bool:
 
 def table(head: list[str], delimiter: str, header: bool) -> Table:
     """A parser for delimited values. A title may precede the header, and a row of units may follow it."""
-    rows = [(cells, line) for cells, line in _rows(head, delimiter) if any(cell.strip() for cell in cells)]
-    if not rows:
+    numbered = [(cells, line) for cells, line in _rows(head, delimiter) if any(cell.strip() for cell in cells)]
+    if not numbered:
         return Table(delimiter, [])
+    rows = [cells for cells, _line in numbered]
     if not header:
-        return Table(
-            delimiter,
-            [f"column {n + 1}" for n in range(_mode([len(cells) for cells, _line in rows]))],
-            1 if _SEPARATOR.match(head[0]) else 0,
-        )
-    width = _mode([len(_trimmed(cells)) for cells, _line in rows])
-    full = [at for at, (cells, _line) in enumerate(rows) if len(_trimmed(cells)) >= width]
-    data = next((at for at in range(full[0] + 1, len(rows)) if any(map(_VALUE.match, rows[at][0]))), full[0] + 1)
-    names = max((rows[at][0] for at in reversed(full) if at < data), key=lambda cells: sum(not _UNIT.fullmatch(cell) for cell in cells))
-    return Table(delimiter, _trimmed(names), rows[data - 1][1])
+        width = _mode([len(cells) for cells in rows])
+        skipped_lines = 1 if _SEPARATOR.match(head[0]) else 0  # Excel's "sep=;"
+        return Table(delimiter, [f"column {number + 1}" for number in range(width)], skipped_lines)
+    names, first_data_row = _find_header(rows)
+    _cells, last_header_line = numbered[first_data_row - 1]
+    return Table(delimiter, _trimmed(names), last_header_line)
+
+
+def _find_header(rows: list[list[str]]) -> tuple[list[str], int]:
+    """The row of column names, and the index of the first row of data."""
+    width = _mode([len(_trimmed(cells)) for cells in rows])
+    full_rows = [at for at, cells in enumerate(rows) if len(_trimmed(cells)) >= width]  # a title is narrower
+    after_first = full_rows[0] + 1
+    with_values = (at for at in range(after_first, len(rows)) if any(map(_VALUE.match, rows[at])))
+    first_data_row = next(with_values, after_first)
+    # Of equally good rows, the one nearest to the data wins.
+    candidates = [rows[at] for at in reversed(full_rows) if at < first_data_row]
+    return max(candidates, key=_count_names), first_data_row
+
+
+def _count_names(cells: list[str]) -> int:
+    return sum(not _UNIT.fullmatch(cell) for cell in cells)
 
 
 @lru_cache(maxsize=256)

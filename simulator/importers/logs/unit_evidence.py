@@ -115,16 +115,29 @@ def _measurements(cells: Cells, duration: str, time: str) -> Iterator[Floats]:
     for name, texts in cells.items():
         if name in (duration, time) or is_setting(name) or is_phase(name):
             continue
-        if (unit := unit_of(name)) or any(re.fullmatch(r"[\d.]+[nuµμm]?s", text) for text in texts):
-            yield lengths(Decimal(str(UNIT_SECONDS[unit or "s"])) * S).column(texts) / S
-        if times is not None and is_clock(name):
-            other = parsed_times(texts)
-            yield np.where((times == BAD) | (other == BAD), 0, np.abs(times - other) / S)
-        elif times is not None and re.search(REQUEST_ID[0], plain(name)):
-            first: dict[str, int] = {}
-            yield np.array(
-                [
-                    (int(at) - first.setdefault(text, int(at))) / S if text and at != BAD else 0.0
-                    for text, at in zip(texts, times, strict=True)
-                ]
-            )
+        unit = unit_of(name)
+        if unit or any(re.fullmatch(r"[\d.]+[nuµμm]?s", text) for text in texts):
+            unit_ns = Decimal(str(UNIT_SECONDS[unit or "s"])) * S
+            yield lengths(unit_ns).column(texts) / S
+        if times is None:
+            continue
+        if is_clock(name):
+            yield _seconds_between(times, parsed_times(texts))
+        elif re.search(REQUEST_ID[0], plain(name)):
+            yield _seconds_since_first_line(texts, times)
+
+
+def _seconds_between(times: Column, others: Column) -> Floats:
+    """0 where either is missing."""
+    is_missing = (times == BAD) | (others == BAD)
+    return np.where(is_missing, 0, np.abs(times - others) / S)
+
+
+def _seconds_since_first_line(requests: Sequence[str], times: Column) -> Floats:
+    """For each line, the time since the first one with its request ID. An application may log a request's start and its end."""
+    first_ns: dict[str, int] = {}
+    seconds = np.zeros(len(times))
+    for row, (request, at_ns) in enumerate(zip(requests, times.tolist(), strict=True)):
+        if request and at_ns != BAD:
+            seconds[row] = (at_ns - first_ns.setdefault(request, at_ns)) / S
+    return seconds

@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from decimal import Decimal
 
 import numpy as np
+from numpy.typing import NDArray
 
 from simulator.engine.clock import MAX_NS
 from simulator.importers.logs.times import DATES, MOST_NS, UNITS, DateReader, NotATime, reader, scaled
@@ -16,6 +17,9 @@ BAD = int(np.iinfo(np.int64).min)
 """The sentinel for a value that cannot be parsed."""
 
 _CACHE_SIZE = 200_000
+_MIN_ROWS_PER_MINUTE = 8
+"""With fewer, the fast path for dates saves too little."""
+_MAX_INT64_DIGITS = 18
 _THOUSANDS = re.compile(r"[1-9]\d{0,2}(?:[.,]\d{3})+")
 _NONE = {"", "-", "-1", "null", "none", "nan", "n/a", "na", "#n/a"}
 _PART = re.compile(r"(\d[\d.,]*(?:[eE][-+]?\d+)?) ?(ns|us|µs|μs|ms|s|sec|m|min|h)?")
@@ -72,33 +76,40 @@ class Times:
     def _numeric(self, texts: Sequence[str]) -> Column | None:
         """Fast path for integers, or numbers that all have the same count of decimals. None if it does not apply."""
         decimals = len(texts[0].partition(".")[2])
-        if decimals:
-            if decimals > 9 or self._scale % 10**decimals or any(text[-decimals - 1 : -decimals] != "." for text in texts):
-                return None
-            texts = [text[: -decimals - 1] + text[-decimals:] for text in texts]
-        if not (joined := "".join(texts)).isdigit() or not joined.isascii() or not all(texts) or max(map(len, texts)) > 18:
+        if decimals > 9 or self._scale % 10**decimals:  # the last decimal is not a whole number of nanoseconds
             return None
-        numbers, scale = np.fromiter(map(int, texts), np.int64, len(texts)), self._scale // 10**decimals
-        return numbers * scale if int(numbers.max()) < MOST_NS // scale else None
+        if decimals:
+            point = -decimals - 1
+            if any(text[point : point + 1] != "." for text in texts):
+                return None
+            texts = [text[:point] + text[point + 1 :] for text in texts]
+        if not _are_int64(texts):
+            return None
+        numbers = np.fromiter(map(int, texts), np.int64, len(texts))
+        scale = self._scale // 10**decimals
+        would_overflow = int(numbers.max()) >= MOST_NS // scale
+        return None if would_overflow else numbers * scale
 
     def _fractional_dates(self, texts: Sequence[str]) -> Column | None:
         """Fast path for uniformly formatted dates with fractional seconds: the part before the seconds is parsed only when it changes."""
         found = _FINE.search(texts[0])
-        if not found or set(map(len, texts)) != {len(texts[0])} or not (joined := "".join(texts)).isascii():
+        if not found or (characters := _to_character_grid(texts)) is None:
             return None
-        characters = np.frombuffer(joined.encode(), np.uint8).reshape(len(texts), -1)
-        indices = [*range(found.start(1), found.end(1)), *range(found.start(2), found.end(2))]
-        digits, fixed = characters[:, indices] - 48, np.delete(characters, indices, axis=1)
-        changes = [0, *(np.flatnonzero((fixed[1:] != fixed[:-1]).any(axis=1)) + 1).tolist()]
-        if (digits > 9).any() or (digits[:, 0] > 5).any() or len(changes) * 8 > len(texts) + 8:
+        second_columns = [*range(*found.span(1)), *range(*found.span(2))]
+        digits = characters[:, second_columns] - ord("0")  # unsigned, so any other character is above 9
+        if (digits > 9).any() or (digits[:, 0] > 5).any():  # a leap second needs the full parser too
             return None
-        weights = [10**power for power in (10, 9, *range(8, 8 - len(found[2]), -1))]
-        within = sum((digits[:, at].astype(np.int64) * weight for at, weight in enumerate(weights)), np.zeros(len(texts), np.int64))
-        starts = self._cache.column([texts[at] for at in changes])
-        if (starts == BAD).any():
+        first_rows = _find_changes(np.delete(characters, second_columns, axis=1))
+        if (len(first_rows) - 1) * _MIN_ROWS_PER_MINUTE > len(texts):
             return None
-        before: Column = np.repeat(starts - within[changes], np.diff([*changes, len(texts)]))
-        return before + within
+        first_times = self._cache.column([texts[row] for row in first_rows])
+        if (first_times == BAD).any():
+            return None
+        within_minute_ns = _to_nanoseconds(digits)
+        minutes_ns = first_times - within_minute_ns[first_rows]
+        row_counts = np.diff([*first_rows, len(texts)])
+        times: Column = np.repeat(minutes_ns, row_counts) + within_minute_ns
+        return times
 
 
 def decimal_mark(texts: Sequence[str], delimiter: str) -> str:
@@ -173,3 +184,34 @@ def _number(text: str, decimal: str) -> str:
         decimal = "." if "." in text else ","
     other = "," if decimal == "." else "."
     return text.replace(other, "").replace(",", ".")
+
+
+def _are_int64(texts: Sequence[str]) -> bool:
+    """Whether all are unsigned integers that surely fit."""
+    joined = "".join(texts)
+    has_only_digits = joined.isascii() and joined.isdigit()
+    return has_only_digits and all(texts) and max(map(len, texts)) <= _MAX_INT64_DIGITS
+
+
+def _to_character_grid(texts: Sequence[str]) -> NDArray[np.uint8] | None:
+    """A row of character codes for each text. None unless all are ASCII and equally long."""
+    if len(set(map(len, texts))) > 1:
+        return None
+    joined = "".join(texts)
+    if not joined.isascii():
+        return None
+    return np.frombuffer(joined.encode(), np.uint8).reshape(len(texts), -1)
+
+
+def _find_changes(rows: NDArray[np.uint8]) -> list[int]:
+    """The indices of the first row and of those that differ from the one before."""
+    differs = (rows[1:] != rows[:-1]).any(axis=1)
+    return [0, *(np.flatnonzero(differs) + 1).tolist()]
+
+
+def _to_nanoseconds(digits: NDArray[np.uint8]) -> Column:
+    """The value of each row of digits: two for the seconds, and then the fraction."""
+    total = np.zeros(len(digits), np.int64)
+    for column in range(digits.shape[1]):
+        total += digits[:, column].astype(np.int64) * 10 ** (10 - column)
+    return total
