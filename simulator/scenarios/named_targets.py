@@ -1,6 +1,6 @@
 """Checks the targets of actions in a system whose nodes are not called <role>-<n>."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
 from simulator.engine.action import ActionSpec
 from simulator.engine.system import System
@@ -14,18 +14,44 @@ def check_named_targets(system: System, options: object, spec: ActionSpec, targe
     """Raise Mistake unless the node, link or groups of an action exist. `field` names the action."""
     assert system.cast is not None
     roles = {name: str(kind.role) for name, kind in system.cast(options).items()}
-    first, last = next(iter(roles)), next(reversed(roles))
     if spec.role == "link":
-        ends = target.split("->")
-        if len(ends) != 2 or ends[0] == ends[1] or not all(end in roles for end in ends):
-            sentence = N_("{field} must be a link between two different nodes that exist at that time, such as {first}->{last}.")
-            raise Mistake(f"{field}.target", Phrase(sentence, field=f"{field}.target", first=first, last=last))
-    elif spec.role not in ("", "message") and not (target in roles and spec.suits(roles[target])):
-        names = [name for name, role in roles.items() if spec.suits(role)]
-        listed = ", ".join(names if len(names) <= MAX_LISTED else [*names[: MAX_LISTED - 2], "…", names[-1]])
-        sentence = N_("{field} must be a node that exists at that time: {nodes}.")
-        raise Mistake(f"{field}.target", Phrase(sentence, field=f"{field}.target", nodes=listed))
-    groups = [group.split(",") for group in text.split("|")] if isinstance(text := params.get("groups"), str) else []
-    if any(len(set(group)) < len(group) or not all(name in roles for name in group) for group in groups):
+        _check_link(target, roles, f"{field}.target")
+    elif spec.role not in ("", "message"):
+        suitable = [name for name, role in roles.items() if spec.suits(role)]
+        _check_node(target, suitable, f"{field}.target")
+    groups = params.get("groups")
+    if isinstance(groups, str):
+        _check_groups(groups, roles, f"{field}.params.groups")
+
+
+def _check_link(link: str, nodes: Collection[str], field: str) -> None:
+    ends = link.split("->")
+    if len(ends) != 2 or not _are_distinct_nodes(ends, nodes):
+        sentence = N_("{field} must be a link between two different nodes that exist at that time, such as {first}->{last}.")
+        raise _refusal_with_example(sentence, nodes, field)
+
+
+def _check_node(node: str, suitable: list[str], field: str) -> None:
+    if node in suitable:
+        return
+    listed = suitable
+    if len(listed) > MAX_LISTED:
+        listed = [*suitable[: MAX_LISTED - 2], "…", suitable[-1]]
+    sentence = N_("{field} must be a node that exists at that time: {nodes}.")
+    raise Mistake(field, Phrase(sentence, field=field, nodes=", ".join(listed)))
+
+
+def _check_groups(text: str, nodes: Collection[str], field: str) -> None:
+    groups = [group.split(",") for group in text.split("|")]
+    if not all(_are_distinct_nodes(group, nodes) for group in groups):
         sentence = N_("{field} must be groups of nodes that exist at that time, with no node repeated in a group, such as {first}|{last}.")
-        raise Mistake(f"{field}.params.groups", Phrase(sentence, field=f"{field}.params.groups", first=first, last=last))
+        raise _refusal_with_example(sentence, nodes, field)
+
+
+def _are_distinct_nodes(names: list[str], nodes: Collection[str]) -> bool:
+    return len(set(names)) == len(names) and all(name in nodes for name in names)
+
+
+def _refusal_with_example(sentence: str, nodes: Collection[str], field: str) -> Mistake:
+    names = list(nodes)
+    return Mistake(field, Phrase(sentence, field=field, first=names[0], last=names[-1]))

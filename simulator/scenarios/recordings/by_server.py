@@ -244,10 +244,14 @@ class _Fitter:
 
     def _configured_weights(self) -> Floats:
         """The weights of the configuration if it has the servers of the log; otherwise equal weights."""
-        current, names = self._current, [self._log.servers[member] for member in self._members]
-        by_address = dict(zip(current.addresses, current.weights, strict=False))
-        weights = [by_address[name] for name in names] if all(name in by_address for name in names) else list(current.weights)
-        return np.array(weights, float) if len(weights) == len(names) and 0 < min(weights) < max(weights) else np.ones(len(names))
+        names = [self._log.servers[member] for member in self._members]
+        by_address = dict(zip(self._current.addresses, self._current.weights, strict=False))
+        # A log may have resolved addresses where the configuration has host names. Then only the order can pair them.
+        has_same_names = all(name in by_address for name in names)
+        weights = [by_address[name] for name in names] if has_same_names else list(self._current.weights)
+        if len(weights) == len(names) and 0 < min(weights) < max(weights):
+            return np.array(weights, float)
+        return np.ones(len(names))
 
     def _disturbed(self) -> bool:
         """Whether requests failed, were retried or had no server. Adds a note if so."""

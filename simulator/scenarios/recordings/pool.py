@@ -81,24 +81,46 @@ class Pool:
         """The function that picks the server for each request number, given the current `load`."""
         shares = self.weights / self.weights.sum()
         if self.strategy == "round_robin":
-            turns = [(np.arange(int(count * share) + 2) + 0.5) / share for share in shares]
-            owners = np.repeat(np.arange(len(turns)), [len(due) for due in turns])
-            in_turn: list[int] = owners[np.argsort(np.concatenate(turns), kind="stable")].tolist()
-            return in_turn.__getitem__
-        edges = np.cumsum(shares)
-        drawn = np.searchsorted(edges[:-1], draws(f"pool/first/{seed}", count))
-        rest = draws(f"pool/second/{seed}", count) * (1 - shares[drawn])
-        first: list[int] = drawn.tolist()
-        second: list[int] = np.searchsorted(edges[:-1], (edges[drawn] + rest) % 1.0).tolist()
+            return _list_turns(shares, count).__getitem__
+        first, second = _draw_pairs(shares, count, seed)
 
-        def least(number: int) -> int:
+        def choose_least_loaded(number: int) -> int:
+            """The search starts at a random server, so that ties do not always go to the first."""
             fewest = min(load)
             try:
                 return load.index(fewest, first[number])
             except ValueError:
                 return load.index(fewest)
 
-        def better(number: int) -> int:
+        def choose_better_of_two(number: int) -> int:
             return second[number] if load[second[number]] < load[first[number]] else first[number]
 
-        return {"least_connections": least, "power_of_two": better}.get(self.strategy, first.__getitem__)
+        choosers = {"least_connections": choose_least_loaded, "power_of_two": choose_better_of_two}
+        return choosers.get(self.strategy, first.__getitem__)
+
+
+def _list_turns(shares: Floats, count: int) -> list[int]:
+    """The servers of at least `count` requests under smooth weighted round robin.
+
+    A server with share s is due every 1 / s requests, in the middle of each such period. Sorting all due times interleaves the servers.
+    """
+    turn_counts = [int(count * share) + 2 for share in shares]  # with a reserve for the rounding
+    due = [(np.arange(turn_count) + 0.5) / share for turn_count, share in zip(turn_counts, shares, strict=True)]
+    servers = np.repeat(np.arange(len(shares)), turn_counts)
+    order = np.argsort(np.concatenate(due), kind="stable")
+    turns: list[int] = servers[order].tolist()
+    return turns
+
+
+def _draw_pairs(shares: Floats, count: int, seed: int) -> tuple[list[int], list[int]]:
+    """Two different servers for each request, drawn by their shares.
+
+    Each server owns an arc of a circle of length 1. The first is the owner of a random point. The second point lies on the rest of the
+    circle, which begins where the first server's arc ends, so it needs no redraw.
+    """
+    arc_ends = np.cumsum(shares)
+    boundaries = arc_ends[:-1]  # without the last, whose rounding could leave a point with no owner
+    first = np.searchsorted(boundaries, draws(f"pool/first/{seed}", count))
+    offsets = draws(f"pool/second/{seed}", count) * (1 - shares[first])
+    second = np.searchsorted(boundaries, (arc_ends[first] + offsets) % 1.0)
+    return first.tolist(), second.tolist()

@@ -288,8 +288,11 @@ def _latency(figure: str, value: float, runs: _Runs, fitted: Fitted) -> Figure:
 
 
 def _failed(value: float, counts: list[float]) -> Figure:
-    """The range of all runs, widened by the error of a count."""
-    return Figure(value, float(int(max(min(counts) - 2 * sqrt(min(counts)), 0))), float(round(max(counts) + 2 * sqrt(max(counts)))))
+    """The range of all runs, widened by two standard deviations. That of a count of rare events is its square root."""
+    fewest, most = min(counts), max(counts)
+    low = int(max(fewest - 2 * sqrt(fewest), 0))
+    high = round(most + 2 * sqrt(most))
+    return Figure(value, float(low), float(high))
 
 
 def _doubts_about_fit(fitted: Fitted, recording: Recording) -> Iterator[Phrase]:

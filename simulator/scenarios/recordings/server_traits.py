@@ -14,6 +14,9 @@ from simulator.scenarios.recordings.workers import found_in_flight
 MIN_SPEED_RATIO, MIN_SHARE_RATIO = 1.12, 1.25
 """Smaller differences between servers are ignored, even if they are significant."""
 
+OUTAGE_GAP_RATIO = 20
+"""A server was out of service if it waited this many times as long as usual for its next request."""
+
 MAX_GROUPS = 100
 LOAD_AWARE = ("least_connections", "power_of_two")
 
@@ -33,29 +36,57 @@ def in_service(visits: Visits, count: int) -> NDArray[np.bool_]:
 
 def levels(values: Floats, errors: Floats, min_ratio: float) -> Floats:
     """Replace positive `values` by the mean of their cluster. Clusters are split only where they differ beyond the relative `errors`."""
-    logs, weights, found = np.log(values), 1 / errors**2, np.empty(len(values))
+    logs = np.log(values)  # a relative error of a value is an absolute error of its logarithm
+    weights = 1 / errors**2
+    found = np.empty(len(values))
     pending = [np.argsort(logs)]
     while pending:
         members = pending.pop()
-        mass, sums = np.cumsum(weights[members]), np.cumsum((weights * logs)[members])
-        gaps = (sums[-1] - sums[:-1]) / (mass[-1] - mass[:-1]) - sums[:-1] / mass[:-1]
-        scores = gaps**2 * mass[:-1] * (mass[-1] - mass[:-1]) / mass[-1]
-        at = int(np.argmax(scores)) if len(scores) else -1
-        if at >= 0 and scores[at] > len(members) + 4 * (2 * len(members)) ** 0.5 + 4 and gaps[at] > np.log(min_ratio):
-            pending += [members[: at + 1], members[at + 1 :]]
+        if lower_count := _find_split(logs[members], weights[members], min_ratio):
+            pending += [members[:lower_count], members[lower_count:]]
         else:
             found[members] = np.average(values[members], weights=weights[members])
     return found
 
 
+def _find_split(logs: Floats, weights: Floats, min_ratio: float) -> int:
+    """How many of the sorted `logs` belong to the lower of two clusters; 0 if they are one cluster."""
+    count = len(logs)
+    if count < 2:
+        return 0
+    # Element i of each array describes the split after value i.
+    masses, sums = np.cumsum(weights), np.cumsum(weights * logs)
+    lower_mass, upper_mass = masses[:-1], masses[-1] - masses[:-1]
+    lower_mean = sums[:-1] / lower_mass
+    upper_mean = (sums[-1] - sums[:-1]) / upper_mass
+    gaps = upper_mean - lower_mean
+    explained = gaps**2 * lower_mass * upper_mass / masses[-1]  # the sum of squares between the two clusters
+    best = int(np.argmax(explained))
+    # Noise alone gives a chi-squared total, of mean `count` and variance 2 * `count`. Allow four standard deviations, and a margin.
+    noise_limit = count + 4 * (2 * count) ** 0.5 + 4
+    is_real = explained[best] > noise_limit and gaps[best] > np.log(min_ratio)
+    return best + 1 if is_real else 0
+
+
 def shares(visits: Visits, count: int) -> Floats:
     """The request rate of each server while it was in service, relative to the lowest level."""
-    ranks = ranked(np.argsort(visits.start, kind="stable"))[visits.arrivals]
-    server = visits.server[visits.arrivals]
-    gaps = np.split(np.diff(ranks, prepend=0), np.cumsum(np.bincount(server, minlength=count))[:-1])
-    usual = [part[1:][part[1:] <= 20 * np.median(part[1:])] if len(part) > 2 else np.array([count]) for part in gaps]  # without outages
-    found = levels(np.array([1 / part.mean() for part in usual]), np.array([len(part) ** -0.5 for part in usual]), MIN_SHARE_RATIO)
+    # Gaps are counted in requests to all servers and not in time, so that a varying load does not matter.
+    ranks = ranked(np.argsort(visits.start, kind="stable"))[visits.arrivals]  # grouped by server
+    request_counts = np.bincount(visits.server[visits.arrivals], minlength=count)
+    boundaries = np.cumsum(request_counts)[:-1]
+    gaps = [_list_gaps_in_service(own_ranks, count) for own_ranks in np.split(ranks, boundaries)]
+    rates = np.array([1 / own.mean() for own in gaps])
+    relative_errors = np.array([len(own) ** -0.5 for own in gaps])
+    found = levels(rates, relative_errors, MIN_SHARE_RATIO)
     return found / float(found.min())
+
+
+def _list_gaps_in_service(ranks: Indices, server_count: int) -> Indices:
+    """The gaps between one server's requests, without outages. With too few requests to tell, the gap of an equal share."""
+    if len(ranks) <= 2:
+        return np.array([server_count])
+    gaps = np.diff(ranks)
+    return gaps[gaps <= OUTAGE_GAP_RATIO * np.median(gaps)]
 
 
 def speeds(server: Indices, work: Floats, count: int) -> Floats:

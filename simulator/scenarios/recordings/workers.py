@@ -7,7 +7,6 @@ lower bound, because a request cannot overtake as many earlier ones as there are
 
 from bisect import bisect_left
 from dataclasses import dataclass
-from functools import cache
 
 import numpy as np
 from numpy.typing import NDArray
@@ -23,6 +22,12 @@ STEPS = 40
 
 COARSE_WEIGHT = 2.5
 """Sampled times bias the correlation downwards, so a positive one counts this many times as much as a negative one."""
+
+QUEUEING_SIGMAS = 3.2
+"""The log shows queueing if the correlation of its own times is this many standard errors above 0."""
+
+IMPOSSIBLE = -1.0
+"""Stands for the correlation where requests overtook more others than this number of workers allows."""
 
 SLACK_NS = 3 * MS
 MAX_CONTRADICTIONS = 0.002
@@ -63,35 +68,75 @@ def dependence(visits: Visits, work: Floats, chosen: NDArray[np.bool_], workers:
 
 def infer(window: Window, servers: NDArray[np.bool_], others: Indices, rotating: bool) -> Workers:
     """The workers of the selected `servers`. `others` has the number to assume for each of the remaining ones."""
-    chosen, coarse = servers[window.visits.server], window.ticks is not None
-    noise = 1 / max(int(chosen.sum()), 1) ** 0.5
-    tolerance = max(2.5 * noise, 0.04 if coarse else 0.02)
-    found = found_in_flight(window.visits)[chosen]
-    most = min(int(found.max()) + 1, MAX_WORKERS)
+    search = _Search(window, servers, others, rotating)
+    # Without a limit, all of a request's stay is work. No candidate can have a clearly lower correlation than that one, or than 0.
+    unlimited = min(search.dependence_of_stay(search.usual_in_flight), 0.0)
+    low = search.first_above(unlimited - search.tolerance)
+    shows_queueing = search.dependence_of_stay(low) >= QUEUEING_SIGMAS * search.noise
+    if shows_queueing:
+        return search.bracket_zero(low)
+    best = search.first_above(unlimited - search.noise)
+    return Workers(best, min(low, best), best, queues=False)
 
-    @cache
-    def measured(count: int) -> float:
-        workers = np.where(servers, count, others)
-        visits = window.resolved(workers, rotating, STEPS)
+
+class _Search:
+    """The correlation rises with the assumed number of workers. This finds where it crosses a limit, measuring each number only once."""
+
+    def __init__(self, window: Window, servers: NDArray[np.bool_], others: Indices, rotating: bool) -> None:
+        self._window, self._servers, self._others, self._rotating = window, servers, others, rotating
+        self._chosen = servers[window.visits.server]
+        self._is_coarse = window.ticks is not None
+        self._measured: dict[int, float] = {}
+        in_flight = found_in_flight(window.visits)[self._chosen]
+        self._most = min(int(in_flight.max()) + 1, MAX_WORKERS)  # further workers would never have been used
+        self.usual_in_flight = int(np.median(in_flight))
+        self.noise = 1 / max(int(self._chosen.sum()), 1) ** 0.5  # the standard error of a correlation near 0
+        self.tolerance = max(2.5 * self.noise, 0.04 if self._is_coarse else 0.02)
+
+    def dependence_of_stay(self, count: int) -> float:
+        """The correlation of the logged times themselves, around `count` requests in flight. Queueing makes it positive."""
+        visits = self._window.visits
+        return dependence(visits, visits.stay, self._chosen, count)
+
+    def measure(self, count: int) -> float:
+        """The correlation with `count` workers, or IMPOSSIBLE."""
+        if count not in self._measured:
+            self._measured[count] = self._reconstruct(count)
+        return self._measured[count]
+
+    def _reconstruct(self, count: int) -> float:
+        workers = np.where(self._servers, count, self._others)
+        visits = self._window.resolved(workers, self._rotating, STEPS)
         work = visits.work(workers)
-        if not coarse and count < most and np.mean(work[chosen] < -SLACK_NS) > MAX_CONTRADICTIONS:
-            return -1.0
-        return dependence(visits, work, chosen, count)
+        can_be_refuted = not self._is_coarse and count < self._most
+        if can_be_refuted and np.mean(work[self._chosen] < -SLACK_NS) > MAX_CONTRADICTIONS:
+            return IMPOSSIBLE
+        return dependence(visits, work, self._chosen, count)
 
-    def first_above(limit: float) -> int:
-        top = next((count for count in (1, 2, 4, 8, 16) if count < most and measured(count) >= limit), most)
-        return 1 + bisect_left(range(1, top), limit, key=measured)
+    def first_above(self, limit: float) -> int:
+        """The fewest workers whose correlation reaches `limit`. Small numbers are the most common, so they are tried first."""
+        doubling = [count for count in (1, 2, 4, 8, 16) if count < self._most]
+        top = next((count for count in doubling if self.measure(count) >= limit), self._most)
+        return 1 + bisect_left(range(1, top), limit, key=self.measure)
 
-    unlimited = min(dependence(window.visits, window.visits.stay, chosen, int(np.median(found))), 0.0)
-    low = first_above(unlimited - tolerance)
-    if dependence(window.visits, window.visits.stay, chosen, low) < 3.2 * noise:
-        best = first_above(unlimited - noise)
-        return Workers(best, min(low, best), best, queues=False)
-    above, weight = first_above(0.0), COARSE_WEIGHT if coarse else 1.0
-    best = min(max(above - 1, 1), above, key=lambda count: max(-measured(count), weight * measured(count)))
-    if not coarse and measured(low) < tolerance and (low == 1 or measured(low - 1) == -1.0):  # overtaking is direct evidence
-        best = low
-    if coarse and best > 1 and measured(best - 1) > -tolerance - 2 * weight * max(measured(best), 0.0):
-        low = min(low, best - 1)
-    high = first_above(tolerance + max(-measured(best), 0.0) / weight) - 1
-    return Workers(best, min(low, best), max(high, best), queues=True)
+    def bracket_zero(self, low: int) -> Workers:
+        """The number whose correlation is nearest to 0, and the range that the noise allows. `low`: the fewest plausible workers."""
+        measure, tolerance = self.measure, self.tolerance
+        weight = COARSE_WEIGHT if self._is_coarse else 1.0
+
+        def distance_from_zero(count: int) -> float:
+            return max(-measure(count), weight * measure(count))
+
+        above = self.first_above(0.0)
+        below = max(above - 1, 1)
+        best = min(below, above, key=distance_from_zero)
+        if self._is_coarse:
+            # The more that `best` overshoots, the more likely the number below it is.
+            overshoot = max(measure(best), 0.0)
+            if best > 1 and measure(best - 1) > -tolerance - 2 * weight * overshoot:
+                low = min(low, best - 1)
+        elif measure(low) < tolerance and (low == 1 or measure(low - 1) == IMPOSSIBLE):
+            best = low  # overtaking is direct evidence
+        undershoot = max(-measure(best), 0.0)
+        high = self.first_above(tolerance + undershoot / weight) - 1
+        return Workers(best, min(low, best), max(high, best), queues=True)
