@@ -211,29 +211,38 @@ class Topology:
         return all(self.components[caller].role == "worker" for caller in self.callers(name))
 
     def _entries(self) -> list[str]:
-        """The components that publish a port and are not behind a proxy that does. Failing that, those without callers, or queues."""
-        candidates = [
-            component
-            for name, component in self.components.items()
-            if component.kind in _SERVERS
-            and component.role != "external"
-            and name not in self._consumers
-            and not self.is_database_proxy(name)
-        ]
+        """The components that clients call: the first group of `_guess_entries` that is not empty."""
+        entries = next((group for group in self._guess_entries() if group), [])
+        return [component.name for component in entries]
+
+    def _guess_entries(self) -> Iterator[list[Component]]:
+        """Groups of possible entry points, from the strongest evidence to the weakest."""
+        candidates = [component for component in self.components.values() if self._can_serve_clients(component)]
+
+        # It publishes a port. Behind a proxy that does, its own port is probably only for debugging.
         public = [component for component in candidates if component.exposure == Exposure.PUBLIC]
-        proxied = self.reachable(target for proxy in public if proxy.kind == "proxy" for target in self.callees[proxy.name])
+        public_proxies = [component for component in public if component.kind == "proxy"]
+        proxied = self.reachable(target for proxy in public_proxies for target in self.callees[proxy.name])
+        yield [component for component in public if component.name not in proxied]
+
+        # No other component calls it, so its requests have to come from outside.
         called = {target for targets in self.callees.values() for target in targets}
         roots = [component for component in candidates if component.name not in called]
-        servers = [component for component in roots if component.role not in ("worker", "standby")]
-        entries = (
-            [component for component in public if component.name not in proxied]
-            or [component for component in servers if component.exposure]
-            or servers
-            or [component for component in candidates if component.role == "server" and self._has_only_workers_as_callers(component.name)]
-            or roots
-            or [component for name, component in self.components.items() if component.kind == "queue" and self.callees[name]]
-        )
-        return [component.name for component in entries]
+        root_servers = [component for component in roots if component.role not in ("worker", "standby")]
+        yield [component for component in root_servers if component.exposure]
+        yield root_servers
+
+        servers = [component for component in candidates if component.role == "server"]
+        yield [server for server in servers if self._has_only_workers_as_callers(server.name)]
+        yield roots
+
+        # Nothing serves requests, so the load arrives as messages.
+        yield [component for name, component in self.components.items() if component.kind == "queue" and self.callees[name]]
+
+    def _can_serve_clients(self, component: Component) -> bool:
+        if component.kind not in _SERVERS or component.role == "external":
+            return False
+        return component.name not in self._consumers and not self.is_database_proxy(component.name)
 
 
 def is_http_cache(component: Component) -> bool:

@@ -180,45 +180,65 @@ def _differences(origin: ProxyOrigin, plan: Plan, goal: Goal, in_file: Config, h
     """Where the edited directives do not give the wanted options. Only what the user or the edits changed is compared."""
     product = PRODUCTS[origin.product]
     result = product.derive(plan.directives(), count_clients(origin, goal.wanted))
-    before, after = behaviour(in_file), behaviour(_config(result, goal.today))
-    today, wanted = behaviour(goal.today), behaviour(goal.wanted)
-    paths = [
-        path
-        for path in {**wanted, **after}
-        if after.get(path) != wanted.get(path) and (wanted.get(path) != today.get(path) or after.get(path) != before.get(path))
-    ]
-    if ignores_weights(goal.wanted) and "strategy" not in paths and wanted["servers.weight"] == today["servers.weight"]:
-        paths = [path for path in paths if path != "servers.weight"]  # Caddy's weights are arguments of the policy, and go with it
+    after = behaviour(_config(result, goal.today))
+    paths = _list_missed_options(goal, behaviour(in_file), after)
     notes = []
     if "strategy" in paths:
         paths.remove("strategy")
-        sentence = _NO_STRATEGY if not has_strategy else _UNWEIGHTED if ignores_weights(goal.wanted) else _NEAREST
-        notes.append(
-            Phrase(
-                sentence,
-                product=product.name,
-                strategy=goal.wanted.strategy.name,
-                directive=result.strategy,
-                actual=name_of(result.options["strategy"]),
-            )
-        )
-    if "servers.count" in paths:
-        paths = [path for path in paths if path == "servers.count" or not path.startswith("servers.")]
-    switched = {path.partition(".")[0] for path in paths if (path in wanted) != (path in after)}
-    names = list(dict.fromkeys(group if (group := path.partition(".")[0]) in switched else path for path in paths))
-    names += without_directive(goal.today, goal.wanted)
+        notes.append(_explain_strategy(product.name, goal, result, has_strategy))
+    names = _name_differences(paths, behaviour(goal.wanted), after) + without_directive(goal.today, goal.wanted)
     if names:
-        notes.append(
-            Phrase(
-                N_("With these lines, {product} still differs from the simulated setup in: {options}."),
-                product=product.name,
-                options=", ".join(names[:_OPTIONS_LISTED]) + (", …" if names[_OPTIONS_LISTED:] else ""),
-            )
-        )
-    if settings := [_format_setting(name, after[name]) for name in names if name.startswith("retries.") and name in after]:
+        listed = names if len(names) <= _OPTIONS_LISTED else [*names[:_OPTIONS_LISTED], "…"]
+        sentence = N_("With these lines, {product} still differs from the simulated setup in: {options}.")
+        notes.append(Phrase(sentence, product=product.name, options=", ".join(listed)))
+    return notes + _explain_retries(names, goal, after)
+
+
+def _list_missed_options(goal: Goal, before: Mapping[str, object], after: Mapping[str, object]) -> list[str]:
+    """The paths of the options that the edited file (`after`) does not give as wanted."""
+    today, wanted = behaviour(goal.today), behaviour(goal.wanted)
+    missed = []
+    for path in {**wanted, **after}:
+        is_changed_by_user = wanted.get(path) != today.get(path)
+        is_changed_by_edits = after.get(path) != before.get(path)
+        if after.get(path) != wanted.get(path) and (is_changed_by_user or is_changed_by_edits):
+            missed.append(path)
+    if ignores_weights(goal.wanted) and "strategy" not in missed and wanted["servers.weight"] == today["servers.weight"]:
+        return [path for path in missed if path != "servers.weight"]  # Caddy's weights are arguments of the policy, and go with it
+    return missed
+
+
+def _name_differences(paths: list[str], wanted: Mapping[str, object], after: Mapping[str, object]) -> list[str]:
+    """The paths without those that only follow from another difference."""
+    if "servers.count" in paths:  # then every list with a value for each server differs too
+        paths = [path for path in paths if path == "servers.count" or not path.startswith("servers.")]
+    groups = {path: path.partition(".")[0] for path in paths}
+    # A group that only one side has, such as the health check, is named once and not by each of its options.
+    one_sided = {groups[path] for path in paths if (path in wanted) != (path in after)}
+    names = [group if group in one_sided else path for path, group in groups.items()]
+    return list(dict.fromkeys(names))
+
+
+def _explain_strategy(product: str, goal: Goal, result: Derived, has_strategy: bool) -> Phrase:
+    if not has_strategy:
+        sentence = _NO_STRATEGY
+    elif ignores_weights(goal.wanted):
+        sentence = _UNWEIGHTED
+    else:
+        sentence = _NEAREST
+    actual = name_of(result.options["strategy"])
+    return Phrase(sentence, product=product, strategy=goal.wanted.strategy.name, directive=result.strategy, actual=actual)
+
+
+def _explain_retries(names: list[str], goal: Goal, after: Mapping[str, object]) -> list[Phrase]:
+    notes = []
+    settings = [_format_setting(name, after[name]) for name in names if name.startswith("retries.") and name in after]
+    if settings:
         notes.append(Phrase(N_("To simulate the retries that the lines give, set {settings}."), settings=", ".join(settings)))
     retries = goal.wanted.retries
-    if {"retries.retry_on", "retries.statuses"} & set(names) and ("rejected" in retries.retry_on) != (503 in retries.statuses):
+    conditions_differ = "retries.retry_on" in names or "retries.statuses" in names
+    wants_only_one = ("rejected" in retries.retry_on) != (503 in retries.statuses)
+    if conditions_differ and wants_only_one:
         notes.append(Phrase(N_("A rejected request is a 503 response to a proxy, so it retries both or neither.")))
     return notes
 

@@ -70,28 +70,38 @@ def match_by_position(today: Config, wanted: Config, max_weight: int, has_first:
 
 
 def _aligned(old: Sequence[Mapping[str, object]], new: Sequence[Mapping[str, object]]) -> Iterator[tuple[range, range]]:
-    """Pairs of runs of groups, in order, such that the fewest servers differ. A group that was removed or added has an empty partner."""
+    """Pairs of runs of groups, in order, such that the fewest servers differ. A group that was removed or added has an empty partner.
 
-    def cost(before: Mapping[str, object] | None, after: Mapping[str, object] | None) -> float:
-        if before is None or after is None:
-            return 1.0
-        names = before.keys() | after.keys()
-        return sum(0.1 if name == "count" else 0.3 for name in names if before.get(name) != after.get(name))
-
-    best: dict[tuple[int, int], tuple[float, int, int]] = {(len(old), len(new)): (0.0, 0, 0)}
+    This is an edit distance. A position (i, j) means that old[:i] and new[:j] are aligned, and the table is filled from the end.
+    """
+    end = len(old), len(new)
+    remaining_cost = {end: 0.0}
+    successor: dict[tuple[int, int], tuple[int, int]] = {}
     for i, j in product(reversed(range(len(old) + 1)), reversed(range(len(new) + 1))):
-        steps = [
-            (cost(old[i] if di else None, new[j] if dj else None) + best[i + di, j + dj][0], di, dj)
-            for di, dj in ((1, 1), (0, 1), (1, 0))  # of equal costs, the first wins: a pair, then an added group, then a removed one
-            if (i + di, j + dj) in best
-        ]
-        if steps:
-            best[i, j] = min(steps, key=lambda step: step[0])
+        has_old, has_new = i < len(old), j < len(new)
+        step_costs = {}  # of equal totals, the first wins: a pair, then an added group, then a removed one
+        if has_old and has_new:
+            step_costs[i + 1, j + 1] = _cost_of_pairing(old[i], new[j])
+        if has_new:
+            step_costs[i, j + 1] = 1.0
+        if has_old:
+            step_costs[i + 1, j] = 1.0
+        totals = {after: cost + remaining_cost[after] for after, cost in step_costs.items()}
+        if totals:
+            successor[i, j] = min(totals, key=totals.__getitem__)
+            remaining_cost[i, j] = totals[successor[i, j]]
+
     i = j = 0
-    while (i, j) != (len(old), len(new)):
-        _total, di, dj = best[i, j]
-        yield range(i, i + di), range(j, j + dj)
-        i, j = i + di, j + dj
+    while (i, j) != end:
+        next_i, next_j = successor[i, j]
+        yield range(i, next_i), range(j, next_j)
+        i, j = next_i, next_j
+
+
+def _cost_of_pairing(before: Mapping[str, object], after: Mapping[str, object]) -> float:
+    """Adding or removing a group costs 1. Another count is the cheapest difference, because the servers stay of the same kind."""
+    changed = [name for name in before.keys() | after.keys() if before.get(name) != after.get(name)]
+    return sum(0.1 if name == "count" else 0.3 for name in changed)
 
 
 def flat(groups: list[list[Server]]) -> list[Server]:

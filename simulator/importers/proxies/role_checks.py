@@ -55,12 +55,17 @@ def _names_role(text: str) -> bool:
 def _of_agent(settings: Sequence[Setting], addresses: Sequence[str]) -> list[Setting]:
     """Patroni, like the scripts that preceded it, answers an HTTP request for / with 200 only on the primary."""
     text = " ".join(setting.written for setting in settings)
-    if not _HTTP.search(text) or _PATH.search(text):
+    requests_root = _HTTP.search(text) and not _PATH.search(text)
+    if not requests_root:
         return []
-    served = {port if (port := address.rpartition(":")[2].rstrip("/")).isdigit() else "" for address in addresses}
-    return [
-        setting
-        for setting in settings
-        for port in _PORT.findall(setting.written)
-        if port not in served and (served & _POSTGRES_PORTS or (port == _PATRONI_PORT and not served & _WEB_PORTS))
-    ]
+    served = {address.rpartition(":")[2].rstrip("/") for address in addresses}
+    return [setting for setting in settings for port in _PORT.findall(setting.written) if _is_agent_port(port, served)]
+
+
+def _is_agent_port(checked: str, served: set[str]) -> bool:
+    """Whether a check of this port asks an agent beside a database, given the ports that get the traffic."""
+    if checked in served:
+        return False
+    if served & _POSTGRES_PORTS:
+        return True
+    return checked == _PATRONI_PORT and not served & _WEB_PORTS

@@ -99,15 +99,26 @@ class Configuration:
 def _sites(top: list[Node]) -> list[Node]:
     """A file with a single site needs no braces around it. A pasted fragment has no address either."""
     loose = [node for node in top if node.name != "import"]
-    directives = (*HANDLERS, *vocabulary.IN_SITE)
-    if not any(vocabulary.name_of(node.name) in directives and (node.block is None or node.arguments) for node in loose) and not any(
-        node.name in (*HANDLERS, *CONTAINERS) for node in loose
-    ):
+    if not any(map(_belongs_inside_a_site, loose)):
         return [node for node in loose if node.block is not None]
-    named = [node for node in loose if node.name.startswith("&(")]
+    named_routes = [node for node in loose if node.name.startswith("&(")]
     body = [node for node in top if not node.name.startswith("&(")]
-    start = next(index for index, node in enumerate(body) if node.block is not None or vocabulary.name_of(node.name) in directives)
-    return [*named, Node((Token("site", ""),), "", 1, "", "", body[start:])]
+    # What precedes the first block or directive is the site's address.
+    start = next(index for index, node in enumerate(body) if node.block is not None or _has_directive_name(node))
+    site = Node((Token("site", ""),), "", 1, "", "", body[start:])
+    return [*named_routes, site]
+
+
+def _belongs_inside_a_site(node: Node) -> bool:
+    if node.name in (*HANDLERS, *CONTAINERS):
+        return True
+    # A host may be called like a directive, but then it has a block and no arguments.
+    may_be_host = node.block is not None and not node.arguments
+    return _has_directive_name(node) and not may_be_host
+
+
+def _has_directive_name(node: Node) -> bool:
+    return vocabulary.name_of(node.name) in (*HANDLERS, *vocabulary.IN_SITE)
 
 
 def _routes(nodes: list[Node], blocks: tuple[Node, ...]) -> Iterator[Route]:

@@ -60,14 +60,34 @@ def _change(written: JsonValue, old: JsonValue, new: JsonValue) -> JsonValue:
     """`written`, which gives `old` once the defaults are added, changed so that it gives `new`."""
     if old == new:
         return written
-    if isinstance(old, dict) and isinstance(new, dict) and all(old.get(key) == new.get(key) for key in _KINDS):
-        own = written if isinstance(written, dict) else {key: old[key] for key in _KINDS if key in old}
-        kept = {key: value for key, value in own.items() if key in new or key not in old}
-        return kept | {key: _change(own.get(key), old.get(key), value) for key, value in new.items() if key not in old or old[key] != value}
-    if isinstance(old, list) and isinstance(new, list) and isinstance(written, list) and len(written) == len(old):
-        added = [_change(written[-1], old[-1], item) if old else _simplify(item) for item in new[len(old) :]]
-        return [*(_change(*each) for each in zip(written, old, new, strict=False)), *added]
+    if isinstance(old, dict) and isinstance(new, dict):
+        return _change_mapping(written, old, new)
+    if isinstance(old, list) and isinstance(new, list):
+        return _change_list(written, old, new)
     return _simplify(new)
+
+
+def _change_mapping(written: JsonValue, old: dict[str, JsonValue], new: dict[str, JsonValue]) -> JsonValue:
+    """Only the changed keys are written, so that defaults stay implicit and the patch stays short."""
+    if any(old.get(key) != new.get(key) for key in _KINDS):
+        return _simplify(new)
+    if not isinstance(written, dict):  # the whole mapping was a default, and now has to name its kind
+        written = {key: old[key] for key in _KINDS if key in old}
+    removed = old.keys() - new.keys()
+    changed = {key: value for key, value in written.items() if key not in removed}
+    for key, value in new.items():
+        if key not in old or old[key] != value:
+            changed[key] = _change(written.get(key), old.get(key), value)
+    return changed
+
+
+def _change_list(written: JsonValue, old: list[JsonValue], new: list[JsonValue]) -> JsonValue:
+    if not old or not isinstance(written, list) or len(written) != len(old):
+        return _simplify(new)
+    kept = [_change(*versions) for versions in zip(written, old, new, strict=False)]
+    # A further item is written like the last one, with the same defaults left out.
+    added = [_change(written[-1], old[-1], item) for item in new[len(old) :]]
+    return kept + added
 
 
 def _simplify(value: JsonValue) -> JsonValue:

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from math import gcd
+from typing import NamedTuple
 
 from simulator.importers.proxies.derivation import (
     DAY_MS,
@@ -106,25 +107,49 @@ def _strategy(reader: Reader) -> str:
 
 def _servers(reader: Reader, strategy: str) -> None:
     """Each `service` starts the servers of one load balancer, which share its part of the requests."""
-    groups: list[tuple[Sequence[str], list[float]]] = [(["service", "1"], [])]
-    for directive in reader.directives:
-        if directive.words[0] == "service":
-            groups.append((directive.words, []))
-        elif directive.words[0] == "server":
-            groups[-1][1].append(_weight(reader, directive, strategy))
-    is_checked, shares, flags = bool(reader.all("healthCheck")), [], []
-    for words, weights in groups:
-        share = either(_share(words[1]) if words[1:] else None, 1)
-        shares += [share * weight / (sum(weights) or 1) if len(groups) > 1 else weight for weight in weights]
-        flags += [words[2:]] * len(weights)
+    services = _group_by_service(reader, strategy)
+    has_services = len(services) > 1
+    weights = _flatten_weights(services) if has_services else services[0].weights
+    flags = [service.words[2:] for service in services for _weight in service.weights]
+    is_checked = bool(reader.all("healthCheck"))
     reader.derived.servers = [
         Server(weight or 1, backup="backup" in words, disabled=weight == 0, unchecked=is_checked and "unchecked" in words)
-        for weight, words in zip(_whole(shares) if len(groups) > 1 else shares, flags, strict=True)
+        for weight, words in zip(weights, flags, strict=True)
     ]
-    if len({server.weight for server in reader.derived.servers if server.is_active}) > 1:
-        _unequal_weights(reader, strategy, len(groups) > 1)
-    if not shares:
+    active_weights = {server.weight for server in reader.derived.servers if server.is_active}
+    if len(active_weights) > 1:
+        _unequal_weights(reader, strategy, has_services)
+    if not weights:
         reader.assume("servers", "discovered")
+
+
+class _Service(NamedTuple):
+    """words: "service", its weight and its flags. weights: of its servers."""
+
+    words: Sequence[str]
+    weights: list[float]
+
+    def list_shares(self) -> list[float]:
+        """The service's weight, divided among its servers by theirs."""
+        written = _share(self.words[1]) if len(self.words) > 1 else None
+        share = either(written, 1)
+        total = sum(self.weights) or 1
+        return [share * weight / total for weight in self.weights]
+
+
+def _flatten_weights(services: list[_Service]) -> list[float]:
+    """Weights with which one load balancer gives all servers the same shares as the nested services do."""
+    return _whole([share for service in services for share in service.list_shares()])
+
+
+def _group_by_service(reader: Reader, strategy: str) -> list[_Service]:
+    services = [_Service(["service", "1"], [])]  # for the servers of a plain load balancer, which no `service` precedes
+    for directive in reader.directives:
+        if directive.words[0] == "service":
+            services.append(_Service(directive.words, []))
+        elif directive.words[0] == "server":
+            services[-1].weights.append(_weight(reader, directive, strategy))
+    return services
 
 
 def _unequal_weights(reader: Reader, strategy: str, is_composed: bool) -> None:
