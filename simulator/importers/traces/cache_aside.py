@@ -19,6 +19,8 @@ from simulator.importers.traces.visits import Visit
 _READS = re.compile(r"(?:^|[^a-z])(?:[hm]?get(?:all|ex|s)?|json\.get)(?:$|[^a-z])", re.I)
 _FILLS = re.compile(r"(?:^|[^a-z])(?:p?setex|(?:h|hm|m)?set(?:nx)?|add|put)(?:$|[^a-z])", re.I)
 _MIN_EACH, _MIN_REGULAR, _MAX_OWN_WORK = 5, 0.9, 0.25
+_MIN_SAVED_CALLS = 0.75
+"""A hit has to save about one call. Otherwise the request calls the backend in any case."""
 _CLOCK_NS = 1_500_000
 _MAX_ENDPOINTS = 120
 MISS = "(cache miss)"
@@ -101,19 +103,33 @@ def _backend(graph: CallGraph, accesses: list[_Access], retiming: Retiming) -> E
     """The endpoint that is called after a miss, and not after a hit. None also if a miss mostly costs the caller's own work."""
     misses = [access for access in accesses if access.fetches]
     hits = [access for access in accesses if not access.fetches]
-    if min(len(misses), len(hits)) < _MIN_EACH or len({access.lookup.visit for access in accesses}) < _MIN_REGULAR * len(accesses):
+    if min(len(misses), len(hits)) < _MIN_EACH:
         return None
-    backend, regular = Counter(access.fetches[0].activity.key for access in misses).most_common(1)[0]
-    if backend[0] in graph.uninstrumented:
-        regular = sum(access.fetches[0].activity.key[0] == backend[0] for access in misses)
-    after_miss, after_hit = (
-        fmean(sum(call.key[0] == backend[0] for call in access.lookup.visit.calls) for access in some) for some in (misses, hits)
-    )
-    if graph.kinds[backend[0]] == "queue" or regular < _MIN_REGULAR * len(misses) or after_miss - after_hit < 0.75:
+    visits = {access.lookup.visit for access in accesses}
+    if len(visits) < _MIN_REGULAR * len(accesses):  # several lookups in a request: no fetch can be assigned to one of them
         return None
+
+    first_fetches = [access.fetches[0].activity.key for access in misses]
+    [(backend, regular_misses)] = Counter(first_fetches).most_common(1)
+    service = backend[0]
+    if service in graph.uninstrumented:  # its endpoints are only the names of the caller's spans
+        regular_misses = sum(key[0] == service for key in first_fetches)
+    if graph.kinds[service] == "queue" or regular_misses < _MIN_REGULAR * len(misses):
+        return None
+    if _mean_calls(misses, service) - _mean_calls(hits, service) < _MIN_SAVED_CALLS:
+        return None
+
     own_ns = sum(retiming.length(slot) for access in misses for slot in _own_work(access, retiming))
-    fetch_ns = sum(slot.activity.end_ns - slot.activity.start_ns for access in misses for slot in access.fetches)
-    return backend if own_ns <= _MAX_OWN_WORK * fetch_ns + regular * _CLOCK_NS else None
+    fetches = [slot.activity for access in misses for slot in access.fetches]
+    fetch_ns = sum(fetch.end_ns - fetch.start_ns for fetch in fetches)
+    allowed_ns = _MAX_OWN_WORK * fetch_ns + regular_misses * _CLOCK_NS
+    return backend if own_ns <= allowed_ns else None
+
+
+def _mean_calls(accesses: list[_Access], service: str) -> float:
+    """How often the request of such an access calls the service."""
+    visits = [access.lookup.visit for access in accesses]
+    return fmean(sum(call.key[0] == service for call in visit.calls) for visit in visits)
 
 
 def _own_work(miss: _Access, retiming: Retiming) -> list[Slot]:

@@ -7,8 +7,8 @@ from typing import NamedTuple
 
 import numpy as np
 
+from simulator.importers.traces.arrays import Times
 from simulator.importers.traces.cache_aside import Lookup
-from simulator.importers.traces.queueing.overlap import Times
 
 MAX_KEYS, MIN_TTL_S, MAX_TTL_S = 100_000, 0.001, 86_400.0
 _MIN_REPEATS = 40

@@ -46,7 +46,7 @@ class Diagram:
         self.model = model or Model(graph, Limits(), {})
         self._traced, self._graph, self._limits = graph, self.model.graph, self.model.limits
         self.traffic, self.cores, self._infer_cores = traffic, cores, infer_cores
-        self._per_traced_s = traffic.per_s / sum(graph.endpoints[key].root_requests for key in traffic.rates)
+        self._per_traced_s = traffic.per_traced_request(graph)
         self.caches = Caches(self.model, self._per_traced_s)
         self.targets = Targets(self._graph, self.caches.patterns)
         self.replay = self._replay()

@@ -5,15 +5,13 @@ between bursts. They belong to the traffic, and only a gap that is unusual even 
 """
 
 from math import log
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 import numpy as np
-import numpy.typing as npt
 
 from simulator.engine.clock import S
+from simulator.importers.traces.arrays import Times
 from simulator.importers.traces.steps import Samples
-
-Times: TypeAlias = npt.NDArray[np.float64]
 
 _FALSE_ALARM = 1e-6
 _MIN_OTHER_GAPS, _FEW_GAPS, _MAX_STRAY_SHARE = 3, 3, 0.05

@@ -9,9 +9,9 @@ import numpy as np
 
 from simulator.engine.clock import MS
 from simulator.importers.diagram.common import rounded, shortened
+from simulator.importers.traces.arrays import Times
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.names import EndpointKey
-from simulator.importers.traces.queueing.overlap import Times
 from simulator.importers.traces.targets import Target
 from simulator.importers.traces.traffic import entries
 from simulator.scenarios.document import ScenarioDocument

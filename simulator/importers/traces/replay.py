@@ -10,6 +10,7 @@ from math import ceil
 
 from simulator.importers.diagram.bounds import check_calls
 from simulator.importers.diagram.common import Json, rounded
+from simulator.importers.traces.arrays import GOLDEN_FRACTION
 from simulator.importers.traces.cache_aside import CacheAside, CacheAsides
 from simulator.importers.traces.components import callers_first, consumers
 from simulator.importers.traces.graph import CallGraph
@@ -27,7 +28,6 @@ UNLINKED_SAMPLES = 11
 """The samples of an endpoint whose callers do not select them."""
 
 _MAX_REPEATS = 1000
-_GOLDEN = 0.6180339887498949
 _RARE = 0.002
 """The highest probability of a call that no sample makes."""
 
@@ -180,7 +180,7 @@ class Replay:
         first, count = len(self.samples[target]), sum(looks_up)
         ordered = representatives(self._graph.endpoints[aside.backend], range(misses), 251)
         self._count(len(samples) + count)
-        ranks = sorted(range(count), key=lambda rank: rank * _GOLDEN % 1)  # the caller's samples are in order of latency
+        ranks = sorted(range(count), key=lambda rank: rank * GOLDEN_FRACTION % 1)  # the caller's samples are in order of latency
         chosen = [ordered[int((rank + 0.5) / count * len(ordered))] for rank in ranks]
         self.samples[target] += [Sample(aside.backend, visit, per_s * aside.miss_share / count) for visit in chosen]
         return step | {"counts": " ".join(str(int(made)) for made in looks_up)} | ({"first_sample": first} if first else {})

@@ -38,16 +38,29 @@ class Lane:
 
 
 def representatives(endpoint: Endpoint, visits: Iterable[int], most: int) -> list[int]:
-    """Up to `most` of the visits, at evenly spaced quantiles of their latency (stratified sampling).
-
-    Their number is odd, and with 100 visits or more it is 151 or 251 if `most` allows. Then p50 and p99 each fall in the middle of one
-    sample's share of the requests, and do not jump between two neighbours from run to run. For this, a visit may be used twice.
-    """
+    """Up to `most` of the visits, at evenly spaced quantiles of their latency (stratified sampling)."""
     ordered = sorted(visits, key=lambda visit: endpoint.latency_ns[visit])
-    count = len(ordered)
-    wanted = 251 if count > 151 else 151 if count >= 100 else count if count % 2 else count + 1 if count >= 20 else 4 * count + 1
-    taken = min(most, wanted) if count else 0
-    return [ordered[ceil((rank + _MIDDLE) / taken * count) - 1] for rank in range(taken)]
+    if not ordered:
+        return []
+    taken = min(most, _count_samples(len(ordered)))
+    quantiles = [(rank + _MIDDLE) / taken for rank in range(taken)]
+    return [ordered[ceil(quantile * len(ordered)) - 1] for quantile in quantiles]
+
+
+def _count_samples(visit_count: int) -> int:
+    """The number is odd, and with 100 visits or more it is 151 or 251. For this, a visit may be used twice.
+
+    Then p50 and p99 each fall in the middle of one sample's share of the requests, and do not jump between two neighbours from run to run.
+    """
+    if visit_count > 151:
+        return 251
+    if visit_count >= 100:
+        return 151
+    if visit_count % 2:
+        return visit_count
+    if visit_count >= 20:
+        return visit_count + 1
+    return 4 * visit_count + 1  # among so few, a visit that counted twice would shift the mean
 
 
 def lanes(calls: Sequence[Activity]) -> list[Lane]:

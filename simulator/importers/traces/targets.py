@@ -35,28 +35,36 @@ class Targets:
 
     def __init__(self, graph: CallGraph, look_aside: Collection[str] = ()):
         self._graph = graph
-        names = Names("clients", *[f"clients_{number}" for number in range(2, 100)])
-        readers = {
-            broker: sorted({consumer for key in graph.endpoints if key[0] == broker for consumer in consumers(graph, key)})
-            for broker, kind in graph.kinds.items()
-            if kind == "queue"
-        }
+        reserved = ["clients", *(f"clients_{number}" for number in range(2, 100))]
+        names = Names(*reserved)
+        # A queue of a diagram has one consumer, so a broker becomes one queue for each of its consumers.
+        readers = {broker: self._list_readers(broker) for broker, kind in graph.kinds.items() if kind == "queue"}
         self.components = {service: names.component(service) for service in graph.kinds if not readers.get(service)}
-        check_components(len(self.components) + sum(map(len, readers.values())))
-        self.queues = {
-            (broker, consumer): Target(names.component(broker if len(keys) == 1 else f"{broker} ({consumer[0]})"), "put")
-            for broker, keys in readers.items()
-            for consumer in keys
-        }
-        links = graph.links()
-        caches = [cache for cache, kind in graph.kinds.items() if kind == "cache" and cache not in look_aside]
-        self.origins = {cache: origin for cache in caches if (origin := self._origin(cache, links))}
-        endpoints = {service: Names(limit=80) for service in self.components}
-        self.of = {
-            key: Target(self.components[key[0]], self._endpoint(key, endpoints[key[0]]))
-            for key in graph.endpoints
-            if key[0] in self.components
-        }
+        queue_count = sum(map(len, readers.values()))
+        check_components(len(self.components) + queue_count)
+        self.queues = _name_queues(readers, names)
+        self.origins = self._find_origins(look_aside)
+        self.of = self._name_endpoints()
+
+    def _list_readers(self, broker: str) -> list[EndpointKey]:
+        topics = [key for key in self._graph.endpoints if key[0] == broker]
+        return sorted({consumer for topic in topics for consumer in consumers(self._graph, topic)})
+
+    def _find_origins(self, look_aside: Collection[str]) -> dict[str, str]:
+        """The component behind each read-through cache."""
+        links = self._graph.links()
+        caches = [name for name, kind in self._graph.kinds.items() if kind == "cache" and name not in look_aside]
+        origins = {cache: self._origin(cache, links) for cache in caches}
+        return {cache: origin for cache, origin in origins.items() if origin}
+
+    def _name_endpoints(self) -> dict[EndpointKey, Target]:
+        taken_names = {service: Names(limit=80) for service in self.components}
+        targets = {}
+        for key in self._graph.endpoints:
+            service = key[0]
+            if service in self.components:
+                targets[key] = Target(self.components[service], self._endpoint(key, taken_names[service]))
+        return targets
 
     def _endpoint(self, key: EndpointKey, names: Names) -> str:
         kind = self._graph.kinds[key[0]]
@@ -70,3 +78,13 @@ class Targets:
         callers = {source for source, target in links if target == cache}
         called = [{target for source, target in links if source == caller and self._graph.kinds[target] == "store"} for caller in callers]
         return min(set.intersection(*called), default=None) if called else None
+
+
+def _name_queues(readers: dict[str, list[EndpointKey]], names: Names) -> dict[tuple[str, EndpointKey], Target]:
+    """The queue between each broker and each of its consumers."""
+    queues = {}
+    for broker, keys in readers.items():
+        for consumer in keys:
+            name = broker if len(keys) == 1 else f"{broker} ({consumer[0]})"
+            queues[broker, consumer] = Target(names.component(name), "put")
+    return queues

@@ -1,5 +1,6 @@
 """The request rate of each entry endpoint, corrected for sampling."""
 
+from collections.abc import Sequence
 from typing import Literal, NamedTuple
 
 from simulator.engine.clock import S
@@ -11,6 +12,9 @@ from simulator.importers.traces.names import EndpointKey
 from simulator.scenarios.mistake import Mistake, Phrase
 
 MAX_RATE_PER_S = 10_000_000
+_MIN_RATE_PER_S = 0.001
+_MAX_ASSUMED_RATE_PER_S = 100.0
+_ASSUMED_UTILISATION = 0.1
 REQUESTS_FOR_A_RATE = 10
 """The minimum number of requests from which an arrival rate is estimated."""
 
@@ -34,6 +38,10 @@ class Traffic(NamedTuple):
         """The total request rate."""
         return sum(self.rates.values())
 
+    def per_traced_request(self, graph: CallGraph) -> float:
+        """The requests per second that one request in the traces stands for."""
+        return self.per_s / sum(graph.endpoints[key].root_requests for key in self.rates)
+
     @property
     def is_guessed(self) -> bool:
         """Whether the real request rate may be quite different."""
@@ -55,29 +63,45 @@ def entries(graph: CallGraph) -> list[EndpointKey]:
 
 def traffic_of(graph: CallGraph, sampling_rate: float | None) -> Traffic:
     """The measured rates. With too few traces, assume a rate that leaves the system idle 90 % of the time, up to 100 per second."""
-    roots = {key: graph.endpoints[key].roots for key in entries(graph)}
-    traced = sum(map(len, roots.values()))
+    keys = entries(graph)
+    traced = sum(len(graph.endpoints[key].roots) for key in keys)
     if traced < REQUESTS_FOR_A_RATE or graph.duration_ns <= 0:
-        busy_ns = sum(float(graph.endpoints[key].latency_ns[visit]) for key, visits in roots.items() for visit in visits)
-        per_s = max(0.001, min(100.0, 0.1 * traced * S / busy_ns if busy_ns else 100.0))
-        return Traffic({key: per_s * len(visits) / traced for key, visits in roots.items()}, 1.0, "assumed")
-    stated = [probability for visits in roots.values() for probability in visits.values() if probability]
-    is_stated = 2 * len(stated) >= traced
-    usual = len(stated) / sum(1 / probability for probability in stated) if is_stated else 1.0
-    requests = {
-        key: sum(1 / (sampling_rate or (probability if is_stated else 0) or usual) for probability in visits.values())
-        for key, visits in roots.items()
-    }
+        return _assume_traffic(graph, keys, traced)
+
+    requests, source = _estimate_requests(graph, keys, sampling_rate)
     total = sum(requests.values())
     gaps = gaps_between(graph.starts_ns)
     duration_ns = gaps.mean_ns * (len(graph.starts_ns) - 1) if gaps.excluded else graph.duration_ns
-    per_s = max(0.001, total * (traced - 1) / traced / duration_ns * S)
+    # From the first request to the last, there is one interval fewer than there are requests.
+    per_s = max(_MIN_RATE_PER_S, total * (traced - 1) / traced / duration_ns * S)
     if per_s > MAX_RATE_PER_S:
         sentence = N_("The traces imply more than {most:,} requests per second. Check the timestamp unit.")
         raise Mistake("file", Phrase(sentence, most=MAX_RATE_PER_S), status=413)
-    return Traffic(
-        {key: per_s * count / total for key, count in requests.items()},
-        traced / total,
-        "given" if sampling_rate else "stated" if is_stated else "unknown",
-        gaps,
-    )
+    rates = {key: per_s * count / total for key, count in requests.items()}
+    return Traffic(rates, traced / total, source, gaps)
+
+
+def _assume_traffic(graph: CallGraph, keys: Sequence[EndpointKey], traced: int) -> Traffic:
+    endpoints = {key: graph.endpoints[key] for key in keys}
+    busy_ns = sum(float(endpoint.latency_ns[visit]) for endpoint in endpoints.values() for visit in endpoint.roots)
+    per_s = _MAX_ASSUMED_RATE_PER_S
+    if busy_ns:
+        per_s = min(per_s, _ASSUMED_UTILISATION * traced * S / busy_ns)
+    per_s = max(_MIN_RATE_PER_S, per_s)
+    rates = {key: per_s * len(endpoint.roots) / traced for key, endpoint in endpoints.items()}
+    return Traffic(rates, 1.0, "assumed")
+
+
+def _estimate_requests(
+    graph: CallGraph, keys: Sequence[EndpointKey], given_rate: float | None
+) -> tuple[dict[EndpointKey, float], Literal["given", "stated", "unknown"]]:
+    """The requests of each entry endpoint, traced or not. A trace that was sampled with probability p stands for 1 / p requests."""
+    probabilities = {key: list(graph.endpoints[key].roots.values()) for key in keys}
+    if given_rate:
+        return {key: sum(1 / given_rate for _trace in own) for key, own in probabilities.items()}, "given"
+    traced = sum(map(len, probabilities.values()))
+    stated = [probability for own in probabilities.values() for probability in own if probability]
+    if 2 * len(stated) < traced:
+        return {key: float(len(own)) for key, own in probabilities.items()}, "unknown"
+    usual = len(stated) / sum(1 / probability for probability in stated)  # for the traces that state none
+    return {key: sum(1 / (probability or usual) for probability in own) for key, own in probabilities.items()}, "stated"

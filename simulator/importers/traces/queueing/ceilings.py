@@ -11,7 +11,8 @@ from typing import NamedTuple
 
 import numpy as np
 
-from simulator.importers.traces.queueing.overlap import Counts, Mask, Overlap, Times, kinds_of
+from simulator.importers.traces.arrays import GOLDEN_FRACTION, Times
+from simulator.importers.traces.queueing.overlap import Counts, Mask, Overlap, kinds_of
 
 _MIN_EVENTS, _MIN_DEVIATIONS = 8, 4.5
 _TOLERATED = 0.1
@@ -21,7 +22,6 @@ _PROOF_PAIRED, _PROOF_WAITS = 0.95, 60
 _CLOSED_LOOP = 0.8
 """If a larger share of requests without a caller are handovers, they come from a fixed number of users who do not think."""
 _WINDOWS = 2.0 ** np.arange(-5, 2.5, 0.5)
-_GOLDEN = 0.6180339887498949
 
 
 class Gaps(NamedTuple):
@@ -111,7 +111,7 @@ class Handovers:
             lengths = self._gaps.lengths[waited]
             least = lengths - (self._gaps.ends[waited] - full_since[self._period[waited]])
             first, last = np.searchsorted(usual, least), np.searchsorted(usual, lengths, "right")
-            drawn = usual[np.minimum(len(usual) - 1, first + ((last - first) * (waited * _GOLDEN % 1)).astype(np.int64))]
+            drawn = usual[np.minimum(len(usual) - 1, first + ((last - first) * (waited * GOLDEN_FRACTION % 1)).astype(np.int64))]
             found[waited] = lengths - np.where(last > first, drawn, np.minimum(lengths, np.maximum(least, usual[-1] * (first > 0))))
         return found
 

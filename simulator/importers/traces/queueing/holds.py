@@ -7,11 +7,12 @@ from typing import NamedTuple
 
 import numpy as np
 
+from simulator.importers.traces.arrays import Times
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.queueing.ceilings import Gaps
 from simulator.importers.traces.queueing.instances import Grouping
-from simulator.importers.traces.queueing.overlap import Counts, Overlap, Times
+from simulator.importers.traces.queueing.overlap import Counts, Overlap
 from simulator.importers.traces.retiming import Retiming, Slot
 from simulator.importers.traces.span import Origin, Span
 from simulator.importers.traces.visits import Activity, Visit

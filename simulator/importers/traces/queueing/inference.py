@@ -13,6 +13,7 @@ from typing import Literal, NamedTuple
 import numpy as np
 
 from simulator.engine.clock import S
+from simulator.importers.traces.arrays import Times
 from simulator.importers.traces.components import is_service
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.names import EndpointKey
@@ -21,7 +22,6 @@ from simulator.importers.traces.queueing.holds import MIN_HOLDS, Axis, Hold, Hol
 from simulator.importers.traces.queueing.instances import Grouping
 from simulator.importers.traces.queueing.limits import Given, Limit, Limits
 from simulator.importers.traces.queueing.machines import LATE_SPANS, Machines, group_processes
-from simulator.importers.traces.queueing.overlap import Times
 from simulator.importers.traces.queueing.transactions import Extent
 from simulator.importers.traces.queueing.work import idle_kinds, serial_work
 from simulator.importers.traces.retiming import Retiming
@@ -75,7 +75,7 @@ class Inference:
         self._graph, self._given = graph, given
         self.limits, self.retiming = Limits(), Retiming(graph.visits)
         self._holds = Holds(graph, self.retiming)
-        self._per_traced_ns = traffic.per_s / sum(graph.endpoints[key].root_requests for key in traffic.rates) / S
+        self._per_traced_ns = traffic.per_traced_request(graph) / S
         self._services = [name for name in self._holds.visits if name not in graph.uninstrumented]
         self._groupings = {name: group_processes(self._holds, name, given) for name in self._services}
         self._entry_services = {name for name in self._services if self._holds.is_entry(name)}

@@ -6,8 +6,8 @@ import numpy as np
 import numpy.typing as npt
 
 from simulator.engine.clock import MS
+from simulator.importers.traces.arrays import Times
 
-Times: TypeAlias = npt.NDArray[np.float64]
 Counts: TypeAlias = npt.NDArray[np.int64]
 Mask: TypeAlias = npt.NDArray[np.bool_]
 

@@ -11,7 +11,8 @@ from typing import NamedTuple
 
 import numpy as np
 
-from simulator.importers.traces.queueing.overlap import Counts, Mask, Overlap, Times, kinds_of
+from simulator.importers.traces.arrays import Times
+from simulator.importers.traces.queueing.overlap import Counts, Mask, Overlap, kinds_of
 
 _MIN_SPANS, _MIN_SHARE, _MIN_DEVIATIONS, _MIN_SLOWDOWN = 30, 0.04, 5.0, 0.15
 _MIN_RANK_SHIFT = 0.1

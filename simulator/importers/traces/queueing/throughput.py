@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from simulator.importers.traces.queueing.overlap import Times
+from simulator.importers.traces.arrays import Times
 
 _MIN_FINISHED, _MAX_LEVEL, _DEVIATIONS = 10, 200, 2.0
 FIFO_SHARE = 1 / 3
