@@ -1,4 +1,8 @@
-"""Checks every sentence of a report against the trace. The checkers were written from the sentences alone, not from their code."""
+"""Checks every sentence of a report against the trace.
+
+Most checkers were written from the sentence alone. Some were written or adjusted with the reporting code in view, and so may share
+its errors.
+"""
 
 import re
 from collections.abc import Callable, Iterator, Sequence
