@@ -8,7 +8,7 @@ import polib
 import pytest
 
 from tests.tools import former_texts, messages
-from tests.vocabulary import NOT_PROSE, dialect_in
+from tests.vocabulary import BARE_CONSISTENCY_MODEL, NOT_PROSE, dialect_in
 
 pytestmark = pytest.mark.lint
 
@@ -58,6 +58,30 @@ def test_a_dialect_word_is_found(text):
 @pytest.mark.parametrize("text", ["An acceptor promises.", "Little's law", "SLO: {promise}", "`law` is the distribution", "amend"])
 def test_standard_technical_usage_is_allowed(text):
     assert not dialect_in(text)
+
+
+@pytest.mark.parametrize(
+    ("text", "place"),
+    [
+        ("Join a lesson", ""),
+        ("Live lessons span all web servers.", ""),
+        ("Your lesson", "static/distviz/lesson/strip.js"),
+        ("课堂已结束。", ""),
+        ("It has 20 bugs that a model planted.", ""),
+    ],
+)
+def test_a_second_meaning_of_lesson_or_model_is_found(text, place):
+    assert dialect_in(text, place)
+
+
+@pytest.mark.parametrize("text", ["Start the lesson", "Join a presentation", "A language model planted them.", "The model covers QoS."])
+def test_the_glossarys_meanings_of_lesson_and_model_are_allowed(text):
+    assert not dialect_in(text, "static/distviz/course/overview.js")
+
+
+def test_the_manual_spells_out_consistency_model():
+    assert BARE_CONSISTENCY_MODEL.search("It exits with 1 if any model is violated.")
+    assert [(place, found.group()) for place, text in manual() if (found := BARE_CONSISTENCY_MODEL.search(text))] == []
 
 
 def test_former_texts_map_to_current_ones_and_are_compiled():

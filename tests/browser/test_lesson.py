@@ -95,6 +95,6 @@ def test_students_follow_branch_off_and_reconnect(page, others):
         student.wait_for_url(f"**/runs/{run_id(page)}/**")
         expect(strip(student)).to_contain_text("You are following your teacher")
 
-    page.get_by_role("button", name="End the lesson").click()
+    page.get_by_role("button", name="End the presentation").click()
     for student in others:
-        expect(strip(student)).to_contain_text("The lesson has ended")
+        expect(strip(student)).to_contain_text("The presentation has ended")

@@ -90,7 +90,7 @@ def test_ending_lesson_offers_to_make_runs_and_branches_private(page, lead):
         page.keyboard.press(key)
     fake.until(lambda: [message for message in fake.heard if message["do"] == "lead" and message["shown"]["runs"] != [fake.first[0]["id"]]])
     expect(page.get_by_text("Crash server-0 at 2.00 s").first).to_be_visible()
-    page.get_by_role("button", name="End the lesson").click()
+    page.get_by_role("button", name="End the presentation").click()
     fake.asked_for(do="end", key="key")
     page.get_by_role("button", name="Make them private again").click()
     wait_until(lambda: fake.patched == ["unlisted", "private", "private"], what="both private")

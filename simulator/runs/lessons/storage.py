@@ -90,9 +90,9 @@ def lead(update: Lead, who: Who) -> int:
     code = _authorized(update.lesson, update.key, who)
     before = find(code)
     if before and before.shown is None:
-        raise Mistake("lesson", N_("This lesson has ended."), status=409)
+        raise Mistake("lesson", N_("This presentation has ended."), status=409)
     if before and before.window != update.window and not update.take:
-        raise Mistake("window", N_("You are now leading this lesson from another window."), status=409)
+        raise Mistake("window", N_("You are now leading this presentation from another window."), status=409)
     connection().set(_name(code), _record(update), px=TTL_MS)
     if before is None or before.number != update.number:
         announce(topic(code), update.number, "lesson")
@@ -121,9 +121,7 @@ def get(code: str) -> Lesson:
     """The lesson with this code, which may have ended. Raises Mistake if there is none."""
     lesson = find(code)
     if lesson is None:
-        raise Mistake(
-            "lesson", N_("No lesson was found for this code. The lesson may have ended, or the code may be mistyped."), status=404
-        )
+        raise Mistake("lesson", N_("No presentation has this code. It may have ended, or the code may be mistyped."), status=404)
     return lesson
 
 
@@ -143,7 +141,7 @@ def join(code: str, seat: str) -> None:
     """Add a follower. Raises Mistake if the lesson is full."""
     if mark_present(code, [seat]) > MAX_FOLLOWERS:
         leave(code, seat)
-        raise Mistake("seat", Phrase(N_("This lesson is full: the limit is {most} participants."), most=MAX_FOLLOWERS), status=429)
+        raise Mistake("seat", Phrase(N_("This presentation is full: the limit is {most} participants."), most=MAX_FOLLOWERS), status=429)
 
 
 @fail_fast
@@ -169,7 +167,7 @@ def _authorized(code: str, key: str, who: Who) -> str:
     """The canonical code. Raises Mistake if `key` does not authorise `who`."""
     code = normalized(code)
     if not constant_time_compare(key, key_of(code, who)):
-        raise Mistake("key", N_("Another user is leading this lesson."), status=403)
+        raise Mistake("key", N_("Another user is leading this presentation."), status=403)
     return code
 
 

@@ -39,7 +39,7 @@ def lesson(request: HttpRequest, code: str) -> HttpResponse:
     except Mistake as error:
         return _field(request, typed, error.say(_), error.status)
     if shown is None:
-        return _field(request, typed, _("This lesson has ended."), 410)
+        return _field(request, typed, _("This presentation has ended."), 410)
     stage = reverse("compare", args=[shown["comparison"]]) if shown["comparison"] else reverse("run", args=[shown["runs"][0]])
     answer = HttpResponseRedirect(f"{stage}?t={shown['t_ns'] / S:.6f}&follow={typed}")
     answer["Cache-Control"] = "no-store"

@@ -58,7 +58,7 @@ function Dialog({ desk, state: { lesson, followers } }) {
     }
     <p class="small">
       ${t(
-        "Anyone with the link can see what you show in this window until you end the lesson. The runs you show also become viewable through their own links.",
+        "Anyone with the link can see what you show in this window until you end the presentation. The runs you show also become viewable through their own links.",
       )}
     </p>
   </dialog>`;

@@ -64,7 +64,7 @@ export class Leader {
     this.lesson.state.value = {
       ...this.lesson.state.peek(),
       error: t(
-        "Connection lost. Students can continue on their own, and the lesson resumes when you reconnect.",
+        "Connection lost. Students can continue on their own, and the presentation resumes when you reconnect.",
       ),
     };
   }
@@ -105,7 +105,7 @@ export class Leader {
     if (!this.acknowledged && !document.hidden && time_ms - this.sent_ms < ACK_TIMEOUT_MS) return;
     if (time_ms - this.heard_ms > LESSON_TTL_MS)
       return this.refused({
-        error: t("The lesson ended because you were away for too long."),
+        error: t("The presentation ended because you were away for too long."),
         field: "lesson",
       });
     const shown = this.#publishableState();

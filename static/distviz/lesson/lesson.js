@@ -78,8 +78,10 @@ export class Lesson {
       : null;
     this.desk.toast(
       also
-        ? t("The lesson has ended. The runs you showed are still accessible through their links.")
-        : t("The lesson has ended."),
+        ? t(
+            "The presentation has ended. The runs you showed are still accessible through their links.",
+          )
+        : t("The presentation has ended."),
       { also },
     );
   }

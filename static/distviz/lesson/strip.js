@@ -22,7 +22,7 @@ export function LessonStrip({ desk }) {
       html`<div
         class=${`lesson-strip ${tone}`}
         role="group"
-        aria-label=${state.role === "leads" ? t("Your lesson") : t("The lesson you are following")}
+        aria-label=${state.role === "leads" ? t("Your presentation") : t("The presentation you are following")}
       >
         <span class="lesson-sign" aria-hidden="true"></span>
         ${
@@ -51,7 +51,7 @@ function LeaderControls({ desk, state: { lesson, followers, error, elsewhere } }
       type="button"
       class="button small lesson-code"
       title=${t("Show the link")}
-      aria-label=${t("Show the link (lesson code {code})", { code: formatCode(lesson) })}
+      aria-label=${t("Show the link (presentation code {code})", { code: formatCode(lesson) })}
       onClick=${() => (desk.dialog.value = "lesson")}
     >
       ${formatCode(lesson)}
@@ -59,7 +59,7 @@ function LeaderControls({ desk, state: { lesson, followers, error, elsewhere } }
     <button
       type="button"
       class="button small"
-      aria-label=${t("End the lesson")}
+      aria-label=${t("End the presentation")}
       onClick=${() => desk.lesson.dismiss()}
     >
       ${t("End")}
@@ -68,7 +68,7 @@ function LeaderControls({ desk, state: { lesson, followers, error, elsewhere } }
 }
 
 function FollowerControls({ desk, state: { state, alone } }) {
-  const label = state === "over" ? t("Close") : t("Leave the lesson");
+  const label = state === "over" ? t("Close") : t("Leave the presentation");
   return html`
     ${
       alone &&
@@ -95,15 +95,16 @@ function FollowerControls({ desk, state: { state, alone } }) {
 
 /** [tone, sentence] for a follower. */
 function followerStatus({ state, alone }) {
-  if (state === "over") return ["", t("The lesson has ended. You can now explore on your own.")];
+  if (state === "over")
+    return ["", t("The presentation has ended. You can now explore on your own.")];
   if (alone) return ["", t("You are exploring on your own.")];
   return {
-    joining: ["", t("Joining the lesson…")],
+    joining: ["", t("Joining the presentation…")],
     led: ["live", t("You are following your teacher.")],
     away: ["warning", t("Your teacher is currently away.")],
     silent: [
       "warning",
-      t("No updates from your teacher at the moment. The lesson will resume automatically."),
+      t("No updates from your teacher at the moment. The presentation will resume automatically."),
     ],
     lost: ["warning", t("Connection lost. You will rejoin your teacher as soon as you reconnect.")],
   }[state];
