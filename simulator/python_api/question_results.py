@@ -72,7 +72,7 @@ class Answer(Outcome):
         """How well the diagram matched its traces. Empty if it was not imported from traces."""
         if self.calibration is None:
             return ""
-        return " ".join([f"Calibration: {self.calibration['verdict']}.", str(self.calibration["sentence"]), *[EDITED] * self._is_edited])
+        return " ".join([f"Calibration: {self.calibration['verdict']}.", self.calibration["sentence"], *[EDITED] * self._is_edited])
 
     @property
     def _is_edited(self) -> bool:

@@ -4,7 +4,7 @@ import json
 from collections.abc import Callable, Mapping
 from hashlib import sha256
 from math import ceil
-from typing import Annotated, Literal
+from typing import Annotated, Generic, Literal, TypedDict, TypeVar
 
 from pydantic import Field
 
@@ -22,6 +22,7 @@ _RESOLUTION_MS = 0.001
 _MIN_CHECKED_SHARE = 0.9
 
 Verdict = Literal["good", "few", "rough", "poor"]
+TextT = TypeVar("TextT", bound=str)
 Milliseconds = Annotated[float, Field(ge=0, le=1e13)]
 
 _SENTENCES: dict[Verdict, str] = {
@@ -143,8 +144,30 @@ def fingerprint(config: object) -> str:
     return sha256(text.encode()).hexdigest()[:16]
 
 
-def calibration_report(document: Mapping[str, object], render: Callable[[Phrase], str]) -> dict[str, object] | None:
-    """The calibration in a parsed scenario's JSON, with its verdicts; None if it has none. `changed`: the diagram has been edited since."""
+class EntryJson(TypedDict):
+    """An Entry as it is shown. Its latencies are in ms, by `p50_ms` and `p99_ms`."""
+
+    name: str
+    requests: int
+    measured: dict[str, float | None]
+    simulated: dict[str, float | None]
+    verdict: Verdict
+
+
+class CalibrationJson(TypedDict, Generic[TextT]):
+    """A TraceCalibration as it is shown."""
+
+    verdict: Verdict
+    trusted: bool
+    sentence: TextT
+    tolerance: float  # the largest relative error that is still good
+    changed: bool  # the diagram has been edited since
+    requests: int
+    entries: list[EntryJson]
+
+
+def calibration_report(document: Mapping[str, object], render: Callable[[Phrase], TextT]) -> CalibrationJson[TextT] | None:
+    """The calibration in a parsed scenario's JSON, with its verdicts; None if it has none."""
     if not document.get("calibration"):
         return None
     calibration = TraceCalibration.model_validate(document["calibration"])
@@ -156,5 +179,10 @@ def calibration_report(document: Mapping[str, object], render: Callable[[Phrase]
         "tolerance": GOOD,
         "changed": calibration.diagram != fingerprint(document["config"]),
         "requests": calibration.requests,
-        "entries": [entry.model_dump(exclude={"allowance"}) | {"verdict": entry.verdict} for entry in calibration.entries],
+        "entries": [_show_entry(entry) for entry in calibration.entries],
     }
+
+
+def _show_entry(entry: Entry) -> EntryJson:
+    measured, simulated = entry.measured.model_dump(), entry.simulated.model_dump()
+    return EntryJson(name=entry.name, requests=entry.requests, measured=measured, simulated=simulated, verdict=entry.verdict)

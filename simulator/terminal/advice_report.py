@@ -10,11 +10,11 @@ from simulator.reports.result import Prediction as Prediction
 from simulator.reports.units import UNKNOWN, duration, number, quantity, titled
 from simulator.scenarios.mistake import counted
 from simulator.scenarios.summary import Latencies as Latencies
+from simulator.scenarios.trace_calibration import EntryJson
 from simulator.terminal.import_rows import status_cell, write_import_report
 from simulator.terminal.page import Figure, Page, Styled, Tone
 
 if TYPE_CHECKING:  # only a load balancer's advice loads the importers
-    from simulator.answers.experiment_report.calibration import Entry
     from simulator.importers.proxies.changes import ChangesJson
     from simulator.importers.proxies.report import Report, Row
 
@@ -99,10 +99,10 @@ def _calibration(page: Page, of_log: Calibration | None, advice: Advice) -> None
         if advice.traces["changed"]:
             page.item(Tone.WARNING, "The diagram has been changed. These figures describe it as it was imported.")
         head = ("Endpoint", "Traces", "p50 measured", "p50 simulated", "p99 measured", "p99 simulated")
-        page.table(head, map(_endpoint, cast("list[Entry]", advice.traces["entries"])))
+        page.table(head, map(_endpoint, advice.traces["entries"]))
 
 
-def _endpoint(entry: "Entry") -> tuple[str, ...]:
+def _endpoint(entry: EntryJson) -> tuple[str, ...]:
     latencies = (duration(side[name]) for name in ("p50_ms", "p99_ms") for side in (entry["measured"], entry["simulated"]))
     return entry["name"], number(entry["requests"]), *latencies
 

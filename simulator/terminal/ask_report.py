@@ -1,7 +1,6 @@
 """Writes the answer to a question on a terminal, or the questions that a diagram offers."""
 
 from collections.abc import Callable, Sequence
-from typing import cast
 
 from simulator.answers.what_if.offered import Offer
 from simulator.python_api.question_results import Answer
@@ -20,7 +19,7 @@ def write_answer(page: Page, answer: Answer) -> None:
         page.prose(line, indent=2)
     if answer.calibration:
         page.item(Tone.NOTE if answer.calibration["trusted"] else Tone.WARNING, answer.calibration_text)
-        if known := [limit for limit in cast(list[LimitOrigin], answer.calibration["limits"]) if limit["origin"] == "given"]:
+        if known := [limit for limit in answer.calibration["limits"] if limit["origin"] == "given"]:
             page.item(Tone.NOTE, f"Limits per instance: {'; '.join(map(_format_limit, known))}.")
     page.section("Findings")
     for finding in report.findings:

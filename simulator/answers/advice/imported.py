@@ -7,16 +7,23 @@ from typing import TYPE_CHECKING
 from simulator.presentation.told import said
 from simulator.scenarios.import_report import ImportEntry, stored_entries
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.trace_calibration import calibration_report
+from simulator.scenarios.trace_calibration import CalibrationJson, calibration_report
 
 if TYPE_CHECKING:  # a scenario that was not imported loads no importer
     from simulator.importers.report.rows import Row
+    from simulator.systems.architecture.options.limit_origins import LimitOrigin
 
 
-def calibration_of(document: Mapping[str, object]) -> dict[str, object] | None:
+class ShownCalibration(CalibrationJson[str]):
+    """A diagram's calibration with the origins of its limits."""
+
+    limits: list["LimitOrigin"]
+
+
+def calibration_of(document: Mapping[str, object]) -> ShownCalibration | None:
     """The calibration in a stored scenario document, with its verdict and the origins of the limits; None if it has none."""
     calibration = calibration_report(document, said)
-    return calibration and calibration | {"limits": _limits(document)}
+    return {**calibration, "limits": _limits(document)} if calibration else None
 
 
 def calibration_warnings(document: Mapping[str, object]) -> list[str]:
@@ -48,7 +55,7 @@ def import_warnings(document: Mapping[str, object]) -> list[str]:
     return [*calibration_warnings(document), *map(said, report_warnings(stored_entries(document)))]
 
 
-def _limits(document: Mapping[str, object]) -> Sequence[object]:
+def _limits(document: Mapping[str, object]) -> list["LimitOrigin"]:
     if document["system"] != "architecture":
         return []
     from simulator.systems.architecture.config import Config  # the pages of other systems do not load it

@@ -4,17 +4,24 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING
 
 from simulator.answers.advice.imported import report_warnings
 from simulator.answers.advice.warnings import REFUSED_SHOWN as REFUSED_SHOWN  # a released name
-from simulator.answers.advice.warnings import as_phrase, change_warnings, execution_warnings, reading_warnings, scenario_warnings
+from simulator.answers.advice.warnings import (
+    as_phrase,
+    change_warnings,
+    execution_warnings,
+    reading_warnings,
+    scenario_warnings,
+    summarise_reading,
+)
 from simulator.engine.words import N_
 from simulator.inputs.simulation_inputs import LOAD_BALANCER, Inputs
 from simulator.presentation.told import ADVICE, said
 from simulator.reports.language import LANGUAGES, override
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.trace_calibration import calibration_report
+from simulator.scenarios.trace_calibration import CalibrationJson, calibration_report
 from simulator.scenarios.warnings import setup_warnings
 
 if TYPE_CHECKING:  # only a load balancer's advice needs these, and they load NumPy and two systems
@@ -52,7 +59,7 @@ class Advice:
     sections: list[str]
     setup: str | None = None
     hint: str | None = None
-    traces: dict[str, object] | None = None
+    traces: CalibrationJson[Phrase] | None = None
     of_sources: list[Phrase] = field(default_factory=list)
 
     def document(self, always_warnings: bool) -> dict[str, object]:
@@ -117,7 +124,7 @@ def advice_for(inputs: Inputs, playing: Playing | None = None) -> Advice:
     traces = calibration_report(document.document(), as_phrase) if document.calibration else None
     if traces:
         calibration = str(traces["sentence"])
-        of_sources += [] if traces["trusted"] else [cast(Phrase, traces["sentence"])]
+        of_sources += [] if traces["trusted"] else [traces["sentence"]]
     of_sources += report_warnings(document.import_report)
     warnings = list(dict.fromkeys([*of_sources, *unused, *advice.warnings, *(execution_warnings(playing) if playing else ())]))
     return replace(advice, warnings=warnings, calibration=calibration, traces=traces, of_sources=of_sources)
@@ -185,13 +192,8 @@ def _setup(config: Config) -> str:
 
 def log_warnings(log: logs.Recording) -> list[Phrase]:
     """The reasons to distrust a replay of `log`."""
-    reading = {
-        "calibration": log.calibration and log.calibration.document(as_phrase),
-        "rows": log.rows,
-        "refused": log.refused_total,
-        "refused_rows": [{"line": line, "reason": reason} for line, reason in log.refused],
-        "warnings": log.warnings,
-    }
+    reading = summarise_reading(log)
+    reading["refused_rows"] = [{"line": line, "reason": reason} for line, reason in log.refused]
     return reading_warnings(reading)
 
 
@@ -220,12 +222,11 @@ def _validation(product: str) -> dict[str, object]:
     return measured.document() if measured else {"key": product, "sentence": NOT_VALIDATED}
 
 
-def _calibration_lines(calibration: dict[str, object]) -> Iterator[str]:
+def _calibration_lines(calibration: CalibrationJson[Phrase]) -> Iterator[str]:
     yield f"calibration.verdict: {calibration['verdict']}"
     if calibration["changed"]:
         yield "calibration.note: The diagram has been changed. These figures describe it as it was imported."
-    entries = calibration["entries"]
-    for entry in entries if isinstance(entries, list) else ():
+    for entry in calibration["entries"]:
         figures = (_compared(figure, entry["measured"][f"{figure}_ms"], entry["simulated"][f"{figure}_ms"]) for figure in ("p50", "p99"))
         name = "".join(filter(str.isprintable, entry["name"]))
         yield f"calibration.endpoint: {name} (traces: {entry['requests']}): {'; '.join(figures)}"

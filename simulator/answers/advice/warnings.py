@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
-from typing import TYPE_CHECKING, cast
+from collections.abc import Collection, Sequence
+from typing import TYPE_CHECKING, NotRequired, TypedDict
 
 from simulator.answers.advice.imported import import_rows, import_warnings
 from simulator.engine.clock import S
@@ -19,6 +19,7 @@ if TYPE_CHECKING:  # the importers load NumPy and two systems, which a protocol'
     from simulator.importers.proxies.changes import Changes
     from simulator.scenarios.experiments.results import Plan
     from simulator.scenarios.play import Playing
+    from simulator.scenarios.recordings.recording import Recording
 
 REFUSED_SHOWN = 3
 MAX_VALUES = 30
@@ -29,16 +30,42 @@ _REJECTED = N_("Rows of the log that were rejected and not replayed: {refused:,}
 _INEXACT = N_("The lines to change do not give exactly the simulated setup, so these figures may not apply to them. {reason}")
 
 
-def reading_warnings(reading: Mapping[str, object]) -> list[Phrase]:
+class _Verdict(TypedDict):
+    trusted: bool
+    sentence: str
+
+
+class _RefusedRow(TypedDict):
+    line: int
+    reason: str
+
+
+class Reading(TypedDict):
+    """The part of a log's provenance from which its warnings are made."""
+
+    calibration: _Verdict | None
+    rows: int  # those that were accepted
+    refused: NotRequired[int]
+    refused_rows: NotRequired[list[_RefusedRow]]  # the first few, and only for those who may see the log
+    warnings: Sequence[str]
+
+
+def summarise_reading(log: Recording) -> Reading:
+    """It counts the rejected rows, but does not quote them."""
+    verdict = _Verdict(trusted=log.calibration.trusted, sentence=log.calibration.sentence) if log.calibration else None
+    return Reading(calibration=verdict, rows=log.rows, refused=log.refused_total, warnings=log.warnings)
+
+
+def reading_warnings(reading: Reading) -> list[Phrase]:
     """The reasons to distrust the replay of a log, from its provenance. Rejected rows are quoted only if `reading` has them."""
-    calibration = cast(Mapping[str, str] | None, reading["calibration"])
+    calibration = reading["calibration"]
     found = [calibration["sentence"]] if calibration and not calibration["trusted"] else []
     if reading.get("refused"):
         rejected = Phrase(_REJECTED, refused=reading["refused"], rows=reading["rows"])
-        rows = cast(Sequence[Mapping[str, object]], reading.get("refused_rows", ()))[:REFUSED_SHOWN]
+        rows = reading.get("refused_rows", [])[:REFUSED_SHOWN]
         examples = " ".join(f"Line {row['line']:,}: {row['reason']}" for row in rows)
         found.append(Phrase("{rejected} {examples}", rejected=rejected, examples=examples) if examples else rejected)
-    return [*map(as_phrase, [*found, *cast(Sequence[str], reading["warnings"])])]
+    return [*map(as_phrase, [*found, *reading["warnings"]])]
 
 
 def execution_warnings(playing: Playing) -> list[Phrase]:

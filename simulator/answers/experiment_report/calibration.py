@@ -5,15 +5,10 @@ from typing import TypedDict
 
 from simulator.presentation.markup import SafeString, format_html, format_html_join, mark_safe
 from simulator.reports.language import gettext as _
+from simulator.scenarios.trace_calibration import EntryJson
 
-
-class Entry(TypedDict):
-    """An entry endpoint. Its latencies are in ms, by `p50_ms` and `p99_ms`."""
-
-    name: str
-    requests: int
-    measured: dict[str, float | None]
-    simulated: dict[str, float | None]
+Entry = EntryJson
+"""A released name."""
 
 
 class Calibration(TypedDict):

@@ -4,7 +4,7 @@ from functools import partial
 
 from pydantic import JsonValue
 
-from simulator.answers.advice.warnings import as_phrase, reading_warnings, scenario_warnings
+from simulator.answers.advice.warnings import reading_warnings, scenario_warnings, summarise_reading
 from simulator.answers.stress.subjects import Inputs
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
@@ -18,7 +18,6 @@ from simulator.reports.stress.strategies.result import describe_strategies
 from simulator.reports.stress.strategies.traffic import find_end_s
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase, kept, restored
-from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.stress.request import StressRequest
 from simulator.scenarios.stress.strategies.cells import CellResult, Runner
 from simulator.scenarios.stress.strategies.options import get_balancer
@@ -97,12 +96,7 @@ def watch(document: ScenarioDocument, plan: StrategiesPlan, results: Results, ro
 def list_log_warnings(document: ScenarioDocument, inputs: Inputs) -> list[JsonValue]:
     """Rejected rows are counted but not quoted, because a stress test can be shared without its log."""
     logs = [inputs[key] for key in document.recordings()]
-    return [kept(warning) for log in logs for warning in reading_warnings(_summarise_reading(log))]
-
-
-def _summarise_reading(log: Recording) -> dict[str, object]:
-    calibration = log.calibration and log.calibration.document(as_phrase)
-    return {"calibration": calibration, "rows": log.rows, "refused": log.refused_total, "warnings": log.warnings}
+    return [kept(warning) for log in logs for warning in reading_warnings(summarise_reading(log))]
 
 
 def _build_lane(grid: Grid, row: int) -> dict[str, JsonValue]:
