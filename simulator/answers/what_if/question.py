@@ -1,7 +1,7 @@
 """The report of a question about an architecture. Its headline names the faults, guesses and unknown limits that the answer includes."""
 
 from dataclasses import replace
-from typing import TypedDict, cast
+from typing import TypedDict
 
 from simulator.answers.what_if import answer_range, recovery
 from simulator.answers.what_if.answer_range import SEVERITIES as SEVERITIES
@@ -115,7 +115,7 @@ def method(document: ScenarioDocument, answer: Answer) -> list[str]:
 
 def _included(document: ScenarioDocument, answer: Answer) -> list[str]:
     """The faults of the first case. It lacks those of a component that is asked about and is already down."""
-    applied, lasting = cast(list[object], answer["cases"][0]["trial"]["actions"]), lasting_faults(document)
+    applied, lasting = answer["cases"][0]["trial"]["actions"], lasting_faults(document)
     return fault_names(document, [fault for fault in lasting if fault.document() in applied or fault.kind in faults.IN_CONFIG])
 
 

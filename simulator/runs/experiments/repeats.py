@@ -3,7 +3,7 @@
 The plan holds a copy of each lane with its result, so the original can be deleted.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import TypedDict, cast
 
@@ -14,10 +14,10 @@ from simulator.engine.metrics.timeline import Timeline
 from simulator.engine.words import N_
 from simulator.presentation.told import ADVICE, in_language, said
 from simulator.reports.lanes import Lanes
-from simulator.reports.language import LANGUAGES, override
+from simulator.reports.language import ENGLISH, LANGUAGES, get_language, override
 from simulator.reports.model import Column
 from simulator.reports.repeats import Repeat, figures_of, repeats_report, verdict
-from simulator.reports.result import Result
+from simulator.reports.result import Prediction, Result
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who
 from simulator.runs.experiments.former_repeats import report_former_repeats
@@ -28,9 +28,9 @@ from simulator.runs.runs import timelines
 from simulator.scenarios import play
 from simulator.scenarios.document import MAX_SEED, parse
 from simulator.scenarios.program_replay import refuse_program
+from simulator.scenarios.summary import RunSummary
 from simulator.stage.lane_titles import lane_title
 from simulator.stage.run_json import CHANGE
-from simulator.stage.run_reports import TIMELINE
 
 KIND, SEEDS = "repeats", 10
 UNUSED = (ADVICE, CHANGE, "servers", "flags", "output")
@@ -39,13 +39,26 @@ OF_LOG = ("recording", "prediction")
 """Parts of a summary that are about a replayed log, and so hold for every seed."""
 
 
+class _Advice(TypedDict, total=False):
+    """The advice on a run in one language, as far as a verdict depends on it."""
+
+    prediction: Prediction
+
+
+class _CopiedSummary(RunSummary, total=False):
+    """A stored summary without UNUSED."""
+
+    advice: dict[str, _Advice]  # by language; only if the prediction is withheld
+    timeline: Timeline  # earlier releases stored none
+
+
 class Lane(TypedDict):
     """The copy of a run."""
 
     title: str
     document: dict[str, JsonValue]
     journal: list[dict[str, JsonValue]]
-    summary: dict[str, JsonValue]
+    summary: _CopiedSummary
 
 
 def copied(run: Run, who: Who) -> Lane:
@@ -55,7 +68,9 @@ def copied(run: Run, who: Who) -> Lane:
         raise Mistake("run", N_("Only a run that has reached its end can be repeated."), status=409)
     timelines.complete(run)
     seen = redacted_run(run, who)
-    summary = {name: value for name, value in seen.summary.items() if name not in UNUSED} | _withheld_prediction(seen.summary)
+    summary = cast(_CopiedSummary, {name: value for name, value in seen.summary.items() if name not in UNUSED})
+    if advice := _select_withheld(seen.summary.get(ADVICE, {})):
+        summary["advice"] = advice
     return Lane(title=redact(run.lane_title, run, who), document=seen.document, journal=run.journal, summary=summary)
 
 
@@ -70,11 +85,10 @@ def heading(row: Experiment) -> Phrase:
     return Phrase(N_("Repeated with {count} seeds"), count=row.plan["seeds"])
 
 
-def _withheld_prediction(summary: dict[str, JsonValue]) -> dict[str, JsonValue]:
-    """The only advice on which a verdict depends, by language."""
-    advice = cast(dict[str, dict[str, dict[str, JsonValue]]], summary.get(ADVICE, {}))
-    predictions = {language: parts["prediction"] for language, parts in advice.items() if parts.get("prediction", {}).get("withheld")}
-    return {ADVICE: {language: {"prediction": found} for language, found in predictions.items()}} if predictions else {}
+def _select_withheld(advice: Mapping[str, _Advice]) -> dict[str, _Advice]:
+    """A prediction that is withheld is the only advice on which a verdict depends."""
+    predictions = {language: parts.get("prediction") for language, parts in advice.items()}
+    return {language: _Advice(prediction=found) for language, found in predictions.items() if found and found.get("withheld")}
 
 
 def next_tasks(row: Experiment, count: int) -> list[list[int]]:
@@ -150,8 +164,10 @@ def _as_text(value: float | None) -> str | None:
 def _original(row: Experiment) -> Lanes:
     def result(lane: Lane) -> Result:
         journal = [Action(**action) for action in lane["journal"]]  # type: ignore[arg-type]
-        advice = cast(dict[str, JsonValue], in_language(cast(dict[str, JsonValue], lane["summary"].get(ADVICE, {"en": {}}))))
-        return Result(parse(lane["document"]), lane["summary"] | advice, cast(Timeline | None, lane["summary"].get(TIMELINE)), journal)
+        summary = lane["summary"]
+        by_language = summary.get("advice") or {ENGLISH: _Advice()}
+        advice = by_language.get(get_language()) or by_language[ENGLISH]
+        return Result(parse(lane["document"]), {**summary, **advice}, summary.get("timeline"), journal)
 
     titles = [lane_title(lane["title"], lane["document"]["config"]) for lane in row.plan["lanes"]]
     return Lanes(titles, [result(lane) for lane in row.plan["lanes"]])

@@ -9,7 +9,7 @@ from pydantic import JsonValue
 
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.questions.trials import Lab, Trial, load_of
+from simulator.scenarios.questions.trials import Lab, Overrides, Trial, load_of
 from simulator.scenarios.questions.wording import load_text, number, slo_text
 
 if TYPE_CHECKING:
@@ -28,7 +28,7 @@ class Case(TypedDict):
     p99_ms: float | None
     errors: float
     cost_per_h: float
-    trial: dict[str, JsonValue]
+    trial: Overrides
 
 
 class Change(TypedDict):

@@ -107,7 +107,7 @@ def on_screen(document: ScenarioDocument, component: str = "") -> OnScreen:
 
 
 def _has_target(config: Config, action: Action) -> bool:
-    """False for a fault of an instance that only another action adds, because the cells of a map leave that action out."""
+    """Whether the instances that it hits are drawn, or are among those that an autoscaler can add."""
     for part in config.parts:
         autoscaling = getattr(part, "autoscaling", None)
         most_instances = max(len(edits.instances(part)), autoscaling.max_instances if autoscaling else 0)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from math import ceil
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, TypedDict, cast
 
 from pydantic import JsonValue
 
@@ -37,6 +37,17 @@ SLO_MARGIN, MIN_SLO_MS = 5, 100
 """The default SLO allows this multiple of the p99 under light load, and at least so many ms."""
 
 
+class Overrides(TypedDict):
+    """The fields in which the scenario document of a trial differs from the user's."""
+
+    config: dict[str, JsonValue]
+    actions: list[dict[str, JsonValue]]
+    seed: int
+    objective: dict[str, JsonValue] | None
+    duration_s: float | None  # None until the lab has timed the trial
+    warm_up_s: float
+
+
 @dataclass(frozen=True, slots=True)
 class Trial:
     """What is run. Without a `duration_s`, the lab chooses the duration and the warm-up."""
@@ -52,8 +63,8 @@ class Trial:
         """The same trial of another diagram."""
         return replace(self, config=config)
 
-    def overrides(self) -> dict[str, JsonValue]:
-        """The fields in which its scenario document differs from the user's."""
+    def overrides(self) -> Overrides:
+        """What `trial_document` needs of it."""
         return {
             "config": self.config.model_dump(mode="json"),
             "actions": [action.document() for action in self.actions],
@@ -69,7 +80,7 @@ def get_diagram(document: ScenarioDocument) -> Config:
     return cast(Config, document.options)
 
 
-def trial_document(document: Mapping[str, JsonValue], overrides: Mapping[str, JsonValue]) -> dict[str, JsonValue]:
+def trial_document(document: Mapping[str, object], overrides: Mapping[str, object]) -> dict[str, object]:
     """The scenario document of a trial. It leaves out the user's texts, which describe another run."""
     return {**{name: document[name] for name in ("format", "system", "title", "positions") if name in document}, **overrides}
 
