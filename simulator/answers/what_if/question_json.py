@@ -6,9 +6,8 @@ from typing import TypedDict, cast
 from simulator.answers.what_if import answer_range, recovery, recovery_range
 from simulator.answers.what_if.question import TONES, FinalAnswer, Results, final_answer, guess_range, question_report, variant_results
 from simulator.answers.what_if.recovery_range import RecoveryMap
-from simulator.answers.what_if.stages import map_phrases
+from simulator.answers.what_if.stages import translate_phrases
 from simulator.engine.words import N_
-from simulator.presentation.told import said
 from simulator.reports.assumptions import fault_names
 from simulator.reports.model import Report
 from simulator.reports.sentences import listed
@@ -114,7 +113,7 @@ def describe_question(document: ScenarioDocument, question: Question, found: Res
         answer=_describe_answer(final_answer(document, question, found), guessed) if report and not is_map else None,
         map=cast(MapJson, _describe_map(document, recovery_map, report) | {"guesses": guessed}) if recovery_map else None,
     )
-    return cast(QuestionJson, map_phrases(content, said))  # a Phrase becomes a plain string
+    return translate_phrases(content)
 
 
 def _find_range(results: Mapping[int, Result], is_map: bool) -> Range:

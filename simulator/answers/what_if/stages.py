@@ -1,14 +1,17 @@
 """The order of a question's tasks and the stored form of their results. A server's workers and local processes share both."""
 
 from collections.abc import Callable, Iterable, Mapping
+from typing import TypeVar, cast
 
 from simulator.answers.what_if.results import get_setup
+from simulator.presentation.told import said
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase, kept
 from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.recovery_setup import Setup
 
+Value = TypeVar("Value")
 Perform = Callable[[list[Task], Setup | None], Iterable[object]]
 """Gives the results of a stage's tasks, in their order. It also gets the setup of a recovery map, once that is known."""
 
@@ -28,6 +31,11 @@ def run_stages(document: ScenarioDocument, question: Question, perform: Perform)
         found.update(zip(tasks, perform(tasks, setup), strict=True))
         setup = get_setup(found) if question["key"] == plan.RECOVERY else None
     return found
+
+
+def translate_phrases(value: Value) -> Value:
+    """A copy in which each Phrase is a plain string in the active language. Its structure stays, and so does its type."""
+    return cast(Value, map_phrases(value, said))
 
 
 def map_phrases(value: object, change: Callable[[Phrase], object]) -> object:
