@@ -56,6 +56,13 @@ def without_texts(value):
     return [without_texts(item) for item in value] if isinstance(value, list) else value
 
 
+def hides_a_broken_link(run, runs):
+    """Whether a run has a broken link, and pictures of nodes of which none shows it."""
+    cuts = [scene["cuts"] for scene in run["scenes"] if "cuts" in scene]
+    is_broken = any(row["cut"] for row in runs(json.dumps(run["scenario"])).rows("network"))
+    return is_broken and bool(cuts) and not any(cut["links"] for changes in cuts for cut in changes)
+
+
 def choice_lengths(step):
     """The length of the right choice and those of the wrong ones, with a placeholder as three digits."""
     lengths = {choice.key: len(PLACEHOLDER.sub("000", choice.text)) for choice in step.figure.question.choices}
@@ -70,6 +77,7 @@ def test_every_claim_and_answer_holds_for_every_control_value_in_both_languages(
         differing = [key for key, value in without_texts(step).items() if value != without_texts(translated[key])]
         assert not differing, f"{step['key']}: the languages differ in more than their texts"
         assert len({json.dumps(run["scenes"]) for run in step["runs"]}) > 1, f"{step['key']}: the control changes no picture"
+        assert not hides_a_broken_link(step["runs"][step["start"]], runs), f"{step['key']}: no picture shows the broken link"
         for question in filter(None, (step["question"], translated["question"])):
             lengths = {choice["key"]: len(choice["text"]) for choice in question["choices"]}
             assert lengths.pop(question["answer"]) <= max(lengths.values()), f"{step['key']}: the right choice is the longest"
@@ -86,6 +94,13 @@ def test_a_lesson_has_five_to_nine_steps_with_predictions_claims_and_papers(chap
     assert [step.key for step in lesson.steps if not step.figure.claims] == []
     assert len(lesson.playground.figure.controls) > 1
     assert len(lesson.header.papers) >= 2
+
+
+@every_chapter
+def test_a_playground_does_not_start_with_every_slider_at_an_end(chapter):
+    sliders = [control for control in source(chapter).playground.figure.controls if control.kind == "slider"]
+    assert [slider.name for slider in sliders if len(slider.values) == 2] == [], "two values have no middle: use a choice"
+    assert not sliders or any(0 < slider.start_index < len(slider.values) - 1 for slider in sliders)
 
 
 @every_chapter
