@@ -137,7 +137,7 @@ lint: tools
 	@.venv/bin/ruff check --show-files simulator distviz manage.py | grep -E '\.pyi?$$' | xargs -r .venv/bin/python -m mypy
 	@.venv/bin/python -m tests.tools.lint_js
 	@.venv/bin/python -m tests.tools.format_js --check
-	@$(VENV) -m pytest --quiet -m lint tests/test_*.py tests/suite
+	@$(VENV) -m pytest --quiet -m lint $(shell grep -rl --include='test_*.py' 'mark\.lint' tests)
 
 format: tools
 	@.venv/bin/ruff format

@@ -16,15 +16,13 @@ from simulator.parts.options import ActorConfig
 from simulator.reports.model import Report
 
 SIMULATOR = Path(__file__).parents[2] / "simulator"
-ON_ARCHITECTURE_QUESTIONS = {"answer_range.py", "doubts.py", "limits.py", "question.py", "recovery.py", "recovery_range.py"}
-"""Questions can only be asked of an architecture, and their reports read its config. This list must not grow."""
 
 
 @pytest.mark.lint
 def test_reports_name_no_system():
     keys = "|".join(path.parent.name for path in SIMULATOR.glob("systems/*/__init__.py"))
     naming = re.compile(rf"""simulator\.systems\b|["']({keys})["']|\.system (==|!=|in) """)
-    assert {path.name for path in SIMULATOR.glob("reports/*.py") if naming.search(path.read_text())} == ON_ARCHITECTURE_QUESTIONS
+    assert {path.name for path in SIMULATOR.glob("reports/*.py") if naming.search(path.read_text())} == set()
 
 
 class Config(ActorConfig):
