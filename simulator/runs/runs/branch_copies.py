@@ -32,12 +32,16 @@ def copy_branches(originals: Sequence[Run], who: Who) -> list[Run]:
     """Copies of one branch, or of all lanes of a branched comparison. `who` may see their parents, and has the role of their owner."""
     needs_create(who)
     check_room(who, len(originals))
-    comparison = originals[0].comparison and _copy(originals[0].comparison, who)
+    comparison = None
+    if originals[0].comparison:
+        comparison = _copy(originals[0].comparison, who)
+        plain_sql.insert(comparison)
     runs = [_copy(original, who) for original in originals]
     for run in runs:
         run.comparison = comparison
-    for row in filter(None, [comparison, *runs, *(loan for run in runs for loan in loans(run))]):
-        plain_sql.insert(row)
+        plain_sql.insert(run)
+        for loan in loans(run):
+            plain_sql.insert(loan)
     return runs
 
 

@@ -23,15 +23,15 @@ IGNORED_FIELDS = (
 
 
 def trace_key(run: Run) -> str:
-    """A key that is equal for runs with identical results, regardless of owner.
-
-    Recordings are content-addressed; their fit counts because it decides the prediction. Custom code counts if the run uses it. Branches
-    have different keys, because only they measure the effect of their action.
-    """
+    """A key that is equal for runs with identical results, regardless of owner."""
     document = {name: value for name, value in run.document.items() if name not in IGNORED_FIELDS}
-    code = f"{program()}{engine_of(run.document).partition('+')[2]}"
-    code += "".join(fits_of(recording_keys(run), run).values())
-    return sha256(canonical([code, document, run.seed, run.journal, bool(run.branch_at_ns is not None and run.journal)])).hexdigest()
+    _engine_version, _plus, custom_code = engine_of(run.document).partition("+")  # empty unless the run uses custom code
+    # The document names its recordings by their content, but their fit decides the prediction.
+    fits = fits_of(recording_keys(run), run).values()
+    code = "".join([program(), custom_code, *fits])
+    # Only a branch measures the effect of its action, so it differs from a new run with the same journal.
+    measures_effect = run.branch_at_ns is not None and bool(run.journal)
+    return sha256(canonical([code, document, run.seed, run.journal, measures_effect])).hexdigest()
 
 
 @cache

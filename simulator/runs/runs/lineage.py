@@ -19,7 +19,10 @@ def spans(lineage: Lineage) -> Iterator[tuple[int, float, str]]:
 
 def part(lineage: Lineage, since: float, until: float = inf) -> Lineage:
     """The part of `lineage` for the numbers in [since, until)."""
-    return [[max(first, since), holder] for first, end, holder in spans(lineage) if first < until and end > since and since < until]
+    if since >= until:
+        return []
+    overlapping = [(first, holder) for first, end, holder in spans(lineage) if first < until and end > since]
+    return [[max(first, since), holder] for first, holder in overlapping]
 
 
 def joined(*parts: Lineage) -> Lineage:
@@ -33,4 +36,7 @@ def joined(*parts: Lineage) -> Lineage:
 
 def replaced(lineage: Lineage, holder: str, other: Lineage) -> Lineage:
     """`lineage` with the ranges stored by `holder` replaced by the same ranges of `other`."""
-    return joined(*(part(other, first, end) if name == holder else [[first, name]] for first, end, name in spans(lineage)))
+    parts = []
+    for first, end, name in spans(lineage):
+        parts.append(part(other, first, end) if name == holder else [[first, name]])
+    return joined(*parts)

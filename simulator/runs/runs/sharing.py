@@ -6,6 +6,7 @@ by a lower limit, one follower takes over from there and the others follow that 
 
 import math
 from collections.abc import Iterable
+from datetime import datetime
 from functools import partial
 from uuid import UUID
 
@@ -39,25 +40,38 @@ def share(run: Run) -> bool:
     if run.older and run.older["digest"]:
         return False  # it is recomputed for comparison with an older engine's result
     key, now = trace_key(run), timezone.now()
-    known = _identical(run, key, "state = 'done' AND trace_bytes <= %s", run.budget_bytes)
-    if known is not None and (known.summary or {}).get("events", math.inf) <= run.budget_events:
-        _attach(run, known)
+    if finished := _find_finished(run, key):
+        _attach(run, finished)
         run.state, run.follows, run.finished = State.DONE, None, now
-        run.digest, run.summary = known.digest, summary_for(run, known.summary)
-    else:
-        # A worker that has taken `run` should not leave it to one that nobody has begun.
-        condition = LEADER if run._state.adding else f"{LEADER} AND started IS NOT NULL"
-        leader = _identical(
-            run, key, f"{condition} ORDER BY created", connection.ops.adapt_datetimefield_value(now), run.budget_events, run.budget_bytes
-        )
-        if leader is None:
-            if run.branch_at_ns is not None:
-                run.trace_key = key  # a class makes the same branch many times before a worker begins the first
-            return False
+        run.digest, run.summary = finished.digest, summary_for(run, finished.summary)
+    elif leader := _find_leader(run, key, now):
         _attach(run, leader)
         run.state, run.follows, run.lease_until = leader.state, leader, leader.lease_until
+    else:
+        if run.branch_at_ns is not None:
+            run.trace_key = key  # a class makes the same branch many times before a worker begins the first
+        return False
     run.trace_key, run.started, run.runner = key, run.started or now, ""
     return True
+
+
+def _find_finished(run: Run, key: str) -> Run | None:
+    """An identical run that is done, and that stayed within the limits of `run`."""
+    finished = _identical(run, key, "state = 'done' AND trace_bytes <= %s", run.budget_bytes)
+    if finished is None:
+        return None
+    events = (finished.summary or {}).get("events", math.inf)
+    return finished if events <= run.budget_events else None
+
+
+def _find_leader(run: Run, key: str, now: datetime) -> Run | None:
+    """The oldest identical run that is being computed, or is about to be."""
+    condition = LEADER
+    is_taken_by_worker = not run._state.adding
+    if is_taken_by_worker:  # that worker should not leave it to a run that nobody has begun
+        condition += " AND started IS NOT NULL"
+    stored_now = connection.ops.adapt_datetimefield_value(now)
+    return _identical(run, key, f"{condition} ORDER BY created", stored_now, run.budget_events, run.budget_bytes)
 
 
 def _identical(run: Run, key: str, condition: str, *parameters: object) -> Run | None:
@@ -78,7 +92,8 @@ def borrow(run: Run) -> None:
 
 def loans(run: Run) -> list[Loan]:
     """An unsaved loan for each other run that holds segments of `run`."""
-    return [Loan(run_id=run.pk, holder_id=holder) for holder in sorted({UUID(holder) for _first, holder in run.lineage} - {run.pk})]
+    holders = {UUID(holder) for _first, holder in run.lineage}
+    return [Loan(run_id=run.pk, holder_id=holder) for holder in sorted(holders - {run.pk})]
 
 
 def summary_for(run: Run, summary: dict[str, object]) -> dict[str, object]:
@@ -134,7 +149,10 @@ def _queue(found: Iterable[UUID]) -> None:
 
 def _attach(run: Run, other: Run) -> None:
     """Make `run` use the current and future segments of `other`."""
-    before = run.segment_count if run.segment_count > other.segment_count else 0
-    run.lineage = joined(part(run.lineage, 0, before), part(other.lineage, before))
-    if not before:
+    if run.segment_count > other.segment_count:
+        # Viewers may already know of these segments, so `run` keeps them, and takes only later ones from `other`.
+        own_count = run.segment_count
+        run.lineage = joined(part(run.lineage, 0, own_count), part(other.lineage, own_count))
+    else:
+        run.lineage = joined(part(other.lineage, 0))
         run.segment_count, run.progress_ns, run.trace_bytes = other.segment_count, other.progress_ns, other.trace_bytes

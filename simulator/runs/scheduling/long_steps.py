@@ -14,7 +14,11 @@ from simulator.runs.scheduling.leased_work import Chunk, Search, lease, still_ac
 
 def must_wait(row: Search) -> bool:
     """Whether a step of this search is long and cannot start yet; if so, its task has been queued again."""
-    if (getattr(row, _duration(row)) or 0) < SHORT_S or (not long_runs.waiting().exists() and notes.reserve_slot()):
+    duration_s = getattr(row, _duration(row)) or 0
+    if duration_s < SHORT_S:
+        return False
+    # Long runs that wait come first, because a viewer is watching each of them.
+    if not long_runs.waiting().exists() and notes.reserve_slot():
         return False
     still_active(row).update(lease_until=lease())
     _queue_again(row)

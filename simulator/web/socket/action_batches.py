@@ -53,9 +53,9 @@ class ActionBatches:
 
     def __init__(self, threads: DatabaseThreads) -> None:
         self._threads = threads
-        self._queues: dict[tuple[UUID, ...], list[Request]] = {}
-        self._tasks: set[asyncio.Task[None]] = set()
-        self._waiting = 0
+        self._queues: dict[tuple[UUID, ...], list[Request]] = {}  # by the runs to branch; exactly one task serves each
+        self._tasks: set[asyncio.Task[None]] = set()  # the event loop keeps only weak references
+        self._waiting = 0  # the requests in all queues
         self._backlog_until = 0.0
 
     @property
@@ -67,13 +67,14 @@ class ActionBatches:
         """The result of `branch` for a batch with those of `runs` that exist. It sees the caller's context variables."""
         if runs not in self._queues:
             self._queues[runs] = []
-            self._tasks.add(task := asyncio.create_task(self._serve(runs)))
+            task = asyncio.create_task(self._serve(runs))
+            self._tasks.add(task)
             task.add_done_callback(self._tasks.discard)
         context = contextvars.copy_context()
-        request = Request(key, lambda batch: context.run(branch, batch), asyncio.get_running_loop().create_future())
-        self._queues[runs].append(request)
+        future: asyncio.Future[list[Snapshot]] = asyncio.get_running_loop().create_future()
+        self._queues[runs].append(Request(key, lambda batch: context.run(branch, batch), future))
         self._waiting += 1
-        return await asyncio.shield(request.future)
+        return await asyncio.shield(future)  # `_serve` sets its result even if this viewer has left
 
     async def _serve(self, runs: tuple[UUID, ...]) -> None:
         queue = self._queues[runs]
@@ -86,6 +87,7 @@ class ActionBatches:
                 outcomes = await self._threads(_store, runs, batch)
             except Exception as error:  # nothing was stored
                 outcomes = [error] * len(batch)
+            # Requests that arrived meanwhile were appended, so the outcomes belong to the first ones. The rest form the next batch.
             self._waiting -= len(outcomes)
             for outcome in outcomes:
                 future = queue.pop(0).future
@@ -93,7 +95,7 @@ class ActionBatches:
                     future.set_exception(outcome)
                 else:
                     future.set_result(outcome)
-        del self._queues[runs]
+        del self._queues[runs]  # no `await` since the queue was found empty, so no request can have joined it
 
 
 def _grouped(requests: Sequence[Request]) -> list[Request]:

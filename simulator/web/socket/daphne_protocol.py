@@ -19,14 +19,27 @@ HEADER = 6
 def short_texts(data: bytes) -> tuple[list[bytes], bytes]:
     """The payloads of the complete, short ASCII messages with which `data` begins, and the rest of `data`."""
     texts, start = [], 0
-    while len(data) - start >= HEADER and data[start] == FINAL_TEXT and 0 <= (size := data[start + 1] - MASKED) <= MAX_SHORT:
-        masked, mask = data[start + HEADER : start + HEADER + size], data[start + 2 : start + HEADER] * (size // 4 + 1)
-        text = (int.from_bytes(masked) ^ int.from_bytes(mask[:size])).to_bytes(size)
-        if len(masked) < size or not text.isascii():
-            break
+    while (text := _read_short_text(data, start)) is not None:
         texts.append(text)
-        start += HEADER + size
+        start += HEADER + len(text)
     return texts, data[start:]
+
+
+def _read_short_text(data: bytes, start: int) -> bytes | None:
+    """A client's short frame has a byte of flags, a byte with the length, four bytes of mask, and the payload (RFC 6455, 5.2)."""
+    if len(data) - start < HEADER or data[start] != FINAL_TEXT:
+        return None
+    size = data[start + 1] - MASKED
+    if not 0 <= size <= MAX_SHORT:
+        return None
+    payload_start = start + HEADER
+    masked = data[payload_start : payload_start + size]
+    if len(masked) < size:
+        return None
+    mask = data[start + 2 : payload_start] * (size // 4 + 1)
+    # One XOR of two long integers is much faster than one for each byte.
+    text = (int.from_bytes(masked) ^ int.from_bytes(mask[:size])).to_bytes(size)
+    return text if text.isascii() else None
 
 
 class QuickProtocol(WebSocketProtocol):

@@ -33,10 +33,11 @@ class Snapshot:
 
     run: Run
     checked: float = field(default_factory=time.monotonic)
-    _sources: list[tuple[int, Source]] = field(init=False)
-    _shown: dict[tuple[object, ...], orjson.Fragment] = field(default_factory=dict)
+    _sources: list[tuple[int, Source]] = field(init=False)  # (first segment number, holder), last first; the final one begins at 0
+    _shown: dict[tuple[object, ...], orjson.Fragment] = field(default_factory=dict)  # by the viewer's permissions and language
 
     def __post_init__(self) -> None:
+        # Both calls cache their answers on the run. They run here, in a database thread, so that `json` never blocks the event loop.
         service.status_key(self.run)
         service.hidden_from(self.run, access.Who())
         self._sources = [(first, Source(UUID(holder), self.run.engine_version)) for first, holder in reversed(self.run.lineage)]
@@ -57,10 +58,14 @@ class Snapshot:
 
     def knows(self, pointer: Pointer | None, seconds: float) -> bool:
         """Whether this is not older than `seconds`, and as new as `pointer`."""
-        run = self.run
-        return time.monotonic() - self.checked < seconds and (
-            pointer is None or (run.segment_count >= pointer.segments and (run.state == pointer.state or not run.unfinished))
-        )
+        if time.monotonic() - self.checked >= seconds:
+            return False
+        if pointer is None:
+            return True
+        has_segments = self.run.segment_count >= pointer.segments
+        # A notification may arrive after a query that already saw the end. Its earlier state is then no news.
+        has_state = self.run.state == pointer.state or not self.run.unfinished
+        return has_segments and has_state
 
 
 class Snapshots:
@@ -68,17 +73,21 @@ class Snapshots:
 
     def __init__(self, read: DatabaseThreads) -> None:
         self._read = read
-        self._kept: dict[UUID, Snapshot] = {}
-        self._wanted: dict[UUID, asyncio.Future[Snapshot | None]] = {}
-        self._whole: set[UUID] = set()
-        self._refreshing: asyncio.Task[None] | None = None
+        self._kept: dict[UUID, Snapshot] = {}  # in the order in which they were checked
+        self._wanted: dict[UUID, asyncio.Future[Snapshot | None]] = {}  # for the next query; a query removes its runs before it begins
+        self._whole: set[UUID] = set()  # those of `_wanted` that are loaded again even if their status is unchanged
+        self._refreshing: asyncio.Task[None] | None = None  # never None while `_wanted` has an entry
 
     def add(self, snapshot: Snapshot) -> None:
         """Keep `snapshot`, and drop those that were checked longest ago if they are too many or too old."""
-        self._kept.pop(snapshot.run.pk, None)
+        self._kept.pop(snapshot.run.pk, None)  # so that it moves to the end
         self._kept[snapshot.run.pk] = snapshot
-        while len(self._kept) > MAX_SNAPSHOTS or snapshot.checked - next(iter(self._kept.values())).checked > KEEP_S:
-            del self._kept[next(iter(self._kept))]
+        while True:
+            key, oldest = next(iter(self._kept.items()))
+            is_fresh = snapshot.checked - oldest.checked <= KEEP_S
+            if is_fresh and len(self._kept) <= MAX_SNAPSHOTS:
+                return
+            del self._kept[key]
 
     async def get(
         self, run_id: UUID, who: access.Who, pointer: Pointer | None = None, seconds: float = 0.0, whole: bool = False
@@ -126,11 +135,16 @@ class Snapshots:
 
 def _current(ids: Iterable[UUID], known: Mapping[UUID, Snapshot]) -> dict[UUID, Snapshot]:
     """The runs that exist. A known one is loaded again only if it has changed."""
-    now, statuses = time.monotonic(), stream_queries.statuses(known)
-    found = {key: known[key] for key, status in statuses.items() if _is_unchanged(known[key].run, status)}
-    for snapshot in found.values():
-        snapshot.checked = now
-    return found | {run.pk: Snapshot(run, now) for run in loaded([key for key in ids if key not in found])}
+    now = time.monotonic()  # before the queries, which may miss a change that happens while they run
+    found = {}
+    for key, status in stream_queries.statuses(known).items():
+        if _is_unchanged(known[key].run, status):
+            known[key].checked = now
+            found[key] = known[key]
+    outdated = [key for key in ids if key not in found]
+    for run in loaded(outdated):
+        found[run.pk] = Snapshot(run, now)
+    return found
 
 
 def loaded(ids: Collection[UUID]) -> list[Run]:
