@@ -78,7 +78,7 @@ def _violation(run: LinkedRun) -> JsonObject | None:
     check, breaches = deciding_check(summary), cast(list[JsonObject], summary["breaches"])
     if not (check and breaches):
         return None
-    decisive = cast(int | None, check.get("decisive"))
+    decisive = check.get("decisive")
     operations = (check["conflict"] or []) if decisive is None else [decisive]
     ends_ns = [cast(int | None, run.history[number]["completed_ns"]) for number in operations if run.history]
     at_ns = max(filter(None, ends_ns), default=cast(int, breaches[0]["at_ns"]))

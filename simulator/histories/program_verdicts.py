@@ -51,7 +51,7 @@ def program_flags(workload: str, summary: Mapping[str, object], operations: Oper
     return flags(history_of_rows(rows)) if len(rows) <= OPERATIONS_AT_MOST else []
 
 
-def history_of_rows(rows: Sequence[Row]) -> History:
+def history_of_rows(rows: Sequence[Mapping[str, object]]) -> History:
     """The operations of a run as the checkers take them."""
     record = cast(Callable[..., Record], Record)
     return history_of([record(node="", **{name: row[name] for name in RECORD_FIELDS}) for row in rows])

@@ -1,6 +1,6 @@
 """Builds the System of Maelstrom tests: for recordings, or bound to a program by `simulator.programs`."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from typing import cast
 
 from simulator.engine.clock import S
@@ -17,8 +17,8 @@ from simulator.maelstrom.entries import RecordingError
 from simulator.maelstrom.faults import ACTIONS, PERFORMS
 from simulator.maelstrom.outputs import Programs
 from simulator.maelstrom.recording import ProgramRecording
+from simulator.maelstrom.result_types import Output
 from simulator.maelstrom.simulation import RESULTS, VERDICT, MaelstromRun
-from simulator.maelstrom.values import Body
 from simulator.maelstrom.workloads import INVARIANTS
 
 EVENTS_PER_OPERATION = 3
@@ -46,7 +46,7 @@ def maelstrom_system(key: str, title: str, launch: Callable[[Config], Programs] 
     ) -> MaelstromRun:
         recording = inputs.get(options.recording or "")
         if isinstance(recording, ProgramRecording):
-            programs: Programs = recording.replay(options, seed, cut.duration_ns, cast(Sequence[object], header["actions"]))
+            programs: Programs = recording.replay(options, seed, cut.duration_ns, header["actions"])
         elif launch is None or options.recording:
             raise RecordingError(NO_PROGRAM)
         else:
@@ -98,7 +98,7 @@ def _properties() -> tuple[Property, ...]:
     )
 
 
-def _output(world: World[Config]) -> Body | None:
+def _output(world: World[Config]) -> Output | None:
     found = world.ghost.get(RESULTS)
     return found.document() if isinstance(found, results.Results) else None
 

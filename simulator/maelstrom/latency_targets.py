@@ -7,7 +7,7 @@ from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.outputs import Lag
-from simulator.maelstrom.values import Json
+from simulator.maelstrom.workloads.counterexamples import Sentence
 
 NOTICEABLE_MS, NOTICEABLE_SHARE = 100, 0.2
 
@@ -29,7 +29,7 @@ def latency_verdict(key: str, value_ms: float | None, limit_ms: float, config: C
     return Verdict(key, UNKNOWN, sentence, values | {"lag": ceil(added_ms if value_ms >= limit_ms else hidden_ms)})
 
 
-def lag_warning(quantiles_ms: Mapping[str, float], config: Config, lag: Lag | None) -> Iterator[Json]:
+def lag_warning(quantiles_ms: Mapping[str, float], config: Config, lag: Lag | None) -> Iterator[Sentence]:
     """A sentence, if the lag matters for the stable latencies, whether or not they have a target."""
     value_ms = quantiles_ms.get("1", 0)
     added_ms = min(value_ms, lag_bounds_ms(value_ms, config, lag, True)[0])

@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
-from typing import cast
 
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.chance import Stream
@@ -12,8 +11,8 @@ from simulator.engine.faults import perform
 from simulator.engine.words import N_
 from simulator.maelstrom import nemesis
 from simulator.maelstrom.client import Client, ClientLog
-from simulator.maelstrom.config import CLIENT, SERVER, SERVICE, Config
-from simulator.maelstrom.endpoints import Endpoint
+from simulator.maelstrom.config import Config
+from simulator.maelstrom.endpoints import ClientNode, ServerNode, ServiceNode
 from simulator.maelstrom.faults import ACTIONS, CLOCK_FAULTS, repairs
 from simulator.maelstrom.outputs import Problem, Programs
 from simulator.maelstrom.post import Post
@@ -64,15 +63,15 @@ class Phases:
         self._random = Stream(cluster.seed, "arrivals")
         self._overdue = False
         self._faults: list[Action] = []
-        first, *clients = nodes = self._endpoints(CLIENT)
+        first, *clients = nodes = self._cluster.of(ClientNode)
         setup = SetupClient(first, post, self.workload.setup_request(), self.fail, self._node_ready)
-        self.servers = [Server(node, post, programs, self.fail, setup.initialise) for node in self._endpoints(SERVER)]
+        self.servers = [Server(node, post, programs, self.fail, setup.initialise) for node in self._cluster.of(ServerNode)]
         self._clients = [Client(node, number, post, self.workload, self.log, self._client_idle) for number, node in enumerate(clients)]
         self._idle = [*self._clients]
         behaviours = [setup, *self._clients]
-        for node, behaviour in zip([*self._endpoints(SERVER), *nodes], [*self.servers, *behaviours], strict=True):
+        for node, behaviour in zip([*self._cluster.of(ServerNode), *nodes], [*self.servers, *behaviours], strict=True):
             node.behaviour = behaviour  # type: ignore[assignment]
-        for node in self._endpoints(SERVICE):
+        for node in self._cluster.of(ServiceNode):
             node.behaviour = ServiceBehaviour(node, post)
 
     def apply(self, action: Action) -> None:
@@ -91,9 +90,6 @@ class Phases:
         if self.end_ns is None:
             self.problem = problem
             self._finish()
-
-    def _endpoints(self, role: str) -> list[Endpoint]:
-        return cast(list[Endpoint], self._cluster.of(role))
 
     def _limit_ns(self) -> int:
         return (self.start_ns or 0) + ns_from_s(self._config.time_limit_s)

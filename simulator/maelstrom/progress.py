@@ -38,6 +38,7 @@ MAX_REFUSALS = 100
 """One cas in five matches, so this many in a row fail less than once in a billion tests."""
 MIN_STALL_NS = 5 * S
 MAX_LISTED = 4
+STALLED = N_("{node} served no operation after {time}. Its requests failed even on a cluster healthy for {seconds} s: {counts}.")
 
 
 def progress_verdict(workload: Workload, log: ClientLog, diagnosis: Problem | None) -> Verdict:
@@ -55,22 +56,13 @@ def progress_verdict(workload: Workload, log: ClientLog, diagnosis: Problem | No
 
 def stalled_nodes(log: ClientLog) -> list[Verdict]:
     """A warning of the first node that once worked, but from some time on served nothing, also while the cluster was healthy."""
-    served_ns: dict[str, int] = {}
-    for record in log.history:
-        if was_served(record):
-            served_ns[record.node] = max(served_ns.get(record.node, 0), record.completed_ns or 0)
-    failed: dict[str, list[Record]] = {}
-    for record in log.history:
-        if record.outcome and record.invoked_ns > served_ns.get(record.node, record.invoked_ns) and not log.met_fault(record, SETTLING_NS):
-            failed.setdefault(record.node, []).append(record)
-    template = N_("{node} served no operation after {time}. Its requests failed even on a cluster healthy for {seconds} s: {counts}.")
-    settling = {"seconds": SETTLING_NS // S}
-    return [
-        Verdict("stalled", YES, template, {"node": node, "time": f"{served_ns[node] / S:.2f} s", "counts": _counts(records), **settling})
-        for node, records in failed.items()
-        if len(records) >= MIN_HEALTHY_FAILURES or all(record.error == TIMEOUT for record in records)  # a waiting client sends few
-        if (records[-1].completed_ns or 0) - records[0].invoked_ns >= MIN_STALL_NS
-    ][:1]
+    last_served_ns = _last_served_ns(log.history)
+    for node, failures in _healthy_failures_after(last_served_ns, log).items():
+        if _is_stall(failures):
+            time = f"{last_served_ns[node] / S:.2f} s"
+            values = {"node": node, "time": time, "counts": _counts(failures), "seconds": SETTLING_NS // S}
+            return [Verdict("stalled", YES, STALLED, values)]
+    return []
 
 
 def was_served(record: Record) -> bool:
@@ -95,6 +87,32 @@ def failure_counts(failed: Sequence[Record], log: ClientLog, time_limit_s: float
     )
     times = {"faulty": f"{round(log.faulty_ns / S, 2):g}", "load": f"{time_limit_s:g}", "settling": SETTLING_NS // S}
     return sentence(template, counts=_counts(failed), count=sum(log.met_fault(record, SETTLING_NS) for record in failed), **times)
+
+
+def _last_served_ns(history: Sequence[Record]) -> dict[str, int]:
+    """When each node last served an operation. One that never did is left out."""
+    last_ns: dict[str, int] = {}
+    for record in filter(was_served, history):
+        last_ns[record.node] = max(last_ns.get(record.node, 0), record.completed_ns or 0)
+    return last_ns
+
+
+def _healthy_failures_after(last_served_ns: dict[str, int], log: ClientLog) -> dict[str, list[Record]]:
+    """By node, the operations that began after the last one that it served, and whose failure no fault explains."""
+    failures: dict[str, list[Record]] = {}
+    for record in log.history:
+        is_later = record.node in last_served_ns and record.invoked_ns > last_served_ns[record.node]
+        if is_later and record.outcome and not log.met_fault(record, SETTLING_NS):
+            failures.setdefault(record.node, []).append(record)
+    return failures
+
+
+def _is_stall(failures: Sequence[Record]) -> bool:
+    """Whether a node's failures are too many, and last too long, to be bad luck."""
+    # A client that waits for its timeout sends few requests, so timeouts count however few they are.
+    are_enough = len(failures) >= MIN_HEALTHY_FAILURES or all(record.error == TIMEOUT for record in failures)
+    duration_ns = (failures[-1].completed_ns or 0) - failures[0].invoked_ns
+    return are_enough and duration_ns >= MIN_STALL_NS
 
 
 def _without_final_read(finals: list[Record]) -> Verdict:

@@ -115,7 +115,7 @@ class ProgramRecording:
         """The entries in order."""
         return map(EntryReader(self.header.config).read, self._lines())
 
-    def replay(self, config: Config, seed: int, duration_ns: int, actions: Sequence[object]) -> "Replay":
+    def replay(self, config: Config, seed: int, duration_ns: int, actions: object) -> "Replay":
         """The programs for a run. Raises RecordingError unless it is the run that was recorded."""
         header = self.header
         if (config.model_copy(update={"recording": None}), seed, duration_ns, actions) != (

@@ -16,8 +16,9 @@ from simulator.maelstrom.latency_targets import lag_warning, latency_verdict
 from simulator.maelstrom.outputs import CoreWait, Problem, Provenance
 from simulator.maelstrom.problems import EXPLAINED, LIMITS, SENTENCES
 from simulator.maelstrom.progress import PROGRESS, failure_counts, progress_verdict, stalled_nodes
-from simulator.maelstrom.values import Body, Json
+from simulator.maelstrom.result_types import CheckRow, Fault, Figures, Output, VerdictRow
 from simulator.maelstrom.workloads.base import Record, Workload
+from simulator.maelstrom.workloads.counterexamples import Sentence
 
 PROTOCOL, WORKLOAD, AVAILABILITY, TARGETS = "protocol", "workload", "availability", "targets"
 """With PROGRESS, the groups of checks."""
@@ -43,10 +44,12 @@ class Check(NamedTuple):
     spans_ns: Sequence[tuple[int, int]] = ()
     involves_final_read: bool = False
 
-    def row(self) -> Body:
-        """The check as JSON. The order that explains a valid history is left out, because it is as long as the history."""
-        times = {"spans_ns": [[*span] for span in self.spans_ns]} if self.spans_ns else {}
-        return cast(Body, {"group": self.group, "title": self.title, **times} | replace(self.verdict, witness=None).row())
+    def row(self) -> CheckRow:
+        """The check as JSON."""
+        verdict = _verdict_row(self.verdict)
+        if self.spans_ns:
+            return {"group": self.group, "title": self.title, "spans_ns": [[*span] for span in self.spans_ns], **verdict}
+        return {"group": self.group, "title": self.title, **verdict}
 
 
 @dataclass(frozen=True)
@@ -67,10 +70,10 @@ class Facts:
 
 @dataclass(frozen=True)
 class Results:
-    """`figures` is JSON. `valid` is "yes", "no" or "unknown". `anomalies` are the warnings that a hunt collects."""
+    """`valid` is "yes", "no" or "unknown". `anomalies` are the warnings that a hunt collects."""
 
     checks: Sequence[Check]
-    figures: Body
+    figures: Figures
     anomalies: Sequence[Verdict] = ()
     faults: Sequence[Action] = ()
 
@@ -80,7 +83,7 @@ class Results:
         verdicts = [check.verdict.verdict for check in self.checks]
         return NO if NO in verdicts else UNKNOWN if UNKNOWN in verdicts else YES
 
-    def document(self) -> Body:
+    def document(self) -> Output:
         """The results as JSON: `output` of the run's summary."""
         return {"valid": self.valid, "checks": [check.row() for check in self.checks], **self.figures}
 
@@ -95,7 +98,7 @@ def results_of(facts: Facts) -> Results:
     checked, coverage = facts.workload.check(log.history), exercised(facts.config, log, facts.peer_messages)
     checks = [Check(WORKLOAD, checked.titles[verdict.model], verdict) for verdict in checked.verdicts]
     checks = [progress, *checks] if progress.verdict.verdict != YES else [*checks, progress]  # it is the cause of the others
-    figures |= {**checked.figures, "exercised": cast(Json, coverage)}
+    figures = {**figures, **checked.figures, "exercised": coverage}
     checks = [_located(_unless_starved(check, facts), log.history) for check in (*checks, *_availability(facts), *_targets(facts, figures))]
     is_malformed = any(cause.is_bug for cause in log.causes.values())
     is_broken = is_malformed or any(check.verdict.verdict == NO for check in checks)
@@ -103,32 +106,47 @@ def results_of(facts: Facts) -> Results:
     anomalies = [*checked.warnings, *stalled_nodes(log)]
     is_stall_explained = is_malformed or any(_hung_nodes(log))
     figures["warnings"] = [
-        *(replace(warning, witness=None).row() for warning in (checked.warnings if is_stall_explained else anomalies)),
-        *cast(list[Json], figures["warnings"]),
-        *(cast(Json, {"template": gap.template, "values": gap.values}) for gap in gaps),
+        *map(_verdict_row, checked.warnings if is_stall_explained else anomalies),
+        *figures["warnings"],
+        *map(_sentence_of, gaps),
     ]
     return Results(checks, _with_lag_warning(figures, facts), anomalies, log.faults)
 
 
-def _figures(facts: Facts) -> Body:
+def fault_of(action: Action) -> Fault:
+    """An action as the results list it."""
+    return Fault(at_ns=action.at_ns, kind=action.kind, target=action.target, params=action.params)
+
+
+def _verdict_row(verdict: Verdict) -> VerdictRow:
+    """The order that explains a valid history is left out, because it is as long as the history."""
+    return cast(VerdictRow, replace(verdict, witness=None).row())
+
+
+def _sentence_of(cause: Cause) -> Sentence:
+    return Sentence(template=cause.template, values={**cause.values})
+
+
+def _figures(facts: Facts) -> Figures:
     history, provenance = facts.log.history, facts.provenance
     counts = Counter[tuple[str, str]]([(record.f, record.outcome or "info") for record in history])
-    by_f: Body = {f: {outcome: counts[f, outcome] for outcome in OUTCOMES} for f in sorted({record.f for record in history})}
+    by_f = {f: {outcome: counts[f, outcome] for outcome in OUTCOMES} for f in sorted({record.f for record in history})}
     messages = {"all": facts.client_messages + facts.server_messages, "clients": facts.client_messages, "servers": facts.server_messages}
     received = {"all": sum(facts.received.values()), **facts.received}
+    module: Figures = {"module": provenance.module} if provenance.module else {}
     return {
         "workload": facts.config.workload,
         "deterministic": facts.config.deterministic,
         "repeatable": provenance.repeatable,
-        **({"module": provenance.module} if provenance.module else {}),
+        **module,
         "operations": {"count": len(history), "ok_fraction": _ok_fraction(history), "by_f": by_f},
         "net": {
             name: {"msg_count": count, "recv_count": received[name], "msgs_per_op": count / len(history) if history else None}
             for name, count in messages.items()
         },
         "host_lag_ms": {name.removesuffix("_ms"): ms for name, ms in provenance.lag._asdict().items()} if provenance.lag else None,
-        "faults": [action.document() for action in facts.log.faults],
-        "warnings": [{"template": cause.template, "values": cause.values} for cause in _warnings(facts)],
+        "faults": [*map(fault_of, facts.log.faults)],
+        "warnings": [*map(_sentence_of, _warnings(facts))],
     }
 
 
@@ -148,16 +166,16 @@ def _warnings(facts: Facts) -> Iterator[Cause]:
         yield Cause(HIDDEN_FILES, {"files": ", ".join(facts.provenance.hidden_files)})
 
 
-def _with_lag_warning(figures: Body, facts: Facts) -> Body:
+def _with_lag_warning(figures: Figures, facts: Facts) -> Figures:
     """At most one: a lag that is high in itself also covers what it adds to the stable latencies."""
-    lag, warnings = facts.provenance.lag, cast(list[Json], figures["warnings"])
+    lag, warnings = facts.provenance.lag, figures["warnings"]
     if not (lag and (lag.p99_ms > HIGH_LAG_MS or lag.max_ms > 10 * HIGH_LAG_MS)):
         return figures | {"warnings": [*warnings, *lag_warning(_quantiles(figures), facts.config, lag)]}
     sentence = N_(
         "The host lagged by up to {lag} ms, so latencies are too high, and timeouts or missing messages may be its fault. "
         "Close other programs, or lower --rate or --node-count."
     )
-    warning: Json = {"template": sentence, "values": {"lag": round(lag.max_ms)}}
+    warning: Sentence = {"template": sentence, "values": {"lag": round(lag.max_ms)}}
     return figures | {"warnings": [*warnings, warning]}
 
 
@@ -239,11 +257,11 @@ def _availability(facts: Facts) -> Iterator[Check]:
     yield Check(AVAILABILITY, N_("Availability"), verdict)
 
 
-def _quantiles(figures: Body) -> dict[str, float]:
-    return cast(dict[str, float], figures.get("stable_latency_ms") or {})
+def _quantiles(figures: Figures) -> dict[str, int]:
+    return figures.get("stable_latency_ms") or {}
 
 
-def _targets(facts: Facts, figures: Body) -> Iterator[Check]:
+def _targets(facts: Facts, figures: Figures) -> Iterator[Check]:
     config, targets = facts.config, facts.config.targets
     if targets.msgs_per_op is not None and facts.log.history:
         value = facts.server_messages / len(facts.log.history)

@@ -39,6 +39,8 @@ class _NoNemesis:
 class MaelstromRun(Protocol):
     """One test of `programs`. Without `check`, it only drives them, so that a host can record their output."""
 
+    cluster: Cluster[Config]
+
     def __init__(
         self,
         facts: System,
@@ -53,7 +55,7 @@ class MaelstromRun(Protocol):
         own = replace(facts, messages=cast(tuple[type, ...], []))  # Post adds the kinds as they appear
         super().__init__(own, config, seed, cut, dict(header), keep)
         self._programs, self._check = programs, check
-        self.post = Post(cast(Cluster[Config], self.cluster), keep)
+        self.post = Post(self.cluster, keep)
         self.phases = Phases(self.post, programs, self._finished)
 
     @property

@@ -2,7 +2,7 @@
 
 import json
 from math import isfinite
-from typing import TypeAlias, cast
+from typing import TypeAlias, TypeGuard, cast
 
 from simulator.engine.tracing.fast_json import HAS_ORJSON
 from simulator.maelstrom import portable_json
@@ -24,10 +24,10 @@ _INTEGER = frozenset([int])
 
 def loads(line: bytes) -> Json:
     """Parse `line`, keeping integers of any size exact. Raises ValueError."""
-    if not HAS_ORJSON:
-        return cast(Json, portable_json.loads(line))
-    parsed = orjson.loads(line)  # it turns integers beyond 64 bits into floats
-    return cast(Json, json.loads(line) if _LONG_NUMBER in line.translate(_DIGITS) else parsed)
+    parsed = orjson.loads(line) if HAS_ORJSON else portable_json.loads(line)
+    if HAS_ORJSON and _LONG_NUMBER in line.translate(_DIGITS):  # orjson turns integers beyond 64 bits into floats
+        parsed = json.loads(line)
+    return cast(Json, parsed)
 
 
 def dumps(value: object) -> bytes:
@@ -65,10 +65,20 @@ def shortened(value: Json) -> Json:
     return _shortened(value, MAX_DEPTH, [MAX_VALUES])
 
 
+def shortened_text(text: str) -> str:
+    """See `shortened`."""
+    return text if len(text) <= MAX_TEXT else f"{text[: MAX_TEXT - 1]}…"
+
+
+def are_integers(items: list[Json]) -> TypeGuard[list[int]]:
+    """Whether all are integers, which 1.0 and true are not."""
+    return _INTEGER.issuperset(map(type, items))
+
+
 def frozen(value: Json) -> object:
     """`value` with tuples for lists, as the engine's fields and operations hold them. Huge integers become strings."""
     if isinstance(value, list):
-        if _INTEGER.issuperset(map(type, value)) and _all_exact(cast(list[int], value)):
+        if are_integers(value) and _all_exact(value):
             return tuple(value)
         return tuple(map(frozen, value))
     if isinstance(value, dict):
@@ -89,7 +99,7 @@ def _scalar(value: bool | int | float | str | None) -> Json:
 def _shortened(value: Json, depth: int, left: list[int]) -> Json:
     left[0] -= 1
     if isinstance(value, str):
-        return value if len(value) <= MAX_TEXT else f"{value[: MAX_TEXT - 1]}…"
+        return shortened_text(value)
     if not isinstance(value, (list, dict)):
         return _scalar(value)
     room = max(0, min(MAX_ITEMS, left[0])) if depth else 0

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
-from typing import cast
+from typing import Protocol
 
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES
 from simulator.maelstrom.results import PROGRESS, WORKLOAD
@@ -14,7 +14,7 @@ from simulator.programs.search.shrinking import STEPS_PER_S as STEPS_PER_S
 from simulator.programs.search.shrinking import shrink
 from simulator.programs.search.space import Space
 from simulator.python_api.hunt_search import Tally
-from simulator.python_api.pool import Pool, Progress
+from simulator.python_api.pool import Pool
 from simulator.reports.program_hunt import HuntCoverage
 from simulator.scenarios.hunts import search
 
@@ -22,6 +22,13 @@ forward(__name__, "simulator.former.checks")
 
 KEY = "maelstrom_program"
 """The key for a system that starts a program. A scenario cannot use it."""
+
+
+class StepProgress(Protocol):
+    """Reports how far a step of a hunt is."""
+
+    def __call__(self, done: int, total: int | None = None, /) -> None:
+        """Shrinking has no `total`."""
 
 
 @dataclass(frozen=True)
@@ -43,7 +50,7 @@ def hunt(
     seeds: range,
     jobs: int | None,
     stop_at_first: bool,
-    step: Callable[[str, str], Progress | None],
+    step: Callable[[str, str], StepProgress | None],
     space: Space | None = None,
 ) -> Found:
     """Run `trial` with each seed; see `run_seed`. `step(title, unit)` announces a step, and returns where to report its progress."""
@@ -66,7 +73,7 @@ def hunt(
         if cheapest is None:
             return Found(tally, 0, None, coverage, warned=warned)
         extends_recovery = space is not None and space.extends_recovery(trial.config, cheapest.trial.seed)
-        shrunk = shrink(cheapest, extends_recovery, pool.forked, cast(Callable[[int], None] | None, step("Shrinking", "attempts")))
+        shrunk = shrink(cheapest, extends_recovery, pool.forked, step("Shrinking", "attempts"))
     return Found(tally, len(cheapest.trial.actions), shrunk.trial, coverage, cheapest.trial.config.time_limit_s, shrunk.is_minimal)
 
 

@@ -1,5 +1,6 @@
 """Replays a recorded test. The replay is the run: its verdict, trace and history are what every view shows."""
 
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import cast
@@ -7,6 +8,7 @@ from typing import cast
 from simulator.engine.runtime.garbage import rare_collections
 from simulator.inputs.recorded_run import RecordedRun
 from simulator.inputs.simulation_inputs import Inputs
+from simulator.maelstrom.result_types import OperationRow, Output
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.scenarios import play
 from simulator.scenarios.mistake import Mistake
@@ -20,13 +22,18 @@ class Replayed:
 
     recorded: RecordedRun
     summary: JsonObject
-    history: list[JsonObject]
+    history: list[OperationRow]
     lane: Lane | None
 
+    @classmethod
+    def of(cls, recorded: RecordedRun, summary: JsonObject, rows: Sequence[Mapping[str, object]], lane: Lane | None = None) -> "Replayed":
+        """From what the engine returns for any system."""
+        return cls(recorded, summary, cast(list[OperationRow], rows), lane)
+
     @property
-    def results(self) -> JsonObject:
-        """See `Results.document` in maelstrom/results.py."""
-        return cast(JsonObject, self.summary["output"])
+    def results(self) -> Output:
+        """The checks and figures of the test."""
+        return cast(Output, self.summary["output"])
 
     def html(self) -> str:
         """The run's HTML file. Raises DistvizError if the run is too large for one."""
@@ -43,6 +50,6 @@ def replay(recorded: RecordedRun, with_trace: bool) -> Replayed:
         if with_trace:
             with suppress(Mistake):  # the trace is too large; any other error recurs below
                 lane = play_lane(Inputs(document, programs=recordings))
-                return Replayed(recorded, lane.summary, lane.history or [], lane)
+                return Replayed.of(recorded, lane.summary, lane.history or [], lane)
         playing = play.prepare(document, inputs=recordings)
-        return Replayed(recorded, play.finish(playing), playing.told, None)
+        return Replayed.of(recorded, play.finish(playing), playing.told)

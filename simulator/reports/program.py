@@ -2,14 +2,16 @@
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from typing import NotRequired, TypedDict, cast
+from typing import cast
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES
 from simulator.maelstrom.config import Config
-from simulator.maelstrom.coverage import Exercised
 from simulator.maelstrom.problems import STDERR
-from simulator.maelstrom.results import OUTCOMES, PROGRESS, PROTOCOL, WORKLOAD
+from simulator.maelstrom.result_types import CheckRow, Output
+from simulator.maelstrom.result_types import Operations as Operations  # a release offered it here
+from simulator.maelstrom.results import OUTCOMES, PROGRESS, PROTOCOL, WORKLOAD, fault_of
+from simulator.maelstrom.workloads.counterexamples import Sentence, nested_sentence
 from simulator.reports import assumptions
 from simulator.reports.columns import FAILED, SUCCEEDED, UNKNOWN_OUTCOME, cell, column, value_at
 from simulator.reports.history import SEVERITIES
@@ -41,39 +43,7 @@ FIGURES = (
 )
 STABLE_LATENCIES = {"0": N_("Minimum"), "0.5": N_("Median"), "0.95": "p95", "0.99": "p99", "1": N_("Maximum")}
 
-
-class Check(TypedDict):
-    """One check of a test. `template` and `values` are its sentence, and `conflict` has the IDs of its counterexample."""
-
-    group: str
-    model: str
-    title: str
-    verdict: str
-    template: str
-    values: dict[str, object]
-    conflict: list[int] | None
-    spans_ns: NotRequired[list[list[int]]]
-
-
-class Operations(TypedDict):
-    """by_f: for each kind of operation, the counts by outcome."""
-
-    count: int
-    by_f: dict[str, dict[str, int]]
-
-
-class Output(TypedDict):
-    """See `Results.document` in maelstrom/results.py."""
-
-    valid: str
-    checks: list[Check]
-    warnings: list[dict[str, object]]
-    repeatable: bool | None
-    module: NotRequired[str]
-    operations: Operations
-    faults: NotRequired[list[Step]]
-    exercised: NotRequired[Exercised]
-    stable_latency_ms: NotRequired[dict[str, int] | None]
+Check = CheckRow
 
 
 def checks_of(summary: Mapping[str, object] | None) -> list[Check]:
@@ -96,7 +66,8 @@ def verdict_of(summary: Mapping[str, object] | None) -> str:
 def warnings_of(summary: Mapping[str, object]) -> list[Phrase]:
     """The warnings of a test, without those that a check already quotes."""
     output, quoted = _output(summary), [restored(dict(check)) for check in checks_of(summary)]
-    return [text for text in map(restored, output["warnings"] if output else ()) if not any(text in other for other in quoted)]
+    texts = [restored(dict(warning)) for warning in output["warnings"]] if output else []
+    return [text for text in texts if not any(text in other for other in quoted)]
 
 
 def program_report(result: Result) -> Report:
@@ -143,7 +114,7 @@ def program_hunt_report(document: ScenarioDocument, tally: Tally, stop_at_first:
 
 def with_shrunk_test(hunt: Report, actions: int, time_limit_s: float, shrunk: ScenarioDocument, test: Report) -> Report:
     """`hunt` with the report of its minimal failing test. actions, time_limit_s: those of the failing seed before it was shrunk."""
-    steps = [cast(Step, action.document()) for action in shrunk.deeds()]
+    steps = [*map(fault_of, shrunk.deeds())]
     sizes = [counted(count, (N_("{count} action"), N_("{count} actions"))) for count in (actions, len(steps))]
     title = Phrase(
         N_("Seed {seed} was shrunk from {before} in {long} of load to {after} in {short}")
@@ -227,9 +198,9 @@ def _decisive_fact(summary: Mapping[str, object]) -> str:
     check = deciding_check(summary)
     if not check or check["group"] != WORKLOAD or check["verdict"] != NO:
         return ""
-    sentence: Mapping[str, object] = check
-    while str(sentence["template"]).startswith("{sentence}"):
-        sentence = cast(Mapping[str, Mapping[str, object]], sentence["values"])["sentence"]
+    sentence: Sentence = check
+    while sentence["template"].startswith("{sentence}"):
+        sentence = nested_sentence(sentence["values"])
     return restored(dict(sentence))
 
 

@@ -3,12 +3,13 @@
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import cast
+from typing import Final
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import UNKNOWN, YES, Verdict
 from simulator.maelstrom.config import FAULTS, Config
-from simulator.maelstrom.coverage import NO_LOAD, Exercised, faults_begun, nodes_without_clients
+from simulator.maelstrom.coverage import NO_LOAD, faults_begun, nodes_without_clients
+from simulator.maelstrom.result_types import Figures
 from simulator.maelstrom.results import Check, Results
 from simulator.reports.hunt import SEEDS
 from simulator.reports.model import Report, ReportFinding, Severity
@@ -17,7 +18,7 @@ from simulator.reports.sentences import counted, joined
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase, restored
 
-TOTALS = ("requested", "invoked", "ok", "ok_under_faults", "restarts", "restarts_served", "peer_messages")
+TOTALS: Final = ("requested", "invoked", "ok", "ok_under_faults", "restarts", "restarts_served", "peer_messages")
 LOW_SHARE = 0.25
 UNDECIDED = "undecided"
 
@@ -32,22 +33,17 @@ class HuntCoverage:
         self._ranges: dict[str, list[float]] = {}
         self._warned: Counter[str] = Counter()
         self._first: dict[str, tuple[int, Verdict]] = {}
-        self._unused_nodes: list[Phrase] = []
+        self._last_config: Config | None = None
 
     def add(self, seed: int, config: Config, results: Results, deciding: Check | None) -> None:
         """Count a seed."""
-        self._unused_nodes = [Phrase(gap.template, **gap.values) for gap in nodes_without_clients(config)]  # the same in every seed
+        self._last_config = config
         noticed = {warning.model: warning for warning in results.anomalies if results.valid == YES}
         self._faults.update(faults_begun(results.faults if results.valid != UNKNOWN else (), config))
         if deciding and results.valid == UNKNOWN:
             noticed[UNDECIDED] = deciding.verdict
-        elif figures := cast(Exercised | None, results.figures.get("exercised")):
-            self._totals.update({name: cast(int, figures.get(name)) for name in TOTALS})
-            by_f = cast(dict[str, dict[str, dict[str, int]]], results.figures["operations"])["by_f"]
-            self._succeeded.update({f: counts["ok"] for f, counts in by_f.items()})
-            for name, value in options_of(config).items():
-                low, high = self._ranges.get(name, (value, value))
-                self._ranges[name] = [min(low, value), max(high, value)]
+        elif "exercised" in results.figures:
+            self._add_figures(config, results.figures)
         for kind, verdict in noticed.items():
             self._warned[kind] += 1
             self._first.setdefault(kind, (seed, verdict))
@@ -71,6 +67,13 @@ class HuntCoverage:
         passed = report.outcome == YES
         warnings = (*self._warnings(), *(self._gaps() if passed else ()))
         return replace(report, findings=(*report.findings, *(self._findings() if passed else ())), warnings=warnings)
+
+    def _add_figures(self, config: Config, figures: Figures) -> None:
+        self._totals.update({name: figures["exercised"][name] for name in TOTALS})
+        self._succeeded.update({f: counts["ok"] for f, counts in figures["operations"]["by_f"].items()})
+        for name, value in options_of(config).items():
+            low, high = self._ranges.get(name, (value, value))
+            self._ranges[name] = [min(low, value), max(high, value)]
 
     def _not_tried(self) -> list[str]:
         return [kind for kind in FAULTS if not self._faults[kind]]
@@ -115,7 +118,8 @@ class HuntCoverage:
         yield from (Phrase(N_("No {f} succeeded in any seed."), f=f) for f, count in self._succeeded.items() if not count)
         if not self._totals["invoked"]:
             yield Phrase(NO_LOAD)
-        yield from self._unused_nodes
+        if self._last_config:  # every seed leaves out the same nodes
+            yield from (Phrase(gap.template, **gap.values) for gap in nodes_without_clients(self._last_config))
         for part, whole, warning in (
             ("ok", "invoked", N_("Only {count} operations succeeded, although the load had {all}.")),
             ("restarts_served", "restarts", N_("A node served an operation after only {count} of {all} restarts.")),

@@ -4,7 +4,7 @@ import json
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING
 
 from simulator.inputs.recorded_run import RecordedRun, scenario_of
 from simulator.maelstrom.phases import longest_ns
@@ -20,7 +20,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.hunts.search import check_seeds
 from simulator.scenarios.mistake import Mistake
 from simulator.terminal import maelstrom_options as flags
-from simulator.terminal.maelstrom_report import EXIT_CODES, VALID, HuntAddition
+from simulator.terminal.maelstrom_report import EXIT_CODES, VALID, HuntAddition, validity_of
 from simulator.terminal.page import Page
 from simulator.terminal.process import command_line
 from simulator.terminal.report_page import write_report
@@ -37,12 +37,12 @@ NOT_MINIMAL = "Shrinking stopped early, so fewer faults may be enough."
 def run_hunt(command: "Command") -> int:
     """Hunt, print the result, and return the exit code."""
     options = command.options
-    first, count = cast(int, options["first_seed"]), cast(int, options["seeds"])
+    first, count = options["first_seed"], options["seeds"]
     try:
         check_seeds(first, count, MAX_SEEDS)
     except Mistake as error:
         raise ProgramError(f"--{str(error).replace('first_seed', 'first-seed', 1)}") from None
-    if options["jobs"] is not None and not 1 <= cast(int, options["jobs"]) <= MAX_JOBS:
+    if options["jobs"] is not None and not 1 <= options["jobs"] <= MAX_JOBS:
         raise ProgramError(f"--jobs must be from 1 to {MAX_JOBS}.")
     trial = Trial(command.program(), flags.config_of(options, deterministic=True), first)
     space = Space(flags.varied_options(options))
@@ -62,9 +62,9 @@ def run_hunt(command: "Command") -> int:
             replayed, results = command.check_and_save(probe, None)
             progress.close()
             command.report(replayed, results, None)
-            return EXIT_CODES[cast(bool | str, results["valid"])]
+            return EXIT_CODES[validity_of(replayed)]
         found = _search(command, replace(trial, command=program), range(first, first + count), space, probe)
-    if found.warned and (folder := _saved(command, found.warned)):
+    if found.warned and (folder := _run_and_save(command, found.warned)):
         remarks.append(f"To see the wrong reply of seed {found.warned.seed}: {command_line(['maelstrom', 'serve', str(folder)])}")
     if count == 1 and options["strategy"] == "guided" and has_targets(trial.config) and space.variant(trial.config, first):
         remarks.append("Availability and targets were not checked, because they apply only to odd seeds.")
@@ -94,17 +94,17 @@ def run_hunt(command: "Command") -> int:
 
 def _search(command: "Command", trial: Trial, seeds: range, space: Space, probe: RecordedRun) -> Found:
     options = command.options
-    arguments = seeds, cast(int | None, options["jobs"]), not options["all_seeds"], command.progress.step
+    arguments = seeds, options["jobs"], not options["all_seeds"], command.progress.step
     if options["strategy"] == "uniform":
         return hunt(replace(trial, config=space.plain(trial.config)), *arguments)
     return hunt(trial, *arguments, space.fitted(probe))
 
 
-def _saved(command: "Command", trial: Trial) -> Path | None:
+def _run_and_save(command: "Command", trial: Trial) -> Path | None:
     """Run and store `trial` without printing its report. None with --no-store."""
     if folder := command.new_folder(trial):
-        with command.keep_files(command.logging(folder), folder) as logging, command.start(), command.forking():
-            replayed, _results = command.check_and_save(run_test(replace(trial, logging=logging)), folder)
+        with command.prepare_test(trial, folder) as prepared:
+            replayed, _results = command.check_and_save(run_test(prepared), folder)
         command.save_page(replayed, folder)
     return folder
 

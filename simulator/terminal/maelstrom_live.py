@@ -4,7 +4,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 from time import monotonic
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING
 
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.words import N_
@@ -19,7 +19,7 @@ from simulator.programs.replay import Replayed, replay
 from simulator.programs.runner import Observer, Trial, run_test, same_faults, with_directory_chosen
 from simulator.python_api.errors import DistvizError
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.terminal.maelstrom_report import HuntAddition, results_document
+from simulator.terminal.maelstrom_report import HuntAddition, validity_of
 
 if TYPE_CHECKING:
     from simulator.terminal.commands.maelstrom import Command
@@ -77,12 +77,11 @@ class LivePage:
         self._tests = {number: test for number, test in self._tests.items() if number == 1 or number > self._number - KEPT_TESTS}
         if folder:
             self._link.channel.send(Stored(self._number, str(folder)))
-        valid = cast(bool | str, results_document(replayed, None)["valid"])
         self._link.channel.send(
             Finished(
                 replayed.lane,
                 "" if replayed.lane else TOO_LARGE,
-                valid,
+                validity_of(replayed),
                 recorded.recording.header.repeatable,
                 branch.first_difference_ns(recorded) if branch else None,
             )

@@ -4,11 +4,10 @@ import re
 import secrets
 import shlex
 from argparse import ArgumentParser
-from collections.abc import Mapping
 from dataclasses import replace
 from math import prod
 from pathlib import Path
-from typing import cast
+from typing import TypedDict
 
 from simulator.inputs import program_flags
 from simulator.inputs.errors import InputError
@@ -40,6 +39,50 @@ VARIED = (
 """A guided hunt chooses these options unless they are given."""
 
 
+class Options(TypedDict, total=False):
+    """A parsed command line. Each verb has only its own keys; program_flags.py reads the others that describe a test."""
+
+    verb: str
+    edn: bool
+    no_color: bool
+    store: str
+    # test, hunt and again
+    bin: str | None
+    go: str | None
+    memory_limit: float  # MB for each node
+    shared_dir: bool
+    empty_dir: bool
+    arguments: list[str]  # for the program
+    open: bool
+    json: bool
+    no_store: bool
+    log_stderr: bool
+    log_net_send: bool
+    log_net_recv: bool
+    # test and hunt
+    rate: float
+    time_limit: float
+    given: tuple[str, ...]  # the keys that the command line sets; absent if it sets none
+    # test
+    deterministic: bool
+    seed: int | None
+    test_count: int
+    # hunt
+    seeds: int
+    first_seed: int
+    all_seeds: bool
+    jobs: int | None
+    strategy: str
+    # again and serve
+    run: str | None
+    # serve
+    port: int | None
+    host: str | None
+    # new
+    folder: str
+    language: str
+
+
 def add_program(parser: ArgumentParser) -> None:
     """The options that name the program."""
     parser.add_argument("--bin", metavar="FILE", help="the program that runs a node; a WebAssembly module runs in virtual time")
@@ -59,10 +102,10 @@ def add_program(parser: ArgumentParser) -> None:
     parser.add_argument("arguments", nargs="*", metavar="ARGUMENT", help="for the program; put -- before any that begins with a dash")
 
 
-def command_of(options: Mapping[str, object]) -> Command:
+def command_of(options: Options) -> Command:
     """The program. Raises ProgramError."""
     flag, program = program_flag(options)
-    arguments, memory_mb = cast(list[str], options["arguments"]), round(cast(float, options["memory_limit"]))
+    arguments, memory_mb = options["arguments"], round(options["memory_limit"])
     if not names_module(options):
         command = find_command(program, arguments, memory_mb)
         if options.get("empty_dir"):
@@ -70,34 +113,34 @@ def command_of(options: Mapping[str, object]) -> Command:
         return replace(command, shares_directory=True) if options.get("shared_dir") else command
     if options.get("shared_dir"):
         raise ProgramError("--shared-dir: a WebAssembly module has only its node's files.")
-    operations = prod(cast(float, options.get(name) or 1) for name in ("rate", "time_limit", "test_count"))
+    operations = prod(factor or 1 for factor in (options.get("rate"), options.get("time_limit"), options.get("test_count")))
     optimize = "seeds" in options or operations >= OPTIMIZED_OPERATIONS
     return (go_command if flag == "--go" else module_command)(program, arguments, memory_mb, optimize)
 
 
-def program_flag(options: Mapping[str, object]) -> tuple[str, str]:
+def program_flag(options: Options) -> tuple[str, str]:
     """--bin or --go, and its value. Raises ProgramError."""
     if (options.get("bin") is None) == (options.get("go") is None):
         raise ProgramError("Name the program with either --bin FILE or --go DIR.")
     return ("--bin", str(options["bin"])) if options.get("go") is None else ("--go", str(options["go"]))
 
 
-def with_build_settings(options: Mapping[str, object], line: str) -> str:
+def with_build_settings(options: Options, line: str) -> str:
     """A command line, after the environment variables with which --go built the program."""
     flag, program = program_flag(options)
     settings = read_build_settings(Path(program).expanduser()) if flag == "--go" else {}
     return " ".join([*(f"{name}={shlex.quote(value)}" for name, value in settings.items()), line])
 
 
-def names_module(options: Mapping[str, object]) -> bool:
+def names_module(options: Options) -> bool:
     """Whether the program is WebAssembly, or will be built as that."""
     flag, program = program_flag(options)
     return flag == "--go" or is_module(program)
 
 
-def mistyped_flags(options: Mapping[str, object]) -> list[str]:
+def mistyped_flags(options: Options) -> list[str]:
     """A warning for each flag with a typographic dash. Published Gossip Glomers scripts have one, and so run without their nemesis."""
-    found = [re.fullmatch(r"[\u2013\u2014]-?([a-z-]+)", word) for word in cast(list[str], options["arguments"])]
+    found = [re.fullmatch(r"[\u2013\u2014]-?([a-z-]+)", word) for word in options["arguments"]]
     return [
         f"Warning: {word[0]} begins with a typographic dash, so it is passed to the program. Did you mean --{word[1]}?"
         for word in found
@@ -105,7 +148,7 @@ def mistyped_flags(options: Mapping[str, object]) -> list[str]:
     ]
 
 
-def seed_of(options: Mapping[str, object]) -> int:
+def seed_of(options: Options) -> int:
     """The value of --seed, or a random seed."""
     from simulator.scenarios.document import MAX_SEED  # it loads the systems, which --help does not need
 
@@ -115,7 +158,7 @@ def seed_of(options: Mapping[str, object]) -> int:
     return seed if isinstance(seed, int) else secrets.randbelow(10**6)
 
 
-def config_of(options: Mapping[str, object], deterministic: bool) -> Config:
+def config_of(options: Options, deterministic: bool) -> Config:
     """The test. Raises ProgramError with a sentence that names the flag."""
     try:
         return program_flags.config_of(options, deterministic)
@@ -123,6 +166,6 @@ def config_of(options: Mapping[str, object], deterministic: bool) -> Config:
         raise ProgramError(str(error)) from None
 
 
-def varied_options(options: Mapping[str, object]) -> frozenset[str]:
+def varied_options(options: Options) -> frozenset[str]:
     """Those of VARIED that are not on the command line."""
-    return frozenset(VARIED).difference(cast(tuple[str, ...], options.get("given", ())))
+    return frozenset(VARIED).difference(options.get("given", ()))

@@ -2,11 +2,12 @@
 
 from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
-from typing import NamedTuple, cast
+from typing import NamedTuple, TypedDict
 
 from simulator.maelstrom.problems import STDERR
+from simulator.maelstrom.result_types import OperationRow, VerdictRow
 from simulator.maelstrom.results import PROGRESS, PROTOCOL
-from simulator.maelstrom.values import Json, excerpt
+from simulator.maelstrom.values import excerpt
 from simulator.maelstrom.workloads.counterexamples import including
 from simulator.programs.replay import Replayed
 from simulator.reports.columns import value_at
@@ -29,6 +30,22 @@ class HuntAddition(NamedTuple):
 
     extend: Callable[[Report], Report] = lambda report: report
     fields: Mapping[str, object] = {}
+
+
+class _LocatedOperation(OperationRow):
+    node: str
+
+
+class _LastLines(TypedDict, total=False):
+    """The end of a node's standard error. Empty if no node is suspected."""
+
+    node: str
+    stderr: list[str]
+
+
+def validity_of(replayed: Replayed) -> bool | str:
+    """`valid` of the results: True, False or "unknown"."""
+    return VALID[verdict_of(replayed.summary)]
 
 
 def report_of(replayed: Replayed) -> Report:
@@ -55,7 +72,7 @@ def results_document(replayed: Replayed, folder: Path | None) -> dict[str, objec
     ]
     return {
         **replayed.results,
-        "valid": VALID[verdict_of(replayed.summary)],
+        "valid": validity_of(replayed),
         "checks": checks,
         "warnings": [*map(str, warnings_of(replayed.summary))],
         "wrong_replies": [
@@ -86,13 +103,14 @@ def write_test_report(page: Page, replayed: Replayed, report: Report) -> None:
         write_table(page, table)
 
 
-def _counterexample(replayed: Replayed, check: Check) -> list[dict[str, object]]:
+def _counterexample(replayed: Replayed, check: VerdictRow) -> list[_LocatedOperation]:
     nodes = replayed.recorded.recording.header.config.nodes
     rows = [replayed.history[number] for number in sorted(check["conflict"] or ()) if check["verdict"] == "no"]
-    return [row | {"node": nodes[(int(str(row["client"])[1:]) - 1) % len(nodes)]} for row in rows]
+    # The workload's clients are c1, c2 and so on, and are assigned to the nodes in turn.
+    return [{**row, "node": nodes[(int(row["client"][1:]) - 1) % len(nodes)]} for row in rows]
 
 
-def _stderr(replayed: Replayed, check: Check) -> dict[str, object]:
+def _stderr(replayed: Replayed, check: Check) -> _LastLines:
     """The last log lines of the node that did not work."""
     if check["group"] not in (PROTOCOL, PROGRESS) or check["verdict"] == "yes":
         return {}
@@ -110,20 +128,21 @@ def _context(replayed: Replayed) -> Iterator[str]:
 def _write_evidence(page: Page, replayed: Replayed, check: Check) -> None:
     if not check["values"].get(STDERR) and (log := _stderr(replayed, check)):  # recorded lines are in the finding
         page.section(f"Last lines of {log['node']} on standard error")
-        for line in cast(list[str], log["stderr"]):
+        for line in log["stderr"]:
             page.code(line)
     if check["group"] != PROGRESS:
         _write_counterexample(page, "Counterexample", replayed, check)
 
 
-def _wrong_replies(replayed: Replayed) -> list[Check]:
+def _wrong_replies(replayed: Replayed) -> list[VerdictRow]:
     """The warnings that have a counterexample."""
-    return [warning for warning in cast(list[Check], (replayed.results or {}).get("warnings", [])) if warning.get("conflict")]
+    warnings = replayed.results["warnings"] if replayed.results else []
+    return [warning for warning in warnings if "model" in warning and warning["conflict"]]
 
 
-def _write_counterexample(page: Page, title: str, replayed: Replayed, check: Check) -> None:
-    rows = {cast(int, row["id"]): row for row in _counterexample(replayed, check)}
-    decisive, excerpts = cast(int | None, check.get("decisive")), cast(Mapping[str, str], check.get("excerpts", {}))
+def _write_counterexample(page: Page, title: str, replayed: Replayed, check: VerdictRow) -> None:
+    rows = {row["id"]: row for row in _counterexample(replayed, check)}
+    decisive, excerpts = check.get("decisive"), check.get("excerpts", {})
     shown = [_operation(rows[number], excerpts.get(str(number))) for number in including(rows, decisive, MAX_ROWS)]
     page.section(title)
     page.table(("Invoked", "Completed", "Node", "Operation"), shown, ">><<")
@@ -131,13 +150,13 @@ def _write_counterexample(page: Page, title: str, replayed: Replayed, check: Che
         page.prose(Styled(f"And {len(rows) - MAX_ROWS:,} more.", "dim"))
 
 
-def _operation(row: Mapping[str, object], quoted: str | None) -> tuple[str, str, str, str]:
+def _operation(row: _LocatedOperation, quoted: str | None) -> tuple[str, str, str, str]:
     """quoted: the part of the result that matters."""
-    value, result = ("" if row[name] is None else excerpt(cast(Json, row[name]), 70) for name in ("value", "result"))
+    value, result = ("" if part is None else excerpt(part, 70) for part in (row["value"], row["result"]))
     if row["f"] == "txn":
         call, result, quoted = f"T{row['id']} {quoted or result or value}", "", None
     else:
-        call = " ".join(filter(None, (f"key {row['key']}:" if row["key"] else "", str(row["f"]), "" if row["f"] == "poll" else value)))
+        call = " ".join(filter(None, (f"key {row['key']}:" if row["key"] else "", row["f"], "" if row["f"] == "poll" else value)))
     outcome = quoted or {"ok": result or ("null" if row["f"] == "read" else "ok"), "fail": "failed"}.get(str(row["outcome"]))
-    completed = moment(cast(int, row["completed_ns"])) if outcome else ""
-    return moment(cast(int, row["invoked_ns"])), completed, str(row["node"]), f"{call} → {outcome or 'indeterminate'}"
+    completed = moment(row["completed_ns"]) if outcome and row["completed_ns"] is not None else ""
+    return moment(row["invoked_ns"]), completed, row["node"], f"{call} → {outcome or 'indeterminate'}"

@@ -72,7 +72,7 @@ def report_text(screen: Screen, options: Mapping[str, object], finished: Finishe
         from simulator.terminal.maelstrom_report import write_test_report
 
         recorded = RecordedRun(next(iter(inputs.programs.values())))
-        write_test_report(page, Replayed(recorded, summary, finished.history, None), finished.report)
+        write_test_report(page, Replayed.of(recorded, summary, finished.history), finished.report)
     else:
         seed = inputs.document.seed if inputs.seed is None else inputs.seed
         write_report(page, finished.report, [*described(inputs.document), f"seed {seed}"])

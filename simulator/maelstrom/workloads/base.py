@@ -2,7 +2,7 @@
 
 from collections.abc import Generator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import ClassVar, Literal, TypeAlias
+from typing import ClassVar, Literal, TypeAlias, TypedDict
 
 from simulator.engine.action import Action
 from simulator.engine.chance import Stream
@@ -60,17 +60,49 @@ class Record:
     detail: str = ""
 
 
+class WorkloadFigures(TypedDict, total=False):
+    """What the checkers count, as JSON of a bounded size. Each workload has only its own keys."""
+
+    attempted: int  # requests for an ID, or adds to a set
+    acknowledged: int  # IDs, or kafka's sends
+    anomalies: list[str]  # of kafka and transactions: the names of those that violate a check
+    # echo
+    echoed: int
+    wrong: int
+    unanswered: int
+    # unique-ids
+    duplicated: int
+    # broadcast and g-set; set_full.py defines the terms. stable + lost + never_read = attempted.
+    stable: int
+    lost: int
+    never_read: int
+    stale: int  # stable, but only after some read had missed it
+    missing: int  # lost, or not in every final read
+    missing_examples: list[int]
+    reads_with_duplicates: int
+    stable_latency_ms: dict[str, int] | None  # by quantile, such as "0.5"; None if no element is stable
+    # counters
+    acknowledged_sum: int
+    final_reads: list[Json]
+    acceptable: list[list[int]]  # the first closed intervals of possible final values
+    # lin-kv
+    keys: int
+    written_keys_reported_missing: int
+    # kafka
+    unseen: int  # acknowledged records that no poll returned
+
+
 @dataclass(frozen=True, slots=True)
 class Checked:
     """The checker's result. The run is valid if every verdict is "yes".
 
-    titles: for each verdict's `model`, marked with N_. figures: JSON of a bounded size for `--json`.
+    titles: for each verdict's `model`, marked with N_.
     warnings: wrong replies that Maelstrom accepts, each with its counterexample. They do not change the verdict.
     """
 
     verdicts: Sequence[Verdict]
     titles: Mapping[str, str]
-    figures: Mapping[str, Json] = field(default_factory=dict)
+    figures: WorkloadFigures = field(default_factory=WorkloadFigures)
     warnings: Sequence[Verdict] = ()
 
 

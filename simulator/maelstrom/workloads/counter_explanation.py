@@ -29,7 +29,7 @@ SEVERAL = N_("No single acknowledged add, missed or counted twice, accounts for 
 
 def explained(verdict: Verdict, read: Record, history: Sequence[Record], possible: Sequence[tuple[int, int]]) -> Verdict:
     """The violation by the final `read`, restated. possible: the values that it could have returned, as closed intervals."""
-    value = cast(int, read.result)
+    value = total_of(read)
     difference = min((value - end for interval in possible for end in interval), key=abs)
     template = OFF if possible[0][0] < possible[-1][1] else TOO_HIGH if difference > 0 else TOO_LOW
     facts = [sentence(template, **verdict.values, difference=excerpt(abs(difference)))]
@@ -45,17 +45,27 @@ def explained(verdict: Verdict, read: Record, history: Sequence[Record], possibl
     return replace(restated(verdict, found), smallest=not shown)
 
 
+def delta_of(add: Record) -> int:
+    """What an add adds."""
+    return cast(int, add.value)
+
+
+def total_of(read: Record) -> int:
+    """What a successful read returned. Any reply but an integer would have failed the read."""
+    return cast(int, read.result)
+
+
 def _causes(read: Record, adds: Sequence[Record], fits: Callable[[int], bool]) -> Iterator[tuple[Sentence, list[Record]]]:
     """fits: whether the read would be right without an error of this size."""
     by_node: dict[str, list[int]] = {}
     for add in adds:
         if add.outcome == "ok":
-            by_node.setdefault(add.node, []).append(cast(int, add.value))
+            by_node.setdefault(add.node, []).append(delta_of(add))
     if read.node in by_node and sum(by_node[read.node]) == read.result:
         yield sentence(ONLY_OWN, node=read.node), []
     is_explained = False
     for template, outcomes, factor in ((REPEATED, ("ok", "info", None), 1), (MISSED, ("ok",), -1), (APPLIED, ("fail",), 1)):
-        if found := [add for add in adds if add.outcome in outcomes and fits(factor * cast(int, add.value))]:
+        if found := [add for add in adds if add.outcome in outcomes and fits(factor * delta_of(add))]:
             is_explained = True
             yield sentence(template, adds=_listed([f"{add.value:+} ({add.node}, {completed_at(add)})" for add in found])), found
     if by_node and not is_explained:

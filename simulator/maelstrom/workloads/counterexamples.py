@@ -7,7 +7,7 @@ matters, which every view shows in place of that result.
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import reduce
-from typing import TypedDict, TypeVar
+from typing import TypedDict, TypeVar, cast
 
 from simulator.engine.clock import S
 from simulator.engine.words import N_
@@ -39,6 +39,11 @@ class Restated(Verdict):
 def sentence(template: str, **values: object) -> Sentence:
     """See Sentence."""
     return {"template": template, "values": values}
+
+
+def nested_sentence(values: Mapping[str, object], name: str = "sentence") -> Sentence:
+    """The sentence that fills the placeholder `name` of another."""
+    return cast(Sentence, values[name])
 
 
 def joined(parts: Iterable[Sentence], template: str = N_("{first} {second}")) -> Sentence:

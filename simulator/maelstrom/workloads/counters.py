@@ -3,14 +3,14 @@
 import re
 from collections.abc import Sequence
 from functools import reduce
-from typing import ClassVar, NamedTuple, cast
+from typing import ClassVar, NamedTuple
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
-from simulator.maelstrom.values import Json, excerpt, shortened
+from simulator.maelstrom.values import excerpt, shortened
 from simulator.maelstrom.workloads import INVARIANTS
-from simulator.maelstrom.workloads.base import Call, Checked, Record, Steps, Workload
-from simulator.maelstrom.workloads.counter_explanation import explained
+from simulator.maelstrom.workloads.base import Call, Checked, Record, Steps, Workload, WorkloadFigures
+from simulator.maelstrom.workloads.counter_explanation import delta_of, explained, total_of
 from simulator.maelstrom.workloads.counterexamples import completed_at, counterexample, precedes, sentence
 from simulator.maelstrom.workloads.replies import acknowledged, integer
 
@@ -58,17 +58,17 @@ class PnCounter(Workload):
     def check(self, history: Sequence[Record]) -> Checked:
         """See Workload."""
         adds = [record for record in history if record.f == "add"]
-        certain = sum(cast(int, add.value) for add in adds if add.outcome == "ok")
-        sums = possible_sums(certain, [cast(int, add.value) for add in adds if add.outcome in ("info", None)])
+        certain = sum(delta_of(add) for add in adds if add.outcome == "ok")
+        sums = possible_sums(certain, [delta_of(add) for add in adds if add.outcome in ("info", None)])
         reads = [record for record in history if record.final and record.outcome == "ok"]
-        wrong = next((read for read in reads if not sums.includes(cast(int, read.result))), None)
+        wrong = next((read for read in reads if not sums.includes(total_of(read))), None)
         if wrong is not None:
             verdict = explained(_violation(wrong, certain, sums), wrong, history, sums.ranges())
         elif reads:
             verdict = Verdict(MODEL, YES, N_("Every final read returned a possible sum of the adds: {sums}."), {"sums": _written(sums)})
         else:
             verdict = Verdict(MODEL, UNKNOWN, N_("Undecided: no final read succeeded."))
-        figures: dict[str, Json] = {
+        figures: WorkloadFigures = {
             "acknowledged_sum": certain,
             "final_reads": [shortened(read.result) for read in reads],
             "acceptable": [[low, high] for low, high in sums.ranges()[:MAX_RANGES]],
@@ -95,8 +95,8 @@ def _impossible_read(history: Sequence[Record]) -> list[Verdict]:
     sums = Sums(0, 1)
     for read in sorted(reads, key=lambda record: (record.completed_ns, record.id)):
         while waiting and not precedes(read, waiting[-1]):
-            sums = sums.with_optional(cast(int, waiting.pop().value))
-        if not sums.includes(cast(int, read.result)):
+            sums = sums.with_optional(delta_of(waiting.pop()))
+        if not sums.includes(total_of(read)):
             template = N_("A read on {node} returned {value} at {time}, which no subset of the adds until then gives. Possible: {sums}.")
             fact = sentence(template, node=read.node, value=excerpt(read.result), time=completed_at(read), sums=_written(sums))
             return [counterexample("impossible_sum", fact, read)]

@@ -6,7 +6,6 @@ first read and last write of each key, and so accepts interleaved writes as read
 """
 
 from collections.abc import Iterator, Sequence
-from typing import cast
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import History
@@ -25,7 +24,7 @@ def write_cycle(history: History) -> Verdict | None:
     """The violation of read uncommitted with the shortest cycle, if there is one. Written values are integers, unique for their key."""
     listed, _unsupported = transactions(history)
     writers = {
-        (step.key, cast(int, step.value)): index
+        (step.key, step.value): index
         for index, transaction in enumerate(listed)
         if transaction.outcome != "fail"
         for step in transaction.steps
@@ -64,7 +63,7 @@ def write_cycle(history: History) -> Verdict | None:
     )
 
 
-def _overwrites(listed: Sequence[Transaction], index: int, writers: dict[tuple[str, int], int]) -> Iterator[Overwrite]:
+def _overwrites(listed: Sequence[Transaction], index: int, writers: dict[tuple[str, object], int]) -> Iterator[Overwrite]:
     """The dependencies that the reads of one transaction prove."""
     foreign: dict[str, list[int]] = {}  # by key, the values of others that it has read since its last write
     written: dict[str, int] = {}

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Generator, Sequence
 from dataclasses import replace
-from typing import TypeAlias, cast
+from typing import TypeAlias
 
 from simulator.engine.chance import Stream
 from simulator.engine.words import N_
@@ -12,11 +12,12 @@ from simulator.maelstrom.values import Body, Json, excerpt
 from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.base import Call, Checked, MalformedReplyError, Record, Steps, Workload
 from simulator.maelstrom.workloads.kafka_checker import check_log
+from simulator.maelstrom.workloads.kafka_explanation import polled
 from simulator.maelstrom.workloads.kafka_offsets import CommittedOffsets
 from simulator.maelstrom.workloads.key_pool import KeyPool
 from simulator.maelstrom.workloads.replies import entries, integer
 
-Messages: TypeAlias = "dict[str, list[list[Json]]]"
+Messages: TypeAlias = "dict[str, list[tuple[int, Json]]]"
 """By key, pairs of offset and message."""
 
 ASSIGN_EVERY = 64
@@ -80,26 +81,30 @@ class Kafka(Workload):
     def ended(self, client: int, record: Record) -> None:
         """Keep track of the records that remain to be read."""
         self._committed.ended(client, record)
-        if record.outcome != "ok":
-            return
-        if record.f == "send":
-            key, offset = cast(str, record.key), cast(int, record.result)
-            self._highest[key] = max(offset, self._highest.get(key, offset))
-            if (key, offset) not in self._read:
-                self._unread.setdefault(key, {})[offset] = None
-        elif record.f == "poll":
-            for key, pairs in cast("list[list[Messages]]", record.result)[0][1].items():
-                unread = self._unread.get(key, {})
-                for pair in pairs:
-                    self._read.add((key, cast(int, pair[0])))
-                    unread.pop(cast(int, pair[0]), None)
-                if not unread:
-                    self._unread.pop(key, None)
+        match record:
+            case Record(f="send", outcome="ok", key=str(key), result=int(offset)):
+                self._note_sent(key, offset)
+            case Record(f="poll"):
+                for key, pairs in polled(record).items():
+                    self._note_read(key, pairs)
 
     def check(self, history: Sequence[Record]) -> Checked:
         """See Workload."""
         warnings = self._committed.warnings() or ([] if self.faults else self._committed.unshared(self.replication_lag_ns))
         return replace(check_log(history), warnings=warnings)
+
+    def _note_sent(self, key: str, offset: int) -> None:
+        self._highest[key] = max(offset, self._highest.get(key, offset))
+        if (key, offset) not in self._read:  # a poll can return a record before its send is acknowledged
+            self._unread.setdefault(key, {})[offset] = None
+
+    def _note_read(self, key: str, pairs: list[tuple[int, Json]]) -> None:
+        unread = self._unread.get(key, {})
+        for offset, _message in pairs:
+            self._read.add((key, offset))
+            unread.pop(offset, None)
+        if not unread:
+            self._unread.pop(key, None)
 
     def _needs_keys(self, client: int) -> bool:
         """Whether a poll would ask for no key or, with adaptive requests, miss the busiest one."""
@@ -108,10 +113,11 @@ class Kafka(Workload):
         return self.config.initial_keys and not self._positions[client]
 
     def _assign(self, client: int, keys: list[str], crashed: bool) -> Steps:
-        committed = entries((yield {"type": "list_committed_offsets", "keys": [*keys]}), "offsets", OFFSETS)
-        if any(type(offset) is not int for offset in committed.values()):
+        listed = entries((yield {"type": "list_committed_offsets", "keys": [*keys]}), "offsets", OFFSETS)
+        committed = {key: offset for key, offset in listed.items() if type(offset) is int}
+        if len(committed) < len(listed):
             raise MalformedReplyError("offsets", OFFSETS)
-        self._committed.note(client, dict.fromkeys(keys) | cast(dict[str, int], committed))
+        self._committed.note(client, dict.fromkeys(keys) | committed)
         self._positions[client] = {key: 0 if crashed else self._positions[client].get(key, 0) for key in keys}
         return None
 
@@ -124,7 +130,7 @@ class Kafka(Workload):
             yield {"type": "commit_offsets", "offsets": {**last}}
         # Only now, because the records of a poll whose commit fails are not in the history, and would appear to be skipped.
         positions |= {key: max(offset + 1, positions.get(key, 0)) for key, offset in last.items()}
-        return [["poll", cast(Json, messages)]]
+        return _poll_result(messages)
 
     def _catch_up(self, starts: list[tuple[str, int]]) -> Steps:
         """Poll a few keys at a time, so that no single request can take long. Returns all records as if from one poll."""
@@ -141,7 +147,7 @@ class Kafka(Workload):
                 idle += not advanced
                 if not positions or idle == MAX_IDLE_POLLS:
                     break
-        return [["poll", cast(Json, found)]]
+        return _poll_result(found)
 
 
 def _send(key: str, message: int) -> Steps:
@@ -151,15 +157,26 @@ def _send(key: str, message: int) -> Steps:
 def _fetch(positions: dict[str, int]) -> Generator[Body, Body, Messages]:
     """One poll request. Keys without records are left out of the result."""
     messages = entries((yield {"type": "poll", "offsets": {**positions}}), "msgs", MESSAGES)
-    for pairs in messages.values():
-        if pairs is not None and not (isinstance(pairs, list) and all(map(_is_pair, pairs))):
+    found: Messages = {}
+    for key, pairs in messages.items():
+        if pairs is not None and not isinstance(pairs, list):
             raise MalformedReplyError("msgs", MESSAGES)
-    return cast(Messages, {key: pairs for key, pairs in messages.items() if pairs})
+        if pairs:
+            found[key] = [*map(_parse_pair, pairs)]
+    return found
 
 
-def _is_pair(pair: Json) -> bool:
-    return isinstance(pair, list) and len(pair) == 2 and type(pair[0]) is int
+def _parse_pair(pair: Json) -> tuple[int, Json]:
+    match pair:
+        case [offset, message] if type(offset) is int:
+            return offset, message
+    raise MalformedReplyError("msgs", MESSAGES)
+
+
+def _poll_result(messages: Messages) -> Json:
+    """The result of a poll in Jepsen's form, from which `polled` reads."""
+    return [["poll", {key: [[offset, message] for offset, message in pairs] for key, pairs in messages.items()}]]
 
 
 def _last_offsets(messages: Messages) -> dict[str, int]:
-    return {key: max(cast(int, pair[0]) for pair in pairs) for key, pairs in messages.items()}
+    return {key: max(offset for offset, _message in pairs) for key, pairs in messages.items()}

@@ -8,14 +8,14 @@ from typing import cast
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import named
 from simulator.judges.consistency.verdict import NO, Verdict
-from simulator.maelstrom.values import Json, excerpt, shortened
+from simulator.maelstrom.values import Json, excerpt, shortened, shortened_text
 from simulator.maelstrom.workloads.base import Record
 from simulator.maelstrom.workloads.counterexamples import (
-    Sentence,
     abridged,
     counterexample,
     joined,
     last_completed,
+    nested_sentence,
     restated,
     sentence,
     with_listing,
@@ -41,7 +41,7 @@ def explained(verdict: Verdict, history: Sequence[Record]) -> Verdict:
     key, values = cast(str, verdict.key), verdict.values
     conflict = [history[number] for number in verdict.conflict or ()]
     polls = [record for record in conflict if record.f == "poll"]
-    fact, decisive = cast(Sentence, original.values["sentence"]), last_completed(polls or conflict)
+    fact, decisive = nested_sentence(original.values), last_completed(polls or conflict)
     if template := {"poll-skip": SKIPPED, "nonmonotonic-poll": WENT_BACK}.get(verdict.more["anomaly"]):
         decisive = _moved(polls, key, values["client"], values["first"], values["second"])
         bounded = {name: shortened(value) for name, value in values.items() if name != "partition"}
@@ -75,7 +75,7 @@ def _phantom(history: Sequence[Record], sent: frozenset[tuple[str | None, str]])
         for key, pairs in polled(poll).items():
             for offset, record in pairs:
                 if (key, named(record)) not in sent:
-                    name = cast(str, shortened(key))
+                    name = shortened_text(key)
                     fact = sentence(PHANTOM, record=excerpt(record), key=name, offset=excerpt(offset), node=poll.node)
                     return replace(counterexample("one_log", fact, poll, (), {poll.id: poll_excerpt(poll, key, [offset])}), key=name)
     return None

@@ -1,7 +1,6 @@
 """Names the operation that makes a register's history non-linearizable, and the write that it contradicts."""
 
 from collections.abc import Sequence
-from typing import cast
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, Verdict
@@ -43,12 +42,18 @@ def explained(verdict: Verdict, history: Sequence[Record]) -> Verdict:
 
 def value_before(record: Record) -> Json:
     """The value that a read returned or a cas expected."""
-    return cast(list[Json], record.value)[0] if record.f == "cas" else record.result
+    match record.f, record.value:
+        case "cas", [expected, _new]:
+            return expected
+    return record.result
 
 
 def value_after(record: Record) -> Json:
     """The value that the key holds after an operation has taken effect."""
-    return cast(list[Json], record.value)[1] if record.f == "cas" else record.value if record.f == "write" else record.result
+    match record.f, record.value:
+        case ("cas", [_, written]) | ("write", written):
+            return written
+    return record.result
 
 
 def evidence(record: Record) -> Sentence:
@@ -93,13 +98,20 @@ def _leaves(record: Record, value: Json) -> bool:
 
 def _may_be_lost(write: Record, old: Json, of_key: list[Record]) -> bool:
     """Whether, up to the next write, its own node still returned the old value and no node returned the new one."""
-    following = next((record for record in of_key if record.f == "write" and record.outcome == "ok" and precedes(write, record)), None)
-    observers = [
-        record
-        for record in of_key
-        if record.f != "write" and record.outcome == "ok" and not precedes(record, write)
-        if following is None or not precedes(following, record)
-    ]
-    return all(value_before(record) != value_after(write) for record in observers) and any(
-        record.node == write.node and precedes(write, record) and value_before(record) == old for record in observers
-    )
+    observers = _observers_until_next_write(write, of_key)
+    new = value_after(write)
+    if any(value_before(record) == new for record in observers):
+        return False
+    # Another node may merely lag behind, but the node that acknowledged the write should know it.
+    later_on_own_node = [record for record in observers if record.node == write.node and precedes(write, record)]
+    return any(value_before(record) == old for record in later_on_own_node)
+
+
+def _observers_until_next_write(write: Record, of_key: list[Record]) -> list[Record]:
+    """The successful reads and cas operations that could have seen `write`: it had begun, and was not known to be overwritten."""
+    succeeded = [record for record in of_key if record.outcome == "ok"]
+    observers = [record for record in succeeded if record.f != "write" and not precedes(record, write)]
+    next_write = next((record for record in succeeded if record.f == "write" and precedes(write, record)), None)
+    if next_write is None:
+        return observers
+    return [record for record in observers if not precedes(next_write, record)]

@@ -7,15 +7,14 @@ if that read misses it although it began after the element was known. A read cou
 from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import accumulate
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from simulator.engine.clock import MS
 from simulator.judges.consistency.history import Operation
-from simulator.maelstrom.values import Json
+from simulator.maelstrom.values import Json, are_integers
 from simulator.maelstrom.workloads.histories import completion
 
 QUANTILES = {"0": 0.0, "0.5": 0.5, "0.95": 0.95, "0.99": 0.99, "1": 1.0}
-_INTEGER = frozenset([int])
 
 
 @dataclass(slots=True)
@@ -35,7 +34,13 @@ class Timeline:
     @property
     def lost(self) -> bool:
         """Whether the last read misses the element, although it was known by then."""
-        return not self.stable and self.last_absent is not None and self.known_before(self.last_absent)
+        return self.lost_in is not None
+
+    @property
+    def lost_in(self) -> Operation | None:
+        """That read, if the element is lost."""
+        read = self.last_absent
+        return read if read is not None and not self.stable and self.known_before(read) else None
 
     @property
     def stable_latency_ms(self) -> int:
@@ -85,12 +90,12 @@ def analyse(operations: Sequence[Operation]) -> Analysis:
 
 def integers_in(elements: list[Json]) -> list[int]:
     """The list itself if it holds only integers, otherwise a copy without the rest. Python would take 1.0 and true for 1."""
-    if _INTEGER.issuperset(map(type, elements)):
-        return cast(list[int], elements)
+    if are_integers(elements):
+        return elements
     return [element for element in elements if type(element) is int]
 
 
-def quantiles(values: Sequence[int]) -> dict[str, Json] | None:
+def quantiles(values: Sequence[int]) -> dict[str, int] | None:
     """Jepsen's quantiles: of n sorted values, the one at index floor(n * q). None without values."""
     ordered = sorted(values)
     return {name: ordered[min(len(ordered) - 1, int(len(ordered) * point))] for name, point in QUANTILES.items()} if ordered else None

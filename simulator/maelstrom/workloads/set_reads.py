@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import cast
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import Operation
@@ -41,8 +40,8 @@ def _warning(model: str, template: str, add: Operation, read: Operation, history
 def _around(element: Json, elements: list[Json]) -> str:
     """If the element is missing, this shows the gap."""
     if type(element) is int:
-        places = (place for place, other in enumerate(elements) if type(other) is int and other >= element)
-        place = min(places, key=lambda place: cast(int, elements[place]), default=len(elements) - 1)
+        not_below = [(other, place) for place, other in enumerate(elements) if type(other) is int and other >= element]
+        place = min(not_below)[1] if not_below else len(elements) - 1
     else:
         place = [*map(identity, elements)].index(identity(element))
     return abridged(elements, [place], lambda item: excerpt(item, 40), context=2)

@@ -1,16 +1,16 @@
 """The broadcast and g-set workloads: clients add distinct integers to an eventually consistent set, and read all of it."""
 
 from collections.abc import Sequence
-from typing import ClassVar, cast
+from typing import ClassVar
 
 from simulator.engine.chance import Stream
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import Operation
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.maelstrom.config import Config
-from simulator.maelstrom.values import Body, Json, excerpt, identity
+from simulator.maelstrom.values import Body, excerpt, identity
 from simulator.maelstrom.workloads import INVARIANTS
-from simulator.maelstrom.workloads.base import Call, Checked, Record, Steps, Workload
+from simulator.maelstrom.workloads.base import Call, Checked, Record, Steps, Workload, WorkloadFigures
 from simulator.maelstrom.workloads.histories import extended, history_of
 from simulator.maelstrom.workloads.replies import acknowledged, items
 from simulator.maelstrom.workloads.set_full import Analysis, Timeline, analyse, integers_in, quantiles
@@ -55,20 +55,20 @@ class GSet(Workload):
         analysis = analyse(history_of(history).operations)
         timelines = analysis.timelines
         latencies_ms = [timeline.stable_latency_ms for timeline in timelines.values() if timeline.stable]
-        lost = [element for element, timeline in timelines.items() if timeline.lost]
+        lost = {element: read for element, timeline in timelines.items() if (read := timeline.lost_in)}
         missing = _missing_from_final_reads(analysis, history)
         finals = [record.outcome for record in history if record.final]
         is_unfinished = bool(finals) and "ok" not in finals
-        for element in () if is_unfinished else lost:  # a read during the load may rightly miss a recent element
-            missing.setdefault(element, cast(Operation, timelines[element].last_absent))
-        figures: dict[str, Json] = {
+        if not is_unfinished:  # a read during the load may rightly miss a recent element
+            missing = lost | missing
+        figures: WorkloadFigures = {
             "attempted": len(timelines),
             "stable": len(latencies_ms),
             "lost": len(lost),
             "never_read": len(timelines) - len(latencies_ms) - len(lost),
             "stale": sum(latency_ms > 0 for latency_ms in latencies_ms),
             "missing": len(missing),
-            "missing_examples": [*sorted(missing)[:MAX_EXAMPLES]],
+            "missing_examples": sorted(missing)[:MAX_EXAMPLES],
             "reads_with_duplicates": analysis.reads_with_duplicates,
             "stable_latency_ms": quantiles(latencies_ms),
         }
@@ -84,8 +84,8 @@ class GSet(Workload):
             return sorted(elements, key=identity)
         ordered = sorted(integers)
         if ordered and ordered[0] >= 0 and ordered[-1] < len(self._elements):
-            ordered = list(map(self._elements.__getitem__, ordered))  # reads share their integers, which saves four fifths of the memory
-        return cast(Json, ordered)
+            return list(map(self._elements.__getitem__, ordered))  # reads share their integers, which saves four fifths of the memory
+        return [*ordered]
 
 
 class Broadcast(GSet):
@@ -96,7 +96,8 @@ class Broadcast(GSet):
 
     def setup_request(self) -> Body:
         """See Workload."""
-        return {"type": "topology", "topology": cast(Json, neighbours(self.config.topology, self.config.nodes))}
+        by_node = neighbours(self.config.topology, self.config.nodes)
+        return {"type": "topology", "topology": {node: [*others] for node, others in by_node.items()}}
 
 
 def _missing_from_final_reads(analysis: Analysis, history: Sequence[Record]) -> dict[int, Operation]:

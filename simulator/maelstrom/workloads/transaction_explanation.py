@@ -1,7 +1,7 @@
 """States an anomaly as what its transactions read and missed, and quotes the micro-operations in question."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import cast
+from typing import Literal, cast
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, Verdict
@@ -14,13 +14,15 @@ from simulator.maelstrom.workloads.counterexamples import (
     counterexample,
     joined,
     last_completed,
+    nested_sentence,
     restated,
     sentence,
     with_listing,
 )
 from simulator.maelstrom.workloads.histories import MAX_LISTED
 
-Step = tuple[str, int, Json]
+Step = tuple[Literal["r"], int, Json] | tuple[Literal["w", "append"], int, int]
+"""A micro-operation: its kind, key and value. Clients write only integers, but a read may return anything."""
 Focus = Mapping[str, Sequence[str]]
 """The keys in question, each with its values in question as JSON."""
 
@@ -39,7 +41,7 @@ def explained(verdict: Verdict, anomalies: Sequence[Anomaly], history: Sequence[
     """A violation from `with_operations`, with its decisive fact first. Other verdicts are unchanged."""
     if verdict.verdict != NO or not verdict.conflict:
         return verdict
-    conflict, fact = [history[number] for number in verdict.conflict], cast(Sentence, verdict.values["sentence"])
+    conflict, fact = [history[number] for number in verdict.conflict], nested_sentence(verdict.values)
     named = (anomaly for anomaly in anomalies if anomaly.name == verdict.more.get("anomaly"))
     found = next((anomaly for anomaly in named if frozenset(anomaly.concerned) == frozenset(verdict.conflict)), None)
     decisive, details = last_completed(conflict), [found.values] if found else []
@@ -54,7 +56,7 @@ def explained(verdict: Verdict, anomalies: Sequence[Anomaly], history: Sequence[
     elif found:
         decisive = next((record for record in conflict if f"T{record.id}" == found.values.get("reader")), decisive)
     elif verdict.more.get("anomaly") == "G0":  # from dirty_writes.py
-        overwrites = [cast(Sentence, fact["values"][name]) for name in ("first", "second")]
+        overwrites = [nested_sentence(fact["values"], name) for name in ("first", "second")]
         fact, details = _led_by(overwrites, sentence(WRITE_CYCLE, count=len(conflict))), [clause["values"] for clause in overwrites]
     focus = _focus(details, conflict)
     excerpts = {record.id: transaction_excerpt(record, focus) for record in conflict if focus}

@@ -1,7 +1,7 @@
 """Warns of reads that no working store returns, although weak isolation levels allow them."""
 
 from collections.abc import Iterator, Sequence
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import Verdict
@@ -44,10 +44,12 @@ class Reads:
         self._reads: list[Read] = []
         for record in history:
             own: dict[int, tuple[Json, ...]] = {}
-            for f, key, value in steps_of(record):
+            for step in steps_of(record):
+                _f, key, value = step
                 writers = self._writers.setdefault(key, {})
-                if f != "r":
-                    writers[cast(int, value)], own[key] = record, (*own.get(key, ()), value)
+                if step[0] != "r":
+                    writers[step[2]] = record
+                    own[key] = (*own.get(key, ()), value)
                 elif record.outcome == "ok":
                     elements: list[Json] = value if isinstance(value, list) else [] if value is None else [value]
                     self._reads.append(Read(record, key, value, elements, own.get(key, ())))

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import ClassVar, cast
+from typing import ClassVar, TypeGuard
 
 from simulator.engine.chance import Stream
 from simulator.engine.words import N_
@@ -53,7 +53,7 @@ class Transactions(Workload):
             [self.write, *self._pool.write()] if self.random.below(2) else ["r", self._pool.key(), None]
             for _ in range(1 + self.random.below(self.config.max_txn_length))
         ]
-        return Call("txn", None, cast(Json, txn), self._execute(client, txn))
+        return Call("txn", None, [*txn], self._execute(client, txn))
 
     def ended(self, client: int, record: Record) -> None:
         """Remember the first reply that does not match its request."""
@@ -98,17 +98,20 @@ class Transactions(Workload):
         raise NotImplementedError
 
     def _execute(self, client: int, txn: list[list[Json]]) -> Steps:
-        completed = (yield {"type": "txn", "txn": cast(Json, txn)}).pop("txn", None)
-        if not isinstance(completed, list) or len(completed) != len(txn) or not all(map(_completes, txn, completed)):
+        reply = (yield {"type": "txn", "txn": [*txn]}).pop("txn", None)
+        completed = _completed_steps(reply, txn)
+        if completed is None:
             wanted = SAME_OPERATIONS
-        elif self.write == "append" and not all(
-            f != "r" or value is None or isinstance(value, list) for f, _key, value in cast("list[list[Json]]", completed)
-        ):
+        elif self.write == "append" and not all(f != "r" or value is None or isinstance(value, list) for f, _key, value in completed):
             wanted = LIST_READS
         else:
-            return completed
-        self._mismatches[client] = excerpt(completed), wanted
+            return [*self._normalise_reads(completed)]
+        self._mismatches[client] = excerpt(reply), wanted
         raise MalformedReplyError("txn", wanted)
+
+    def _normalise_reads(self, completed: list[list[Json]]) -> list[list[Json]]:
+        """The micro-operations as the history records them."""
+        return completed
 
 
 class ListAppend(Transactions):
@@ -152,8 +155,7 @@ class RwRegister(Transactions):
         verdicts, warnings = ([with_note(verdict, note) for verdict in group] for group in (checked.verdicts, checked.warnings))
         return replace(checked, verdicts=verdicts, warnings=warnings)
 
-    def _execute(self, client: int, txn: list[list[Json]]) -> Steps:
-        completed = cast("list[list[Json]]", (yield from super()._execute(client, txn)))
+    def _normalise_reads(self, completed: list[list[Json]]) -> list[list[Json]]:
         is_zero = [type(value) is int and value == 0 for _f, _key, value in completed]
         self._has_read_zero |= any(is_zero)
         return [[*step[:2], None] if zero else step for step, zero in zip(completed, is_zero, strict=True)]
@@ -167,7 +169,15 @@ def _may_have_dirty_writes(verdict: Verdict) -> bool:
     return verdict.verdict != NO and (verdict.model in anomaly.MODELS or FURTHER_MODELS[verdict.model].is_transactional)
 
 
-def _completes(requested: list[Json], step: Json) -> bool:
+def _completed_steps(reply: Json, txn: list[list[Json]]) -> list[list[Json]] | None:
+    """The micro-operations of `reply`, or None unless they are those of `txn`."""
+    if not isinstance(reply, list) or len(reply) != len(txn):
+        return None
+    steps = [step for step, requested in zip(reply, txn, strict=True) if _completes(step, requested)]
+    return steps if len(steps) == len(txn) else None
+
+
+def _completes(step: Json, requested: list[Json]) -> TypeGuard[list[Json]]:
     """Whether a reply's micro-operation is the requested one. The types matter, because Python takes 1.0 and true for 1."""
     if not isinstance(step, list) or len(step) != 3 or type(step[1]) is not int:
         return False

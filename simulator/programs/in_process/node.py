@@ -85,7 +85,7 @@ class PythonNode:
         try:
             exec(self._program.code, vars(main))
         except _Serving as serving:
-            return cast(_Adapter, serving.args[0])
+            return serving.adapter
         self._log(f"{NEEDS_ADAPTER}\n")
         raise SystemExit
 
@@ -134,6 +134,10 @@ class _Adapter(Protocol):
 
 class _Serving(BaseException):
     """Leaves the program at `node.run()`, where a process would wait for input."""
+
+    def __init__(self, adapter: _Adapter) -> None:
+        super().__init__()
+        self.adapter = adapter
 
 
 class _Stream(io.TextIOBase):

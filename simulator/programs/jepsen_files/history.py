@@ -2,17 +2,19 @@
 
 from collections.abc import Iterator
 from heapq import merge
+from operator import itemgetter
 from typing import cast
 
 from simulator.judges.telling.jepsen import Keyword, edn, entries
 from simulator.programs.jepsen_files.layout import Map, Raw, flat, keyword
-from simulator.programs.jepsen_files.nemesis import Fault, nemesis_operations
+from simulator.programs.jepsen_files.nemesis import nemesis_operations
 from simulator.programs.replay import Replayed
 
 
 def history_entries(replayed: Replayed) -> list[Map]:
     """The entries, each of which `flat` turns into a line of history.edn."""
-    merged = merge(_of_nemesis(replayed), map(_of_client, entries(replayed.history)), key=lambda entry: cast(int, entry[":time"]))
+    of_clients = map(_of_client, entries(map(dict, replayed.history)))
+    merged = merge(_of_nemesis(replayed), of_clients, key=itemgetter(":time"))
     return [{":index": index, **entry} for index, entry in enumerate(merged)]
 
 
@@ -34,7 +36,7 @@ def _of_client(entry: dict[str, object]) -> Map:
 
 
 def _of_nemesis(replayed: Replayed) -> Iterator[Map]:
-    faults = cast(list[Fault], replayed.results["faults"])
+    faults = replayed.results["faults"]
     for at_ns, f, *values in nemesis_operations(faults, replayed.recorded.recording.header.config.nodes):
         for value in values:
             yield {":type": keyword("info"), ":process": keyword("nemesis"), ":f": keyword(f), ":value": value, ":time": at_ns}

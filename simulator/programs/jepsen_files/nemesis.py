@@ -2,22 +2,14 @@
 
 from collections.abc import Iterator, Sequence
 from itertools import groupby, permutations
-from typing import NamedTuple, TypedDict, cast
+from typing import NamedTuple, cast
 
+from simulator.maelstrom.result_types import Fault
 from simulator.programs.jepsen_files.layout import Map, Raw, flat, keyword
 
 OF_NODES = {"crash": ("kill", "killed"), "restart": ("start", "started"), "pause": ("pause", "paused"), "resume": ("resume", "resumed")}
 OF_PACKETS = {"loss": ":loss", "duplication": ":duplicate", "extra_delay": ":delay"}
 OF_LINKS = ("partition", "isolate", "cut", "mend")
-
-
-class Fault(TypedDict):
-    """An action that was applied."""
-
-    at_ns: int
-    kind: str
-    target: str
-    params: dict[str, object]
 
 
 class NemesisOperation(NamedTuple):

@@ -2,9 +2,9 @@
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
-from typing import cast
 
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES
+from simulator.maelstrom.result_types import Traffic
 from simulator.maelstrom.results import AVAILABILITY, OUTCOMES, PROGRESS, PROTOCOL, TARGETS, WORKLOAD
 from simulator.programs.jepsen_files.layout import Map, keyword, pretty, single_precision
 from simulator.programs.jepsen_files.workloads import VALID, workload_results
@@ -36,16 +36,16 @@ def results_edn(replayed: Replayed) -> str:
         verdicts = [check["verdict"] for check in checks if check["group"] == group]
         return VALID[_worst(verdicts) if verdicts or was_checked else UNKNOWN]
 
-    operations = cast(Map, replayed.results["operations"])
-    fraction = cast(float | None, operations["ok_fraction"])
+    operations = replayed.results["operations"]
+    fraction = operations["ok_fraction"]
     has_targets = any(check["group"] == TARGETS for check in checks)
     text = pretty(
         {
             **ALWAYS_VALID,
             ":exceptions": {":valid?": valid(PROTOCOL)},
-            ":stats": _stats(cast(dict[str, dict[str, int]], operations["by_f"]), valid(PROGRESS)),
+            ":stats": _stats(operations["by_f"], valid(PROGRESS)),
             ":availability": {":valid?": valid(AVAILABILITY), ":ok-fraction": fraction and single_precision(fraction)},
-            ":net": _net(cast(dict[str, dict[str, float | None]], replayed.results["net"])),
+            ":net": _net(replayed.results["net"]),
             ":workload": (workload_results(replayed) if was_checked else {}) | {":valid?": valid(WORKLOAD)},
             **({":targets": {":valid?": valid(TARGETS)}} if has_targets else {}),
             ":valid?": VALID[verdict],
@@ -68,7 +68,7 @@ def _stats(by_f: Mapping[str, Mapping[str, int]], valid: object) -> Map:
     return {":valid?": valid, **counted(sum(map(Counter, by_f.values()), Counter[str]())), ":by-f": kinds}
 
 
-def _net(net: Mapping[str, Mapping[str, float | None]]) -> Map:
+def _net(net: Mapping[str, Traffic]) -> Map:
     parts: Map = {}
     for name in ("all", "clients", "servers"):
         sent, ratio = net[name]["msg_count"], net[name]["msgs_per_op"]

@@ -2,11 +2,9 @@
 
 from collections import Counter
 from collections.abc import Callable, Sequence
-from typing import cast
 
 from simulator.engine.clock import MS
 from simulator.histories.program_verdicts import history_of_rows
-from simulator.judges.consistency.history import Operation
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES
 from simulator.judges.telling.jepsen import edn
 from simulator.maelstrom.results import WORKLOAD
@@ -24,7 +22,7 @@ MAX_STALE, MAX_DUPLICATED = 8, 48
 def workload_results(replayed: Replayed) -> Map:
     """The map in Maelstrom's order, for a test whose workload was checked. The caller sets the value of :valid?."""
     checks = [check for check in checks_of(replayed.summary) if check["group"] == WORKLOAD]
-    found = _BY_WORKLOAD[str(replayed.results["workload"])](replayed, checks)
+    found = _BY_WORKLOAD[replayed.results["workload"]](replayed, checks)
     return found if ":valid?" in found else {":valid?": None, **found}
 
 
@@ -39,9 +37,12 @@ def _echo(replayed: Replayed, checks: Sequence[Check]) -> Map:
 
 def _unique_ids(replayed: Replayed, _checks: Sequence[Check]) -> Map:
     ids = [row["result"] for row in replayed.history if row["outcome"] == "ok"]
-    frequent = Counter(map(edn, ids)).most_common(min(MAX_DUPLICATED, cast(int, replayed.results["duplicated"])))
+    figures = replayed.results
+    frequent = Counter(map(edn, ids)).most_common(min(MAX_DUPLICATED, figures["duplicated"]))
     return {
-        **{f":{name}-count": replayed.results[name] for name in ("attempted", "acknowledged", "duplicated")},
+        ":attempted-count": figures["attempted"],
+        ":acknowledged-count": figures["acknowledged"],
+        ":duplicated-count": figures["duplicated"],
         ":duplicated": dict(sorted(item for item in frequent if item[1] > 1)),
         ":range": [Raw(edn(end(ids, key=_rank, default=None))) for end in (min, max)],
     }
@@ -63,7 +64,7 @@ def _set(replayed: Replayed, _checks: Sequence[Check]) -> Map:
     duplicated = Counter[int]()
     for read in analysis.reads if analysis.reads_with_duplicates else ():
         duplicated |= Counter({element: count for element, count in Counter(read.integers).items() if count > 1})
-    stable_ms = cast(Map | None, figures["stable_latency_ms"])
+    stable_ms = figures["stable_latency_ms"]
     return {
         ":worst-stale": tuple(_stale(timelines[element]) for element in worst),
         ":duplicated-count": len(duplicated),
@@ -83,14 +84,15 @@ def _set(replayed: Replayed, _checks: Sequence[Check]) -> Map:
 
 
 def _stale(timeline: Timeline) -> Map:
-    known, absent = cast(Operation, timeline.known), cast(Operation, timeline.last_absent)
+    known, absent = timeline.known, timeline.last_absent
     return {
         ":element": timeline.add.value,
         ":outcome": keyword("stable"),
         ":stable-latency": timeline.stable_latency_ms,
         ":lost-latency": None,
-        ":known": {":time": known.completed_ns, ":type": keyword("ok"), ":client": known.client, ":f": keyword(known.f)},
-        ":last-absent": {":time": absent.invoked_ns, ":type": keyword("invoke"), ":client": absent.client, ":f": keyword(absent.f)},
+        ":known": known and {":time": known.completed_ns, ":type": keyword("ok"), ":client": known.client, ":f": keyword(known.f)},
+        ":last-absent": absent
+        and {":time": absent.invoked_ns, ":type": keyword("invoke"), ":client": absent.client, ":f": keyword(absent.f)},
     }
 
 
@@ -106,13 +108,14 @@ def _counter(replayed: Replayed, checks: Sequence[Check]) -> Map:
         for row in rows
         if row["f"] == "read"
     )
-    return {":errors": errors or None, ":final-reads": _listed(replayed, "final_reads"), ":acceptable": _listed(replayed, "acceptable")}
+    figures = replayed.results
+    return {":errors": errors or None, ":final-reads": tuple(figures["final_reads"]), ":acceptable": tuple(figures["acceptable"])}
 
 
 def _lin_kv(replayed: Replayed, checks: Sequence[Check]) -> Map:
     """The checker stops at the first key that is not linearizable, so only a valid test has a result for every key."""
     verdict, key = checks[0]["verdict"], checks[0].get("key")
-    keys = sorted({int(str(row["key"])) for row in replayed.history}) if verdict == YES else [] if key is None else [int(str(key))]
+    keys = sorted({int(str(row["key"])) for row in replayed.history}) if verdict == YES else [] if key is None else [int(key)]
     result = {":linearizable": {":valid?": VALID[verdict]}, ":timeline": {":valid?": True}, ":valid?": VALID[verdict]}
     return {":results": dict.fromkeys(map(str, keys), result), ":failures": keys if verdict == NO else []}
 
@@ -130,12 +133,8 @@ def _failed(checks: Sequence[Check]) -> list[Check]:
     return [check for check in checks if check["verdict"] == NO]
 
 
-def _listed(replayed: Replayed, figure: str) -> tuple[object, ...]:
-    return tuple(cast(list[object], replayed.results[figure]))
-
-
 def _anomalies(replayed: Replayed) -> tuple[Raw, ...]:
-    return tuple(sorted(set(map(keyword, _listed(replayed, "anomalies")))))
+    return tuple(sorted(set(map(keyword, replayed.results["anomalies"]))))
 
 
 _BY_WORKLOAD: dict[str, Callable[[Replayed, Sequence[Check]], Map]] = {

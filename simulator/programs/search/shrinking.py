@@ -4,10 +4,10 @@ from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 from math import ceil
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from simulator.engine.action import Action
-from simulator.maelstrom.results import AVAILABILITY, PROGRESS, TARGETS
+from simulator.maelstrom.results import AVAILABILITY, PROGRESS, TARGETS, fault_of
 from simulator.programs.runner import Trial
 from simulator.programs.search.seeds import SeedResult, patient, run_schedule, with_longer_recovery
 from simulator.python_api.forked_workers import ForkedWorkers
@@ -53,7 +53,7 @@ def _attempt(trial: Trial, group: str, schedule: Schedule) -> Reproduced:
 
 
 def _schedule(result: SeedResult) -> Schedule:
-    return cast(Schedule, [action.document() for action in result.trial.actions])
+    return [*map(fault_of, result.trial.actions)]
 
 
 def _with_actions(trial: Trial, schedule: Schedule) -> Trial:

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 from math import ceil
-from typing import Literal, NamedTuple, TypeAlias, cast
+from typing import Literal, NamedTuple, TypeAlias
 
 from simulator.engine.clock import MAX_NS, S
 from simulator.inputs.recorded_run import RecordedRun
@@ -66,7 +66,8 @@ class Space:
         if header.config.workload not in KEYED_WORKLOADS:
             return limited
         history = replay(plain, with_trace=False).history
-        first_ns = next((cast(int, row["completed_ns"]) for row in history if row["f"] in UPDATES and row["outcome"] == "ok"), MAX_NS)
+        updates_ns = (row["completed_ns"] for row in history if row["f"] in UPDATES and row["outcome"] == "ok")
+        first_ns = next((at_ns for at_ns in updates_ns if at_ns is not None), MAX_NS)
         startup_s = float(min(MAX_STARTUP_S, ceil(first_ns / S)))
         return replace(limited, has_leader=has_leader(header.config.nodes, plain.recording.entries()), startup_s=startup_s)
 

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING
 
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import S
@@ -43,6 +43,7 @@ class Command(TerminalCommand):
 
     help = "Test your own program, in any language, with Maelstrom's workloads."
     unknown_hint = " (put -- before arguments that are for the program)"
+    options: flags.Options
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
@@ -122,40 +123,46 @@ class Command(TerminalCommand):
     def run_and_report(self, trial: Trial) -> int:
         """Run one test, save and print its results, and return the exit code."""
         from simulator.programs.runner import run_test
-        from simulator.terminal.maelstrom_report import EXIT_CODES
+        from simulator.terminal.maelstrom_report import EXIT_CODES, validity_of
 
         folder = self.new_folder(trial)
         if self.options["open"]:
             self.live.begin(trial)
-        with self.keep_files(self.logging(folder), folder) as logging, self.start() as progress, self.forking():
-            trial = replace(trial, logging=logging)
-            recorded = (self.live.run if self.options["open"] else run_test)(trial, _Bar(progress, trial))
+        with self.prepare_test(trial, folder) as prepared:
+            run = self.live.run if self.options["open"] else run_test
+            recorded = run(prepared, _Bar(self.progress, prepared))
             replayed, results = self.check_and_save(recorded, folder)
         self.report(replayed, results, folder)
         if self.options["open"]:
             self.live.finish(replayed, folder)
         self.save_page(replayed, folder)
-        return EXIT_CODES[cast(bool | str, results["valid"])]
+        return EXIT_CODES[validity_of(replayed)]
+
+    @contextmanager
+    def prepare_test(self, trial: Trial, folder: Path | None) -> Iterator[Trial]:
+        """A block with a progress bar in which to run `trial`. It yields the test that writes its logs and files into `folder`."""
+        with self.keep_files(self.logging(folder), folder) as logging, self.start(), self.forking():
+            yield replace(trial, logging=logging)
 
     def new_folder(self, trial: Trial) -> Path | None:
         """The folder for a test's results, unless none is wanted."""
         from simulator.programs import store
 
-        return None if self.options["no_store"] else store.new_folder(Path(str(self.options["store"])), trial.config.workload)
+        return None if self.options["no_store"] else store.new_folder(Path(self.options["store"]), trial.config.workload)
 
     def logging(self, folder: Path | None) -> Logging:
         """What the --log options ask for."""
         from simulator.programs import store
 
-        stderr, sends, receives = (bool(self.options[name]) for name in ("log_stderr", "log_net_send", "log_net_recv"))
-        return Logging(folder and folder / store.LOGS, self.say, stderr, sends, receives)
+        options = self.options
+        return Logging(folder and folder / store.LOGS, self.say, options["log_stderr"], options["log_net_send"], options["log_net_recv"])
 
     @contextmanager
     def keep_files(self, logging: Logging, folder: Path | None) -> Iterator[Logging]:
         """`logging` for a test whose nodes' files are kept."""
         from simulator.programs.output_files import keep_outputs
 
-        with keep_outputs(folder, cast(list[str], self.options["arguments"]), self.note) as files:
+        with keep_outputs(folder, self.options["arguments"], self.note) as files:
             yield replace(logging, files=files, note=self.note)
 
     def note(self, line: str) -> None:
@@ -217,7 +224,7 @@ class Command(TerminalCommand):
         if folder is None or header.start_ns is None:
             return
         yield f"Watch the run; {folder / store.PAGE} is the same page as a file:", command_line(["maelstrom", "serve", str(folder)])
-        arguments = cast(list[str], self.options["arguments"])
+        arguments = self.options["arguments"]
         again = ["maelstrom", "again", "--run", str(folder), *flags.program_flag(self.options)]
         if (memory_mb := self.options["memory_limit"]) != flags.DEFAULT_MEMORY_MB:
             again += ["--memory-limit", f"{memory_mb:g}"]
@@ -231,10 +238,10 @@ class Command(TerminalCommand):
         from simulator.programs.runner import Trial
 
         options = self.options
-        count = cast(int, options["test_count"])
+        count = options["test_count"]
         if not 1 <= count <= 10**6:
             raise ProgramError("--test-count must be from 1 to 1,000,000.")
-        config = flags.config_of(options, bool(options["deterministic"]) or flags.names_module(options))
+        config = flags.config_of(options, options["deterministic"] or flags.names_module(options))
         trial = Trial(self.program(), config, flags.seed_of(options))
         for warning in flags.mistyped_flags(options):
             self.say(warning)
@@ -262,7 +269,7 @@ class Command(TerminalCommand):
         return 0
 
     def _new(self) -> int:
-        folder, language = Path(str(self.options["folder"])), str(self.options["language"])
+        folder, language = Path(self.options["folder"]), self.options["language"]
         files = write_kit(folder, language)
         with self.start():
             page = Page(self.screen)
@@ -287,7 +294,7 @@ class Command(TerminalCommand):
     def _saved_run(self) -> Path:
         from simulator.programs import store
 
-        return Path(str(self.options["run"] or Path(str(self.options["store"])) / store.LATEST))
+        return Path(self.options["run"] or Path(self.options["store"]) / store.LATEST)
 
 
 class _Bar:
