@@ -1,7 +1,6 @@
 """Repairs or reports declarations of a custom system that would have no effect, such as a property that watches no existing field."""
 
 import dis
-import sys
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import fields, is_dataclass, replace
@@ -12,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from simulator.engine.actor import Node, snake
 from simulator.engine.custom.checked_calls import NodeError
-from simulator.engine.custom.node_code import code_objects, own_code, own_methods
+from simulator.engine.custom.node_code import code_objects, module_values, own_code, own_methods
 from simulator.engine.custom.reserved_names import RESERVED, RESERVED_NAME
 from simulator.engine.properties import Property
 from simulator.engine.system import System
@@ -83,7 +82,7 @@ def check_watches(cluster: "CheckedCluster") -> None:
     for checked in cluster.telling.properties:
         if checked.watch and known.isdisjoint(checked.watch):
             modules = dict.fromkeys([checked.check.__module__, *(role.__module__ for role in roles)])
-            codes = code_objects([*roles, *(value for module in modules for value in _own_values(module))])
+            codes = code_objects([*roles, *(value for module in modules for value in module_values(module))])
             if any(name in code.co_names for code in codes for name in checked.watch):
                 continue
             if isinstance(checked.watch, str):
@@ -111,7 +110,3 @@ def reserved_assignments(role: type[Node], names: tuple[str, ...]) -> Iterator[t
             loaded = before.argval[-1:] if isinstance(before.argval, tuple) else (before.argval,)  # Python 3.13 loads two at once
             if step.opname == "STORE_ATTR" and step.argval in names and "LOAD_" in before.opname and loaded == code.co_varnames[:1]:
                 yield step.argval, code, (step.positions and step.positions.lineno) or code.co_firstlineno
-
-
-def _own_values(module: str) -> Iterable[object]:
-    return vars(sys.modules[module]).values() if module in sys.modules else ()

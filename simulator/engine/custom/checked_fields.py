@@ -91,9 +91,8 @@ class Fields:
             self._report(NodeError(RESERVED_NAME, name=self._named("role")))
         seen = self._node.seen
         for name, value in fields.items():
-            old = seen.get(name, value)
-            if old is not value and _is_hidden_change(old, value, by_type=name[0] != "_" or name in self._watched):
-                seen[name] = DIFFERENT
+            if seen.get(name, value) is not value:
+                _reveal_change(seen, name, value, by_type=name[0] != "_" or name in self._watched)
             if value.__class__ in FINITE_SCALARS:
                 if name in current:
                     del current[name]
@@ -115,8 +114,8 @@ class Fields:
         self.find_mutations()
         seen = self._node.seen
         for name, value in self._node.__dict__.items():
-            if seen.get(name, value) is not value and _is_hidden_change(seen[name], value, by_type=False):
-                seen[name] = DIFFERENT
+            if seen.get(name, value) is not value:
+                _reveal_change(seen, name, value, by_type=False)
 
     def persisting(self, names: Collection[str]) -> None:
         """The disk is about to keep the values of these fields."""
@@ -215,12 +214,14 @@ class ClassAttributes:
         return self._modified
 
 
-def _is_hidden_change(old: object, value: object, by_type: bool) -> bool:
-    """Whether the values cannot be compared; with `by_type`, also whether they are equal but of different types."""
+def _reveal_change(seen: dict[str, object], name: str, value: object, by_type: bool) -> None:
+    """Make the engine notice a new value that it cannot compare with the `seen` one; with `by_type`, also an equal one of another type."""
     try:
-        return bool(old == value) and by_type and not identical(old, value)
+        is_hidden = bool(seen[name] == value) and by_type and not identical(seen[name], value)
     except Exception:  # the user's __eq__ may raise anything
-        return True
+        is_hidden = True
+    if is_hidden:
+        seen[name] = DIFFERENT
 
 
 def _is_pythons(name: str) -> bool:

@@ -104,27 +104,48 @@ def restore(parts: Iterable[tuple[object, object]]) -> None:
 
 
 def rebuilt(value: object, parts: Parts, done: dict[int, object]) -> object:
-    """A copy of `value` with the earlier contents. `done` has the copies so far, which keeps cycles and aliases, and what to share."""
-    if type(value) in SCALARS or id(value) in done:
-        return done.get(id(value), value)
+    """A copy of `value` with the earlier contents. `done` has the copies so far, which keeps cycles and aliases, and what to share.
+
+    The cases are not functions of their own: more frames for each level would lower the depth of the values that can be copied.
+    """
+    if type(value) in SCALARS:
+        return value
+    if id(value) in done:
+        return done[id(value)]
+
+    # What cannot change itself is copied only if something inside it had to be.
     if isinstance(value, (tuple, Log)):
         items = [item if type(item) in SCALARS else rebuilt(item, parts, done) for item in value]
-        return value if all(map(is_, items, value)) else Log(items) if isinstance(value, Log) else tuple.__new__(type(value), items)
+        if all(map(is_, items, value)):
+            return value
+        return Log(items) if isinstance(value, Log) else tuple.__new__(type(value), items)
+
     part, contents = _earlier(value, parts)
     if isinstance(part, ObjectPart) and not isinstance(contents, dict):
-        return part.spare
+        return part.spare  # hidden state cannot be put together from its contents
+
+    # So is a frozen dataclass. Code and services have no contents here, and so stay shared.
     is_container = isinstance(value, CONTAINERS)
-    if part is None and isinstance(contents, dict) and not is_container:  # frozen, code or a service
+    if part is None and isinstance(contents, dict) and not is_container:
         fields = {name: rebuilt(item, parts, done) for name, item in contents.items()}
-        return value if all(map(is_, fields.values(), contents.values())) else done.setdefault(id(value), refill(blank(value), fields))
-    if not (contents or is_container or attributes(value)):
-        return value  # a sentinel
+        if all(map(is_, fields.values(), contents.values())):
+            return value
+        # Through a cycle, one of the fields may have made the copy already.
+        return done.setdefault(id(value), refill(blank(value), fields))
+
+    is_sentinel = not (contents or is_container or attributes(value))
+    if is_sentinel:
+        return value
+
+    # The copy is registered while it is still empty, so that an item which refers back to it finds it.
     made = done[id(value)] = blank(value)
     if is_container and id(own := own_attributes(value)) in parts:
         refill(vars(made), rebuilt(own, parts, done))
     if isinstance(contents, dict):
         return refill(made, {key: rebuilt(item, parts, done) for key, item in contents.items()})
-    return refill(made, contents if isinstance(value, set) else [rebuilt(item, parts, done) for item in contents])  # type: ignore[attr-defined]
+    if isinstance(value, set):  # like a dict's keys, its items are shared: a copy could have another hash
+        return refill(made, contents)
+    return refill(made, [rebuilt(item, parts, done) for item in contents])  # type: ignore[attr-defined]
 
 
 def outer_copy(value: object, parts: Parts) -> object:

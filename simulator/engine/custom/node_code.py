@@ -1,10 +1,10 @@
 """Lists the bytecode of a custom system."""
 
+import sys
 from collections.abc import Iterable, Iterator
 from functools import cached_property, partial
 from inspect import unwrap
 from types import CodeType, FunctionType
-from typing import cast
 
 from simulator.engine.actor import Node
 
@@ -38,6 +38,11 @@ def own_modules(role: type[Node]) -> list[dict[str, object]]:
     return [method.__globals__ for method in {method.__module__: method for method in own_methods(role)}.values()]
 
 
+def module_values(name: str) -> Iterable[object]:
+    """The globals of an imported module. Unlike `own_values`, it also serves a module without node methods, such as one of properties."""
+    return vars(sys.modules[name]).values() if name in sys.modules else ()
+
+
 def own_code(role: type[Node], unnamed: Iterable[object] = ()) -> list[CodeType]:
     """The code in the files of those methods, without what they import. `unnamed`: functions that may be no global."""
     files = {method.__code__.co_filename for method in own_methods(role)}
@@ -61,8 +66,10 @@ def code_objects(values: Iterable[object]) -> Iterator[CodeType]:
 
 def _wrapped(value: object) -> Iterable[object]:
     """What a decorator's object or a table of functions holds."""
-    if type(value) in (dict, tuple, list):
-        return cast(Iterable[object], value.values() if isinstance(value, dict) else value)
+    if type(value) is dict:
+        return value.values()
+    if type(value) is tuple or type(value) is list:
+        return value
     return [getattr(value, name) for kind, name in WRAPPERS if isinstance(value, kind)]
 
 

@@ -29,13 +29,14 @@ ITEMS_PER_PART = 200
 class Snapshot:
     """The mutable parts of a value, each with a shallow copy."""
 
-    __slots__ = ("_copies", "_parts", "value")
+    __slots__ = ("_by_id", "_copies", "_parts", "value")
 
     def __init__(self, value: object, new: object, earlier: "Snapshot | None" = None) -> None:
         """Search only `new`; reuse `earlier` for the rest of `value`."""
         self.value = value
         self._parts: list[object] = []
         self._copies: list[object] = []
+        self._by_id: Parts | None = None
         self._collect(new)
         if earlier is not None:
             self._parts, self._copies = earlier._parts + self._parts, earlier._copies + self._copies
@@ -57,8 +58,10 @@ class Snapshot:
 
     @property
     def parts(self) -> Parts:
-        """See Parts."""
-        return {id(owner_of(part)): (part, contents) for part, contents in zip(self._parts, self._copies, strict=True)}
+        """See Parts. They are indexed at the first use, because most snapshots are only ever compared."""
+        if self._by_id is None:
+            self._by_id = {id(owner_of(part)): (part, contents) for part, contents in zip(self._parts, self._copies, strict=True)}
+        return self._by_id
 
     @property
     def size(self) -> int:

@@ -103,7 +103,9 @@ def is_filled_in(before: object, after: object) -> bool:
 def _is_filled_in(before: object, after: object) -> bool:
     if before is None or before is after:
         return True
-    if type(before) is not type(after) or (isinstance(before, dict) and list(before) != list(cast(dict[object, object], after))):
+    if type(before) is not type(after):
+        return False
+    if isinstance(before, dict) and isinstance(after, dict) and list(before) != list(after):
         return False
     if not (isinstance(before, (list, tuple, dict)) or _is_record(before)):
         return bool(before == after)
