@@ -3,8 +3,10 @@
 import json
 from collections.abc import Mapping
 
+from pydantic import BaseModel
+
 from simulator.engine.findings import Duration, Share, Text
-from simulator.engine.system import find_system
+from simulator.engine.system import System, find_system
 from simulator.reports.result import Result, Summary
 from simulator.reports.units import number, percent, time
 from simulator.scenarios.mistake import Phrase
@@ -30,13 +32,20 @@ def declared_warnings(result: Result) -> list[Phrase]:
 
 
 def unpromised(system: str, config: Mapping[str, object], summary: Summary) -> set[str]:
-    """The keys of the invariants that were not checked, because this config does not guarantee them. The summary may be empty."""
+    """`unchecked_invariants` for a stored config, which has to be validated first."""
     facts = find_system(system)
     if facts is None or facts.findings.unchecked is None:
         return set()
     try:
         options = facts.config.model_validate_json(json.dumps(config))
     except ValueError:  # a stored run whose options no longer exist
+        return set()
+    return unchecked_invariants(facts, options, summary)
+
+
+def unchecked_invariants(facts: System, options: BaseModel, summary: Summary) -> set[str]:
+    """The keys of the invariants that were not checked, because these options do not guarantee them. The summary may be empty."""
+    if facts.findings.unchecked is None:
         return set()
     metrics = {row["key"]: row["value"] for row in summary.get("metrics", ())}
     return facts.findings.unchecked(options, metrics) - {row["property"] for row in summary.get("breaches", ())}

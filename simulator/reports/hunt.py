@@ -8,7 +8,7 @@ from simulator.engine.system import System
 from simulator.engine.words import N_
 from simulator.reports import assumptions
 from simulator.reports.columns import column
-from simulator.reports.declared import unpromised
+from simulator.reports.declared import unchecked_invariants
 from simulator.reports.headline import headline
 from simulator.reports.history import NAMES, labelled
 from simulator.reports.model import Cell, Report, ReportFinding, Row, Severity, Table, Value
@@ -59,7 +59,7 @@ class Search:
     def statements(self, always: bool) -> dict[str, str]:
         """The invariants or else the coverage checks that apply, by key."""
         checks = (check for check in self.document.facts.properties if check.applies(self.document.options))
-        skipped = unpromised(self.document.system, self.document.config, {})
+        skipped = unchecked_invariants(self.document.facts, self.document.options, {})
         return {check.key: Phrase(check.sentence) for check in checks if check.always == always and check.key not in skipped}
 
 

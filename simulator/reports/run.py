@@ -8,7 +8,7 @@ from simulator.engine.words import N_
 from simulator.reports import assumptions, quantities
 from simulator.reports.client_facts import client_facts, has_client_fault, units
 from simulator.reports.columns import P99, VIOLATED, value_at
-from simulator.reports.declared import declared_warnings, unpromised
+from simulator.reports.declared import declared_warnings, unchecked_invariants
 from simulator.reports.facts import Fact
 from simulator.reports.headline import headline
 from simulator.reports.latency_claims import with_late_share, with_percentiles
@@ -285,7 +285,7 @@ def _no_violation(result: Result, facts: Sequence[Fact]) -> Iterator[Fact]:
         detail=joined(
             achieved.detail if achieved and more else "",
             Phrase(N_("Guarantees that this design does not give were not checked."))
-            if unpromised(result.document.system, result.document.config, result.summary)
+            if unchecked_invariants(result.document.facts, result.options, result.summary)
             else "",
             Phrase(template, count=number(missed), all=number(len(reached))) if missed else "",
         ),

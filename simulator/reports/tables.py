@@ -10,7 +10,7 @@ from simulator.engine.words import N_
 from simulator.reports import columns
 from simulator.reports.client_facts import client_facts
 from simulator.reports.columns import FAILURE_ORIGINS, FAILURE_REASONS, LATENCIES, P99, cell, column, value_at
-from simulator.reports.declared import unpromised
+from simulator.reports.declared import unchecked_invariants
 from simulator.reports.load_facts import growth
 from simulator.reports.model import Cell, Column, Row, Severity, Table, Value
 from simulator.reports.result import Result
@@ -35,7 +35,7 @@ def invariants(result: Result) -> list[Property]:
     facts, applicable = result.document.facts, result.summary.get("promises")
     if applicable is not None:
         return [check for check in facts.properties if check.key in applicable]
-    skipped = unpromised(result.document.system, result.document.config, result.summary)
+    skipped = unchecked_invariants(facts, result.options, result.summary)
     return [check for check in facts.properties if check.always and check.applies(result.document.options) and check.key not in skipped]
 
 
