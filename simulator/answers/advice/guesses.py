@@ -12,7 +12,9 @@ from simulator.systems.architecture.results.guess_note import guesses
 def guess_warnings(document: ScenarioDocument) -> list[str]:
     """For results of many runs, whose bottlenecks differ: a warning that names all guessed values."""
     found = guesses(document.options.parts) if isinstance(document.options, Config) else None
-    return [gettext("All verdicts and capacities here rest on guessed values: {guesses}.").format(guesses=told(found))] if found else []
+    return (
+        [gettext("All verdicts and capacities here rest on guessed values: {guesses}.").format(guesses=told(dict(found)))] if found else []
+    )
 
 
 def limit_warnings(document: ScenarioDocument) -> list[str]:

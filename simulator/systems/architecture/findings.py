@@ -1,7 +1,6 @@
 """What the report of a run says about an architecture: successful attacks, a default timeout, and unknown or nearly used limits."""
 
-from collections.abc import Iterator, Mapping
-from typing import cast
+from collections.abc import Iterator
 
 from simulator.engine.clock import MS
 from simulator.engine.findings import Count, Duration, Findings, FinishedRun, Observation, Origin, Share, Text
@@ -10,6 +9,7 @@ from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.mechanisms import observe_mechanisms
 from simulator.systems.architecture.options.links import Link
 from simulator.systems.architecture.options.unknown_limits import GROUPS, UNRECORDED, has_unrecorded_limits, unknown_limits
+from simulator.systems.architecture.results.result_types import read_summary
 
 NEARLY_FULL, MARGIN = 0.8, 0.05
 """Above this utilisation, an error of MARGIN in the service times changes a result noticeably."""
@@ -34,9 +34,12 @@ def observe(run: FinishedRun[Config]) -> Iterator[Observation]:
 
 def observe_default_timeout(run: FinishedRun[Config]) -> Iterator[Observation]:
     """Calls time out on a link that the scenario does not list, so its user cannot see the timeout."""
-    details = cast(Mapping[str, object], run.raw.get("bottleneck_details") or {})
-    name = cast(Mapping[str, str], run.raw.get("bottleneck_sentence_values") or {}).get("failing")
-    if not name or details.get("resource") not in ("slow", "network") or any(link.target == name for link in run.options.links):
+    summary = read_summary(run.raw)
+    details = summary.get("bottleneck_details")
+    name = (summary.get("bottleneck_sentence_values") or {}).get("failing")
+    if not (name and details and details["resource"] in ("slow", "network")):
+        return
+    if any(link.target == name for link in run.options.links):
         return
     timeout_ms = Link.model_fields["timeout_ms"].default
     claim = Text(N_("calls to {name} have the default link timeout of {time}"), name=name, time=Duration(timeout_ms * MS))
@@ -68,10 +71,10 @@ def _has_unrecorded_limits(run: FinishedRun[Config]) -> bool:
 
 def _warn_of_utilisation(run: FinishedRun[Config]) -> Iterator[Text]:
     """For a run that sustains an open-loop load. In a closed loop, slower responses reduce the load."""
-    details = cast(Mapping[str, object] | None, run.raw.get("bottleneck_details"))
+    details = read_summary(run.raw).get("bottleneck_details")
     if not (details and details["resource"] in UTILISED and run.raw["stable"] and run.raw["served"]):
         return
-    share, component = cast(float, details["utilisation"]), str(details["component"])
+    share, component = details["utilisation"], str(details["component"])
     if share <= NEARLY_FULL or any(clients.arrivals.law == "closed" for clients in run.options.clients):
         return
     template = (
@@ -80,7 +83,7 @@ def _warn_of_utilisation(run: FinishedRun[Config]) -> Iterator[Text]:
         else N_("At {share} utilisation of {name}, 5 % more service time would exceed its capacity.")
     )
     now, more, less = (Share(share * factor, 0) for factor in (1, 1 + MARGIN, 1 - MARGIN))
-    option = LIMIT_OPTIONS.get(str(details["resource"]))
+    option = LIMIT_OPTIONS.get(details["resource"])
     yield Text(template, name=Text(GROUPS[option], names=component) if option else component, share=now, more=more, less=less)
 
 

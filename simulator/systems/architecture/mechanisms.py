@@ -1,7 +1,6 @@
 """The findings that say which of an architecture's mechanisms was at work. All are notes: what clients got decides the verdict."""
 
-from collections.abc import Iterator, Mapping
-from typing import cast
+from collections.abc import Iterator
 
 from simulator.engine.clock import S
 from simulator.engine.findings import LOAD_PROBLEMS, WHILE_SERVING, Duration, FinishedRun, Observation, Share, Text, plural
@@ -10,6 +9,7 @@ from simulator.engine.words import N_
 from simulator.judges.cold_cache import observe_cold_cache
 from simulator.judges.thresholds import SERIOUS_REQUESTS
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.results.result_types import read_summary
 
 SHORT_CIRCUITS = (
     N_("an open circuit breaker made {count} call to {name} fail fast"),
@@ -107,7 +107,7 @@ def _observe_slow_instance(run: FinishedRun[Config]) -> Iterator[Observation]:
     (least, spared), (most, affected), first = rises[0], rises[-1], effects[0]
     if rises[1:]:
         template = N_("while {name} was slow, {affected} took {most}× as long and {spared} {least}×")
-    elif len(cast(list[object], run.raw["requests"])) > 1:
+    elif len(read_summary(run.raw)["requests"]) > 1:
         template = N_("while {name} was slow, {affected} took {most}× as long")
     else:
         template = N_("while {name} was slow, requests took {most}× as long")
@@ -125,7 +125,7 @@ def _observe_slow_instance(run: FinishedRun[Config]) -> Iterator[Observation]:
 
 def _observe_attackers(run: FinishedRun[Config]) -> Iterator[Observation]:
     """Attackers finished more requests than legitimate clients."""
-    everyone = cast(Mapping[str, int], run.raw["operations"])
+    everyone = read_summary(run.raw)["operations"]
     finished, legitimate = everyone["ok"] + everyone["fail"], run.totals.ok + run.totals.failed
     if "users" in run.raw and finished > 2 * legitimate:
         share = 1 - legitimate / finished

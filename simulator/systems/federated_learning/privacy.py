@@ -30,17 +30,39 @@ def _bounds(noise: float, sampled: float, delta: float) -> list[tuple[float, flo
     part.
     """
     by_order = {order: _sampled_divergence(order, noise, sampled) for order in INTEGER_ORDERS}
-    return [
-        (min(by_order[ceil(order)], order / (2 * noise * noise)), log(1 - 1 / order) - log(delta * order) / (order - 1)) for order in ORDERS
-    ]
+    bounds = []
+    for order in ORDERS:
+        divergence = min(by_order[ceil(order)], _gaussian_divergence(order, noise))
+        offset = log(1 - 1 / order) - log(delta * order) / (order - 1)  # Balle et al., theorem 21
+        bounds.append((divergence, offset))
+    return bounds
+
+
+def _gaussian_divergence(order: float, noise: float) -> float:
+    """The Rényi divergence of one round in which the client is sure to take part."""
+    return order / (2 * noise * noise)
 
 
 def _sampled_divergence(order: int, noise: float, sampled: float) -> float:
-    if sampled == 1:
-        return order / (2 * noise * noise)
-    terms, binomial = [], 0.0
+    """The Rényi divergence of one round with sampling, from the binomial expansion in Mironov et al.
+
+    Term k is C(order, k) * sampled^k * (1 - sampled)^(order - k) * exp((k² - k) / (2 noise²)). The terms overflow a float at high orders,
+    so each is kept as its logarithm.
+    """
+    if sampled == 1:  # log(1 - sampled) does not exist
+        return _gaussian_divergence(order, noise)
+    log_terms = []
+    log_binomial = 0.0
     for k in range(order + 1):
-        terms.append(binomial + k * log(sampled) + (order - k) * log(1 - sampled) + (k * k - k) / (2 * noise * noise))
-        binomial += log((order - k) / (k + 1)) if k < order else 0.0
-    largest = max(terms)
-    return (largest + log(fsum(exp(term - largest) for term in terms))) / (order - 1)
+        log_probability = log_binomial + k * log(sampled) + (order - k) * log(1 - sampled)
+        log_moment = (k * k - k) / (2 * noise * noise)
+        log_terms.append(log_probability + log_moment)
+        if k < order:
+            log_binomial += log((order - k) / (k + 1))
+    return _log_sum_exp(log_terms) / (order - 1)
+
+
+def _log_sum_exp(logs: list[float]) -> float:
+    """The logarithm of a sum, from those of its terms. They are scaled by the largest, so that none overflows."""
+    largest = max(logs)
+    return largest + log(fsum(exp(value - largest) for value in logs))

@@ -1,7 +1,7 @@
 """The findings that say which of a load balancer's mechanisms was at work. All are notes: what clients got decides the verdict."""
 
-from collections.abc import Iterator, Mapping
-from typing import cast
+from collections.abc import Iterator
+from typing import NotRequired, TypedDict, cast
 
 from simulator.engine.clock import S
 from simulator.engine.findings import WHILE_SERVING, Duration, FinishedRun, Observation, Share, Text, plural
@@ -26,16 +26,26 @@ TRAFFIC = {
 """By the kind of effect: the kind of finding, and its claim."""
 
 
+class _Summary(TypedDict):
+    """The fields of a run's summary that these findings read."""
+
+    span_s: float  # the time after the warm-up
+    outcomes: dict[str, int]  # requests, by how they ended
+    repeated_non_idempotent: NotRequired[int]
+    server_cache_hit_ratio: NotRequired[float | None]
+
+
 def observe_mechanisms(run: FinishedRun[Config]) -> Iterator[Observation]:
     """The most telling first."""
+    summary = cast(_Summary, run.raw)
     restarts_ns = [action.at_ns for action in run.actions if action.kind == "restart" and action.target.startswith("balancer-")]
     yield from observe_cold_cache(run, restarts_ns, N_("cache hits fell from {before} to {after} after the restart"))
-    yield from _observe_repeats(run)
+    yield from _observe_repeats(summary)
     yield from map(_describe_checks, list_effects(run.timeline, "checked_out"))
     for kind in TRAFFIC:
         yield from map(_describe_traffic, list_effects(run.timeline, kind))
-    yield from _observe_server_caches(run)
-    yield from _observe_draining(run)
+    yield from _observe_server_caches(summary)
+    yield from _observe_draining(run, summary)
 
 
 def _describe_checks(effect: Effect) -> Observation:
@@ -51,13 +61,13 @@ def _describe_checks(effect: Effect) -> Observation:
     )
 
 
-def _observe_repeats(run: FinishedRun[Config]) -> Iterator[Observation]:
-    if repeated := cast(int, run.raw.get("repeated_non_idempotent", 0)):
+def _observe_repeats(summary: _Summary) -> Iterator[Observation]:
+    if repeated := summary.get("repeated_non_idempotent"):
         yield Observation("repeated_requests", "note", plural(repeated, REPEATED), evidence={"repeats": repeated}, extends_headline=True)
 
 
-def _observe_server_caches(run: FinishedRun[Config]) -> Iterator[Observation]:
-    if (ratio := cast(float | None, run.raw.get("server_cache_hit_ratio"))) is not None:
+def _observe_server_caches(summary: _Summary) -> Iterator[Observation]:
+    if (ratio := summary.get("server_cache_hit_ratio")) is not None:
         claim = Text(N_("{share} of requests hit their server's cache"), share=Share(ratio, 0))
         yield Observation("server_cache", "note", claim, evidence={"hit_ratio": ratio}, extends_headline=WHILE_SERVING)
 
@@ -76,13 +86,13 @@ def _describe_traffic(effect: Effect) -> Observation:
     )
 
 
-def _observe_draining(run: FinishedRun[Config]) -> Iterator[Observation]:
+def _observe_draining(run: FinishedRun[Config], summary: _Summary) -> Iterator[Observation]:
     """Crashes failed requests, and none failed from the first drain on. That must follow the warm-up, whose failures do not count."""
     drains = [action for action in run.actions if action.kind == "drain"]
-    if not (drains and run.timeline) or drains[0].at_ns < run.end_ns - cast(float, run.raw["span_s"]) * S:
+    if not (drains and run.timeline) or drains[0].at_ns < run.end_ns - summary["span_s"] * S:
         return
     if any(burst["until_ns"] >= drains[0].at_ns for burst in run.timeline["bursts"]):
         return
-    outcomes, count = cast(Mapping[str, int], run.raw["outcomes"]), len({action.target for action in drains})
+    outcomes, count = summary["outcomes"], len({action.target for action in drains})
     if outcomes["crashed"] + outcomes["refused"]:
         yield Observation("draining", "note", plural(count, DRAINED), evidence={"servers": count}, extends_headline=("failures",))

@@ -44,35 +44,68 @@ class TimelineProbe:
 
     def timeline(self) -> Timeline:
         """The timeline so far, with all queues together, and those of the servers at which requests waited longest."""
-        timeline, recorder, nodes = from_counts(self._counts(), self._cut.window_ns), self._run.recorder, self._run.state.nodes
+        timeline = from_counts(self._counts(), self._cut.window_ns)
         timeline["late"] = count_late(Requests(self._run), self._run.objective)
-        if not self._servers:
+        if not self._servers:  # no window has ended yet
             return timeline
         self._effects.add_to(timeline)
         if self._scale_downs:
             timeline["scale_downs"] = list(self._scale_downs)
-        waiting = recorder.waiting(0, len(nodes))
-        rows = [bisect_left(recorder.times, at_ns) for at_ns in timeline["t_ns"]]
-
-        def queue(name: str, lengths: NDArray[np.int64], long: int) -> Queue:
-            found = backlogs(recorder.times, lengths.tolist(), long, OVERLOADED if name else OVERLOADED_TOGETHER)
-            return Queue(name=name, long=long, lengths=lengths[rows].tolist(), backlogs=found)
-
-        total = waiting.sum(axis=1) + (np.array(recorder.inside).sum(axis=1) if recorder.inside else 0)
-        slots = self._slots_up[min(len(self._slots_up) - 1, bisect_left(rows, int(total.argmax())))] or int(nodes["slots"].max())
-        queues = [queue("", total, slots * LONG_PER_SLOT // 2)]
-        waits = (waiting.max(axis=0) + waiting[-1] + 1) * departure_ns(self._run)
-        by_window = [*self._servers, np.stack([nodes["sent"], nodes["ok"]])][: len(rows)]  # a limit may stop a run within a window
-        deepest = int((waiting.max(axis=0) / nodes["slots"]).argmax())
-        for server in dict.fromkeys([*np.argsort(-waits, kind="stable")[:MAX_SERVERS].tolist(), deepest]):
-            sent, ok = np.array([row[:, server] if server < row.shape[1] else (0, 0) for row in by_window]).T.tolist()
-            found = queue(f"server-{server}", waiting[:, server], LONG_PER_SLOT * int(nodes["slots"][server]))
-            queues.append(found | {"sent": sent, "ok": ok, "pauses": bool(nodes["stops"][server])})
-        self._add_idle_servers(queues, timeline["t_ns"])
-        timeline["queues"], pool = queues, self._run.state.pool
-        if len(sent_ns := pool["sent"][(pool["stage"] != NOWHERE) & (pool["attempt"] == 0) & (pool["outcome"] == IN_SYSTEM)]):
-            timeline["oldest_pending_ns"] = int(sent_ns.min())
+        timeline["queues"] = self._describe_queues(timeline["t_ns"])
+        pending_since_ns = self._find_pending_send_times()
+        if len(pending_since_ns):
+            timeline["oldest_pending_ns"] = int(pending_since_ns.min())
         return timeline
+
+    def _describe_queues(self, window_ends_ns: list[int]) -> list[Queue]:
+        """All queues together come first."""
+        recorder = self._run.recorder
+        waiting = recorder.waiting(0, len(self._run.state.nodes))  # [sample, server]
+        samples = [bisect_left(recorder.times, end_ns) for end_ns in window_ends_ns]
+        queues = [self._describe_total(waiting, samples)]
+        queues += [self._describe_server(server, waiting[:, server], samples) for server in self._choose_servers(waiting)]
+        self._add_idle_servers(queues, window_ends_ns)
+        return queues
+
+    def _describe_total(self, waiting: NDArray[np.int64], samples: list[int]) -> Queue:
+        recorder = self._run.recorder
+        total = waiting.sum(axis=1)
+        if recorder.inside:  # the requests that are queued in the balancers
+            total = total + np.array(recorder.inside).sum(axis=1)
+        # A queue is long for the slots that were up at its peak. If none was, one server's must do.
+        peak_window = min(len(self._slots_up) - 1, bisect_left(samples, int(total.argmax())))
+        slots = self._slots_up[peak_window] or int(self._run.state.nodes["slots"].max())
+        return self._describe_queue("", total, samples, slots * LONG_PER_SLOT // 2)
+
+    def _choose_servers(self, waiting: NDArray[np.int64]) -> list[int]:
+        """Those with the longest waits, and the one with the most queued requests for each slot."""
+        peaks, at_end = waiting.max(axis=0), waiting[-1]
+        # A queue that is still there at the end counts twice, and with the 1, a slow server ranks high even without a queue.
+        waits_ns = (peaks + at_end + 1) * departure_ns(self._run)
+        slowest = np.argsort(-waits_ns, kind="stable")[:MAX_SERVERS].tolist()
+        deepest = int((peaks / self._run.state.nodes["slots"]).argmax())
+        return list(dict.fromkeys([*slowest, deepest]))
+
+    def _describe_server(self, server: int, lengths: NDArray[np.int64], samples: list[int]) -> Queue:
+        nodes = self._run.state.nodes
+        # A limit may stop a run within a window, which then has no reading yet.
+        readings = [*self._servers, np.stack([nodes["sent"], nodes["ok"]])][: len(samples)]
+        # A server that was added later is missing from the earlier readings.
+        counts = [reading[:, server] if server < reading.shape[1] else (0, 0) for reading in readings]
+        sent, ok = np.array(counts).T.tolist()
+        queue = self._describe_queue(f"server-{server}", lengths, samples, LONG_PER_SLOT * int(nodes["slots"][server]))
+        return queue | {"sent": sent, "ok": ok, "pauses": bool(nodes["stops"][server])}
+
+    def _describe_queue(self, name: str, lengths: NDArray[np.int64], samples: list[int], long: int) -> Queue:
+        """Backlogs are found in all samples, but only the lengths at `samples`, the ends of the windows, are kept."""
+        found = backlogs(self._run.recorder.times, lengths.tolist(), long, OVERLOADED if name else OVERLOADED_TOGETHER)
+        return Queue(name=name, long=long, lengths=lengths[samples].tolist(), backlogs=found)
+
+    def _find_pending_send_times(self) -> NDArray[np.int64]:
+        """When each open request was sent. Only the row of its first attempt stands for a request."""
+        pool = self._run.state.pool
+        is_pending = (pool["stage"] != NOWHERE) & (pool["attempt"] == 0) & (pool["outcome"] == IN_SYSTEM)
+        return pool["sent"][is_pending]
 
     def _add_idle_servers(self, queues: list[Queue], times_ns: list[int]) -> None:
         """To the first queue, which is that of all servers. Those that were added later are padded."""

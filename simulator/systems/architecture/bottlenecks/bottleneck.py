@@ -9,6 +9,7 @@ A component that is too slow for its callers' timeouts, or fills a pool with fai
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
+from itertools import product
 from typing import NamedTuple
 
 from simulator.systems.architecture.bottlenecks.failures import ASYNCHRONOUS, FAILING, MIN_FAILURES, Failures, Origin
@@ -299,18 +300,20 @@ class Diagnosis:
 
     def _follows(self, later: int, earlier: int) -> bool:
         """Whether most requests that `earlier` has served need `later` next."""
-        leads_to = [
-            [(number, call) for number, call in enumerate(self._calls) if call.target == end or self._share(call.target, end)]
-            for end in (earlier, later)
-        ]
-        return later != earlier and any(
-            first.in_order
-            and first.source == second.source
-            and before < after
-            and 2 * second.attempts >= self._components[first.source].ended
-            for before, first in leads_to[0]
-            for after, second in leads_to[1]
-        )
+        to_earlier, to_later = self._find_calls_towards(earlier), self._find_calls_towards(later)
+        if later == earlier:
+            return False
+        for (first_number, first), (second_number, second) in product(to_earlier, to_later):
+            # Only if a caller has a single endpoint does a request that takes one of its links go on to the later ones.
+            is_next_step = first.in_order and first.source == second.source and first_number < second_number
+            if is_next_step and second.attempts >= self._components[second.source].ended / 2:
+                return True
+        return False
+
+    def _find_calls_towards(self, component_id: int) -> list[tuple[int, Call]]:
+        """The calls that wait for a component, directly or through others, each with its number."""
+        numbered = enumerate(self._calls)
+        return [(number, call) for number, call in numbered if call.target == component_id or self._share(call.target, component_id)]
 
     def _described(self, symptoms: Sequence[Symptom]) -> Bottleneck:
         cause, components = max(symptoms, key=lambda symptom: symptom.excess).cause, self._components

@@ -41,12 +41,18 @@ class Flow:
         """The slices into which work is cut, which a component's cores bound."""
         work_s: dict[str, float] = defaultdict(float)
         for key, count in self._arrived.items():
-            work_s[key[0]] += min(count, self._capacity[key]) * self._graph.profiles[key].work_s
-        return sum(
-            min(seconds, _instances(part) * part.cores * self._duration_s) * 1000 / part.time_slice_ms
-            for name, seconds in work_s.items()
-            if ((part := self._graph.parts[name]).kind == "service" or part.kind == "store") and part.time_slice_ms
-        )
+            component, _endpoint = key
+            served = min(count, self._capacity[key])
+            work_s[component] += served * self._graph.profiles[key].work_s
+        return sum(self._count_slices(self._graph.parts[name], seconds) for name, seconds in work_s.items())
+
+    def _count_slices(self, part: Drawn, work_s: float) -> float:
+        """0 for a component that runs each call to its end."""
+        if (part.kind != "service" and part.kind != "store") or not part.time_slice_ms:
+            return 0
+        available_s = _instances(part) * part.cores * self._duration_s
+        busy_ms = min(work_s, available_s) * 1000
+        return busy_ms / part.time_slice_ms
 
     @cached_property
     def _arrived(self) -> dict[Key, float]:

@@ -1,13 +1,13 @@
 """Adds a note to each verdict that rests on a value which an import had to guess, or on a limit that it could not find."""
 
 from collections.abc import Collection, Mapping, Sequence
-from typing import cast
+from typing import TypedDict
 
 from simulator.engine.words import N_
 from simulator.systems.architecture.bottlenecks.bottleneck import FAULTS, Bottleneck
 from simulator.systems.architecture.options.diagram import Drawn
 from simulator.systems.architecture.options.unknown_limits import NAMES, Limit
-from simulator.systems.architecture.results.result_types import Verdicts
+from simulator.systems.architecture.results.result_types import NotedVerdict, Verdicts
 
 NOTE = N_("This rests on guessed values: {guesses}.")
 LIMIT_NOTE = N_("This rests on an unknown limit: {limit}. The traces show at least {bound} per instance, and this run may need more.")
@@ -29,8 +29,12 @@ _OPTIONS = {
 _OTHER = N_("other settings of {names}")
 _MAX_NAMES, _SAFE_UTILISATION = 3, 0.7
 
-Sentence = dict[str, object]
-"""{"template", "values"}, where a value is text or another Sentence."""
+
+class Sentence(TypedDict):
+    """A template, marked with N_, and its values."""
+
+    template: str
+    values: dict[str, "Sentence | str"]
 
 
 def with_guess_note(verdicts: Verdicts, parts: Sequence[Drawn], limit: Bottleneck | None, exceeded: Limit | None = None) -> Verdicts:
@@ -40,8 +44,10 @@ def with_guess_note(verdicts: Verdicts, parts: Sequence[Drawn], limit: Bottlenec
     latency, to which every component contributes. If the run `exceeded` the lower bound of a limit, positive verdicts get the note too.
     """
     objective = verdicts["objective"]
-    passed = {"stability": verdicts["stable"], "service": verdicts["served"]} | ({"objective": bool(objective["met"])} if objective else {})
-    values: dict[str, object] = {}
+    passed: dict[NotedVerdict, bool] = {"stability": verdicts["stable"], "service": verdicts["served"]}
+    if objective:
+        passed["objective"] = bool(objective["met"])
+    values: dict[str, Sentence | str] = {}
     affected: set[str] = set()
     has_cause = limit is not None and limit.resource not in (*FAULTS, "errors")
     if limit and has_cause:
@@ -51,12 +57,15 @@ def with_guess_note(verdicts: Verdicts, parts: Sequence[Drawn], limit: Bottlenec
             is_close = _may_be_nearly_full(parts[limit.component], limit)
             affected |= {name for name, is_positive in passed.items() if is_close or not is_positive}
     if exceeded and (verdicts["served"] or (verdicts["stable"] and has_cause)):
-        named = {"template": NAMES[exceeded.option], "values": {"name": exceeded.name, "target": exceeded.target}}
+        named: Sentence = {"template": NAMES[exceeded.option], "values": {"name": exceeded.name, "target": exceeded.target}}
         values |= {"limit": named, "bound": f"{exceeded.value:,}"}
         affected |= {name for name, is_positive in passed.items() if is_positive}
     if not values:
         return verdicts
-    return _noted(verdicts, values, [name for name in passed if name in affected] + ["bottleneck_sentence"] * has_cause)
+    noted = [name for name in passed if name in affected]
+    if has_cause:
+        noted.append("bottleneck_sentence")
+    return _noted(verdicts, values, noted)
 
 
 def _may_be_nearly_full(part: Drawn, limit: Bottleneck) -> bool:
@@ -72,20 +81,22 @@ def _causes(parts: Sequence[Drawn], limit: Bottleneck) -> list[Drawn]:
     return [part.model_copy(update={"guessed": [option for option in part.guessed if option != "cores"]}) for part in ends]
 
 
-def _noted(verdicts: Verdicts, values: dict[str, object], noted: list[str]) -> Verdicts:
+def _noted(verdicts: Verdicts, values: dict[str, Sentence | str], noted: list[NotedVerdict]) -> Verdicts:
     template = NOTE if "limit" not in values else BOTH_NOTES if "guesses" in values else LIMIT_NOTE
     note, objective = _english({"template": template, "values": values}), verdicts["objective"]
-    changed: dict[str, object] = {
+    changed: Verdicts = {
         **verdicts,
         "guess_note": note,
         "guess_note_template": template,
-        "guess_note_values": values,
+        "guess_note_values": {**values},
         "guess_note_on": noted,
     }
-    changed |= {name: WITH_NOTE.format(verdict=changed[name], note=note) for name in noted if name != "objective"}
-    if objective and "objective" in noted:
-        changed["objective"] = objective | {"sentence": WITH_NOTE.format(verdict=objective["sentence"], note=note)}
-    return cast(Verdicts, changed)
+    for name in noted:
+        if name != "objective":
+            changed[name] = WITH_NOTE.format(verdict=changed[name], note=note)
+        elif objective:
+            changed["objective"] = objective | {"sentence": WITH_NOTE.format(verdict=objective["sentence"], note=note)}
+    return changed
 
 
 def guesses(parts: Sequence[Drawn]) -> Sentence | None:
@@ -108,5 +119,5 @@ def grouped(names: Mapping[str, Collection[str]]) -> Sentence | None:
 
 
 def _english(sentence: Sentence) -> str:
-    values = cast(dict[str, Sentence | str], sentence["values"])
-    return str(sentence["template"]).format(**{name: text if isinstance(text, str) else _english(text) for name, text in values.items()})
+    texts = {name: text if isinstance(text, str) else _english(text) for name, text in sentence["values"].items()}
+    return sentence["template"].format(**texts)

@@ -1,6 +1,7 @@
 """The JSON shapes of a run's results. The keys are released: REST responses and exports contain them."""
 
-from typing import NotRequired, TypedDict
+from collections.abc import Mapping
+from typing import Literal, NotRequired, TypedDict, cast
 
 
 class Metric(TypedDict):
@@ -137,6 +138,10 @@ class UnusedLinkReport(TypedDict, total=False):
     unused_link_values: dict[str, str]
 
 
+NotedVerdict = Literal["stability", "service", "objective", "bottleneck_sentence"]
+"""The keys of Verdicts whose sentence may end with a note about guesses."""
+
+
 class Verdicts(BottleneckReport, FailureReport, UnusedLinkReport):
     """Whether the load is stable, is served and meets its SLO, and why not."""
 
@@ -153,7 +158,7 @@ class Verdicts(BottleneckReport, FailureReport, UnusedLinkReport):
     guess_note: NotRequired[str]  # the guessed values that the verdicts in `guess_note_on` rest on; it ends each of their sentences
     guess_note_template: NotRequired[str]
     guess_note_values: NotRequired[dict[str, object]]
-    guess_note_on: NotRequired[list[str]]
+    guess_note_on: NotRequired[list[NotedVerdict]]
 
 
 class ViolationReport(TypedDict):
@@ -202,6 +207,11 @@ class Summary(UsersReport, PoolsReport, Verdicts):
     span_s: float  # the time after the warm-up
     engine_version: str
     digest: str | None
+
+
+def read_summary(stored: Mapping[str, object]) -> Summary:
+    """The summary of a stored run. That of an earlier release lacks the keys that were added since."""
+    return cast(Summary, stored)
 
 
 class SpanRequests(TypedDict):
