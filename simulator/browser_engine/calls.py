@@ -1,7 +1,7 @@
 """What a route's function gets and returns."""
 
 from dataclasses import dataclass
-from typing import NamedTuple, TypeVar, cast
+from typing import NamedTuple, TypeVar
 
 from pydantic import BaseModel
 
@@ -23,7 +23,7 @@ class Call:
 
     def checked(self, shape: type[Shape]) -> Shape:
         """The body. Raises Mistake if it has another shape."""
-        return cast(Shape, checked(shape, loaded(self.body)))
+        return checked(shape, loaded(self.body))
 
 
 class Download(NamedTuple):

@@ -200,7 +200,7 @@ def _fingerprint(scenario: str | None, challenge: str | None) -> str | None:
     if file is None:
         return None
     content = loaded(file.read_bytes())
-    raw = content["scenario"] if challenge else content
+    raw = loaded(content["scenario"]) if challenge else content
     return sha256(json.dumps([raw.get(name) for name in SETUP], sort_keys=True).encode()).hexdigest()[:8]
 
 

@@ -4,7 +4,7 @@ Scalars follow JSON rather than YAML 1.1, in which the labels `No` and `off` are
 """
 
 import re
-from typing import TypeVar, cast
+from typing import TypeVar
 
 import yaml
 from pydantic import BaseModel
@@ -33,7 +33,7 @@ def validated(model: type[Model], value: object, place: Place, context: str = ""
     if not isinstance(value, dict):
         raise place.error(N_("Expected fields in the form `name: value`."), context)
     with place.reporting(context):
-        return cast(Model, checked(model, loaded(value)))
+        return checked(model, loaded(value))
 
 
 def read_block(text: str, file: str, first_line: int, path: FieldPath = ()) -> tuple[object, Place]:

@@ -22,3 +22,4 @@ class ScenarioJson(TypedDict):
     seed: NotRequired[int]
     duration_s: NotRequired[float]
     warm_up_s: NotRequired[float]
+    actions: NotRequired[list[dict[str, object]]]

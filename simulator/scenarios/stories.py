@@ -6,12 +6,13 @@ from functools import cache
 from hashlib import sha256
 from operator import itemgetter
 from pathlib import Path
-from typing import TypedDict
+from typing import TypedDict, cast
 
 from simulator.engine.clock import ns_from_s
 from simulator.engine.system import system_named
 from simulator.scenarios.action_validation import check_actions
 from simulator.scenarios.checked import checked, loaded
+from simulator.scenarios.document_json import ScenarioJson
 from simulator.scenarios.files import BUILTIN, json_files, system_folders
 
 TEXTS = ("title", "summary", "text", "watch_for")
@@ -84,7 +85,7 @@ def _by_signature(files: list[Path]) -> dict[str, Path]:
 
 @cache
 def _setup_of(file: Path) -> Setup:
-    raw = loaded(file.read_bytes())
+    raw = cast(ScenarioJson, loaded(file.read_bytes()))
     facts = system_named(raw["system"])
     options = checked(facts.config, raw.get("config", {}), "config")
     duration_s = raw.get("duration_s", 60)

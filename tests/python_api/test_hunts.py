@@ -12,7 +12,7 @@ import pytest
 import distviz
 from simulator.python_api import parallel_shrinking, pool
 from simulator.python_api.forked_workers import Outcome
-from simulator.scenarios.hunts import minimization
+from simulator.scenarios.hunts import minimization, results
 from tests.own_folder import example, opened
 from tests.python_api.commands import command_json
 from tests.terminal.processes import run
@@ -220,3 +220,17 @@ def test_a_failure_in_a_users_suite_prints_the_seed_and_the_schedule(tmp_path, f
         f"Failing seed {found.failing_seed}, at " in output and found.violation.message in output and "Minimal fault schedule of" in output
     )
     assert all(re.search(rf"E +{row['at_s']:.6f} s: {row['kind']}", output, re.IGNORECASE) for row in found.schedule)
+
+
+def test_the_summary_has_the_declared_keys(found):
+    """Stubs give the search these types, so mypy cannot compare them with what it returns."""
+    shrunk = found.summary["shrunk"]
+    parts = {
+        results.HuntJson: found.summary,
+        results.Violation: found.summary["earliest"][0],
+        results.Shrinking: shrunk,
+        results.Breach: shrunk["breach"],
+        results.Step: shrunk["schedule"][0],
+    }
+    for declared, part in parts.items():
+        assert declared.__required_keys__ <= part.keys(), declared

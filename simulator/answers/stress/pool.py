@@ -1,7 +1,6 @@
 """The scenario behind "Which strategy should I use?": equal servers, Poisson arrivals and exponential service times."""
 
 from collections.abc import Mapping
-from typing import cast
 
 from pydantic import Field, JsonValue
 
@@ -30,7 +29,7 @@ class Pool(Part):
 
 def describe_pool(raw: Mapping[str, object]) -> dict[str, JsonValue]:
     """The scenario document of a Pool: round robin, or the defaults of its proxy. Raises Mistake with a field below "pool"."""
-    pool = cast(Pool, checked(Pool, loaded(dict(raw), "pool"), "pool"))
+    pool = checked(Pool, loaded(dict(raw), "pool"), "pool")
     if pool.servers * pool.workers > SLOTS_AT_MOST:
         raise Mistake("pool.workers", Phrase(N_("A pool can have at most {most:,} workers on all its servers."), most=SLOTS_AT_MOST))
     document: dict[str, JsonValue] = {

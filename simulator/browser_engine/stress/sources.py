@@ -71,7 +71,7 @@ def _read_stage(link_id: str) -> Source:
 
 
 def _read_pool(raw: JsonObject) -> Source:
-    product = cast(Pool, checked(Pool, loaded(raw, "pool"), "pool")).proxy
+    product = checked(Pool, loaded(raw, "pool"), "pool").proxy
     document = describe_pool(raw | {"proxy": None})
     if product is None:
         return Source(link_to(parsed({**document})), {})

@@ -2,7 +2,6 @@
 
 import logging
 from collections.abc import Container, Iterable
-from typing import cast
 
 from simulator.engine.words import N_
 from simulator.runs import Forbidden, Mistake
@@ -66,7 +65,7 @@ def system_rank(key: str) -> int:
 
 
 def _parsed(document: dict[str, object]) -> Choice:
-    chosen = cast(Choice, checked(Choice, loaded(document)))
+    chosen = checked(Choice, loaded(document))
     if len({entry.scenario for entry in chosen.featured}) < len(chosen.featured):
         raise Mistake("featured", N_("A scenario can appear on the home page only once."))
     return chosen

@@ -1,7 +1,7 @@
 """The JSON document of a challenge, and its parser."""
 
 from collections.abc import Mapping
-from typing import Annotated, Any, Literal, TypedDict, cast
+from typing import Annotated, Any, Literal, TypedDict
 
 from pydantic import Field, PrivateAttr
 
@@ -122,7 +122,7 @@ def parse(raw: dict[str, Any] | str | bytes) -> ChallengeDocument:
 
     The stored solution is not run here; see judging.py.
     """
-    document = cast(ChallengeDocument, checked(ChallengeDocument, loaded(raw)))
+    document = checked(ChallengeDocument, loaded(raw))
     scenario = _scenario(document)
     challenge = document.model_copy(update={"scenario": scenario.document()})
     challenge._played = scenario

@@ -1,7 +1,7 @@
 """What a user can choose in the search for a fix. Everything is optional."""
 
 from collections.abc import Mapping
-from typing import Annotated, cast
+from typing import Annotated
 
 from pydantic import Field, field_validator
 
@@ -46,7 +46,7 @@ class FixRequest(Part):
 
 def read_request(raw: Mapping[str, object]) -> FixRequest:
     """Raises Mistake, which names the first field that is wrong."""
-    return cast(FixRequest, checked(FixRequest, loaded(dict(raw))))
+    return checked(FixRequest, loaded(dict(raw)))
 
 
 def list_seeds(request: FixRequest, confirming: int, searching: int = 2) -> dict[str, list[int]]:

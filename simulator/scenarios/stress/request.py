@@ -1,7 +1,7 @@
 """What a user can choose in a stress test. Everything is optional."""
 
 from collections.abc import Mapping
-from typing import Annotated, cast
+from typing import Annotated
 
 from pydantic import Field, field_validator
 
@@ -53,4 +53,4 @@ def expand_keys(tests: object) -> object:
 
 def read_request(raw: Mapping[str, object]) -> StressRequest:
     """Raises Mistake, which names the first field that is wrong."""
-    return cast(StressRequest, checked(StressRequest, loaded(dict(raw))))
+    return checked(StressRequest, loaded(dict(raw)))

@@ -132,7 +132,7 @@ def _change(config: Config, change: Mapping[str, object]) -> Config:
 
 
 def _validate(options: Mapping[str, object]) -> Config:
-    return cast(Config, checked(Config, dict(options), "config"))
+    return checked(Config, dict(options), "config")
 
 
 def _is_realised(remedy: BalancerRemedy, wanted: Config, actual: Config) -> bool:
