@@ -1,6 +1,6 @@
 """Former names of scenarios/experiments: `ranking`, `sizing` and `server_groups`."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from simulator.reports.experiment import experiment_report, headlines
@@ -10,6 +10,7 @@ from simulator.reports.experiment_sizing import TOTAL, size_sentence
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import axes, ranking
 from simulator.scenarios.experiments.results import (
+    CellFacts,
     ExperimentAnswer,
     MetricAnswer,
     MetricCell,
@@ -29,7 +30,7 @@ class Name(NamedTuple):
 
 
 def grid_headlines(
-    document: ScenarioDocument, plan: Plan, answer: ExperimentAnswer, facts: Iterable[Mapping[str, object] | None]
+    document: ScenarioDocument, plan: Plan, answer: ExperimentAnswer, facts: Iterable[CellFacts | None]
 ) -> dict[str, Phrase]:
     """The headline for each metric, from the statistics of all cells in order."""
     positions = axes.cells([dict(axis) for axis in plan["axes"]])

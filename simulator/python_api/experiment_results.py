@@ -11,7 +11,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from simulator.answers.experiments import tables
-from simulator.answers.experiments.data import worst_seed
 from simulator.answers.experiments.results import grid_of
 from simulator.python_api import display, experiment_tables
 from simulator.python_api.arguments import as_int, file_name
@@ -107,7 +106,7 @@ class Experiment:
         chosen = self._data.cells[cell]
         with user_errors():
             document = cell_document(self.scenario.document, dict(self._data.plan), tuple(chosen.at), chosen.servers)
-        worst = worst_seed(chosen)
+        worst = chosen.facts and chosen.facts["worst"]
         assert worst is not None, "the experiment is complete"
         return simulate(Scenario(replace(self.scenario.inputs, document=document)), seed=worst["seed"] if seed is None else seed)
 

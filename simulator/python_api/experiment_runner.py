@@ -19,7 +19,7 @@ from simulator.python_api.shared_work import SharedWork
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments import sizing
 from simulator.scenarios.experiments.plan import cell_document, cells, needs_pilot
-from simulator.scenarios.experiments.results import Plan
+from simulator.scenarios.experiments.results import CellFacts, Plan
 from simulator.scenarios.kernels import compile_on_demand
 from simulator.scenarios.recordings.recording import Recording
 
@@ -38,7 +38,7 @@ class LocalCell:
     warm_ns: int | None = None
     records: Sequence[Record] = ()
     tail: bytes = b""
-    facts: Mapping[str, object] | None = None
+    facts: CellFacts | None = None
     stamp: int = 0
 
 

@@ -117,7 +117,7 @@ def ranking(summary: Summary, cells: Table, replications: Table) -> Table:
     for replication in replications:
         by_cell.setdefault(replication["cell"], []).append(replication)
     for point in points_in(summary["answer"]):
-        ranks = _metric_ranks(point) if "ranks" in point else _latency_ranks(point, cells)
+        ranks = _metric_ranks(point) if "ranks" in point else _latency_ranks(point, cells, estimated)
         for metric, index, status in ranks:
             cell, column = cells[point["cells"][index]], estimated[metric].column
             at = [index if other is None else other for other in point["at"]]
@@ -169,9 +169,10 @@ def _metric_ranks(point: MetricPoint) -> Iterator[tuple[str, int, str]]:
         yield from ((metric, index, status) for status, indices in groups.items() for index in indices)
 
 
-def _latency_ranks(point: LatencyPoint, cells: Table) -> Iterator[tuple[str, int, str]]:
+def _latency_ranks(point: LatencyPoint, cells: Table, estimated: Mapping[str, Quantity]) -> Iterator[tuple[str, int, str]]:
     for metric, best in point["bests"].items():
-        means = [cast(float | None, cells[number][metric]) for number in point["cells"]]
+        estimates = (estimated[metric].of(cells[number]) for number in point["cells"])
+        means = [estimate[0] if estimate else None for estimate in estimates]
         for index in sorted(range(len(means)), key=lambda index: (index not in point["served"], means[index] is None, means[index], index)):
             failing = "error limit exceeded" if cells[point["cells"][index]]["stable"] else "not sustained"
             yield metric, index, "best" if index == best else "sustained" if index in point["served"] else failing

@@ -91,11 +91,11 @@ def _claims(grid: Grid, lines: Sequence[Line]) -> list[Claim]:
 
 def _invariants(grid: Grid, lines: Sequence[Line]) -> Iterator[Claim]:
     """A violation is the headline. Where it tells the compared values apart, the ranking says so."""
-    cells = [cell for cell in grid.cells if cell.metrics.get("broken")]
+    cells = [cell for cell in grid.cells if cell.broken]
     if cells:
         statements = {check.key: check.sentence for check in grid.document.facts.properties}
-        keys = sum((Counter(cell.metrics["breaches"]) for cell in cells), Counter[str]())
-        broken, total = sum(cell.metrics["broken"] for cell in cells), sum(cell.metrics["done"] for cell in cells)
+        keys = sum((Counter(cell.breaches) for cell in cells), Counter[str]())
+        broken, total = sum(cell.broken for cell in cells), sum(cell.done for cell in cells)
         detail = Phrase(
             N_("{broken} of their {total} replications violated {invariants}."),
             broken=number(broken),
@@ -140,7 +140,7 @@ def _list_shared_faults(grid: Grid) -> list[assumptions.Fault]:
 
 
 def _basis(grid: Grid) -> str:
-    replications = counted(sum(cell.latency.get("done", 0) for cell in grid.cells), (N_("{count} replication"), N_("{count} replications")))
+    replications = counted(sum(cell.done for cell in grid.cells), (N_("{count} replication"), N_("{count} replications")))
     cells = counted(len(grid.cells), (N_("{count} configuration"), N_("{count} configurations")))
     ran = Phrase(
         N_("Based on {replications} of {time} in {cells}."), replications=replications, time=time(grid.document.duration_ns), cells=cells

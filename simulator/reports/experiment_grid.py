@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from math import prod
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
@@ -15,10 +15,15 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import verdicts
 from simulator.scenarios.experiments.axes import name_of, setting_of
 from simulator.scenarios.experiments.readings import (
+    EMPTY_FACTS,
+    NO_FACTS,
     compared_in,
+    latency_facts_in,
+    metric_facts_in,
     sizes_in,
 )
 from simulator.scenarios.experiments.results import (
+    CellFacts,
     ExperimentAnswer,
     LatencyFacts,
     MetricFacts,
@@ -35,18 +40,33 @@ class Configuration(NamedTuple):
 
     number: int
     at: Sequence[int]
-    facts: Mapping[str, object] | None
+    facts: CellFacts | None
     servers: int | None = None
 
     @property
     def latency(self) -> LatencyFacts:
-        """`facts` in a latency experiment."""
-        return cast(LatencyFacts, self.facts or {})
+        """`facts` in a latency experiment. Otherwise, and before the first seed, those of no seed."""
+        return latency_facts_in(self.facts) or NO_FACTS
 
     @property
     def metrics(self) -> MetricFacts:
-        """`facts` in a metric experiment."""
-        return cast(MetricFacts, self.facts or {})
+        """The same in a metric experiment."""
+        return metric_facts_in(self.facts) or EMPTY_FACTS
+
+    @property
+    def done(self) -> int:
+        """The number of seeds so far."""
+        return self.facts["done"] if self.facts else 0
+
+    @property
+    def broken(self) -> int:
+        """The number of seeds with an invariant violation."""
+        return self.facts.get("broken", 0) if self.facts else 0
+
+    @property
+    def breaches(self) -> Mapping[str, int]:
+        """The number of seeds that violated each invariant, by its key."""
+        return self.facts.get("breaches", {}) if self.facts else {}
 
 
 @dataclass(frozen=True)

@@ -17,7 +17,7 @@ def metric_claims(grid: Grid, is_ranked: bool) -> Iterator[Claim]:
     """Without a ranking, the means are the result."""
     yield from _wrong_results(grid)
     for index, metric in enumerate(list_metrics(grid)):
-        if lacking := [cell for cell in grid.cells if _count_values(cell, metric.key) < cell.metrics["done"]]:
+        if lacking := [cell for cell in grid.cells if _count_values(cell, metric.key) < cell.done]:
             some, none = N_("{metric} has no value for some seeds {where}"), N_("{metric} has no value for any seed {where}")
             has_some = any(_count_values(cell, metric.key) for cell in lacking)
             text = Phrase(some if has_some else none, metric=quoted(metric.column.title), where=grid.where(lacking))

@@ -151,7 +151,7 @@ def _find_estimate(grid: Grid, cell: Configuration, criterion: Criterion) -> Est
     """A metric needs a value in every seed: the mean of the jobs that finished hides those that did not."""
     if grid.of_metrics:
         found = metric_replication.estimates(cell.metrics).get(criterion.key)
-        return found if found and found["count"] == cell.metrics["done"] else None
+        return found if found and found["count"] == cell.done else None
     return estimates_in(cell.latency).get(criterion.column.key)
 
 
@@ -172,7 +172,7 @@ def _is_unstable(cell: Configuration) -> bool:
 
 def _name_invariant(grid: Grid, cell: Configuration) -> str:
     statements = {check.key: check.sentence for check in grid.document.facts.properties}
-    return next((invariant_name(statements.get(key, key)) for key in sorted(cell.metrics.get("breaches", ()))), "")
+    return next((invariant_name(statements.get(key, key)) for key in sorted(cell.breaches)), "")
 
 
 def _find_nearest(values: Sequence[JsonValue], own: JsonValue) -> int:

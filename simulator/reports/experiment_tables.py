@@ -106,7 +106,7 @@ def _configurations(grid: Grid, own: Mapping[str, Column] | None, lines: Sequenc
     rows = []
     for cell, rank, best in _list_in_order(grid, lines) if is_shown else ():
         name, *texts = _labels(grid, cell)
-        found, done = _estimates(grid, cell), cell.latency.get("done", 0)
+        found, done = _estimates(grid, cell), cell.done
         values = (_figure(of, found.get(of.key), done if own else 0, of.key in best) for of in figures)
         ranks = [Cell(rank, Phrase(RANKS[rank]))] if lines else []
         counts = (Cell(count, number(count)) for count in (done, cell.number))
@@ -172,8 +172,8 @@ def _of_seeds(text: str, count: int, seeds: int) -> str:
 def _result(grid: Grid, cell: Configuration) -> Cell:
     if not cell.facts:
         return Cell(None, UNKNOWN)
-    if broken := cell.metrics.get("broken"):
-        text = _of_seeds(Phrase(N_("invariant violated")), broken, cell.metrics["done"])
+    if cell.broken:
+        text = _of_seeds(Phrase(N_("invariant violated")), cell.broken, cell.done)
         return Cell("violation", text, severity=Severity.VIOLATION)
     state: str = "no_violation" if grid.of_metrics else state_of(cell.latency, grid.slo)
     probe = next((probe for size in grid.sizes for probe in size["probes"] if probe["cell"] == cell.number), None)

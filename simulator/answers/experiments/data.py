@@ -1,13 +1,14 @@
 """The data of an experiment, wherever it is kept: in the database, or in memory for the Python API."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Protocol, cast
+from typing import Protocol
 from uuid import UUID
 
 from pydantic import JsonValue
 
 from simulator.scenarios.experiments import cell, results
-from simulator.scenarios.experiments.results import LatencyFacts, Plan, WorstSeed
+from simulator.scenarios.experiments.readings import latency_facts_in
+from simulator.scenarios.experiments.results import CellFacts, LatencyFacts, Plan
 
 result_types, LATENCIES = results, cell.LATENCIES
 """REST derives its shapes from these."""
@@ -26,7 +27,7 @@ class CellData(Protocol):
     warm_ns: int | None
     records: Sequence[Record]
     tail: bytes
-    facts: Mapping[str, object] | None
+    facts: CellFacts | None
     stamp: int
 
 
@@ -51,10 +52,4 @@ class ExperimentData(Protocol):
 
 def latency_facts(cell: CellData) -> LatencyFacts | None:
     """The statistics of a cell of a latency experiment; None before its first seed."""
-    return cast(LatencyFacts | None, cell.facts)
-
-
-def worst_seed(cell: CellData) -> WorstSeed | None:
-    """The worst seed of a cell; None before its first seed. Both kinds of experiment store it in the same way."""
-    facts = latency_facts(cell)
-    return facts["worst"] if facts else None
+    return latency_facts_in(cell.facts)

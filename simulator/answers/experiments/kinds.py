@@ -14,6 +14,7 @@ from simulator.scenarios.experiments.design import LATENCY, METRICS, Design, des
 from simulator.scenarios.experiments.results import (
     Axis,
     AxisOption,
+    CellFacts,
     LatencyAnswer,
     MetricAnswer,
     Plan,
@@ -40,7 +41,7 @@ class ExperimentKind(Protocol):
     ) -> tuple[Mapping[str, object], Tail]:
         """Run the cell's scenario `document` with `seed` on the recordings `inputs`. Return its record and its latency histogram."""
 
-    def summarise(self, cell: CellData, document: ScenarioDocument, tail: Tail) -> Mapping[str, object]:
+    def summarise(self, cell: CellData, document: ScenarioDocument, tail: Tail) -> CellFacts:
         """The statistics of the cell's records. `tail` is their merged latency histogram."""
 
     # Presentation

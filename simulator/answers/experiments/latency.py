@@ -1,7 +1,6 @@
 """Latency experiments: a system under load, with verdicts on stability and the SLO."""
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import cast
 
 from pydantic import JsonValue
 
@@ -20,6 +19,7 @@ from simulator.scenarios.experiments.cell import LATENCIES, RATES
 from simulator.scenarios.experiments.cell import facts as cell_facts
 from simulator.scenarios.experiments.current import is_current_strategy
 from simulator.scenarios.experiments.proposal import shortlisted, strategy_axes, with_lane_choices
+from simulator.scenarios.experiments.readings import NO_FACTS as NO_FACTS
 from simulator.scenarios.experiments.readings import (
     estimates_in,
 )
@@ -52,20 +52,6 @@ REPLICATION_FIELDS = (
     "failed_or_late",
 )
 
-NO_FACTS: LatencyFacts = {
-    "done": 0,
-    "unstable": 0,
-    "stable": None,
-    "stability": None,
-    "requests": 0,
-    "extras": {},
-    "worst": None,
-    "latency_ms": None,
-    "failure_share": None,
-    "outcomes": {},
-}
-"""The statistics of a cell before its first seed."""
-
 
 class LatencyExperiment:
     """The ExperimentKind of systems that serve a load."""
@@ -89,14 +75,14 @@ class LatencyExperiment:
         assert cell.warm_ns is not None, "the pilot run comes first"
         return replication.record(document, seed, cell.warm_ns, inputs, limit_ms, beat, plan.get("late_ms"))
 
-    def summarise(self, cell: CellData, document: ScenarioDocument, tail: Tail) -> Mapping[str, object]:
+    def summarise(self, cell: CellData, document: ScenarioDocument, tail: Tail) -> LatencyFacts:
         """Rates, stability, and the percentiles of the merged histogram."""
-        return cell_facts([dict(record) for record in cell.records], tail)
+        return cell_facts(cell.records, tail)
 
     def answer(self, row: ExperimentData, document: ScenarioDocument) -> LatencyAnswer:
         """The highest load served and the paired latency differences."""
         cells = ({"facts": cell.facts, "records": cell.records} for cell in row.read_cells("records"))
-        return cast(LatencyAnswer, findings.answer(document, dict(row.plan), cells))
+        return findings.answer(document, row.plan, cells)
 
     def assumptions(self, row: ExperimentData, document: ScenarioDocument) -> list[Phrase]:
         """The assumptions about warm-up, stability and percentiles."""
@@ -138,12 +124,12 @@ class LatencyExperiment:
             "broken": facts.get("broken", 0),
             "warm_up_s": _warm_up_s(cell),
             "latency_ms": facts.get("latency_ms"),
-            **{name: (cell.facts or {}).get(name) for name in CELL_FIELDS},
+            **{name: facts.get(name) if cell.facts else None for name in CELL_FIELDS},
         }
 
     def cell_details(self, cell: CellData) -> dict[str, object]:
         """The replications, and the latency tail if the cell is stable."""
-        stable = cell.facts is not None and cell.facts["stable"]
+        stable = (latency_facts(cell) or NO_FACTS)["stable"]
         latencies_ns, slower = unpacked(bytes(cell.tail)).beyond() if stable else ([], [])
         return {"tail": {"ms": [ns / MS for ns in latencies_ns], "share": slower}, "replications": _replications(cell)}
 

@@ -16,6 +16,8 @@ from simulator.scenarios.experiments.assumptions import metric_assumptions
 from simulator.scenarios.experiments.axes import setting_of, unit_of
 from simulator.scenarios.experiments.plan import compared_axis
 from simulator.scenarios.experiments.proposal import proposed_axes
+from simulator.scenarios.experiments.readings import EMPTY_FACTS as EMPTY_FACTS
+from simulator.scenarios.experiments.readings import metric_facts_in
 from simulator.scenarios.experiments.results import (
     Axis,
     AxisOption,
@@ -28,9 +30,6 @@ from simulator.scenarios.experiments.results import (
 )
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.recordings.recording import Recording
-
-EMPTY_FACTS: MetricFacts = {"done": 0, "metrics": [], "broken": 0, "breaches": {}, "worst": None}
-"""The statistics of a cell before its first seed."""
 
 _metrics: SingleFlight[tuple[UUID, int], list[Metric]] = SingleFlight(16)
 """By experiment and stamp. The stamp changes with every update of the experiment, so the cache cannot go stale."""
@@ -49,7 +48,7 @@ class MetricExperiment:
         """Measure a whole run. The latency histogram stays empty."""
         return metric_replication.record(document, seed, beat), Tail(NOTHING)
 
-    def summarise(self, cell: CellData, document: ScenarioDocument, tail: Tail) -> Mapping[str, object]:
+    def summarise(self, cell: CellData, document: ScenarioDocument, tail: Tail) -> MetricFacts:
         """The estimate of each metric, and the violations."""
         return metric_replication.facts(document, _records(cell))
 
@@ -111,7 +110,7 @@ class MetricExperiment:
 
 
 def _facts(cell: CellData) -> MetricFacts:
-    return cast(MetricFacts, cell.facts or EMPTY_FACTS)
+    return metric_facts_in(cell.facts) or EMPTY_FACTS
 
 
 def _records(cell: CellData) -> list[MetricRecord]:

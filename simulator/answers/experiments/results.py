@@ -23,7 +23,7 @@ from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.document_json import Text
 from simulator.scenarios.experiments import sizing
 from simulator.scenarios.experiments.axes import label_of, title_of
-from simulator.scenarios.experiments.metric_replication import estimate_mean
+from simulator.scenarios.experiments.cell import estimate
 from simulator.scenarios.experiments.plan import cell_document, load_axis
 from simulator.scenarios.experiments.prediction_interval import widening
 from simulator.scenarios.experiments.results import (
@@ -167,7 +167,7 @@ def _measure_probe(row: ExperimentData, probe: Probe, cell: CellData) -> Probe:
     tail = unpacked(bytes(row.read_cell(cell.number, "tail").tail))
     stable = bool(records) and all(record["stable"] for record in records)
     limit_ns = tail.quantile(target["percentile"], sum(record["failed"] for record in records)) if stable else None
-    share = estimate_mean([record["within"] for record in records])
+    share = estimate([record["within"] for record in records])
     if share and share["half"] is not None:
         share["half"] *= widening(records)
     return {

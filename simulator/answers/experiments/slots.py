@@ -51,7 +51,7 @@ class SlotResults:
         if cell.number not in self.records:
             return
         tail = together([unpacked(bytes(cell.tail)), *self.tails[cell.number]])
-        cell.records = added([], map(dict, [*cell.records, *self.records[cell.number]]))
+        cell.records = added(cell.records, self.records[cell.number])
         cell.tail = tail.pack(compress=len(cell.records) == seeds)
         if document:
             cell.facts = kind_of(document).summarise(cell, document, tail)

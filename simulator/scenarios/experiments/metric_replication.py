@@ -6,7 +6,6 @@ Both store the titles and units of their metrics, so they stay readable if the s
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from math import inf, isfinite
-from typing import cast
 
 from simulator.engine.measure import OF_SYSTEM
 from simulator.scenarios import play
@@ -88,11 +87,6 @@ def column(records: Iterable[MetricRecord], key: str) -> dict[int, float]:
     return {seed: value for seed, value in by_seed if value is not None}
 
 
-def estimate_mean(samples: Sequence[float]) -> Estimate | None:
-    """The mean of the seeds' values with its 95 % interval; None without values."""
-    return cast(Estimate | None, estimate(samples))
-
-
 def _reported_metrics(document: ScenarioDocument, sources: Iterable[MetricRecord | MetricFacts]) -> list[Metric]:
     """Every metric that appears in these records or cells, in the system's order. A config need not report all of them."""
     by_key: dict[str, Metric] = {metric["key"]: metric for source in sources for metric in source["metrics"]}
@@ -104,7 +98,7 @@ def _estimate(samples: Sequence[float]) -> Estimate | None:
     """Estimate the mean. Identical values get an interval of width 0, without rounding errors."""
     if len(samples) > 1 and len(set(samples)) == 1:
         return {"mean": samples[0], "half": 0.0, "count": len(samples)}
-    return estimate_mean(samples)
+    return estimate(samples)
 
 
 def _number(value: object) -> float | None:

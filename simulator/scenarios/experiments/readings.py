@@ -3,17 +3,45 @@
 from collections.abc import Mapping, Sequence
 
 from simulator.scenarios.experiments.results import (
+    CellFacts,
     Estimate,
     ExperimentAnswer,
     LatencyFacts,
     LatencyPair,
     LatencyPoint,
     LoadLimit,
+    MetricFacts,
     MetricPair,
     MetricPoint,
     PairedDifference,
     Size,
 )
+
+NO_FACTS: LatencyFacts = {
+    "done": 0,
+    "unstable": 0,
+    "stable": None,
+    "stability": None,
+    "requests": 0,
+    "extras": {},
+    "worst": None,
+    "latency_ms": None,
+    "failure_share": None,
+    "outcomes": {},
+}
+"""The statistics of a latency cell before its first seed."""
+EMPTY_FACTS: MetricFacts = {"done": 0, "metrics": [], "broken": 0, "breaches": {}, "worst": None}
+"""The statistics of a metric cell before its first seed."""
+
+
+def latency_facts_in(facts: CellFacts | None) -> LatencyFacts | None:
+    """`facts`, if they are those of a latency experiment."""
+    return facts if facts and "metrics" not in facts else None
+
+
+def metric_facts_in(facts: CellFacts | None) -> MetricFacts | None:
+    """`facts`, if they are those of a metric experiment."""
+    return facts if facts and "metrics" in facts else None
 
 
 def compared_in(answer: ExperimentAnswer | None) -> int | None:

@@ -141,6 +141,7 @@ class LatencyRecord(TypedDict):
     within: NotRequired[float]  # the share of requests that succeeded in time; only with an SLO or in a sizing
 
 
+@final
 class LatencyFacts(TypedDict):
     """The statistics of a cell, as far as typed code reads them; see cell.py. The optional fields may be missing in stored ones."""
 
@@ -318,6 +319,7 @@ class MetricRecord(TypedDict):
     worst_ns: int | None
 
 
+@final
 class MetricFacts(TypedDict):
     """The statistics of a cell. done: its seeds so far. broken: those with a violation. breaches: their number by invariant."""
 
@@ -377,5 +379,6 @@ class MetricAnswer(TypedDict):
     broken: int
 
 
+CellFacts = LatencyFacts | MetricFacts
 ExperimentAnswer = LatencyAnswer | MetricAnswer | SizingAnswer
-"""They are final, so that a test for a key tells them apart. readings.py reads what only some of them have."""
+"""The members of these unions are final, so that a test for a key tells them apart. See readings.py."""
