@@ -11,11 +11,11 @@ from simulator.scenarios.document_json import ScenarioJson, Text
 from simulator.scenarios.files import BUILTIN, builtin_files
 from simulator.scenarios.spelling import did_you_mean
 from simulator.terminal.command import CommandError
+from simulator.terminal.list_rows import Row
 
 if TYPE_CHECKING:
     from simulator.scenarios.document import ScenarioDocument
 
-Row = dict[str, object]
 _OF_THE_SCENARIO = (("duration_s", "Simulated time", "s"), ("warm_up_s", "Warm-up that is not measured", "s"), ("seed", "Seed", ""))
 
 
@@ -68,7 +68,7 @@ def strategies() -> list[Row]:
                 "options": defaults,
             }
         )
-    return sorted(rows, key=lambda row: (str(row["family"]), str(row["key"])))
+    return sorted(rows, key=lambda row: (row["family"], row["key"]))
 
 
 def bugs(of: Sequence[System]) -> list[Row]:

@@ -1,15 +1,14 @@
 """The tables of `list`. A terminal gets them in groups; a pipe gets one complete row a line, for grep and awk."""
 
 import json
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from itertools import groupby
-from typing import cast
 
+from simulator.terminal.list_rows import Row
 from simulator.terminal.page import Cell, Page, Styled
 
 CHOICES_SHOWN = 12
 VALUE_WIDTH = 24
-Row = Mapping[str, object]
 Column = tuple[str, Callable[[Row], Cell]]
 
 
@@ -17,9 +16,9 @@ def write_list(page: Page, what: str, rows: Sequence[Row], values_are_defaults: 
     """Write the rows that catalogue.py has for `what`."""
     columns, group = _columns(what, page.screen.is_terminal, values_are_defaults)
     if group and not page.screen.is_terminal:
-        columns.insert(1, (group.capitalize(), lambda row: str(row[group])))
+        columns.insert(1, (group.capitalize(), lambda row: str(row.get(group))))
     grouped = bool(group) and page.screen.is_terminal
-    for title, members in groupby(rows, lambda row: str(row[group]) if grouped else ""):
+    for title, members in groupby(rows, lambda row: str(row.get(group)) if grouped else ""):
         page.section(title)
         page.table(
             [] if grouped else [head for head, _cell in columns],
@@ -32,9 +31,9 @@ def _columns(what: str, is_terminal: bool, values_are_defaults: bool) -> tuple[l
     """The columns, and the field that rows are grouped by."""
 
     def plain(head: str, name: str) -> Column:
-        return head, lambda row: str(row[name])
+        return head, lambda row: str(row.get(name))
 
-    key: Column = ("Key", lambda row: Styled(str(row["key"]), "bold"))
+    key: Column = ("Key", lambda row: Styled(row["key"], "bold"))
     value: Column = ("Default" if values_are_defaults else "Value", lambda row: _value(row["value"], is_terminal))
     tables: dict[str, tuple[list[Column], str]] = {
         "scenarios": ([key, plain("Title", "title")], "system"),
@@ -56,12 +55,12 @@ def _columns(what: str, is_terminal: bool, values_are_defaults: bool) -> tuple[l
 
 
 def _strategy(row: Row) -> str:
-    options = ", ".join(f"{name}={_value(value)}" for name, value in cast(Row, row["options"]).items())
+    options = ", ".join(f"{name}={_value(value)}" for name, value in row["options"].items())
     return str(row["description"]) + (f" Options: {options}." if options else "")
 
 
 def _option(row: Row, shorten: bool) -> str:
-    title, description, choices = str(row["title"]), str(row["description"]), [*map(str, cast(list[object], row["choices"]))]
+    title, description, choices = str(row["title"]), str(row["description"]), [*map(str, row["choices"])]
     about = title if description in ("", title) else f"{title}: {description}" if title else description
     if shorten and len(choices) > CHOICES_SHOWN:
         choices = [*choices[:CHOICES_SHOWN], f"and {len(choices) - CHOICES_SHOWN} more"]

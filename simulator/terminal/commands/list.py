@@ -3,19 +3,18 @@
 import json
 import re
 from argparse import ArgumentParser
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import cast
 
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.spelling import did_you_mean
 from simulator.terminal.arguments import add_systems, texts, use_systems
 from simulator.terminal.command import CommandError, TerminalCommand
+from simulator.terminal.list_rows import Row
 from simulator.terminal.process import command_line
 
 KINDS = ("scenarios", "systems", "strategies", "bugs", "invariants", "options")
 SINGULARS = dict(zip(("scenario", "system", "strategy", "bug", "invariant", "option"), KINDS, strict=True))
-Row = dict[str, object]
 
 
 class Command(TerminalCommand):
@@ -106,31 +105,48 @@ exit codes:
 
 
 def _matching(kind: str, rows: Sequence[Row], words: Sequence[str], subject: str) -> list[Row]:
-    """The rows that contain every word. A system's key selects exactly its scenarios."""
+    """The rows that contain every word. Raises CommandError if there are none."""
     from simulator.terminal.catalogue import search_terms
 
-    terms = search_terms() if words and kind == "scenarios" else {}
-    systems = {_folded(str(row["system"])) for row in rows if kind == "scenarios"}
-    searched = [
-        [row["key"], row["title"]]
-        if kind == "options"
-        else [*row.values(), *(terms.get(key, "") for key in cast(list[str], row.get("concepts", [])))]
-        for row in rows
-    ]
-    contents = [_folded(" ".join(map(str, values))) for values in searched]
-    found = [
-        row
-        for row, content in zip(rows, contents, strict=True)
-        if all(word == _folded(str(row["system"])) if word in systems else word in content for word in map(_folded, words))
-    ]
-    if found:
-        return found
     if not rows:
         raise CommandError(f"{subject} has no {'planted bugs' if kind == 'bugs' else kind}.")
+    terms = search_terms() if words and kind == "scenarios" else {}
+    contents = [_build_search_text(kind, row, terms) for row in rows]
+    systems = {_folded(row["system"]) for row in rows} if kind == "scenarios" else set()
+
+    def has_word(row: Row, content: str, word: str) -> bool:
+        # A system's key selects exactly its scenarios: "paxos" must not also find Multi-Paxos.
+        if word in systems:
+            return word == _folded(row["system"])
+        return word in content
+
+    wanted = [_folded(word) for word in words]
+    found = [row for row, content in zip(rows, contents, strict=True) if all(has_word(row, content, word) for word in wanted)]
+    if not found:
+        hint = _suggest_spelling(kind, rows, words, contents)
+        raise CommandError(f"No {kind} match {' '.join(words)}. {hint}".rstrip())
+    return found
+
+
+def _build_search_text(kind: str, row: Row, terms: Mapping[str, list[str]]) -> str:
+    """The text in which words are looked for. terms: the other names of each concept."""
+    if kind == "options":  # a description often names other options, which would match too
+        return _folded(f"{row['key']} {row['title']}")
+    other_names = [terms.get(concept, "") for concept in row.get("concepts", [])]
+    return _folded(" ".join(map(str, [*row.values(), *other_names])))
+
+
+def _suggest_spelling(kind: str, rows: Sequence[Row], words: Sequence[str], contents: Sequence[str]) -> str:
+    """A correction of the first word that no row contains. Empty if each word occurs, only not all in one row."""
     missing = next((word for word in words if not any(_folded(word) in content for content in contents)), "")
-    keys = [*(KINDS if kind == "scenarios" else ()), *(str(row[name]) for name in ("system", "key") for row in rows if name in row)]
-    hint = missing and (did_you_mean(missing, keys) or did_you_mean(missing, sorted(set(re.findall(r"\w{3,}", " ".join(contents))))))
-    raise CommandError(f"No {kind} match {' '.join(words)}. {hint}".rstrip())
+    if not missing:
+        return ""
+    # A misspelt kind, as in `list stratgies`, arrives here as a filter for scenarios.
+    keys = [*KINDS] if kind == "scenarios" else []
+    keys += [row["system"] for row in rows if "system" in row]
+    keys += [row["key"] for row in rows]
+    known_words = sorted(set(re.findall(r"\w{3,}", " ".join(contents))))
+    return did_you_mean(missing, keys) or did_you_mean(missing, known_words)
 
 
 def _folded(text: str) -> str:
@@ -138,7 +154,7 @@ def _folded(text: str) -> str:
 
 
 def _next(kind: str, first: Row) -> Iterator[tuple[str, list[str]]]:
-    key = str(first["key"])
+    key = first["key"]
     if kind == "scenarios":
         yield "Run a scenario:", ["simulate", key]
         yield "See what --set can change in it:", ["list", "options", key]
@@ -149,6 +165,6 @@ def _next(kind: str, first: Row) -> Iterator[tuple[str, list[str]]]:
     elif kind == "bugs":
         from simulator.terminal.catalogue import scenarios
 
-        keys = [str(row["key"]) for row in scenarios() if row["system"] == first["system"]]
+        keys = [row["key"] for row in scenarios() if row["system"] == first["system"]]
         if keys:
             yield "Hunt for a planted bug:", ["hunt", min(keys, key=lambda name: "bug" not in name), "--set", f"faulty={key}"]
