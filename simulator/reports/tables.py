@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from operator import attrgetter
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from simulator.engine.properties import Property
 from simulator.engine.words import N_
@@ -41,7 +41,7 @@ def invariants(result: Result) -> list[Property]:
 
 def run_tables(result: Result) -> list[Table]:
     """The totals, then the details."""
-    tables = [totals_table([result], [""], [True]), *_checks(result), *_parts(result), _output(result)]
+    tables = [totals_table([result], [""], [True]), *_checks(result), *_list_breakdowns(result), _output(result)]
     return [table for table in tables if table.rows]
 
 
@@ -50,7 +50,11 @@ def totals_table(results: Sequence[Result], titles: Sequence[str], is_sound: Seq
     first, (main, more) = results[0], _figures(results)
     figures = [figure for figure in more if figure.column not in [other.column for other in main]]
     figures = _distinct([*main, *figures])
-    by_column = [_ranked(figure.column, [_cell(figure, result) for result in results], is_sound) for figure in figures]
+    is_rising = [result.summary.get("stable") is False and _delays_responses(result) for result in results]
+    by_column = []
+    for figure in figures:
+        cells = [_cell(figure, result, rising) for result, rising in zip(results, is_rising, strict=True)]
+        by_column.append(_ranked(figure.column, cells, is_sound))
     template = N_("After the warm-up, {start} to {end}") if first.start_ns else N_("The whole run, {start} to {end}")
     return Table(
         "totals",
@@ -154,8 +158,8 @@ def _distinct(figures: list[Figure]) -> list[Figure]:
     return [figure._replace(column=named(figure.column)) for figure in figures]
 
 
-def _cell(figure: Figure, result: Result) -> Cell:
-    if figure.column in LATENCIES.values() and result.summary.get("stable") is False and _delays_responses(result):
+def _cell(figure: Figure, result: Result, is_latency_rising: bool) -> Cell:
+    if is_latency_rising and figure.column in LATENCIES.values():
         return Cell(None, Phrase(N_("keeps rising")))
     return cell(figure.column, figure.read(result))
 
@@ -203,51 +207,65 @@ def _checks(result: Result) -> Iterator[Table]:
     yield Table("coverage", Phrase(N_("Coverage checks")), (OUTCOME,), tuple(rows))
 
 
-def _parts(result: Result) -> Iterator[Table]:
-    def rows(key: str) -> list[Data]:
-        found = result.raw.get(key)
-        return found if isinstance(found, list) else []
-
-    def table(key: str, title: str, head: str, wanted: Sequence[Column], data: Sequence[Data], note: str = "") -> Table:
-        shown = tuple(of for of in wanted if any(value_at(row, of.key) is not None for row in data))
-        lines = tuple(Row(_name(row), tuple(cell(of, value_at(row, of.key)) for of in shown)) for row in data)
-        return Table(key, Phrase(title), shown, lines, Phrase(head), Phrase(note) if note else "")
-
-    by_type = (columns.SENT, columns.SUCCEEDED, columns.FAILED, *(columns.BRIEF_LATENCIES if result.summary.get("stable") else ()))
-    yield table("classes", N_("By request class"), N_("Class"), by_type, rows("classes"))
-    yield table("requests", N_("By request type"), N_("Request"), by_type, rows("requests") if rows("requests")[1:] else [])
-    yield table(
-        "servers",
-        N_("By server"),
-        N_("Server"),
-        columns.SERVERS,
-        rows("servers"),
-        N_(
-            "“Sent” counts every attempt; “Succeeded” and “Failed” count requests. A request in service keeps its slot busy during a pause."
-        ),
+def _list_breakdowns(result: Result) -> Iterator[Table]:
+    """The totals by request, server, component and queue. Those that a system does not have are empty."""
+    yield from _tabulate_requests(result)
+    note = N_(
+        "“Sent” counts every attempt; “Succeeded” and “Failed” count requests. A request in service keeps its slot busy during a pause."
     )
+    yield _tabulate("servers", N_("By server"), N_("Server"), columns.SERVERS, _rows_at(result, "servers"), note)
+    yield _tabulate_components(result)
+    pools = [{**row, "name": f"{row['source']} → {row['target']}"} for row in _rows_at(result, "connection_pools")]
+    yield _tabulate("connection_pools", N_("By connection pool"), N_("Connection pool"), columns.CONNECTION_POOLS, pools)
+    yield _tabulate_origins(result)
+    yield _tabulate("queues", N_("Messages by queue"), N_("Queue"), columns.QUEUES, _rows_at(result, "queues"))
+
+
+def _tabulate_requests(result: Result) -> Iterator[Table]:
+    # While a queue keeps growing, a latency would only say when the run ended.
+    latencies = columns.BRIEF_LATENCIES if result.summary.get("stable") else ()
+    wanted = (columns.SENT, columns.SUCCEEDED, columns.FAILED, *latencies)
+    yield _tabulate("classes", N_("By request class"), N_("Class"), wanted, _rows_at(result, "classes"))
+    types = _rows_at(result, "requests")
+    if len(types) > 1:  # a single type would repeat the totals
+        yield _tabulate("requests", N_("By request type"), N_("Request"), wanted, types)
+
+
+def _tabulate_components(result: Result) -> Table:
     hours = result.summary.get("span_s", 0) / 3600
-    components = [
-        {**row, "cost_per_h": cast(float, row["cost"]) / hours if row.get("cost") and hours else None}
-        for row in rows("parts")
-        if row["kind"] != "clients"
+    rows = [
+        {**component, "cost_per_h": component["cost"] / hours if component.get("cost") and hours else None}
+        for component in result.summary.get("parts") or ()
+        if component["kind"] != "clients"
     ]
     note = N_(
         "Times are means over successful requests. Failed calls are those that an instance answered with an error, refused or lost in a "
         "crash, including retries; calls that only timed out at the caller or found no instance are not counted."
     )
-    yield table("components", N_("By component"), N_("Component"), columns.COMPONENTS, components, note)
-    pools = [{**row, "name": f"{row['source']} → {row['target']}"} for row in rows("connection_pools")]
-    yield table("connection_pools", N_("By connection pool"), N_("Connection pool"), columns.CONNECTION_POOLS, pools)
-    origins = [
-        {"name": row["component"], "reason": Phrase(FAILURE_ORIGINS.get(str(row["reason"]), str(row["reason"]))), "failed": row["count"]}
-        for row in rows("failure_origins")
-    ]
+    return _tabulate("components", N_("By component"), N_("Component"), columns.COMPONENTS, rows, note)
+
+
+def _tabulate_origins(result: Result) -> Table:
+    rows = []
+    for origin in _rows_at(result, "failure_origins"):
+        reason = str(origin["reason"])
+        rows.append({"name": origin["component"], "reason": Phrase(FAILURE_ORIGINS.get(reason, reason)), "failed": origin["count"]})
+    wanted = (column("reason", N_("Reason"), "text"), columns.FAILED)
     note = N_("A client may have seen a different reason, such as a timeout after these calls had failed.")
-    yield table(
-        "origins", N_("Failures by origin"), N_("Component"), (column("reason", N_("Reason"), "text"), columns.FAILED), origins, note
-    )
-    yield table("queues", N_("Messages by queue"), N_("Queue"), columns.QUEUES, rows("queues"))
+    return _tabulate("origins", N_("Failures by origin"), N_("Component"), wanted, rows, note)
+
+
+def _rows_at(result: Result, key: str) -> list[Data]:
+    """Empty unless the summary has a list there."""
+    found = result.raw.get(key)
+    return found if isinstance(found, list) else []
+
+
+def _tabulate(key: str, title: str, head: str, wanted: Sequence[Column], data: Sequence[Data], note: str = "") -> Table:
+    """A table of those `wanted` columns in which some row has a value."""
+    shown = tuple(of for of in wanted if any(value_at(row, of.key) is not None for row in data))
+    rows = tuple(Row(_name(row), tuple(cell(of, value_at(row, of.key)) for of in shown)) for row in data)
+    return Table(key, Phrase(title), shown, rows, Phrase(head), Phrase(note) if note else "")
 
 
 def _name(row: Data) -> str:

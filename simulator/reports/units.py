@@ -11,6 +11,7 @@ _TIME_UNITS = ((3_600_000, 2, "h"), (60_000, 10, "min"), (1000, 1, "s"), (1, 0.1
 MINUTE_NS = 60e9
 NOISE = 1e-9
 """An interval this small beside its mean is rounding error."""
+_MAX_DECIMALS = 6
 _BYTE_PREFIXES = ("", "k", "M", "G", "T", "P")
 
 
@@ -97,21 +98,39 @@ def estimate(mean: float | None, half: float | None, unit: str = "", signed: boo
     """A mean with the half-width of its interval, such as "12.3 ± 0.4 ms". The half-width decides how many digits mean something."""
     if mean is None:
         return UNKNOWN
-    sign, unit = "−" if mean < 0 else "+" if signed and mean else "", "share" if unit == "yes" else unit
-    if not half or half <= NOISE * abs(mean):
-        return sign + (quantity(abs(mean), unit) if unit == "ms" else _with_unit(number(abs(mean) * _scale(unit)), unit))
-    if unit == "ms" and max(abs(mean), half) >= 1000:
-        mean, half, unit = mean / 1000, half / 1000, "s"
-    mean, half = abs(mean) * _scale(unit), half * _scale(unit)
-    power = floor(log10(half))
-    decimals = min(6, max(0, (1 if half < 3 * 10**power else 0) - power))
-    return sign + _with_unit(f"{mean:,.{decimals}f} ± {half:,.{decimals}f}", unit)
+    sign = _choose_sign(mean, signed)
+    size = abs(mean)
+    if unit == "yes":  # the mean of yes and no is the share of yes
+        unit = "share"
+    if not half or half <= NOISE * size:
+        return sign + (quantity(size, unit) if unit == "ms" else _with_unit(number(size * _scale(unit)), unit))
+    # Both numbers share one unit, so `duration` cannot choose it for each.
+    if unit == "ms" and max(size, half) >= 1000:
+        size, half, unit = size / 1000, half / 1000, "s"
+    size, half = size * _scale(unit), half * _scale(unit)
+    decimals = _count_decimals(half)
+    return sign + _with_unit(f"{size:,.{decimals}f} ± {half:,.{decimals}f}", unit)
 
 
 def titled(key: str) -> str:
     """A title for a key that has none."""
     words = key.replace("_", " ").replace(".", ": ")
     return words[:1].upper() + words[1:]
+
+
+def _choose_sign(value: float, shows_plus: bool) -> str:
+    if value < 0:
+        return "−"
+    return "+" if shows_plus and value else ""
+
+
+def _count_decimals(half: float) -> int:
+    """The decimals that show one significant digit of a half-width, or two if the first is 1 or 2."""
+    power = floor(log10(half))
+    # Rounding 1.4 to 1 would understate the interval by almost a third.
+    digits = 2 if half < 3 * 10**power else 1
+    decimals = digits - 1 - power
+    return min(_MAX_DECIMALS, max(0, decimals))
 
 
 def _scale(unit: str) -> int:

@@ -156,24 +156,32 @@ class Page:
     def _table(self, head: list[Text], body: list[list[Text]], right: list[bool], keys: int) -> None:
         room = self._room()
         least = [min(_least_width(title, [row[index] for row in body], right[index]), room) for index, title in enumerate(head)]
-        shown = next(count for count in range(len(head), 0, -1) if count == 1 or sum(least[:count]) + GAP * (count - 1) <= room)
+        shown = _count_fitting(least, room)
+        # A second table repeats the keys, so splitting helps only if there are at least two other columns.
         if shown < len(head) and right[-1] and len(head) > keys + 1:
-            shown = max(keys + 1, min(shown, (len(head) + keys + 1) // 2))
-            for part in (range(shown), (*range(keys), *range(shown, len(head)))):
-                self._table([head[at] for at in part], [[row[at] for at in part] for row in body], [right[at] for at in part], keys)
-                if part == range(shown):
-                    self.space()
+            self._split_table(head, body, right, keys, shown)
             return
-        widths = [min(room, max(row[index].cell_len for row in (head, *body))) for index in range(shown)]
-        while sum(widths) + GAP * (shown - 1) > room:
-            *_order, widest = max((right[at], widths[at], at) for at in range(shown) if widths[at] > least[at])  # titles wrap before text
-            widths[widest] -= 1
+        natural = [min(room, max(row[index].cell_len for row in (head, *body))) for index in range(shown)]
+        widths = _shrink_widths(natural, least, right, room)
         if any(head[:shown]):
             self._row(head[:shown], widths, right)
         for row in body:
             self._row(row[:shown], widths, right)
-            for cell in filter(None, row[shown:]):
+            for cell in filter(None, row[shown:]):  # what does not fit beside its row goes below it
                 self._row([cell], [room - GAP], indent=GAP)
+
+    def _split_table(self, head: list[Text], body: list[list[Text]], right: list[bool], keys: int, fitting: int) -> None:
+        """Write two tables that both begin with the `keys` columns. Each may be split again."""
+
+        def write(columns: Sequence[int]) -> None:
+            self._table([head[at] for at in columns], [[row[at] for at in columns] for row in body], [right[at] for at in columns], keys)
+
+        # The first takes at most half of the other columns, so that the second is not a small remainder, but at least one.
+        half = (len(head) + keys + 1) // 2
+        first_count = max(keys + 1, min(fitting, half))
+        write(range(first_count))
+        self.space()
+        write([*range(keys), *range(first_count, len(head))])
 
     def _row(self, cells: Sequence[Text], widths: Sequence[int], right: Sequence[bool] = (), gap: int = GAP, indent: int = 0) -> None:
         for parts in zip_longest(*map(self._wrapped, cells, widths), fillvalue=Text()):
@@ -212,3 +220,26 @@ def _least_width(title: Text, cells: list[Text], is_number: bool) -> int:
     longest = max(cell.cell_len for cell in cells)
     words = [word for text in ([title] if is_number else [title, *cells]) for word in text.plain.split()]
     return max(longest if is_number else min(longest, _LEAST_TEXT_WIDTH), *map(cell_len, words), 1)
+
+
+def _total_width(widths: Sequence[int]) -> int:
+    return sum(widths) + GAP * (len(widths) - 1)
+
+
+def _count_fitting(least: Sequence[int], room: int) -> int:
+    """How many of the first columns fit at their least widths. The first one is always shown."""
+    count = len(least)
+    while count > 1 and _total_width(least[:count]) > room:
+        count -= 1
+    return count
+
+
+def _shrink_widths(natural: Sequence[int], least: Sequence[int], right: Sequence[bool], room: int) -> list[int]:
+    """Narrow the widest column, one character at a time, until all fit."""
+    widths = list(natural)
+    while _total_width(widths) > room:
+        shrinkable = [at for at, width in enumerate(widths) if width > least[at]]
+        # Columns of numbers go first: only their title wraps, whereas text would wrap in every row.
+        chosen = max(shrinkable, key=lambda at: (right[at], widths[at], at))
+        widths[chosen] -= 1
+    return widths
