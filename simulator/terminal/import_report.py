@@ -7,6 +7,7 @@ from pathlib import Path
 
 from simulator.importers.diagram.common import ImportedScenario, rounded
 from simulator.importers.report.rows import rows_of
+from simulator.python_api.tables import printable
 from simulator.scenarios.document import parse
 from simulator.scenarios.trace_calibration import TraceCalibration
 from simulator.systems.architecture.config import Config
@@ -42,8 +43,8 @@ def report(document: ImportedScenario, output: Path | None, screen: Screen | Non
     if parsed.calibration:
         sections += filter(None, [_limits(config), _calibration(parsed.calibration)])
     write_import_report(page, rows_of(parsed.import_report or (), str))
-    ending = "\n".join(map(_printable, _next_steps(output))) if output else ""
-    return "\n\n".join(filter(None, [*("\n".join(map(_printable, lines)) for lines in sections), page.render().strip("\n"), ending]))
+    ending = "\n".join(map(printable, _next_steps(output))) if output else ""
+    return "\n\n".join(filter(None, [*("\n".join(map(printable, lines)) for lines in sections), page.render().strip("\n"), ending]))
 
 
 def _next_steps(output: Path) -> Iterator[str]:
@@ -122,8 +123,3 @@ def _table(rows: list[tuple[str, ...]]) -> Iterator[str]:
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
     for row in rows:
         yield "  ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)).rstrip()
-
-
-def _printable(line: str) -> str:
-    """Names from a file must not control the terminal."""
-    return "".join(character if character.isprintable() else " " for character in line)

@@ -5,6 +5,8 @@ import shutil
 from dataclasses import dataclass
 from typing import TextIO
 
+from simulator.presentation.printable import printable
+
 UNLIMITED = 1_000_000
 _LEAST_WIDTH = 40
 _ASCII = {
@@ -60,7 +62,7 @@ class Screen:
         if character.isspace():
             return " "
         if not character.isprintable():
-            return ascii(character)[1:-1]
+            return printable(character)
         return character if self.can_show(character) else _ASCII.get(character, "?")
 
 
