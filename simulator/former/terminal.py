@@ -6,12 +6,11 @@ from typing import NamedTuple
 from simulator.answers.advice.simulation_advice import Advice
 from simulator.engine.action import Action
 from simulator.inputs.simulation_inputs import Inputs
-from simulator.reports.result import Result
+from simulator.reports.result import Result, Summary
 from simulator.reports.run import run_report
 from simulator.scenarios.document import ScenarioDocument
 from simulator.terminal.screen import Screen
 from simulator.terminal.simulate_report import Finished, report_text
-from simulator.terminal.simulation_text import Summary
 
 
 class Details(NamedTuple):
@@ -23,7 +22,7 @@ class Details(NamedTuple):
 
 def report(screen: Screen, options: Mapping[str, object], inputs: Inputs, summary: Summary, advice: Advice, details: Details) -> str:
     """The report of a run, and the commands to try next."""
-    result = Result(inputs.document, summary | advice.document(False), None, inputs.journal, advice.warnings)
+    result = Result(inputs.document, {**summary, **advice.document(False)}, None, inputs.journal, advice.warnings)
     return report_text(screen, options, Finished(inputs, summary, advice, run_report(result), details.history))
 
 

@@ -4,7 +4,7 @@ import re
 from argparse import SUPPRESS, Action, ArgumentParser, ArgumentTypeError, Namespace
 from collections.abc import Mapping
 from math import isfinite
-from typing import NoReturn, cast, get_args
+from typing import NoReturn, TypedDict, cast, get_args
 
 from pydantic import ValidationError
 
@@ -14,7 +14,7 @@ from simulator.scenarios.spelling import did_you_mean
 
 MAX_OPERATIONS = 200_000
 DETERMINISTIC_JITTER_MS = 1.0
-TEST_DEFAULTS = {"time_limit": 60.0, "nemesis": (), "nemesis_interval": 10.0}
+TEST_DEFAULTS: "Defaults" = {"time_limit": 60.0, "nemesis": (), "nemesis_interval": 10.0}
 _FLAGS = {
     "rate_per_s": "--rate",
     "time_limit_s": "--time-limit",
@@ -27,9 +27,17 @@ _FLAGS = {
 }
 
 
-def add_test(parser: ArgumentParser, defaults: Mapping[str, object]) -> None:
+class Defaults(TypedDict):
+    """The defaults in which a test and a hunt differ."""
+
+    time_limit: float  # seconds
+    nemesis: tuple[str, ...]  # of FAULTS
+    nemesis_interval: float  # the mean seconds until a fault starts or stops
+
+
+def add_test(parser: ArgumentParser, defaults: Defaults) -> None:
     """The options that describe a test."""
-    usual_faults = ",".join(cast(tuple[str, ...], defaults["nemesis"])) or "none"
+    usual_faults = ",".join(defaults["nemesis"]) or "none"
     parser.register("action", None, _Given)
     add = parser.add_argument_group("as in Maelstrom").add_argument
     add("-w", "--workload", choices=WORKLOADS, default="lin-kv", metavar="NAME", help=f"{', '.join(WORKLOADS)} (default: %(default)s)")

@@ -23,7 +23,7 @@ forward(__name__, program_flags.__name__)
 
 OPTIMIZED_OPERATIONS = 2000
 """From this size on, and in a hunt, a module is worth the slower compiler."""
-HUNT_DEFAULTS = {"time_limit": 10.0, "nemesis": ("partition", "pause", "loss", "delay"), "nemesis_interval": 2.0}
+HUNT_DEFAULTS: program_flags.Defaults = {"time_limit": 10.0, "nemesis": ("partition", "pause", "loss", "delay"), "nemesis_interval": 2.0}
 VARIED = (
     "time_limit",
     "rate",

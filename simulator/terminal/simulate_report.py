@@ -7,14 +7,13 @@ from simulator.moved import forward
 from simulator.terminal.process import FIND_A_FIX, INPUT_OPTIONS, command_line, flags
 from simulator.terminal.progress import Progress
 from simulator.terminal.screen import Screen
-from simulator.terminal.simulation_text import Summary
 
 if TYPE_CHECKING:
     from simulator.answers.advice.simulation_advice import Advice
     from simulator.inputs.simulation_inputs import Inputs
     from simulator.reports.causes import Causes
     from simulator.reports.model import Report
-    from simulator.reports.result import Log, Result
+    from simulator.reports.result import Result, Summary
 
 forward(__name__, "simulator.former.terminal")
 
@@ -23,7 +22,7 @@ class Finished(NamedTuple):
     """A run with what its output needs. history: the operations of a recorded program."""
 
     inputs: "Inputs"
-    summary: Summary
+    summary: "Summary"
     advice: "Advice"
     report: "Report"
     history: list[dict[str, object]]
@@ -46,7 +45,8 @@ def run(inputs: "Inputs", progress: Progress) -> Finished:
     advice = advice_for(inputs, playing)
     result = Result(inputs.document, summary | advice.document(False), playing.timeline(), inputs.journal, advice.warnings)
     history = playing.told if inputs.programs else []
-    return Finished(inputs, summary | corrected_sentences(result), advice, run_report(result), history, result)
+    corrected = cast("Summary", summary | corrected_sentences(result))
+    return Finished(inputs, corrected, advice, run_report(result), history, result)
 
 
 def run_alternatives(finished: Finished, progress: Progress) -> "Causes":
@@ -72,11 +72,11 @@ def report_text(screen: Screen, options: Mapping[str, object], finished: Finishe
         from simulator.terminal.maelstrom_report import write_test_report
 
         recorded = RecordedRun(next(iter(inputs.programs.values())))
-        write_test_report(page, Replayed.of(recorded, summary, finished.history), finished.report)
+        write_test_report(page, Replayed.of(recorded, dict(summary), finished.history), finished.report)
     else:
         seed = inputs.document.seed if inputs.seed is None else inputs.seed
         write_report(page, finished.report, [*described(inputs.document), f"seed {seed}"])
-        advice_report.write_advice(page, cast("Log | None", summary.get("recording")), finished.advice, inputs.overridden)
+        advice_report.write_advice(page, summary.get("recording"), finished.advice, inputs.overridden)
     page.section()
     computed = f"{summary['events']:,} events, engine {summary['engine_version']}"
     page.prose(Styled("Replayed from a recording; the program did not run." if inputs.programs else computed, "dim"))

@@ -1,8 +1,8 @@
 """The output of `simulate` for pipes: `key: value` lines, or JSON."""
 
 import json
-from collections.abc import Iterator
-from typing import TYPE_CHECKING, cast
+from collections.abc import Iterator, Mapping
+from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from simulator.answers.advice.simulation_advice import Advice
@@ -10,30 +10,29 @@ if TYPE_CHECKING:
     from simulator.reports.model import Report
     from simulator.scenarios.summary import RunSummary
 
-Summary = dict[str, object]
+Summary = dict[str, object]  # a released name
 
 VERDICTS = ("stability", "service", "objective", "failures", "bottleneck_sentence", "unused_link", "guess_note")
 """The verdicts on a load. They come first, one sentence each."""
 
 
-def as_json(inputs: "Inputs", summary: Summary, advice: "Advice", report: "Report | None" = None) -> str:
+def as_json(inputs: "Inputs", summary: Mapping[str, object], advice: "Advice", report: "Report | None" = None) -> str:
     """The complete summary, the advice and the report."""
-    document = summary | advice.document(always_warnings=bool(inputs.log or inputs.setup))
+    document = dict(summary) | advice.document(always_warnings=bool(inputs.log or inputs.setup))
     document |= {"report": report.document(str)} if report else {}
     return json.dumps(document, indent=1, ensure_ascii=False, allow_nan=False)
 
 
-def as_lines(summary: Summary, advice: "Advice", report: "Report | None" = None) -> str:
+def as_lines(summary: "RunSummary", advice: "Advice", report: "Report | None" = None) -> str:
     """The verdicts and single figures. Tables are only in the JSON. The report comes last, so that released lines keep their places."""
     reported = (
         [f"verdict: {report.headline}", *assumption_lines(report), *(f"finding: {finding.title}" for finding in report.findings)]
         if report
         else []
     )
-    typed = cast("RunSummary", summary)
-    tables = [*_classes(typed), *_connection_pools(typed)]
+    tables = [*_classes(summary), *_connection_pools(summary)]
     leading = [*_verdicts(summary), *advice.beside_verdicts()]
-    lines = [*leading, *tables, *_found(typed), *_without_repeats(_lines(summary), leading), *reported]
+    lines = [*leading, *tables, *_found(summary), *_without_repeats(_lines(summary), leading), *reported]
     if not advice.calibration:  # there is none, or a missed baseline overrules it
         lines = [line for line in lines if not line.startswith("recording.calibration.")]
     return "\n\n".join(["\n".join(lines), *advice.sections])
@@ -50,7 +49,7 @@ def _without_repeats(lines: Iterator[str], leading: list[str]) -> Iterator[str]:
     return (line for line in lines if line.partition(": ")[2] not in sentences)
 
 
-def _verdicts(summary: Summary) -> Iterator[str]:
+def _verdicts(summary: Mapping[str, object]) -> Iterator[str]:
     for name in VERDICTS:
         found = summary.get(name)
         if (found and f"{name}_template" in summary) or isinstance(found, dict):

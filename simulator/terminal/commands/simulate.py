@@ -140,7 +140,7 @@ class Command(TerminalCommand):
             return finished, report_text(self.screen, self.options, finished)
         causes = run_alternatives(finished, self.progress) if self.options.get("causes") else None
         if self.options["json"]:
-            summary = finished.summary | ({"causes": causes.document(str)} if causes else {})
+            summary = dict(finished.summary) | ({"causes": causes.document(str)} if causes else {})
             return finished, simulation_text.as_json(inputs, summary, finished.advice, finished.report)
         text = simulation_text.as_lines(finished.summary, finished.advice, finished.report)
         if causes:
