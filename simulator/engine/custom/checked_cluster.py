@@ -1,7 +1,7 @@
 """The actor kernel for custom systems: after every event it checks the node, so that no broken rule goes unnoticed."""
 
-from collections.abc import Callable
-from typing import NamedTuple, cast
+from collections.abc import Callable, Sequence
+from typing import NamedTuple, cast, overload
 
 from simulator.engine.actor import Node
 from simulator.engine.cluster import Cluster
@@ -33,16 +33,14 @@ class _NodeClass(NamedTuple):
 class CheckedCluster(Cluster):
     """A Cluster that reports to `findings` in the event in which a node breaks a rule.
 
-    `mutated` has, by a node's index, the previous values of the fields that changed in place and are not yet recorded.
-    `compared` has the constants that the system compares with `is`. `items_copied` counts the work that mutations have caused.
+    `items_copied` counts the work that mutations have caused.
     """
 
     telling_class = CheckedTelling
+    telling: CheckedTelling
 
     def __init__(self, facts: System, options: object, seed: int, network: Network, setup: Setup, trace: Trace | None) -> None:
         self.findings = Findings(facts)
-        self.mutated: dict[int, dict[str, object]] = {}
-        self.compared: list[object] = []
         self.items_copied = 0
         self._classes: dict[type[Node], _NodeClass] = {}
         self._fields: dict[int, Fields] = {}
@@ -69,7 +67,7 @@ class CheckedCluster(Cluster):
         def checked(node: Node, *arguments: object) -> None:
             cluster = cast("CheckedCluster", node.cluster)
             if len(arguments) == 2:  # a message, which may be delivered twice and is shown as it was sent
-                arguments = (detached(arguments[0], uncopied=cluster.compared), arguments[1])
+                arguments = (detached(arguments[0], uncopied=cluster.telling.compared), arguments[1])
             try:
                 cluster._fields[node.index].run(method, node, *arguments)
             except TypeError:
@@ -79,10 +77,14 @@ class CheckedCluster(Cluster):
 
         return checked
 
-    def of(self, role: str | type[Role]) -> list[Role]:
+    @overload
+    def of(self, role: str) -> Sequence[Node]: ...
+    @overload
+    def of(self, role: type[Role]) -> list[Role]: ...
+    def of(self, role: str | type[Node]) -> Sequence[Node]:
         """See Cluster.of. If begin() has assigned `role` in every node of a class, they are still found by the role of the class."""
         name = role if isinstance(role, str) else role.role
-        return cast(list[Role], super().of(name) or [node for node in self.ordered if name and type(node).role == name])
+        return super().of(name) or [node for node in self.ordered if name and type(node).role == name]
 
     def own_action(self, node: Node, kind: str, params: dict[str, object]) -> object:
         """See Cluster.own_action."""
@@ -105,7 +107,8 @@ class CheckedCluster(Cluster):
         if role not in known:
             known[role] = _NodeClass(install_checks(role), ClassAttributes(role), compared_constants(role, self.facts))
         found = self._classes[role] = known[role]
-        self.compared += [value for value in found.compared if not any(value is other for other in self.compared)]
+        compared = self.telling.compared
+        compared += [value for value in found.compared if not any(value is other for other in compared)]
         for finding in found.findings:
             self.findings.report(finding)
 

@@ -59,7 +59,7 @@ class Fields:
         self._mutated: set[str] = set()
         self._too_large: set[str] = set()
         self._current: dict[str, Snapshot] = {}
-        self._written = WrittenValues(node, cluster.compared, self._on_mutation)
+        self._written = WrittenValues(node, cluster.telling.compared, self._on_mutation)
 
     def begun(self, watched: frozenset[str]) -> None:
         """The node's first begin() has returned."""
@@ -105,7 +105,7 @@ class Fields:
             before = snapshot.as_taken()
             # The engine must not compare the items of a collection, which may be incomparable.
             self._node.seen[name] = DIFFERENT if before is snapshot.value or isinstance(before, (tuple, Log, *CONTAINERS)) else before
-            self._cluster.mutated.setdefault(self._node.index, {})[name] = before
+            self._cluster.telling.mutated.setdefault(self._node.index, {})[name] = before
             self._current[name] = snapshot.refreshed()
             self._on_mutation(name, snapshot)
 

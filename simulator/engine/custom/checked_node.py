@@ -45,7 +45,7 @@ class CheckedNode(Node):
             for name, value in zip(names, m, strict=True):
                 check_type(f"{type(m).__name__}.{name}", value, finite=False)
         shared: list[object] = []
-        compared = getattr(self.cluster, "compared", ())  # a class keeps this base if it is used again with check_nodes=False
+        compared = getattr(self.cluster.telling, "compared", ())  # a class keeps this base if it is used again with check_nodes=False
         super().send(dst, detached(m, shared, compared))
         for value in shared:
             report(self, NodeError(SHARED_OBJECT, name=type(m).__name__, type=type(value).__name__))

@@ -4,7 +4,7 @@ import json
 from collections import deque
 from collections.abc import Callable
 from functools import cached_property
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from simulator.engine.actor import Node
 from simulator.engine.cluster import Cluster
@@ -15,20 +15,27 @@ from simulator.engine.trace import lines
 from simulator.engine.tracing.field_diff import ITEMS, WHOLE, Edit, tolerant_edit
 from simulator.engine.tracing.field_values import detached, is_filled_in
 
-if TYPE_CHECKING:
-    from simulator.engine.custom.checked_cluster import CheckedCluster
-
 Pairs = tuple[tuple[object, object], ...]
 
 
 class CheckedTelling(Telling):
     """Rows are hashed and shown long after their event, so they get copies of whatever could change until then."""
 
+    @cached_property
+    def mutated(self) -> dict[int, dict[str, object]]:
+        """By a node's index, the previous values of the fields that changed in place and are not yet recorded."""
+        return {}
+
+    @cached_property
+    def compared(self) -> list[object]:
+        """The constants that the system compares with `is`, which are therefore never copied."""
+        return []
+
     def changed(self, world: Cluster, node: Node, handler: Callable[..., None] | None = None) -> None:
         """See Telling.changed."""
         changes, first, first_value = self._changes, len(self._changes), len(self.values)
         super().changed(world, node, handler)
-        mutated = cast("CheckedCluster", world).mutated.pop(node.index, {})
+        mutated = self.mutated.pop(node.index, {})
         if not mutated and all(type(row[4]) in SCALARS for row in changes[first:]):
             return
         rows, changes[first:], self.values[first_value:] = changes[first:], [], []
@@ -47,19 +54,22 @@ class CheckedTelling(Telling):
     def invoke(self, world: Cluster, node: Node, f: str, key: object, value: object) -> int:
         """See Telling.invoke."""
         self._invoked[len(self.operations)] = value
-        return super().invoke(world, node, f, _detached(world, key), _detached(world, value))
+        return super().invoke(world, node, f, self._detach(key), self._detach(value))
 
     def complete(self, world: Cluster, number: int, outcome: str, result: object) -> None:
         """See Telling.complete. As in Jepsen, a client may fill in the reads of a transaction before it completes."""
         operation, value = self.open.get(number), self._invoked.pop(number, None)
         if operation and operation.value is not value and is_filled_in(operation.value, value):
-            operation.value = _detached(world, value)
-        super().complete(world, number, outcome, _detached(world, result))
+            operation.value = self._detach(value)
+        super().complete(world, number, outcome, self._detach(result))
 
     @cached_property
     def _invoked(self) -> dict[int, object]:
         """The client's own value of each open operation."""
         return {}
+
+    def _detach(self, value: object) -> object:
+        return detached(value, uncopied=self.compared)
 
 
 def tolerant_lines(rows: list[object]) -> bytes:
@@ -70,10 +80,6 @@ def tolerant_lines(rows: list[object]) -> bytes:
         if len(rows) > 1:
             return b"".join(tolerant_lines([row]) for row in rows)
         return json.dumps(plain(rows[0]), sort_keys=True, separators=(",", ":")).encode() + b","
-
-
-def _detached(world: Cluster, value: object) -> object:
-    return detached(value, uncopied=cast("CheckedCluster", world).compared)
 
 
 def _shorter(before: object, after: object) -> Edit:

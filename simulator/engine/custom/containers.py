@@ -26,9 +26,12 @@ def blank(value: object) -> object:
     """Another object of the same class, to be refilled. A container is empty, and has the same attributes."""
     if not isinstance(value, CONTAINERS):
         return object.__new__(type(value)) if delegates(value) else copy(value)
-    made: object = _kind(value).__new__(type(value))  # type: ignore[call-overload]
-    if isinstance(value, deque):
-        deque.__init__(cast(deque[object], made), (), value.maxlen)
+    made: object
+    if isinstance(value, deque):  # only __init__ sets its maximum length
+        made = deque.__new__(type(value))
+        deque.__init__(made, (), value.maxlen)
+    else:
+        made = _kind(value).__new__(type(value))  # type: ignore[call-overload]
     if isinstance(value, defaultdict):
         object.__setattr__(made, "default_factory", value.default_factory)
     for name, item in attributes(value).items() if type(value) not in CONTAINERS else ():
