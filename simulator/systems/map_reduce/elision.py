@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, NamedTuple, cast
 from simulator.engine.heartbeat_elision import is_punctual, is_responsive, put_in_flight
 from simulator.systems.map_reduce import heartbeats
 from simulator.systems.map_reduce.heartbeats import Periodic
+from simulator.systems.map_reduce.roles import list_masters, list_workers
 
 if TYPE_CHECKING:
     from simulator.engine.cluster import Cluster
@@ -61,7 +62,7 @@ def resume(worker: Worker) -> None:
     suspension, cluster = worker.suspension, worker.cluster
     if suspension is None:
         return
-    for master in cast("list[Master]", cluster.playing["master"]):
+    for master in list_masters(cluster):
         if master.active and master.engine_state == "up" and worker.id in master.job.hosts:
             host = master.job.hosts[worker.id]
             host.heartbeat_ns = last_heartbeat_ns(master, host)
@@ -83,7 +84,7 @@ def resume_host(master: Master, worker: str) -> None:
 
 def resume_workers(cluster: Cluster) -> None:
     """Resume the heartbeats of every worker."""
-    for worker in _workers(cluster):
+    for worker in list_workers(cluster):
         resume(worker)
 
 
@@ -96,12 +97,8 @@ def resume_before_action(cluster: Cluster) -> None:
 
 def _check_disks(cluster: Cluster) -> None:
     """Make the workers whose disk speed an action has changed reschedule their work."""
-    for worker in _workers(cluster):
+    for worker in list_workers(cluster):
         if worker.disk.fsync_ns != worker.fsync_ns:
             worker.fsync_ns = worker.disk.fsync_ns
             if worker.engine_state in ("up", "paused"):
                 worker.check_at(cluster.now_ns)
-
-
-def _workers(cluster: Cluster) -> list[Worker]:
-    return cast("list[Worker]", cluster.playing["worker"])

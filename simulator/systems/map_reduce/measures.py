@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
-from typing import TYPE_CHECKING, NamedTuple, cast
+from typing import TYPE_CHECKING, NamedTuple
 
 from simulator.engine.clock import S
 from simulator.engine.measure import Measure
@@ -17,11 +16,11 @@ from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.file_system import FileSystem
 from simulator.systems.map_reduce.output import MAX_RECORDS, describe
 from simulator.systems.map_reduce.plan import MapResult, plan
+from simulator.systems.map_reduce.roles import list_masters, list_workers
 from simulator.systems.map_reduce.state import MAP, REDUCE, Job
 from simulator.systems.map_reduce.task_attempt import TaskAttempt
 
 if TYPE_CHECKING:
-    from simulator.systems.map_reduce.master import Master
     from simulator.systems.map_reduce.worker import Worker
 
 ALIVE = ("up", "paused")
@@ -53,13 +52,9 @@ def record_map_start(worker: Worker, split: int) -> None:
     starts["again"] += ghost.get("to_redo", {}).pop(split, False)
 
 
-def _masters(world: World[Config]) -> Sequence[Master]:
-    return cast("Sequence[Master]", world.of("master"))
-
-
 def latest_job(world: World[Config]) -> Job | None:
     """The job as the latest active master knows it, or knew it before crashing; None before the first job."""
-    jobs: list[Job] = [master.job for master in _masters(world) if hasattr(master, "job")]
+    jobs: list[Job] = [master.job for master in list_masters(world) if hasattr(master, "job")]
     return max(jobs, key=lambda job: job.epoch, default=None)
 
 
@@ -76,7 +71,7 @@ def counter(world: World[Config], name: str) -> int:
 
 def running(world: World[Config]) -> int:
     """The number of attempts on live workers, whether or not a master knows of them."""
-    return sum(len(worker.attempts) for worker in cast("Sequence[Worker]", world.of("worker")) if worker.engine_state in ALIVE)
+    return sum(len(worker.attempts) for worker in list_workers(world) if worker.engine_state in ALIVE)
 
 
 def duplicated(world: World[Config]) -> int:
@@ -100,7 +95,7 @@ def _alive(started: list[tuple[Worker, TaskAttempt]]) -> list[tuple[Worker, Task
 def outcomes(world: World[Config]) -> list[Row]:
     """The attempts that masters have started, by outcome. Failed attempts have a separate metric."""
     outstanding, orphaned = 0, 0
-    for master in _masters(world):
+    for master in list_masters(world):
         count = sum(map(len, master.job.running.values())) if hasattr(master, "job") else 0
         if master.active and master.engine_state in ALIVE:
             outstanding += count
