@@ -1,4 +1,4 @@
-"""Recipes for the guides to the course, classes, assignments, live lessons and the admin."""
+"""Recipes for the guides to the course, classes, assignments, live presentations and the admin."""
 
 import re
 from collections.abc import Iterator
