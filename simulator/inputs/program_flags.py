@@ -35,6 +35,16 @@ class Defaults(TypedDict):
     nemesis_interval: float  # the mean seconds until a fault starts or stops
 
 
+class _Flags(TypedDict):
+    """The parsed flags from which a value is computed. The others go to Config as they are, which validates them."""
+
+    node_count: int | None
+    nodes: list[str] | None  # one entry for each --node, which may hold several names
+    concurrency: str | None  # such as "10" or "2n"
+    consistency_models: str
+    nemesis_interval: float
+
+
 def add_test(parser: ArgumentParser, defaults: Defaults) -> None:
     """The options that describe a test."""
     usual_faults = ",".join(defaults["nemesis"]) or "none"
@@ -73,19 +83,20 @@ def add_test(parser: ArgumentParser, defaults: Defaults) -> None:
 
 def config_of(options: Mapping[str, object], deterministic: bool) -> Config:
     """The test. Raises InputError with a sentence that names the flag."""
-    nodes = _nodes(options)
+    flags = cast(_Flags, options)
+    nodes = _nodes(flags)
     values = {name: options[name] for name in ("workload", "topology", "availability", "key_count", "max_txn_length", "max_writes_per_key")}
     try:
         config = Config.model_validate(
             values
             | {
                 "nodes": nodes,
-                "concurrency": _concurrency(options["concurrency"], len(nodes)),
+                "concurrency": _concurrency(flags["concurrency"], len(nodes)),
                 "rate_per_s": options["rate"],
                 "time_limit_s": options["time_limit"],
                 "recovery_s": options["recovery_time"],
                 "init_timeout_s": options["init_timeout"],
-                "consistency_models": _words(str(options["consistency_models"])),
+                "consistency_models": _words(flags["consistency_models"]),
                 "deterministic": deterministic,
                 "initial_keys": options["workload"] == "kafka",
                 "network": {
@@ -93,7 +104,7 @@ def config_of(options: Mapping[str, object], deterministic: bool) -> Config:
                     "distribution": options["latency_dist"],
                     "jitter_ms": DETERMINISTIC_JITTER_MS * deterministic,
                 },
-                "nemesis": {"faults": options["nemesis"], "rate_per_s": _fault_rate(cast(float, options["nemesis_interval"]))},
+                "nemesis": {"faults": options["nemesis"], "rate_per_s": _fault_rate(flags["nemesis_interval"])},
                 "targets": {
                     "msgs_per_op": options["max_msgs_per_op"],
                     "median_latency_ms": options["max_median_latency"],
@@ -149,9 +160,9 @@ def _check_together(config: Config) -> None:
         raise InputError("Only broadcast and g-set have stable latencies, so only they take --max-median-latency and --max-latency.")
 
 
-def _nodes(options: Mapping[str, object]) -> tuple[str, ...]:
-    count, names = options["node_count"], cast(list[str] | None, options["nodes"])
-    if not isinstance(count, int):
+def _nodes(flags: _Flags) -> tuple[str, ...]:
+    count, names = flags["node_count"], flags["nodes"]
+    if count is None:
         return _words(",".join(names)) if names else Config().nodes
     if not 1 <= count <= MAX_NODES:
         raise InputError(f"--node-count must be from 1 to {MAX_NODES}.")

@@ -5,7 +5,7 @@ import sys
 from argparse import ArgumentParser
 from itertools import chain
 from pathlib import Path
-from typing import cast
+from typing import TypedDict, Unpack
 
 from simulator.histories import files
 from simulator.histories.checking import CheckedHistory, check_history, printed_json
@@ -23,6 +23,13 @@ from simulator.terminal.command import CommandError, TerminalCommand
 TEXT_BYTES = 1024 * 1024 * 1024
 """The limit for all histories in one archive."""
 CODES = {"yes": 0, "no": 1, "unknown": 2}
+
+
+class _Options(TypedDict):
+    """The options that `handle` reads by key. As a parameter, `object` would hide the built-in type."""
+
+    object: str | None  # one of KINDS
+    models: list[str] | None
 
 
 class Command(TerminalCommand):
@@ -54,9 +61,9 @@ class Command(TerminalCommand):
         parser.add_argument("--object", choices=KINDS, help="the data type that the operations act on (default: inferred from their names)")
         parser.add_argument("--json", action="store_true", help="print the full result as JSON, including witness orders")
 
-    def handle(self, *args: object, file: str = "-", initial: str | None = None, **options: object) -> None:
+    def handle(self, *args: object, file: str = "-", initial: str | None = None, **options: Unpack[_Options]) -> None:
         """Print the verdicts and exit with their code."""
-        hints = Hints(None if initial is None else (parse_value(initial),), cast(str | None, options["object"]))
+        hints = Hints(None if initial is None else (parse_value(initial),), options["object"])
         with self.start() as progress:
             progress.step("Checking")
             try:
