@@ -105,7 +105,7 @@ class Experiment:
             raise DistvizError(f"cell must be an integer from 0 to {len(self._data.cells) - 1}.", "cell")
         chosen = self._data.cells[cell]
         with user_errors():
-            document = cell_document(self.scenario.document, dict(self._data.plan), tuple(chosen.at), chosen.servers)
+            document = cell_document(self.scenario.document, self._data.plan, tuple(chosen.at), chosen.servers)
         worst = chosen.facts and chosen.facts["worst"]
         assert worst is not None, "the experiment is complete"
         return simulate(Scenario(replace(self.scenario.inputs, document=document)), seed=worst["seed"] if seed is None else seed)

@@ -87,17 +87,17 @@ def _grid_stages(experiment: LocalExperiment) -> Iterator[Stage]:
     plan = experiment.plan
     positions = cells([dict(axis) for axis in plan["axes"]])
     experiment.cells += [LocalCell(number, list(at), warm_ns=planned_warm_up_ns(plan)) for number, at in enumerate(positions)]
-    if needs_pilot(dict(plan)):
+    if needs_pilot(plan):
         yield [(cell, [sizing.PILOT]) for cell in experiment.cells]
     yield [(cell, range(plan["seeds"])) for cell in experiment.cells]
 
 
 def _sizing_stages(experiment: LocalExperiment) -> Iterator[Stage]:
-    plan, known = dict(experiment.plan), dict[tuple[tuple[int, ...], int], LocalCell]()
+    plan, known = experiment.plan, dict[tuple[tuple[int, ...], int], LocalCell]()
     while wanted := sizing.wanted(plan, needs_pilot(plan), probes(experiment)):
         for at, servers, _seeds in wanted:
             if (at, servers) not in known:
-                known[at, servers] = LocalCell(len(known), list(at), servers, warm_ns=planned_warm_up_ns(experiment.plan))
+                known[at, servers] = LocalCell(len(known), list(at), servers, warm_ns=planned_warm_up_ns(plan))
                 experiment.cells.append(known[at, servers])
         yield [(known[at, servers], seeds) for at, servers, seeds in wanted]
 
@@ -113,7 +113,7 @@ class _Setup:
 
     def document_of(self, cell: LocalCell) -> ScenarioDocument:
         if cell.number not in self.documents:
-            self.documents[cell.number] = cell_document(self.document, dict(self.plan), tuple(cell.at), cell.servers)
+            self.documents[cell.number] = cell_document(self.document, self.plan, tuple(cell.at), cell.servers)
         return self.documents[cell.number]
 
 
@@ -163,9 +163,9 @@ class _Runner:
 
     def _total(self, stage: Stage) -> int:
         """The number of slots in all stages. For a sizing it is an estimate."""
-        plan = dict(self._setup.plan)
+        plan = self._setup.plan
         if not plan["sizing"]:
-            return len(stage) * (self._setup.plan["seeds"] + needs_pilot(plan))
+            return len(stage) * (plan["seeds"] + needs_pilot(plan))
         expected = sizing.remaining(plan, needs_pilot(plan), probes(self._experiment))
         return self.done + max(expected, sum(len(seed_indices) for _cell, seed_indices in stage))
 

@@ -20,7 +20,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import plan as planning
 from simulator.scenarios.experiments.axes import options as axis_options
 from simulator.scenarios.experiments.preparation import prepare_plan
-from simulator.scenarios.experiments.results import Axis, AxisOption, Plan
+from simulator.scenarios.experiments.results import Axis, AxisOption
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.spelling import did_you_mean
 
@@ -82,7 +82,7 @@ def experiment(
         }
         plan = planning.planned(document, {name: json.loads(as_json(value, name)) for name, value in wanted.items()})
         recordings = _recordings(planning.documents(document, plan), loaded)  # also validates each combination before any work is done
-        data, url = LocalExperiment(document.document(), cast(Plan, plan)), None
+        data, url = LocalExperiment(document.document(), plan), None
         prepare_plan(document, data.plan, lambda _cell: recordings)
         if server is None:
             run_experiment(data, recordings, jobs, progress)

@@ -28,7 +28,7 @@ def experiment_changes(
     ranked = _sized(row, sizes) if isinstance(sizes, list) else _ranked(row, document, order)
     found: list[Choice] = []
     for cell, suitable in ranked[:MAX_CANDIDATES]:
-        wanted = cell_document(document, dict(row.plan), tuple(cell.at), cell.servers)
+        wanted = cell_document(document, row.plan, tuple(cell.at), cell.servers)
         changes = proxies.lines_to_change(wanted, wanted.config)
         if changes is not None:
             found.append({"title": _title(row, document, cell), "cell": cell.number, "suitable": suitable, **changes.document(said)})

@@ -112,7 +112,7 @@ def grid_warnings(document: ScenarioDocument, plan: Plan) -> list[Phrase]:
     """The warnings of an experiment's configurations."""
     from simulator.scenarios.experiments.plan import cell_document
 
-    cells = [cell_document(document, dict(plan), at) for at in _list_checked_cells(document, plan)] or [document]
+    cells = [cell_document(document, plan, at) for at in _list_checked_cells(document, plan)] or [document]
     # A setting that has no effect in one cell may be there for another, so only one that no cell uses deserves a warning.
     used: set[str] = set()
     for cell in cells:

@@ -90,7 +90,7 @@ def results_json(
 def whole_cell_json(row: ExperimentData, cell: CellData) -> Json:
     """A cell with its config, its replications and, if it has one, its latency tail."""
     whole = parse(row.document)
-    document = cell_document(whole, dict(row.plan), tuple(cell.at), cell.servers)
+    document = cell_document(whole, row.plan, tuple(cell.at), cell.servers)
     setup = {"config": document.config, "actions": [action.model_dump() for action in document.actions]}
     return _cell(row, whole, cell) | setup | kind_of(whole).cell_details(cell)
 
@@ -140,13 +140,13 @@ def _list_best_first(grid: Grid) -> list[int]:
 
 def _sizes(row: ExperimentData, document: ScenarioDocument) -> list[Size]:
     cells = {(tuple(cell.at), cell.servers): cell for cell in row.read_cells("records")}
-    sizes = cast(list[Size], sizing.sizes(dict(row.plan), probes_among(cells.values())))
+    sizes = sizing.sizes(row.plan, probes_among(cells.values()))
     is_baseline = document.facts.is_baseline
     for size in sizes:
         at = tuple(size["at"])
         if pool := pool_size(document, row.plan, at, size["servers"]):
             size["pool"] = pool
-        if is_baseline and is_baseline(cell_document(document, dict(row.plan), at).options):
+        if is_baseline and is_baseline(cell_document(document, row.plan, at).options):
             size["baseline"] = True
         size["probes"] = [_measure_probe(row, probe, cells[at, probe["servers"]]) for probe in size["probes"]]
     return sizes

@@ -66,7 +66,7 @@ def apply_pilots(document: ScenarioDocument, plan: Plan, cells: Sequence[CellDat
     """Set the warm-up of the cells whose pilot runs have just finished, and return these cells. A grid must pass all of its cells."""
     pilots_ns = [(cell, cell.pilot_ns) for cell in cells if cell.warm_ns is None and cell.pilot_ns is not None]
     sizing = plan["sizing"]
-    shared_ns = {} if sizing else warm_ups(document, dict(plan), {tuple(cell.at): pilot_ns for cell, pilot_ns in pilots_ns})
+    shared_ns = {} if sizing else warm_ups(document, plan, {tuple(cell.at): pilot_ns for cell, pilot_ns in pilots_ns})
     for cell, pilot_ns in pilots_ns:
         cell.warm_ns = max(pilot_ns, replication.least_warm_up(document, sizing["lost"])) if sizing else shared_ns[tuple(cell.at)]
     return [cell for cell, _pilot_ns in pilots_ns]

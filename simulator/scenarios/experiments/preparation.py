@@ -17,7 +17,7 @@ PREPARED = ("late_ms", "log")
 
 def prepare_plan(document: ScenarioDocument, plan: Plan, inputs_for: Callable[[ScenarioDocument], Mapping[str, Recording]]) -> None:
     """Add the PREPARED fields that apply. `late_ms` is the limit of the SLO, or else the highest default of a grid's cells."""
-    cells = list(documents(document, dict(plan)))
+    cells = list(documents(document, plan))
     if replay := next((cell for cell in cells if cell.recordings()), None):
         plan["log"] = examine_log(replay, inputs_for(replay))
     if not plan["sizing"] and document.facts.service_time_ms is not None:
