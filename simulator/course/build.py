@@ -4,11 +4,10 @@ import json
 import keyword
 from collections.abc import Callable
 from itertools import product
-from typing import cast
 
 from simulator.course.built import BuiltChoice, BuiltControl, BuiltLesson, BuiltQuestion, BuiltRun, BuiltStep, Introduction
 from simulator.course.claims import check_claims
-from simulator.course.document import Control, Lesson, Question, Step, Template, number_text
+from simulator.course.document import Choice, Control, Lesson, Question, Step, Template, number_text
 from simulator.course.errors import Place
 from simulator.course.picture_options import Caption, Outcome, Window
 from simulator.course.prose import ProseRenderer
@@ -103,9 +102,17 @@ def _question(step: Step, question: Question, scope: Scope) -> BuiltQuestion:
     if not isinstance(pause_ms, int | float) or not window.from_ms <= pause_ms < window.until_ms:
         message = N_("pause_ms must be at least {from_ms} and less than {until_ms}.")
         raise (place / "pause_ms").error(message, from_ms=f"{window.from_ms:g}", until_ms=f"{window.until_ms:g}")
-    choices = scope.expand([choice.model_dump(exclude={"when"}) for choice in question.choices], place / "choices", {})
+    choices = [_choice(choice, scope, place / "choices" / index) for index, choice in enumerate(question.choices)]
     text = str(scope.expand(question.text, place / "text", {}))
-    return BuiltQuestion(text=text, pause_ms=pause_ms, choices=cast(list[BuiltChoice], choices), answer=str(step.answer))
+    return BuiltQuestion(text=text, pause_ms=pause_ms, choices=choices, answer=str(step.answer))
+
+
+def _choice(choice: Choice, scope: Scope, place: Place) -> BuiltChoice:
+    def expand(template: str, field: str) -> str:
+        value = scope.expand(template, place / field, {})
+        return f"{value:.15g}" if isinstance(value, float) else str(value)  # a time of 20.0 ms reads "20"
+
+    return BuiltChoice(key=choice.key, text=expand(choice.text, "text"), feedback=expand(choice.feedback, "feedback"))
 
 
 def _window(step: Step, scope: Scope) -> Window:
@@ -153,7 +160,8 @@ def _run(step: Step, scope: Scope, facts: dict[str, str], question: BuiltQuestio
 def _share_axes(runs: list[BuiltRun]) -> None:
     """An axis that rescaled with the control would hide the difference between the runs."""
     for scenes in zip(*(run["scenes"] for run in runs), strict=True):
-        if "max" in scenes[0]:
-            largest = max(cast(float, scene["max"]) for scene in scenes)
+        axis_ends = [scene.get("max") for scene in scenes]
+        largest = max((end for end in axis_ends if isinstance(end, int | float)), default=None)
+        if largest is not None:  # None for a picture without a value axis
             for scene in scenes:
                 scene["max"] = largest

@@ -3,8 +3,8 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from operator import itemgetter
-from typing import cast
 
+from simulator.course.rows import Request, RequestTime
 from simulator.engine.simulation import Segment
 from simulator.engine.tracing.field_diff import edited
 
@@ -16,7 +16,7 @@ LEVELS = ("busy", "waiting", "outside", "taken", "environments", "dead_letters",
 """The columns of an architecture's `levels` table that have a value for each instance."""
 
 
-def states_by_node(segments: Sequence[Segment], attempts: Sequence[Row]) -> dict[str, list[Row]]:
+def states_by_node(segments: Sequence[Segment], attempts: Sequence[Request]) -> dict[str, list[Row]]:
     """A state has the node's fields, its `id`, `role` and `health`, and `at_ms`, the time from which it holds."""
     changes = _of_nodes(segments) if "nodes" in segments[0].keyframe else _of_servers(segments, attempts)
     by_node: dict[str, list[Row]] = {}
@@ -55,7 +55,7 @@ def _of_nodes(segments: Sequence[Segment]) -> Iterator[Change]:
                 yield t_ns / 1e6, node, dict(zip(LEVELS, values, strict=True))
 
 
-def _of_servers(segments: Sequence[Segment], attempts: Sequence[Row]) -> Iterator[Change]:
+def _of_servers(segments: Sequence[Segment], attempts: Sequence[Request]) -> Iterator[Change]:
     last = segments[-1]
     count = max([len(last.keyframe["servers"]), *(row["server"] + 1 for row in last.tables["changes"])])
     idle: Row = {"role": "server", "health": "absent", "slow": 1, "known_down": False, "queued": 0, "busy": 0, "in_flight": 0}
@@ -76,14 +76,17 @@ def _of_servers(segments: Sequence[Segment], attempts: Sequence[Row]) -> Iterato
     yield from _counts(attempts, "in_flight", "at_balancer_ms", ("back_ms",))
 
 
-def _counts(attempts: Sequence[Row], field: str, enters: str, leaves: Sequence[str]) -> Iterator[Change]:
+def _counts(attempts: Sequence[Request], field: str, enters: RequestTime, leaves: Sequence[RequestTime]) -> Iterator[Change]:
     """The number of each server's attempts that have reached the time `enters` and none of `leaves`."""
     steps: Counter[tuple[float, str]] = Counter()
     for attempt in attempts:
-        if attempt["server"] and attempt[enters] is not None:
-            steps[cast(float, attempt[enters]), str(attempt["server"])] += 1
-            if ends := [cast(float, attempt[name]) for name in leaves if attempt[name] is not None]:
-                steps[ends[0], str(attempt["server"])] -= 1
+        server, entered_ms = attempt["server"], attempt[enters]
+        if server is None or entered_ms is None:
+            continue
+        steps[entered_ms, server] += 1
+        reached_ms = [at_ms for name in leaves if (at_ms := attempt[name]) is not None]
+        if reached_ms:
+            steps[reached_ms[0], server] -= 1
     counts: Counter[str] = Counter()
     for (at_ms, server), step in sorted(steps.items()):
         counts[server] += step

@@ -1,15 +1,15 @@
 """One simulated run, as the tables and functions that a lesson's expressions read. All times are in ms."""
 
 from bisect import bisect_right
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from functools import cached_property
 from itertools import pairwise
 from math import isnan
 from operator import itemgetter
-from typing import cast
 
 from simulator.course.expressions import MAX_ITEMS, Functions, unknown
 from simulator.course.node_states import Row, states_by_node
+from simulator.course.rows import REQUEST_TIMES, BlockedLinks, Message, Request
 from simulator.course.shard_hashes import ShardHashes, shard_hashes
 from simulator.engine.rows import FATES, OUTSIDE
 from simulator.engine.words import N_
@@ -21,6 +21,7 @@ from simulator.scenarios.play import prepare
 
 MAX_EVENTS = 200_000
 TABLES = ("config", "summary", "end_ms", "nodes", "requests", "messages", "operations", "samples", "actions", "notes", "violations")
+REQUEST_COLUMNS = [name.replace("_ms", "_ns") for name in REQUEST_TIMES]
 
 
 class RunData:
@@ -78,41 +79,86 @@ class RunData:
         return list(self._states)
 
     @cached_property
-    def requests(self) -> list[Row]:
+    def requests(self) -> list[Request]:
         """A load balancer's requests, numbered from 1."""
         if not self.is_traffic:
             raise Mistake("", N_("Only the system load_balancer has requests. Use operations or messages."))
-        rows = sorted((row for block in self._request_blocks for row in _by_row(block)), key=itemgetter("k"))
-        for row in rows:
-            row["number"], row["kind"] = cast(int, row.pop("k")) + 1, row.pop("class")
-            row["latency_ms"] = _elapsed(row, "sent_ms", "done_ms")
-            row["queued_ms"] = _elapsed(row, "at_server_ms", "start_ms")
-            row["service_ms"] = _elapsed(row, "start_ms", "depart_ms")
-        return rows
+        found = []
+        for columns in self._request_blocks:
+            for index in range(len(columns["k"])):
+                times_ms = [_ns_to_ms(columns[name][index]) for name in REQUEST_COLUMNS]
+                sent, at_balancer, at_server, start, depart, back, done = times_ms
+                request = Request(
+                    number=columns["k"][index] + 1,
+                    kind=columns["class"][index],
+                    source=columns["source"][index],
+                    attempt=columns["attempt"][index],
+                    balancer=columns["balancer"][index],
+                    server=columns["server"][index],
+                    outcome=columns["outcome"][index],
+                    response=columns["response"][index],
+                    sent_ms=sent,
+                    at_balancer_ms=at_balancer,
+                    at_server_ms=at_server,
+                    start_ms=start,
+                    depart_ms=depart,
+                    back_ms=back,
+                    done_ms=done,
+                    latency_ms=_elapsed(sent, done),
+                    queued_ms=_elapsed(at_server, start),
+                    service_ms=_elapsed(start, depart),
+                )
+                found.append(request)
+        return sorted(found, key=itemgetter("number"))
 
     @cached_property
-    def messages(self) -> list[Row]:
+    def messages(self) -> list[Message]:
         """Every message, in the order of sending."""
         self._require_complete("messages")
-        kinds, nodes, found = self.document.facts.messages, dict(enumerate(self.nodes)) | {OUTSIDE: ""}, {}
+        kinds = self.document.facts.messages
+        nodes = dict(enumerate(self.nodes)) | {OUTSIDE: ""}
+        found: dict[int, Message] = {}  # a message that spans segments is in each, and the last has its fate
         for segment in self._segments:
             columns = [segment.tables["messages"][name].tolist() for name in ("id", "sent_ns", "arrive_ns", "src", "dst", "kind", "fate")]
             for number, sent_ns, arrive_ns, src, dst, kind, fate, body in zip(*columns, segment.tables["bodies"], strict=True):
-                route = {"id": int(number), "sent_ms": sent_ns / 1e6, "arrive_ms": arrive_ns / 1e6, "src": nodes[src], "dst": nodes[dst]}
-                fields = dict(zip(kinds[kind]._fields, body, strict=False))
-                found[number] = route | {"kind": kinds[kind].__name__, "fate": FATES[fate], "body": fields}
+                found[number] = Message(
+                    id=int(number),
+                    sent_ms=sent_ns / 1e6,
+                    arrive_ms=arrive_ns / 1e6,
+                    src=nodes[src],
+                    dst=nodes[dst],
+                    kind=kinds[kind].__name__,
+                    fate=FATES[fate],
+                    body=dict(zip(kinds[kind]._fields, body, strict=False)),
+                )
         return sorted(found.values(), key=itemgetter("sent_ms", "id"))
+
+    @cached_property
+    def blocked_links(self) -> list[BlockedLinks]:
+        """The blocked links after each change of the network."""
+        changes = (row for segment in self._segments for row in segment.tables.get("network", ()))
+        return [BlockedLinks(row["at_ns"] / 1e6, row["cut"]) for row in changes]
 
     @cached_property
     def operations(self) -> list[Row]:
         """The clients' operations, in the order of invocation."""
-        return [row | {"latency_ms": _elapsed(row, "invoked_ms", "completed_ms")} for row in map(_in_ms, self._operations)]
+        operations = [_in_ms(row) for row in self._operations]
+        for operation in operations:
+            match operation:
+                case {"invoked_ms": float(invoked_ms), "completed_ms": float(completed_ms)}:
+                    operation["latency_ms"] = _elapsed(invoked_ms, completed_ms)
+                case _:  # still open at the end of the run
+                    operation["latency_ms"] = None
+        return operations
 
     @cached_property
-    def samples(self) -> list[Row]:
+    def samples(self) -> list[dict[str, float | None]]:
         """The time series behind the stage's charts."""
-        tables = (segment.tables["samples"] for segment in self._segments)
-        return [row for table in tables for row in _by_row({name: column.tolist() for name, column in table.items()})]
+        rows = []
+        for columns in self._sample_columns:
+            for values in zip(*columns.values(), strict=True):
+                rows.append({name: None if _is_nan(value) else value for name, value in zip(columns, values, strict=True)})
+        return rows
 
     def history(self, node: str) -> list[Row]:
         """Every state of a node, oldest first."""
@@ -142,9 +188,10 @@ class RunData:
 
     def series(self, column: str) -> list[list[float]]:
         """[time, value] for each sample in which the column has a value."""
-        if column not in self.samples[0]:
-            raise unknown(N_("Unknown column {name}."), column, self.samples[0])
-        return [cast(list[float], [row["t_ms"], row[column]]) for row in self.samples if row[column] is not None]
+        if column not in self._sample_columns[0]:
+            raise unknown(N_("Unknown column {name}."), column, self._sample_columns[0])
+        points = (point for columns in self._sample_columns for point in zip(columns["t_ms"], columns[column], strict=True))
+        return [[t_ms, value] for t_ms, value in points if not _is_nan(value)]
 
     def total(self, column: str, from_ms: float = 0, until_ms: float = float("inf")) -> float:
         """The sum of a column of counts, over the samples that end in the window."""
@@ -159,6 +206,18 @@ class RunData:
             raise Mistake("", Phrase(message, interval=f"{points[0][0]:g}"))
         windows = (points[start:end] for start, end in pairwise(range(0, len(points) + 1, int(width))))
         return [[window[-1][0], sum(value for _t_ms, value in window) * 1000 / window_ms] for window in windows]
+
+    @cached_property
+    def _sample_columns(self) -> list[dict[str, list[float]]]:
+        """Those of each segment, with NaN where a sample has no value."""
+        tables = []
+        for segment in self._segments:
+            columns: dict[str, list[float]] = {}
+            for name, column in segment.tables["samples"].items():
+                values: list[float] = column.tolist()
+                columns[_name_in_ms(name)] = [value / 1e6 for value in values] if name.endswith("_ns") else values
+            tables.append(columns)
+        return tables
 
     @cached_property
     def _operations(self) -> list[Row]:
@@ -193,25 +252,28 @@ def _sampled(table: str) -> Mistake:
 
 
 def _in_ms(row: Mapping[str, object]) -> Row:
+    """`row` with its times in ms, and None for NaN."""
     converted: Row = {}
     for name, value in row.items():
-        if name.endswith("_ns"):
-            converted[f"{name[:-3]}_ms"] = None if value is None else cast(float, value) / 1e6
+        if name.endswith("_ns") and isinstance(value, int | float):
+            converted[_name_in_ms(name)] = value / 1e6
         else:
-            converted[name] = None if isinstance(value, float) and isnan(value) else value
+            converted[_name_in_ms(name)] = None if _is_nan(value) else value
     return converted
 
 
-def _by_row(columns: Mapping[str, Iterable[object]]) -> list[Row]:
-    """Converts like `_in_ms`, but a column at a time, which is faster."""
-    converted: dict[str, list[object]] = {}
-    for name, values in columns.items():
-        if name.endswith("_ns"):
-            converted[f"{name[:-3]}_ms"] = [None if value is None else value / 1e6 for value in cast(Iterable[float | None], values)]
-        else:
-            converted[name] = [None if isinstance(value, float) and isnan(value) else value for value in values]
-    return [dict(zip(converted, row, strict=True)) for row in zip(*converted.values(), strict=True)]
+def _name_in_ms(name: str) -> str:
+    return f"{name.removesuffix('_ns')}_ms" if name.endswith("_ns") else name
 
 
-def _elapsed(row: Row, start: str, end: str) -> float | None:
-    return None if row[start] is None or row[end] is None else round(cast(float, row[end]) - cast(float, row[start]), 6)
+def _ns_to_ms(time_ns: int | None) -> float | None:
+    return None if time_ns is None else time_ns / 1e6
+
+
+def _is_nan(value: object) -> bool:
+    return isinstance(value, float) and isnan(value)
+
+
+def _elapsed(start_ms: float | None, end_ms: float | None) -> float | None:
+    """Rounded to whole ns, so that a claim can compare durations with ==."""
+    return None if start_ms is None or end_ms is None else round(end_ms - start_ms, 6)

@@ -11,10 +11,9 @@ frames      [{"at_ms", and the fields of BarsFrame or RingFrame}]               
 
 import json
 import re
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from itertools import groupby
 from operator import itemgetter
-from typing import cast
 
 from simulator.course import picture_options as options
 from simulator.course.document import Options, Template
@@ -22,6 +21,7 @@ from simulator.course.errors import Place
 from simulator.course.expressions import unknown
 from simulator.course.node_states import Row
 from simulator.course.picture_options import MAX_MARKS, Window
+from simulator.course.rows import REQUEST_TIMES as REQUEST_TIMES
 from simulator.course.scope import Names, Scope
 from simulator.course.setups import inheriting
 from simulator.course.yaml_block import Model, validated
@@ -30,7 +30,6 @@ from simulator.engine.words import N_
 Scene = dict[str, object]
 FRAMES = 40
 MAX_SERVERS = 8
-REQUEST_TIMES = ("sent_ms", "at_balancer_ms", "at_server_ms", "start_ms", "depart_ms", "back_ms", "done_ms")
 
 
 def scene_of(template: Template, scope: Scope, place: Place, window: Window, stops: Sequence[float]) -> Scene:
@@ -57,7 +56,8 @@ class _Builder:
 
     def queues(self) -> Scene:
         picture = self._options(options.Queues, "request", "node")
-        requests = self._marks("request", options.RequestMark, self._run.requests, REQUEST_TIMES, ("server", "outcome"))
+        visible = (request for request in self._run.requests if self._overlaps([request[name] for name in REQUEST_TIMES]))
+        requests = self._marks("request", options.RequestMark, visible, (*REQUEST_TIMES, "server", "outcome"))
         servers = [node for node in self._run.nodes if node.startswith("server-")]
         if len(servers) > MAX_SERVERS or len(self._run.nodes) > len(servers) + 1:
             message = N_("This picture shows one balancer and at most {limit} servers.")
@@ -103,16 +103,18 @@ class _Builder:
         return _scaled(picture, (value for points in shown for _t_ms, value in points)) | {"lines": lines}
 
     def bars(self) -> Scene:
-        picture, frames = self._options(options.Scaled, "bars"), self._frames(options.BarsFrame)
-        values = (bar["value"] or 0 for frame in frames for bar in cast(list[dict[str, float]], frame["bars"]))
-        return _scaled(picture, values) | {"frames": frames}
+        picture = self._options(options.Scaled, "bars")
+        frames = self._frames(options.BarsFrame)
+        values = (bar.value or 0 for _at_ms, frame in frames for bar in frame.bars)
+        return _scaled(picture, values) | {"frames": _frame_rows(frames)}
 
     def dots(self) -> Scene:
         picture = self._options(options.Dots)
         return _scaled(picture, (value for row in picture.rows for value in row.values))
 
     def ring(self) -> Scene:
-        return self._options(options.Picture, "owners", "keys").model_dump() | {"frames": self._frames(options.RingFrame)}
+        picture = self._options(options.Picture, "owners", "keys")
+        return picture.model_dump() | {"frames": _frame_rows(self._frames(options.RingFrame))}
 
     def _options(self, model: type[Model], *later: str) -> Model:
         """The picture's fields, except those that are expanded `later`, for each row or time."""
@@ -142,12 +144,12 @@ class _Builder:
         if not all(self._overlaps([marker.at_ms]) for marker in markers):
             raise (self._place / "markers").error(N_("A marker must be within the figure's time."), self._scope.context)
 
-    def _marks(self, field: str, model: type[Options], rows: Iterable[Row], times: Sequence[str], kept: Sequence[str]) -> list[Row]:
+    def _marks(self, field: str, model: type[Options], rows: Iterable[Mapping[str, object]], kept: Sequence[str]) -> list[Row]:
+        """For each row to which the template `field` gives a look: that look and the row's `kept` fields."""
         marks = []
         for row in rows:
-            visible = self._overlaps([cast(float | None, row[name]) for name in times])
-            if visible and (look := self._look(model, self._template.get(field, {}), self._place / field, {"it": row})):
-                marks.append({name: row[name] for name in (*times, *kept)} | look)
+            if look := self._look(model, self._template.get(field, {}), self._place / field, {"it": row}):
+                marks.append({name: row[name] for name in kept} | look)
             if len(marks) > MAX_MARKS:
                 message = N_("A picture shows at most {limit} {field}s. Shorten its time.")
                 raise self._place.error(message, self._scope.context, limit=MAX_MARKS, field=field)
@@ -156,12 +158,15 @@ class _Builder:
     def _network(self, nodes: Sequence[str]) -> Scene:
         if not nodes or len(set(nodes)) < len(nodes):
             raise self._place.error(N_("The picture must list at least one node, and none twice."), self._scope.context)
-        rows = [row for row in self._run.messages if row["src"] in nodes and row["dst"] in nodes] if "message" in self._template else []
-        cuts = _changes(
-            (row["at_ms"], {"links": [link for link in cast(list[list[str]], row["cut"]) if set(link) <= set(nodes)]})
-            for row in self._run.rows("network")
-        )
-        return {"messages": self._marks("message", options.Mark, rows, ("sent_ms", "arrive_ms"), ("src", "dst", "fate")), "cuts": cuts}
+        drawn = set(nodes)
+        sent = self._run.messages if "message" in self._template else []
+        between = (message for message in sent if message["src"] in drawn and message["dst"] in drawn)
+        visible = (message for message in between if self._overlaps([message["sent_ms"], message["arrive_ms"]]))
+        messages = self._marks("message", options.Mark, visible, ("sent_ms", "arrive_ms", "src", "dst", "fate"))
+        cuts: list[tuple[float, Row]] = []
+        for at_ms, links in self._run.blocked_links:
+            cuts.append((at_ms, {"links": [link for link in links if drawn.issuperset(link)]}))
+        return {"messages": messages, "cuts": _changes(cuts)}
 
     def _node(self, node: str) -> Row:
         """A look may also depend on the node's operations, so it is evaluated when one of them begins or ends."""
@@ -174,11 +179,19 @@ class _Builder:
             states.append((at_ms, {"health": state["health"]} | (look or options.NodeLook().model_dump())))
         return {"id": node, "label": self._scope.name(node), "states": _changes(states)}
 
-    def _frames(self, model: type[Options]) -> list[Row]:
+    def _frames(self, model: type[Model]) -> list[tuple[float, Model]]:
+        """The picture's frames with their times. One that equals its predecessor is left out, because validation is slow."""
         start, end = self._window.from_ms, self._window.until_ms
         times = sorted(self._stops | {start + (end - start) * index / FRAMES for index in range(FRAMES)})
         template = {field: value for field, value in self._template.items() if field in model.model_fields}
-        return _changes((at_ms, self._look(model, template, self._place, {"t": at_ms}) or {}) for at_ms in times)
+        frames: list[tuple[float, Model]] = []
+        previous = None
+        for at_ms in times:
+            fields = self._scope.expand(template, self._place, {"t": at_ms})
+            if fields != previous:
+                frames.append((at_ms, validated(model, fields, self._place, self._scope.context)))
+            previous = fields
+        return frames
 
 
 KINDS: dict[str, Callable[[_Builder], Scene]] = {
@@ -196,6 +209,10 @@ KINDS: dict[str, Callable[[_Builder], Scene]] = {
 def _changes(timed: Iterable[tuple[object, Row]]) -> list[Row]:
     """The rows that differ from the one before, each with its time."""
     return [{"at_ms": next(equal)[0]} | row for row, equal in groupby(timed, key=lambda pair: pair[1])]
+
+
+def _frame_rows(frames: Iterable[tuple[float, Options]]) -> list[Row]:
+    return _changes((at_ms, frame.model_dump()) for at_ms, frame in frames)
 
 
 def _corners(points: list[list[float]]) -> list[list[float]]:

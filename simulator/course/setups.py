@@ -1,7 +1,6 @@
 """Makes the scenario of one run from a figure's `scenario`."""
 
 from dataclasses import replace
-from typing import cast
 
 from simulator.course.document import Template
 from simulator.course.errors import Place
@@ -39,7 +38,7 @@ def inheriting(place: Place, base: Place) -> Place:
 
 
 def _resolved(template: Template, scope: Scope, place: Place, visited: tuple[str, ...]) -> tuple[Template, Place]:
-    own = cast(Template, scope.expand(template, place, {}))
+    own = {field: scope.expand(value, place / field, {}) for field, value in template.items()}
     if "from" not in own:
         return own, place
     name, shared = str(own.pop("from")), scope.lesson.header.scenarios

@@ -59,7 +59,7 @@ def without_texts(value):
 def hides_a_broken_link(run, runs):
     """Whether a run has a broken link, and pictures of nodes of which none shows it."""
     cuts = [scene["cuts"] for scene in run["scenes"] if "cuts" in scene]
-    is_broken = any(row["cut"] for row in runs(json.dumps(run["scenario"])).rows("network"))
+    is_broken = any(change.links for change in runs(json.dumps(run["scenario"])).blocked_links)
     return is_broken and bool(cuts) and not any(cut["links"] for changes in cuts for cut in changes)
 
 
