@@ -97,10 +97,12 @@ def build_together(translations: Sequence[Lesson]) -> None:
     """Build the uncached steps in this process, so that they share their runs. Raises LessonError."""
     simulate = cache(RunData)
     for lesson in translations:
-        build_introduction(lesson)
+        build_introduction(lesson)  # only for its errors: it is not cached
         for step in lesson.sections:
             path = _path(lesson, step)
-            _checked(lesson, _entries.do(path.name, partial(_load_or_build, lesson, step, path, simulate)))
+            build = partial(_load_or_build, lesson, step, path, simulate)
+            entry = _entries.do(path.name, build)  # waits if another thread is building this step
+            _checked(lesson, entry)
 
 
 def build_all() -> list[str]:

@@ -28,6 +28,7 @@ from simulator.runs.models import Course, CourseClass
 from simulator.web import lookup
 from simulator.web.course import class_table, program_table
 from simulator.web.course.class_forms import ClassForm, JoinForm, RemovalForm, RunForm
+from simulator.web.course.links import ServerLinks
 from simulator.web.page import page
 from simulator.web.pages import data_of
 from simulator.web.sharing.reach import on_loopback
@@ -218,11 +219,7 @@ def _assigned_chapters(row: CourseClass, who: Who) -> list[dict[str, object]]:
 
 
 def _assigned_chapter(chapter: service.OutlineChapter, own: service.Progress) -> dict[str, object]:
-    """`url` leads to the first unfinished step, or without a lesson to the first unanswered question."""
-    if steps := lesson_steps(chapter.key):
-        step = next((step for step in steps if step.key not in own.answers), steps[0])
-        url = reverse("learn-lesson", args=[chapter.key]) + ("" if step is steps[0] else f"#{step.anchor}")
-    else:
-        url = reverse("learn-concept", args=[next((key for key in chapter.concepts if key not in own.answers), chapter.concepts[0])])
+    steps = lesson_steps(chapter.key)
+    url = ServerLinks().chapter(chapter, steps, own.answers)
     cell = class_table.cell(service.tally(chapter, own.answers, own.challenges, steps), service.is_past_due(chapter))
     return {"title": content.chapter(chapter.key).title, "due": chapter.due, "url": url, "cell": cell}

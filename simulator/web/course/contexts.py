@@ -55,7 +55,7 @@ class ChapterView:
 
 def overview(outline: Outline, links: ServerLinks) -> Context:
     """All chapters."""
-    return _common(outline, _chapters(outline, links), links) | {"page_data": {}}
+    return common(outline, chapter_views(outline, links), links) | {"page_data": {}}
 
 
 def glossary(outline: Outline, links: ServerLinks) -> Context:
@@ -67,14 +67,14 @@ def glossary(outline: Outline, links: ServerLinks) -> Context:
         assert isinstance(link.to, Term)
         heading = content.chapter(link.to.chapter).title if language.startswith("zh") else link.to.title[0].upper()
         groups.setdefault(heading, []).append(link)
-    return _common(outline, [], links) | {"groups": list(groups.items()), "count": len(terms), "page_data": {}}
+    return common(outline, [], links) | {"groups": list(groups.items()), "count": len(terms), "page_data": {}}
 
 
 def concept(key: str, outline: Outline, links: ServerLinks) -> Context:
     """A concept's page."""
     page = content.page(key)
     home = page.term.chapter
-    chapters = _chapters(outline, links)
+    chapters = chapter_views(outline, links)
     runs = live.question_runs(key, shown.language())
     data = display.with_urls(read_only_data(runs)) | {
         "concept": key,
@@ -82,7 +82,7 @@ def concept(key: str, outline: Outline, links: ServerLinks) -> Context:
         "traces": [links.trace(key, lane, live.trace_name(run)) for lane, run in enumerate(runs)],
     }
     return (
-        _common(outline, chapters, links)
+        common(outline, chapters, links)
         | _position(key, home, chapters)
         | {
             "page": page,
@@ -100,9 +100,9 @@ def exercise(key: str, outline: Outline, links: ServerLinks) -> Context:
     """An exercise's page."""
     page = exercise_content.page(key)
     editor = {"editor": exercise_content.editor_data(key)} if links.interactive else {}
-    chapters = _chapters(outline, links)
+    chapters = chapter_views(outline, links)
     return (
-        _common(outline, chapters, links)
+        common(outline, chapters, links)
         | _position(key, "", chapters)
         | {
             "page": page,
@@ -114,11 +114,13 @@ def exercise(key: str, outline: Outline, links: ServerLinks) -> Context:
     )
 
 
-def _common(outline: Outline, chapters: list[ChapterView], links: ServerLinks) -> Context:
+def common(outline: Outline, chapters: list[ChapterView], links: ServerLinks) -> Context:
+    """The fields of every page of the course."""
     return {"links": links, "outline": outline, "chapters": chapters, "total": sum(len(chapter.concepts) for chapter in chapters)}
 
 
-def _chapters(outline: Outline, links: ServerLinks) -> list[ChapterView]:
+def chapter_views(outline: Outline, links: ServerLinks) -> list[ChapterView]:
+    """The chapters of the learner's course, numbered from 1."""
     lessons = lesson_outlines()
     return [_chapter(number, chapter, lessons.get(chapter.key), links) for number, chapter in enumerate(outline.chapters, 1)]
 
@@ -126,7 +128,8 @@ def _chapters(outline: Outline, links: ServerLinks) -> list[ChapterView]:
 def _chapter(number: int, chapter: OutlineChapter, lesson: LessonOutline | None, links: ServerLinks) -> ChapterView:
     concepts = [_concept(key, links) for key in chapter.concepts]
     challenge = Link(content.challenge(chapter.challenge), links.challenge(chapter.challenge)) if chapter.challenge else None
-    about, url = content.chapter(chapter.key), links.lesson(chapter.key) if lesson else concepts[0].url
+    about = content.chapter(chapter.key)
+    url = links.chapter(chapter, lesson.steps if lesson else ())
     return ChapterView(
         number, about, concepts, challenge, chapter.assigned, chapter.due, is_past_due(chapter), url, lesson, links.has_challenges
     )

@@ -1,7 +1,6 @@
 """The template context of a lesson's page, in the active language. The server and the static site share it."""
 
 from dataclasses import dataclass
-from typing import cast
 
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
@@ -53,12 +52,12 @@ def late_step(parsed: Lesson, step: BuiltStep, links: ServerLinks) -> Context:
 
 
 def _frame(built: Introduction, outline: Outline, links: ServerLinks) -> Context:
-    common = contexts.overview(outline, links)
+    chapters = contexts.chapter_views(outline, links)
     challenge = next((chapter.challenge for chapter in builtin_outline().chapters if chapter.key == built["chapter"]), None)
     terms = [term for term in map(content.term, content.concept_keys()) if term.chapter == built["chapter"]]
     return (
-        common
-        | _position(built["chapter"], cast(list[ChapterView], common["chapters"]))
+        contexts.common(outline, chapters, links)
+        | _position(built["chapter"], chapters)
         | {
             "lesson": built,
             "lead": _prose(built["lead_html"], links),

@@ -1,10 +1,14 @@
 """Where the course's links lead: to this server's pages, or to the files of the static site."""
 
+from collections.abc import Container, Sequence
+
 from django.urls import reverse
 
 from simulator.browser_engine import site_files
 from simulator.course.built import BuiltStep, Introduction
 from simulator.course.document import Lesson
+from simulator.runs.course.lesson_steps import LessonStep
+from simulator.runs.course.outlines import OutlineChapter
 
 
 class ServerLinks:
@@ -46,6 +50,13 @@ class ServerLinks:
     def trace(self, concept: str, lane: int, name: str) -> str:
         """The trace of a lane of a live picture. `name` changes with its content."""
         return f"{reverse('learn-trace', args=[concept, lane])}?v={name}"
+
+    def chapter(self, chapter: OutlineChapter, steps: Sequence[LessonStep], finished: Container[str] = ()) -> str:
+        """The first unfinished one of the lesson's `steps`, or without a lesson of the concepts. A finished chapter opens at its start."""
+        if not steps:
+            return self.concept(next((key for key in chapter.concepts if key not in finished), chapter.concepts[0]))
+        step = next((step for step in steps if step.key not in finished), steps[0])
+        return self.lesson(chapter.key) + ("" if step is steps[0] else f"#{step.anchor}")
 
     def lesson(self, chapter: str) -> str:
         """The lesson of a chapter."""

@@ -13,10 +13,11 @@ from django.urls import reverse
 from simulator.presentation import told
 from simulator.runs.access import Who
 from simulator.runs.course import content, service
-from simulator.runs.course.lesson_steps import has_lesson
+from simulator.runs.course.lesson_steps import lesson_steps
 from simulator.runs.course.outlines import Outline
 from simulator.runs.course.sequence import Step, after_challenge, next_step, opens
 from simulator.runs.models import Challenge, Scenario
+from simulator.web.course.links import ServerLinks
 
 
 def stage_data(request: HttpRequest, scenario: Scenario | None, who: Who) -> dict[str, object]:
@@ -43,7 +44,7 @@ def after_solving_in(course: Outline, challenge: str) -> dict[str, str]:
     if step is None:
         return {"url": reverse("learn"), "chapter": ""}
     chapter = next(chapter for chapter in course.chapters if step.key in chapter.concepts)
-    url = reverse("learn-lesson", args=[chapter.key]) if has_lesson(chapter.key) else reverse("learn-concept", args=[step.key])
+    url = ServerLinks().chapter(chapter, lesson_steps(chapter.key))
     return {"url": url, "chapter": content.chapter(chapter.key).title}
 
 

@@ -1,6 +1,8 @@
 // Maps a run's simulated time to seconds of playback.
 // At a constant speed, a 5 ms message between two timeouts would last one frame.
 
+import { sum } from "../pictures/geometry.js";
+
 const FLIGHT_S = 0.8;
 const MIN_INTERVAL_S = 0.5;
 const MIN_IDLE_SHARE = 0.35;
@@ -76,8 +78,4 @@ function interpolate(xs, ys, x) {
 
 function pairs(list) {
   return list.slice(1).map((item, index) => [list[index], item]);
-}
-
-function sum(numbers) {
-  return numbers.reduce((total, number) => total + number, 0);
 }
