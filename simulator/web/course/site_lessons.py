@@ -4,14 +4,12 @@ import json
 from collections.abc import Iterator
 from dataclasses import replace
 
-from simulator.browser_engine.changes import changes_between
-from simulator.browser_engine.links import builtin
 from simulator.course import library
 from simulator.course.built import BuiltLesson
 from simulator.course.playground import playground_scenario
-from simulator.runs.course import content, lesson_cache, live
+from simulator.runs.course import lesson_cache, live
+from simulator.runs.course.nearest_scenario import find_nearest_builtin
 from simulator.runs.course.service import builtin_outline
-from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.web.course import lesson_context, site_stage
 from simulator.web.course.contexts import Context
 from simulator.web.course.links import SiteLinks
@@ -47,11 +45,5 @@ class SiteLesson:
         offers, nearest = {}, None
         if self._links.interactive:
             offers = {"": {"concept": site_stage.back_to_lesson(self._chapter, self._links)}}
-            nearest = _nearest_builtin(parse(scenario))
+            nearest = find_nearest_builtin(scenario)
         return site_stage.recorded_stage(replace(recorded, run=run), f"../{name}", {"offers": offers}, self._links, nearest)
-
-
-def _nearest_builtin(document: ScenarioDocument) -> str | None:
-    """The scenario whose form configures `document`. Most playgrounds are based on none, and the most similar gives a short link."""
-    keys = content.scenario_keys().get(document.system, [])
-    return min(keys, key=lambda key: len(repr(changes_between(builtin(key).config, document.config))), default=None)
