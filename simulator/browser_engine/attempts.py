@@ -10,13 +10,12 @@ from simulator.browser_engine.links import Link
 from simulator.challenges.presentation import action_kinds, challenge_json
 from simulator.engine import ENGINE_VERSION
 from simulator.scenarios.challenges.library import builtin_challenge
-from simulator.scenarios.challenges.options import Value
 from simulator.stage.data import JsonObject
 
 
-def attempt_link(key: str, options: Mapping[str, Value]) -> Link:
-    """The link to a run of the challenge with the player's options. They are validated when it is encoded."""
-    seed = builtin_challenge(key).played.seed
+def attempt_link(key: str, options: Mapping[str, object]) -> Link:
+    """The link to a run of the challenge with the player's options. Raises Mistake if one is not allowed."""
+    seed = builtin_challenge(key).with_options(options).seed
     return Link(format="distviz-link/1", engine=ENGINE_VERSION, seed=seed, challenge=key).but(options=dict(options))
 
 

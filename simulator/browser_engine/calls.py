@@ -3,27 +3,32 @@
 from dataclasses import dataclass
 from typing import NamedTuple, TypeVar
 
-from pydantic import BaseModel
-
 from simulator.browser_engine.laboratory import Laboratory
-from simulator.scenarios.checked import checked, loaded
+from simulator.engine.words import N_
+from simulator.routes.json_values import check_storable
+from simulator.routes.request import Request
+from simulator.scenarios.mistake import Mistake
 from simulator.stage.data import JsonObject
 
-Shape = TypeVar("Shape", bound=BaseModel)
+Declared = TypeVar("Declared", bound=Request)
 
 
 @dataclass(frozen=True, slots=True)
 class Call:
-    """A request. `key` is the part of its path that the route has `*` for."""
+    """A request. `key` is the part of its path that the route has a placeholder for."""
 
     laboratory: Laboratory
+    method: str
     key: str
     query: dict[str, str]
     body: JsonObject
 
-    def checked(self, shape: type[Shape]) -> Shape:
-        """The body. Raises Mistake if it has another shape."""
-        return checked(shape, loaded(self.body))
+    def read(self, declared: type[Declared]) -> Declared:
+        """The validated query of a GET, or the body of another method. Raises Mistake, as a server does."""
+        if self.method == "GET":
+            return declared.read(self.query)
+        check_storable(self.body)
+        return declared.read(self.body)
 
 
 class Download(NamedTuple):
@@ -31,3 +36,8 @@ class Download(NamedTuple):
 
     media_type: str
     content: bytes
+
+
+def refuse_server_feature(status: int) -> Mistake:
+    """The error for a route that only a server has (501), or for the id of something that only a server stores (404)."""
+    return Mistake("", N_("This is not available in the browser. It needs an installed distviz."), status=status)

@@ -3,8 +3,6 @@
 from collections.abc import Generator
 from dataclasses import replace
 
-from pydantic import Field
-
 from simulator.answers.causes import IN_CHALLENGE, NOT_ENDED, search_causes, title_lanes
 from simulator.browser_engine.budget import max_events
 from simulator.browser_engine.calls import Call
@@ -14,16 +12,12 @@ from simulator.browser_engine.run_routes import shown
 from simulator.reports.alternatives import list_lanes
 from simulator.reports.causes import Causes, find_worst_lane
 from simulator.reports.result import Result
-from simulator.scenarios.content import Part
+from simulator.routes.results import ChosenAlternative
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.program_replay import refuse_program
 from simulator.stage.data import JsonObject
 from simulator.stage.run_json import summary
 from simulator.stage.run_reports import result_of
-
-
-class _ChosenAlternative(Part):
-    key: str = Field(max_length=100)
 
 
 def causes(call: Call) -> JsonObject | Generator[None, None, JsonObject]:
@@ -37,7 +31,7 @@ def causes(call: Call) -> JsonObject | Generator[None, None, JsonObject]:
 
 def compare(call: Call) -> JsonObject:
     """A comparison of the run with one of its alternatives."""
-    key, run = call.checked(_ChosenAlternative).key, call.laboratory.finished(call.key)
+    key, run = call.read(ChosenAlternative).key, call.laboratory.finished(call.key)
     result = _read_result(run)
     refuse_program(result.document)
     lanes = title_lanes(list_lanes(result, key))

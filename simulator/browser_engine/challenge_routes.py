@@ -1,40 +1,31 @@
 """Starts and checks attempts at the built-in challenges."""
 
-from pydantic import Field
-
 from simulator.browser_engine.attempts import attempt_link
-from simulator.browser_engine.calls import Call
+from simulator.browser_engine.calls import Call, refuse_server_feature
 from simulator.browser_engine.computation import LinkedRun
 from simulator.browser_engine.run_routes import shown
 from simulator.challenges.presentation import verdict_json
 from simulator.challenges.types import VerdictJson
 from simulator.judges.consistency.history import of_rows
+from simulator.routes.challenges import Begin, Judging
 from simulator.scenarios.challenges.evidence import Evidence, Sample, sampled
 from simulator.scenarios.challenges.grading import OTHER_CHALLENGE, UNFINISHED, grade_run, require_listed_answer
 from simulator.scenarios.challenges.library import builtin_challenge
-from simulator.scenarios.challenges.options import Value
-from simulator.scenarios.content import Part
 from simulator.scenarios.mistake import Mistake
 from simulator.stage.data import JsonObject
 
 
-class _NewAttempt(Part):
-    options: dict[str, Value] = Field(default_factory=dict)
-
-
-class _Judging(Part):
-    run: str
-    answer: str = Field(default="", max_length=80)
-
-
 def start(call: Call) -> JsonObject:
     """A run of the challenge's setup with the player's options."""
-    return shown(call.laboratory, attempt_link(call.key, call.checked(_NewAttempt).options).encoded())
+    wanted = call.read(Begin)
+    if wanted.assignment:
+        raise refuse_server_feature(404)
+    return shown(call.laboratory, attempt_link(call.key, wanted.options or {}).encoded())
 
 
 def judge(call: Call) -> VerdictJson:
     """Whether the run solves the challenge. Finishes it first."""
-    challenge, wanted = builtin_challenge(call.key), call.checked(_Judging)
+    challenge, wanted = builtin_challenge(call.key), call.read(Judging)
     require_listed_answer(challenge, wanted.answer)
     link = call.laboratory.run(wanted.run).link
     if link.hides_bug() and link.challenge != call.key:

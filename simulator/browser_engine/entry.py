@@ -33,8 +33,8 @@ class Connection:
     def __init__(self, post: Post) -> None:
         self._post = post
         self._language = ENGLISH
-        self._slow: dict[int, Generator[None, None, object]] = {}
-        """The responses that are computed in steps, by the id of their request."""
+        self._slow: dict[int, tuple[int, Generator[None, None, object]]] = {}
+        """The status and the steps of the responses that are computed in steps, by the id of their request."""
         self.laboratory = Laboratory(self._send_segment, self._send_run)
 
     def receive(self, text: str) -> None:
@@ -43,7 +43,7 @@ class Connection:
         self._language = message.get("language", self._language)
         with override(self._language):
             if "id" in message:
-                self._respond(message["id"], message["method"], message["path"], message.get("body") or {})
+                self._respond(message["id"], message["method"], message["path"], message.get("body", {}))
             elif message["do"] == "watch":
                 self._watch(message["run"], message["have"] + 1, message.get("need") or 0)
             else:
@@ -60,25 +60,26 @@ class Connection:
 
     def _respond(self, number: int, method: str, path: str, body: JsonObject) -> None:
         try:
-            answer = routes.answer(self.laboratory, method, path, body)
+            status, answer = routes.answer(self.laboratory, method, path, body)
             if isinstance(answer, Generator):
-                self._slow[number] = answer
+                self._slow[number] = status, answer
                 return
             download = _as_download(answer)
         except Exception as error:
             self._send_error(number, error)
         else:
-            self._send_response(number, 200, download)
+            self._send_response(number, status, download)
 
     def _advance(self, number: int) -> None:
-        steps, deadline = self._slow[number], monotonic() + STEP_S
+        status, steps = self._slow[number]
+        deadline = monotonic() + STEP_S
         try:
             with rare_collections():
                 while monotonic() < deadline:
                     next(steps)
             return
         except StopIteration as finished:
-            self._send_response(number, 200, _as_download(finished.value))
+            self._send_response(number, status, _as_download(finished.value))
         except Exception as error:
             self._send_error(number, error)
         del self._slow[number]

@@ -7,7 +7,6 @@ from itertools import islice
 
 from simulator.browser_engine.calls import Call, Download
 from simulator.browser_engine.computation import LinkedRun
-from simulator.browser_engine.result_routes import MAX_EXPLAINED
 from simulator.challenges.hidden_bug import WOULD_REVEAL
 from simulator.engine.words import N_
 from simulator.exports import contents
@@ -15,6 +14,7 @@ from simulator.exports.run_document import document_text, parts_of
 from simulator.exports.tables import MEDIA_TYPES, table
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.stage.data import JsonObject
+from simulator.stage.explanation_limits import MAX_EVENTS_IN_BROWSER
 
 MAX_BYTES = 50_000_000
 """A server streams a file, but here it is in memory several times over."""
@@ -39,7 +39,7 @@ def history_edn(call: Call) -> Download:
 
 def _events(media_type: str, form: str, call: Call) -> Download:
     run = call.laboratory.finished(call.key)
-    return _download(media_type, contents.events(run.data, run.prepare, form, MAX_EXPLAINED))
+    return _download(media_type, contents.events(run.data, run.prepare, form, MAX_EVENTS_IN_BROWSER))
 
 
 def _table(suffix: str, rows: Callable[[LinkedRun], Iterable[JsonObject]], call: Call) -> Download:

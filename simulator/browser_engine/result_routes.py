@@ -5,17 +5,12 @@ from simulator.browser_engine.stage_page import HOLDER
 from simulator.challenges.hidden_bug import without_rule
 from simulator.engine.causality import Causality
 from simulator.engine.chronicle import Chronicle
-from simulator.engine.words import N_
 from simulator.histories.translation import translated_verdicts
 from simulator.histories.verdicts import require_history, verdicts_of
-from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.routes.results import ChosenEvent
 from simulator.stage import explanation
 from simulator.stage.data import JsonObject
-
-WHOLE_STORY = 200_000
-"""As on a server, a run with fewer events is replayed to its end, and a longer one up to the event."""
-MAX_EXPLAINED = 300_000
-"""Bounds the memory of a replay."""
+from simulator.stage.explanation_limits import KEPT_EVENTS_AT_MOST, MAX_EVENTS_IN_BROWSER, refuse_late_event
 
 _last: dict[str, Causality] = {}
 """That of the run explained last, by its id: whoever asks once asks again."""
@@ -36,20 +31,17 @@ def verdicts(call: Call) -> JsonObject:
 
 def why(call: Call) -> JsonObject:
     """The explanation of the `event` in the query."""
-    run, number = call.laboratory.run(call.key), call.query.get("event", "")
+    run = call.laboratory.run(call.key)
+    event = call.read(ChosenEvent).event
     explanation.require_events(run.data)
-    if not (number.isascii() and number.isdecimal() and len(number) <= 15):
-        raise Mistake("event", N_("event must be an event number (a non-negative integer)."))
-    event = int(number)
 
     def is_enough(story: Chronicle) -> bool:
-        if len(story) > MAX_EXPLAINED and not story.knows(event):
-            sentence = N_("This event is too late in the run: only the first {most:,} events can be explained.")
-            raise Mistake("event", Phrase(sentence, most=MAX_EXPLAINED), status=413)
-        return len(story) > WHOLE_STORY and story.knows(event)
+        if len(story) > MAX_EVENTS_IN_BROWSER and not story.knows(event):
+            raise refuse_late_event(MAX_EVENTS_IN_BROWSER)
+        return len(story) > KEPT_EVENTS_AT_MOST and story.knows(event)
 
     known = _last.get(call.key)
-    if known is None or (len(known.story) > WHOLE_STORY and not known.story.knows(event)):
+    if known is None or (len(known.story) > KEPT_EVENTS_AT_MOST and not known.story.knows(event)):
         _last.clear()
         if run.inputs.document.facts.replays_program:  # its explanations begin at the checker's counterexample
             call.laboratory.finished(call.key)

@@ -39,7 +39,7 @@ def sweep(keys: list[str]) -> Iterator[tuple[str, float]]:
 def _create(worker: Worker, path: str, body: dict[str, object]) -> str:
     worker.send({"id": 1, "method": "POST", "path": f"/api/{path}", "body": body})
     head, content = next(reply for reply in iter(worker.receive, None) if reply[0]["is"] == "response")
-    assert head["status"] == 200, content
+    assert head["status"] in (200, 201), content
     return json.loads(content)["id"]
 
 

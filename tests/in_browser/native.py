@@ -13,13 +13,18 @@ class Worker:
     def send(self, **message):
         self.connection.receive(json.dumps(message | {"language": self.language}))
 
-    def ask(self, method, path, body=None, status=200):
+    def request(self, method, path, **message):
+        """The head and the content of the response. `message` may have a `body`."""
         earlier = len(self.replies)
-        self.send(id=1, method=method, path=f"/api/{path}", body=body)
+        self.send(id=1, method=method, path=f"/api/{path}", **message)
         while not any(head["is"] == "response" for head, _content in self.replies[earlier:]):  # some are computed in steps
             self.connection.step()
-        head, content = self.replies.pop()
-        assert head["status"] == status, content
+        return self.replies.pop()
+
+    def ask(self, method, path, body=None, status=200):
+        """The response's JSON or bytes. The `status` 200 stands for 201 too."""
+        head, content = self.request(method, path, body=body or {})
+        assert {201: 200}.get(head["status"], head["status"]) == status, content
         return json.loads(content) if head["type"] == "application/json" else content
 
     def watch(self, run_id, have=-1):

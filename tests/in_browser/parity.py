@@ -64,7 +64,7 @@ class Conversation:
 
     def request(self, name: str, path: str, body: dict | None = None) -> dict:
         head, content = self.send(name, id=len(self.exchanges), method="POST" if body else "GET", path=f"/api/{path}", body=body)[-1]
-        assert head["status"] == 200, (name, content)
+        assert head["status"] in (200, 201), (name, content)
         return json.loads(content) if head["type"] == JSON else {}
 
     def finish(self, name: str, run_id: str, have: int = -1) -> dict:

@@ -134,7 +134,7 @@ def test_a_run_needs_only_the_packages_that_a_saved_file_has(system, scenario):
         def ask(method, path, body=None):
             worker.send({"id": 1, "method": method, "path": f"/api/{path}", "body": body, "language": "zh-hans"})
             head, content = worker.receive()
-            assert head["status"] == 200, content
+            assert head["status"] in (200, 201), content
             return json.loads(content)
 
         run = ask("POST", "runs/", {"scenario": scenario})["id"]

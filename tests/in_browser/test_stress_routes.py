@@ -92,7 +92,8 @@ def test_a_cell_opens_beside_the_own_setup():
         ({"pool": POOL | {"servers": 1}}, 400, "pool.servers"),
         ({"pool": POOL, "seeds": 1}, 400, "seeds"),
         ({"pool": POOL, "seeds": 100, "fault_s": 1000}, 413, "seeds"),
-        ({"stress_test": "load_balancer.abc.!"}, 400, "link"),
+        ({"stress_test": "load_balancer.abc.!"}, 400, "stress_test"),
+        ({"stress_test": "load_balancer.abc.def"}, 404, ""),
     ],
 )
 def test_an_invalid_or_too_large_request_is_refused(body, status, field):

@@ -45,11 +45,17 @@ def test_a_branch_keeps_its_seed_and_actions_and_its_parent_gets_the_layout():
     assert decoded(new["parent"]).document().document()["positions"] == LAYOUT["positions"]
 
 
-@pytest.mark.parametrize("changes", [{"duration_s": 5}, {"title": ""}, {"positions": {"api": "left"}}])
-def test_a_layout_changes_nothing_else(changes):
+@pytest.mark.parametrize("changes", [{"title": ""}, {"positions": {"api": "left"}}])
+def test_an_invalid_layout_is_refused(changes):
     worker = Worker()
     run = worker.ask("POST", "runs/", {"document": DIAGRAM})["id"]
     assert worker.ask("PATCH", f"runs/{run}/layout/", changes, status=400)["field"].startswith(*changes)
+
+
+def test_a_layout_changes_nothing_else():
+    worker = Worker()
+    run = worker.ask("POST", "runs/", {"document": DIAGRAM})["id"]
+    assert worker.ask("PATCH", f"runs/{run}/layout/", {"duration_s": 5})["id"] == run
 
 
 def test_the_stated_budget_is_the_one_that_refuses_a_run():

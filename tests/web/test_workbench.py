@@ -62,8 +62,8 @@ def test_an_invalid_layout_is_refused_with_its_cause(visitor):
         ({"positions": {"a": [1]}}, "positions.a must be a list of 2 items."),
         *(({"positions": {"a": [x, 2]}}, coordinate) for x in (10**30, 1e300, 1.5, "x", None, True)),
         *((f'{{"positions": {{"a": [{x}, 2]}}}}', not_finite) for x in ("NaN", "1e999")),
-        ({"positions": [1, 2]}, 'positions: Expected a dictionary of items but got type "list".'),
-        ({"title": ""}, "title: This field may not be blank."),
+        ({"positions": [1, 2]}, "positions must be an object."),
+        ({"title": ""}, "title must be a string of 1 to 200 characters."),
     ]:
         response = patch(visitor, run, body)
         assert (response.status_code, response.json()["error"]) == (400, error)

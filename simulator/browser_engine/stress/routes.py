@@ -3,8 +3,6 @@
 import json
 from typing import cast
 
-from pydantic import Field
-
 from simulator.answers.stress import exports
 from simulator.answers.stress.colours import choose_colours
 from simulator.answers.stress.subjects import describe_stress, watch_cell
@@ -19,7 +17,7 @@ from simulator.browser_engine.stress.sources import read_body
 from simulator.engine.clock import S
 from simulator.presentation.told import said
 from simulator.reports.stress.model import StressResult
-from simulator.scenarios.content import Part
+from simulator.routes.stress import StressPosition, StressSource
 from simulator.scenarios.document import with_config
 from simulator.scenarios.stress.tasks import Task, TaskResult
 from simulator.stage.data import JsonObject
@@ -28,14 +26,9 @@ KEPT = 4
 """The number of stress tests whose results are cached."""
 
 
-class _Position(Part):
-    row: str = Field(max_length=300)
-    test: str = Field(max_length=100)
-
-
 def create(call: Call) -> JsonObject:
     """Plan a stress test; `advance` computes it. One that was cancelled or failed continues."""
-    stress = _find(call, encode_id(*read_body(call.body)))
+    stress = _find(call, encode_id(*read_body(call.read(StressSource), call.body)))
     if stress.stage:
         stress.state, stress.error = "running", None
     return _show(stress)
@@ -76,7 +69,7 @@ def restore_results(call: Call) -> JsonObject:
 
 def watch(call: Call) -> JsonObject:
     """The stage of one of a cell's own runs."""
-    stress, wanted = _find(call), call.checked(_Position)
+    stress, wanted = _find(call), call.read(StressPosition)
     watched = watch_cell(stress.document, stress.plan, stress.results, wanted.row, wanted.test)
     document = parsed({**watched.document})
     link = link_to(document)

@@ -7,14 +7,14 @@ from pydantic import JsonValue
 
 from simulator.answers.causes import IN_CHALLENGE
 from simulator.answers.stress.pool import PRODUCT_NAMES, Pool, describe_pool
+from simulator.browser_engine.calls import refuse_server_feature
 from simulator.browser_engine.laboratory import linked_run
 from simulator.browser_engine.links import Link, builtin, link_to, parsed, with_lane
 from simulator.browser_engine.stress.links import decode_id
 from simulator.browser_engine.stress.proxy_defaults import OPTIONS
-from simulator.engine.words import N_
 from simulator.presentation.series_colours import strategy_of
+from simulator.routes.stress import StressSource
 from simulator.scenarios.checked import checked, loaded
-from simulator.scenarios.content import Part
 from simulator.scenarios.mistake import Mistake
 from simulator.stage.data import JsonObject
 
@@ -26,21 +26,8 @@ class Source(NamedTuple):
     request: Mapping[str, object]
 
 
-class _Sources(Part):
-    scenario: str | None = None
-    document: dict[str, JsonValue] | None = None
-    run: str | None = None
-    comparison: str | None = None
-    stress_test: str | None = None
-    pool: dict[str, JsonValue] | None = None
-
-
-def read_body(body: JsonObject) -> Source:
-    """The scenario and the request in a body for POST /api/stress-tests/. Raises Mistake."""
-    named = {name: value for name, value in body.items() if name in _Sources.model_fields}
-    sources = checked(_Sources, loaded(named)).model_dump(exclude_none=True)
-    if len(sources) != 1:
-        raise Mistake("scenario", N_("Give exactly one of scenario, document, run, comparison, stress_test and pool."))
+def read_body(wanted: StressSource, body: JsonObject) -> Source:
+    """The scenario that `wanted` names, and the request in the other keys of its `body`. Raises Mistake."""
     readers: dict[str, Callable[..., Source]] = {
         "scenario": lambda key: Source(link_to(builtin(key), scenario=key), {}),
         "document": lambda raw: Source(link_to(parsed(raw)), {}),
@@ -49,9 +36,12 @@ def read_body(body: JsonObject) -> Source:
         "stress_test": lambda stress_id: Source(decode_id(stress_id)[0], {}),
         "pool": _read_pool,
     }
-    ((kind, value),) = sources.items()
-    source = readers[kind](value)
-    return Source(source.link, {**source.request, **{name: value for name, value in body.items() if name not in named}})
+    (kind,) = wanted.model_fields_set
+    if kind not in readers:
+        raise refuse_server_feature(404)
+    source = readers[kind](getattr(wanted, kind))
+    choices = {name: value for name, value in body.items() if name != kind}
+    return Source(source.link, {**source.request, **choices})
 
 
 def _read_stage(link_id: str) -> Source:

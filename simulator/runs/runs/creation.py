@@ -11,6 +11,7 @@ from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.simulation import plan
 from simulator.engine.words import N_
+from simulator.routes.runs import MAX_LANES, check_journal_length, check_lane_number
 from simulator.runs import Mistake, Phrase, plain_sql
 from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who, can_see, needs_change, needs_create
@@ -39,7 +40,7 @@ from simulator.scenarios.stored_documents import parse_stored
 if TYPE_CHECKING:
     from simulator.maelstrom.recording import ProgramRecording
 
-LANES_AT_MOST = 4
+LANES_AT_MOST = MAX_LANES
 
 OVER_BUDGET = {
     "traffic": N_("The scenario needs about {count:,} requests, but your quota is {most:,} events per run. Reduce the rate or "
@@ -55,7 +56,7 @@ def create_run(document: dict, who: Who, seed: int | None = None, scenario: Scen
     whole = parse(document)
     refuse_program(whole)
     actions = checked_journal(whole, journal)
-    _check_journal_length(len(actions), who)
+    check_journal_length(len(actions), who.budget.journal)
     run = _new(whole, who, seed, actions, scenario=scenario, visibility=visibility, older=older)
     _begin_all([run], who)
     return run
@@ -169,9 +170,7 @@ def change_lanes(comparison: Comparison, changes: Sequence[LaneChange], who: Who
 
 def _changed_lane(lanes: Sequence[Run], change: LaneChange, number: int, comparison: Comparison, who: Who) -> Run:
     """The unsaved run of lane `number`."""
-    if not 0 <= change["lane"] < len(lanes):
-        field = f"lanes.{number}.lane"
-        raise Mistake(field, Phrase(N_("{field} must be a lane number from 0 to {last}."), field=field, last=len(lanes) - 1))
+    check_lane_number(number, change["lane"], len(lanes))
     source = lanes[change["lane"]]
     document = with_config(parse(redacted_document(source, who)), change["config"], f"lanes.{number}.config")
     return _new(document, who, source.seed, checked_journal(document, source.journal), scenario=comparison.scenario,
@@ -187,7 +186,7 @@ def _branch(parent: Run, at_ns: int, action: dict, who: Who, comparison: Compari
     raw = checked(ScheduledAction, {**action, "at_ns": at_ns}, "action").model_dump()
     others = [*parent.document["actions"], *parent.journal]
     done = check_action(document.facts, document.options, raw, parent.duration_ns, others, "action")
-    _check_journal_length(len(parent.journal) + 1, who)
+    check_journal_length(len(parent.journal) + 1, who.budget.journal)
     journal = [*(Action(**action) for action in parent.journal), done]
     run = _new(document, who, parent.seed, journal, scenario=parent.scenario, parent=parent,
                branch_at_ns=at_ns, visibility=inherited_visibility(parent, who), comparison=comparison,
@@ -249,12 +248,6 @@ def _unsaved(document: dict, duration_ns: int, who: Who, seed: int, journal: lis
         engine_version=engine_of(document), duration_ns=cut.duration_ns, window_ns=cut.window_ns, sample_ns=cut.sample_ns,
         budget_events=who.budget.events, budget_bytes=who.budget.trace_bytes,
         lease_until=lease(), **who.marks(), **fields)
-
-
-def _check_journal_length(length: int, who: Who) -> None:
-    if length > who.budget.journal:
-        sentence = N_("A run can have at most {most} actions in addition to the scenario's own.")
-        raise Mistake("journal", Phrase(sentence, most=who.budget.journal), status=413)
 
 
 def _check_duration(document: ScenarioDocument, who: Who) -> None:

@@ -12,19 +12,19 @@ from simulator.engine.chronicle import Chronicle
 from simulator.engine.words import N_
 from simulator.moved import forward
 from simulator.reports.language import get_language
-from simulator.runs import Mistake, Phrase
+from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, State
 from simulator.runs.runs.worker import prepare
 from simulator.stage import explanation as plain
 from simulator.stage.data import JsonObject
 from simulator.stage.explanation import NOBODY, STORY_EVENTS_AT_MOST
+from simulator.stage.explanation_limits import KEPT_EVENTS_AT_MOST, refuse_late_event
 
 forward(__name__, plain.__name__)
 
 KEPT = 4
 """The number of runs whose causality a process caches: whoever asks once asks again."""
-KEPT_EVENTS_AT_MOST = 200_000
 
 _answers: SingleFlight[tuple[object, ...], JsonObject] = SingleFlight(64)
 """A class that follows its teacher asks the same question at the same time."""
@@ -49,7 +49,7 @@ def explanations(run: Run, moments_ns: Iterable[int] = ()) -> list[JsonObject]:
     """The untranslated explanations of the events that matter most."""
     _needs_story(run)
     if (run.summary or {}).get("events", 0) > STORY_EVENTS_AT_MOST:
-        raise _too_far()
+        raise refuse_late_event(STORY_EVENTS_AT_MOST)
     return web_jobs.call(_explanations, run, list(moments_ns))
 
 
@@ -63,11 +63,6 @@ def _needs_story(run: Run) -> None:
         raise Mistake("run", N_("This run ended before anything was computed, so it has no events to explain."), status=409)
 
 
-def _too_far() -> Mistake:
-    sentence = N_("This event is too late in the run: only the first {most:,} events can be explained.")
-    return Mistake("event", Phrase(sentence, most=STORY_EVENTS_AT_MOST), status=413)
-
-
 def _causality(run: Run, event: int) -> Causality:
     """The causality of a Run, or of its beginning up to `event` where the whole is long. Of one that was stopped, only what is stored."""
     if run.state == State.DONE and run.summary and run.summary.get("events", KEPT_EVENTS_AT_MOST) < KEPT_EVENTS_AT_MOST:
@@ -76,7 +71,7 @@ def _causality(run: Run, event: int) -> Causality:
 
     def known(story: Chronicle) -> bool:
         if len(story) > STORY_EVENTS_AT_MOST:
-            raise _too_far()
+            raise refuse_late_event(STORY_EVENTS_AT_MOST)
         if next(windows) == run.segment_count and not run.unfinished and run.state != State.DONE:
             return True
         # With another engine, only the end shows whether the run is the same.

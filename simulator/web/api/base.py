@@ -15,6 +15,7 @@ from rest_framework.serializers import Serializer
 from rest_framework.utils.mediatypes import media_type_matches
 from rest_framework.views import APIView
 
+from simulator.routes.request import NOT_AN_OBJECT
 from simulator.runs import Forbidden, Mistake
 from simulator.runs.jobs import web_jobs
 from simulator.web.accounts.access import TokenAccess
@@ -104,7 +105,7 @@ def checked(shape: type[Serializer], request: HttpRequest) -> dict:
 def whole(request: HttpRequest) -> dict:
     """The request's body, which must be a JSON object."""
     if not isinstance(request.data, dict):
-        raise Mistake("", N_("The body must be a JSON object."))
+        raise Mistake("", NOT_AN_OBJECT)
     return request.data
 
 

@@ -7,6 +7,9 @@ from django.utils.translation import gettext as _
 from rest_framework.exceptions import ParseError
 from rest_framework.parsers import BaseParser
 
+from simulator.routes.json_values import DEPTH_AT_MOST, NOT_FINITE, TOO_DEEP, UNSTORABLE, check_storable  # noqa: F401  released names
+from simulator.runs import Mistake
+
 
 class StrictJSON(BaseParser):
     """JSON in UTF-8 without NaN, Infinity, NUL characters or halves of characters; at most 100 levels deep."""
@@ -40,37 +43,20 @@ def parse(body: bytes | str, values_at_most: int | None = VALUES_AT_MOST):
         raise ParseError(_("The body has more than {most:,} values.").format(most=values_at_most))
     try:
         value = json.loads(body, parse_constant=_refuse)
-        if _storable(value):
-            return value
+        check_storable(value)
+        return value
+    except Mistake as mistake:
+        raise ParseError(mistake.say(_)) from None
     except UnicodeDecodeError:
         raise ParseError(_("The body is not valid UTF-8.")) from None
     except json.JSONDecodeError as error:
         raise ParseError(_("The body is not valid JSON: line {line}, column {column}.").format(
             line=error.lineno, column=error.colno)) from None
     except RecursionError:
-        raise ParseError(_("The body is nested too deeply.")) from None
+        raise ParseError(_(TOO_DEEP)) from None
     except ValueError:  # NaN, Infinity, or a number of thousands of digits
-        raise ParseError(_("The body contains NaN, Infinity or a number that is too large.")) from None
-    raise ParseError(_("The body contains NUL characters or unpaired surrogates."))
+        raise ParseError(_(NOT_FINITE)) from None
 
 
 def _refuse(name: str):
     raise ValueError(name)
-
-
-DEPTH_AT_MOST = 100
-UNSTORABLE = re.compile("[\x00\ud800-\udfff]")
-
-
-def _storable(value, depth: int = 0) -> bool:
-    if depth > DEPTH_AT_MOST:
-        raise RecursionError
-    if isinstance(value, str):
-        return not UNSTORABLE.search(value)
-    if isinstance(value, dict):
-        return all(_storable(key, depth) and _storable(inner, depth + 1) for key, inner in value.items())
-    if isinstance(value, list):
-        return all(_storable(inner, depth + 1) for inner in value)
-    if value in (float("inf"), float("-inf")):  # such as 1e999
-        raise ValueError(value)
-    return True

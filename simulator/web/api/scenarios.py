@@ -4,6 +4,7 @@ from django.utils.translation import gettext_noop as N_
 from drf_spectacular.utils import OpenApiParameter
 from rest_framework.response import Response
 
+from simulator.routes.runs import DocumentOnly
 from simulator.runs import access, service
 from simulator.answers.advice.warnings import scenario_notes
 from simulator.runs.models import Scenario
@@ -11,6 +12,7 @@ from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
 from simulator.web.api.schema import operation
+from simulator.web.api.shared_routes import read_request
 
 
 class Scenarios(Api):
@@ -39,9 +41,9 @@ class Check(Api):
 
     @operation(
         N_("Validate a document. Returns it with all defaults filled in, or a validation error."),
-        shapes.Checked, 400, 413, 415, body=shapes.DocumentOnly)
+        shapes.Checked, 400, 413, 415, body=DocumentOnly)
     def post(self, request):
-        document = service.parsed_scenario(checked(shapes.DocumentOnly, request)["document"])
+        document = service.parsed_scenario(read_request(DocumentOnly, request).document)
         return Response({"document": document.document(), "needs": shown.missing(document, self.who),
                          "warnings": scenario_notes(document)["warnings"]})
 

@@ -5,7 +5,9 @@ from drf_spectacular.types import OpenApiTypes
 from drf_spectacular.utils import OpenApiResponse, extend_schema
 
 from simulator.reports.model import Report
+from simulator.routes.request import Request
 from simulator.web.api import shapes
+from simulator.web.api.request_serializers import parameters_of, serializer_of
 from simulator.web.api.typed_shapes import shape_of
 from simulator.web.recordings.proxy_serializers import NewProxyConfig, PatchedProxyConfig, PreviewProxyConfig
 
@@ -39,8 +41,15 @@ class SessionScheme(OpenApiAuthenticationExtension):
 
 
 def operation(summary: str, answer=None, *errors: int, status: int = 200, body=None, media: str = "", may_be_empty: bool = False,
-              **more):
-    """Document one operation: what it does, its answer, its body, and its errors beside 401, 403, 404, 429, 503 and 507."""
+              query: type[Request] | None = None, **more):
+    """Document one operation: what it does, its answer, its body, and its errors beside 401, 403, 404, 429, 503 and 507.
+
+    body: a serializer or a declared Request. query: the declared Request of a GET.
+    """
+    if isinstance(body, type) and issubclass(body, Request):
+        body = serializer_of(body)
+    if query:
+        more["parameters"] = [*parameters_of(query), *more.get("parameters", ())]
     wrong = {code: OpenApiResponse(shapes.Error, MEANINGS[code]) for code in sorted({401, 403, 404, 429, 503, 507, *errors})}
     key = (status, media) if media else status
     request = {"multipart/form-data": body} if body in UPLOADS else body

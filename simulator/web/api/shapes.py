@@ -1,16 +1,25 @@
 """The shapes of bodies and answers: what is validated on the way in, and what the OpenAPI document says."""
 
 from django.utils.translation import gettext_noop as N_
-from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers as s
 
-from simulator.web.api.change_serializers import NANOSECONDS, ChangeShape, MeasureShape
+from simulator.routes import runs
+from simulator.routes.runs import OBJECTIVE, SCENARIO_DOCUMENT, SCENARIO_KEY  # noqa: F401  for other modules' shapes
+from simulator.web.api.change_serializers import NANOSECONDS, ChangeShape, MeasureShape  # noqa: F401  NANOSECONDS is a released name
 from simulator.web.recordings.architecture_serializers import TraceFields
 from simulator.web.recordings.proxy_serializers import WARNINGS, AdviceFields, LogSetupFields, ProxyReportShape
-from simulator.web.api.document_field import SCENARIO_DOCUMENT, SCENARIO_KEY, Document
+from simulator.web.api.document_field import Document
+from simulator.web.api.request_serializers import NumberOrText, serializer_of  # noqa: F401  NumberOrText is a released name
 
 VISIBILITIES = ("private", "unlisted", "public")
-OBJECTIVE = N_("An SLO that overrides the scenario's: percentile, below_ms, failure_share.")
+
+ActionShape = serializer_of(runs.ActionShape)
+JournalAction = serializer_of(runs.JournalAction)
+NewRun = serializer_of(runs.NewRun)
+Branching = serializer_of(runs.Branching)
+DocumentOnly = serializer_of(runs.DocumentOnly)
+Lane = serializer_of(runs.Lane)
+NewComparison = serializer_of(runs.NewComparison)
 
 
 class Error(s.Serializer):
@@ -27,63 +36,9 @@ class Free(s.DictField):
     child = s.JSONField(allow_null=True)
 
 
-@extend_schema_field({"oneOf": [{"type": "number"}, {"type": "string", "maxLength": 4000}]})
-class NumberOrText(s.Field):
-    """An action's parameter. Its type and range depend on the action."""
-
-    default_error_messages = {"invalid": N_("This must be a number or a string.")}
-
-    def to_internal_value(self, data):
-        """A number as it is; a text of at most 4,000 characters."""
-        if isinstance(data, bool) or not isinstance(data, (int, float, str)) or isinstance(data, str) and len(data) > 4000:
-            self.fail("invalid")
-        return data
-
-    def to_representation(self, value):
-        """As it is."""
-        return value
-
-
-class ActionShape(s.Serializer):
-    """An action, without its time."""
-
-    kind = s.CharField(max_length=40)
-    target = s.CharField(max_length=100, allow_blank=True, default="")
-    params = s.DictField(child=NumberOrText(), default=dict)
-
-
-class JournalAction(ActionShape):
-    """An action with its time."""
-
-    at_ns = s.IntegerField(**NANOSECONDS)
-
-
 def promising(document: dict, wanted: dict) -> dict:
     """`document` with the objective that is wanted instead of its own, where one is."""
     return {**document, "objective": wanted["objective"]} if "objective" in wanted else document
-
-
-class NewRun(s.Serializer):
-    """Exactly one of `scenario` (a key) and `document`."""
-
-    scenario = s.SlugField(max_length=100, required=False, help_text=SCENARIO_KEY)
-    document = Document(required=False, help_text=SCENARIO_DOCUMENT)
-    seed = s.IntegerField(min_value=0, max_value=2**53, required=False, help_text=N_("Defaults to the value in the document."))
-    journal = JournalAction(many=True, required=False)
-    objective = Document(required=False, allow_null=True, help_text=OBJECTIVE)
-
-    def validate(self, attributes):
-        """One of the two, not both."""
-        if ("scenario" in attributes) == ("document" in attributes):
-            raise s.ValidationError("Provide either scenario (a key) or document (a complete scenario).")
-        return attributes
-
-
-class Branching(s.Serializer):
-    """An action at a simulated time."""
-
-    at_ns = s.IntegerField(**NANOSECONDS)
-    action = ActionShape()
 
 
 class VisibilityOnly(s.Serializer):
@@ -120,37 +75,12 @@ class ChangedScenario(s.Serializer):
     visibility = s.ChoiceField(choices=VISIBILITIES, required=False)
 
 
-class DocumentOnly(s.Serializer):
-    """A scenario document to validate."""
-
-    document = Document(help_text=SCENARIO_DOCUMENT)
-
-
 class Checked(s.Serializer):
     """A scenario document with all defaults filled in."""
 
     document = Free()
     warnings = s.ListField(child=s.CharField(), help_text=WARNINGS)
     needs = s.CharField(allow_null=True, help_text=N_("The key of a required recording that is missing."))
-
-
-class Lane(s.Serializer):
-    """One run of a comparison. `config` holds only the options that differ from the scenario."""
-
-    title = s.CharField(max_length=100)
-    config = Document(default=dict)
-
-
-class NewComparison(s.Serializer):
-    """Two to four lanes based on one scenario."""
-
-    scenario = s.SlugField(max_length=100, required=False, help_text=SCENARIO_KEY)
-    document = Document(required=False, help_text=SCENARIO_DOCUMENT)
-    lanes = Lane(many=True, min_length=2, max_length=4)
-    seed = s.IntegerField(min_value=0, max_value=2**53, required=False, help_text=N_("Defaults to the value in the document."))
-    objective = Document(required=False, allow_null=True, help_text=OBJECTIVE)
-
-    validate = NewRun.validate
 
 
 TODAY = N_("Number of servers that currently handle these requests; used to separate service time from queueing time.")

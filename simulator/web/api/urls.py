@@ -3,19 +3,20 @@
 from django.urls import path, re_path
 
 from simulator.web.api import docs, scenarios, systems
+from simulator.web.api.shared_routes import list_shared_urls
 from simulator.web.challenges import api as challenges
 from simulator.web.course import api as course
 from simulator.web.experiments import api as experiments, exports_api as experiment_exports, questions_api as questions, repeats_api as repeats
 from simulator.web.experiments import fix_api as fixes
-from simulator.web.experiments import stress_api as stress
 from simulator.web.histories import api as histories
 from simulator.web.hunts import api as hunts
 from simulator.web.recordings import api as recordings, proxy_api
-from simulator.web.runs import api as runs, causes_api as causes, comparisons_api as comparisons, exports_api as exports, reports_api as reports
+from simulator.web.runs import api as runs
 from simulator.web.sharing import api as sharing
 from simulator.web.workbench import api as workbench
 
 urlpatterns = [
+    *list_shared_urls(),  # those that an interactive site answers too: simulator/routes/table.py
     path("", docs.Root.as_view(), name="api"),
     path("schema/", docs.Schema.as_view(), name="api-schema"),
     path("docs/", docs.page, name="api-docs"),
@@ -23,42 +24,14 @@ urlpatterns = [
     path("systems/<slug:key>/", systems.OneSystem.as_view()),
     path("systems/<slug:key>/schema/", systems.ConfigSchema.as_view()),
     path("scenarios/", scenarios.Scenarios.as_view()),
-    path("scenarios/check/", scenarios.Check.as_view()),
     path("scenarios/<slug:key>/", scenarios.OneScenario.as_view()),
-    path("runs/", runs.Runs.as_view()),
     path("runs/import/", runs.Import.as_view()),
-    path("runs/<uuid:id>/", runs.OneRun.as_view()),
     path("runs/<uuid:id>/anew/", runs.Anew.as_view()),
-    path("runs/<uuid:id>/branch/", runs.Branch.as_view()),
-    path("runs/<uuid:id>/cancel/", runs.Cancel.as_view()),
-    path("runs/<uuid:id>/layout/", workbench.Layout.as_view()),
     path("runs/<uuid:id>/segments/", runs.Segments.as_view()),
     path("runs/<uuid:id>/segments/<int:number>/", runs.OneSegment.as_view(), name="api-segment"),
     path("runs/<uuid:id>/segments/<int:number>/ahead/", workbench.SegmentAhead.as_view()),
-    path("runs/<uuid:id>/report/", reports.RunReport.as_view()),
-    path("runs/<uuid:id>/causes/", causes.RunCauses.as_view()),
-    path("runs/<uuid:id>/causes/compare/", causes.CompareCause.as_view()),
     path("runs/<uuid:id>/summary/", runs.Summary.as_view()),
-    path("runs/<uuid:id>/requests.csv", exports.RequestsCSV.as_view()),
-    path("runs/<uuid:id>/requests.json", exports.RequestsJSON.as_view()),
-    path("runs/<uuid:id>/verdicts/", histories.Verdicts.as_view()),
-    path("runs/<uuid:id>/why/", runs.Why.as_view()),
-    path("runs/<uuid:id>/messages.csv", exports.MessagesCSV.as_view()),
-    path("runs/<uuid:id>/messages.json", exports.MessagesJSON.as_view()),
-    path("runs/<uuid:id>/history.edn", exports.HistoryEDN.as_view()),
-    path("runs/<uuid:id>/history.json", exports.HistoryJSON.as_view()),
-    path("runs/<uuid:id>/shiviz.log", exports.ShiViz.as_view()),
-    path("runs/<uuid:id>/chrome-trace.json", exports.ChromeTrace.as_view()),
-    path("runs/<uuid:id>/series.csv", exports.SeriesCSV.as_view()),
-    path("runs/<uuid:id>/series.json", exports.SeriesJSON.as_view()),
-    path("runs/<uuid:id>/document.json", exports.WholeDocument.as_view()),
     path("runs/<uuid:id>/file.html", sharing.RunFile.as_view(), name="api-run-file"),
-    path("comparisons/", comparisons.Comparisons.as_view()),
-    path("comparisons/<uuid:id>/", comparisons.OneComparison.as_view()),
-    path("comparisons/<uuid:id>/branch/", comparisons.Branch.as_view()),
-    path("comparisons/<uuid:id>/report/", reports.ComparisonReport.as_view()),
-    path("comparisons/<uuid:id>/causes/", causes.ComparisonCauses.as_view()),
-    path("comparisons/<uuid:id>/lanes/", comparisons.Lanes.as_view()),
     path("comparisons/<uuid:id>/file.html", sharing.ComparisonFile.as_view(), name="api-comparison-file"),
     path("hunts/", hunts.Hunts.as_view()),
     path("hunts/<uuid:id>/", hunts.OneHunt.as_view()),
@@ -85,12 +58,6 @@ urlpatterns = [
     path("questions/<uuid:id>/compare/", questions.Compare.as_view()),
     path("questions/<uuid:id>/apply/", questions.Apply.as_view()),
     path("questions/<uuid:id>/results.csv", questions.ResultsCSV.as_view()),
-    path("stress-tests/", stress.StressTests.as_view()),
-    path("stress-tests/<uuid:id>/", stress.OneStressTest.as_view()),
-    path("stress-tests/<uuid:id>/watch/", stress.Watch.as_view()),
-    path("stress-tests/<uuid:id>/results.json", stress.ResultsJSON.as_view()),
-    path("stress-tests/<uuid:id>/results.csv", stress.ResultsCSV.as_view()),
-    path("stress-tests/<uuid:id>/report.html", stress.Report.as_view()),
     path("fixes/", fixes.Searches.as_view()),
     path("fixes/<uuid:id>/", fixes.OneSearch.as_view()),
     path("fixes/<uuid:id>/watch/", fixes.Watch.as_view()),
@@ -102,8 +69,6 @@ urlpatterns = [
     path("challenges/", challenges.Challenges.as_view()),
     path("challenges/<slug:key>/", challenges.OneChallenge.as_view()),
     path("challenges/<slug:key>/document.json", challenges.ChallengeFile.as_view()),
-    path("challenges/<slug:key>/judge/", challenges.Judge.as_view()),
-    path("challenges/<slug:key>/runs/", challenges.Beginning.as_view()),
     path("assignments/", challenges.Assignments.as_view()),
     path("assignments/<uuid:id>/", challenges.OneAssignment.as_view()),
     path("assignments/<uuid:id>/hand-ins/", challenges.HandIns.as_view()),

@@ -12,12 +12,14 @@ from rest_framework.response import Response
 from rest_framework.throttling import BaseThrottle
 
 from simulator.presentation.spreadsheet import cell
+from simulator.routes.challenges import Begin, Judging
 from simulator.runs import Mistake, access, service
 from simulator.runs.models import Assignment, Challenge
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
 from simulator.web.api.schema import operation
+from simulator.web.api.shared_routes import read_request
 from simulator.web.api.throttles import Heavy
 from simulator.web.challenges import presentation
 from simulator.web.challenges import serializers as challenge_serializers
@@ -104,11 +106,11 @@ class ChallengeFile(Api):
 class Beginning(Api):
     """Starts an attempt."""
 
-    @operation(N_("Start a run with the challenge's setup."), shapes.RunShape, 400, 413, 415, status=201, body=challenge_serializers.Begin)
+    @operation(N_("Start a run with the challenge's setup."), shapes.RunShape, 400, 413, 415, status=201, body=Begin)
     def post(self, request: Request, key: str) -> Response:
-        body = checked(challenge_serializers.Begin, request)
-        assignment = lookup.assignment(body["assignment"], self.who) if "assignment" in body else None
-        created = service.start_attempt(lookup.challenge(key, self.who), self.who, body.get("options"), assignment)
+        wanted = read_request(Begin, request)
+        assignment = lookup.assignment(wanted.assignment, self.who) if wanted.assignment else None
+        created = service.start_attempt(lookup.challenge(key, self.who), self.who, wanted.options, assignment)
         return Response(shown.run(created, self.who), status=201)
 
 
@@ -121,12 +123,12 @@ class Judge(Api):
         400,
         409,
         415,
-        body=challenge_serializers.Judging,
+        body=Judging,
     )
     def post(self, request: Request, key: str) -> Response:
-        body = checked(challenge_serializers.Judging, request)
-        run = lookup.run(body["run"], self.who)
-        return Response(service.check_run(lookup.challenge(key, self.who), run, self.who, body["answer"]))
+        wanted = read_request(Judging, request)
+        run = lookup.run(wanted.run, self.who)
+        return Response(service.check_run(lookup.challenge(key, self.who), run, self.who, wanted.answer))
 
 
 class Assignments(Api):

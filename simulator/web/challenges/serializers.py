@@ -3,7 +3,15 @@
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
-from simulator.web.api.shapes import Document, Free
+from simulator.routes import challenges
+from simulator.web.api.request_serializers import serializer_of
+from simulator.web.api.shapes import Document
+
+Begin = serializer_of(challenges.Begin)  # a released name
+
+
+class Judging(serializer_of(challenges.Judging)):  # type: ignore[misc]
+    """The fields that a submission shares with a run to check."""
 
 
 class OptionChoice(s.Serializer):
@@ -63,20 +71,6 @@ class ChallengeDocumentOnly(s.Serializer):
     """A replacement document for a challenge."""
 
     document = Document()
-
-
-class Begin(s.Serializer):
-    """The player's options for a new run."""
-
-    options = Free(required=False, help_text=N_("Option values, keyed by the option paths listed in the challenge."))
-    assignment = s.UUIDField(required=False)
-
-
-class Judging(s.Serializer):
-    """A run to check."""
-
-    run = s.UUIDField()
-    answer = s.CharField(max_length=80, required=False, allow_blank=True, default="", help_text=N_("The key of the missing rule."))
 
 
 class ChallengeFinding(s.Serializer):

@@ -1,6 +1,5 @@
 """Searches for a fix. They are listed, cancelled, shared and deleted as experiments."""
 
-from collections.abc import Mapping
 from uuid import UUID
 
 from django.http import HttpResponse
@@ -10,6 +9,7 @@ from rest_framework.request import Request
 from rest_framework.response import Response
 
 from simulator.answers.fix import exports
+from simulator.routes.stress import StressPosition, StressSource
 from simulator.runs import access, service
 from simulator.runs.access import Who
 from simulator.runs.deduplication.idempotency import attempt
@@ -23,12 +23,13 @@ from simulator.web import shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, Api, checked, whole
 from simulator.web.api.schema import operation
+from simulator.web.api.shared_routes import read_request
 from simulator.web.experiments import staged_api
 from simulator.web.experiments.api import KEY
 from simulator.web.experiments.exports_api import named
 from simulator.web.experiments.fix_serializers import ChosenFix, FixTable, NewSearch, SearchShape
 from simulator.web.experiments.staged_api import Export, find_search, find_stress_test
-from simulator.web.experiments.stress_serializers import SOURCES, StageAtMoment, StressPosition, StressSource
+from simulator.web.experiments.stress_serializers import SOURCES, StageAtMoment
 from simulator.web.recordings.api import Upload
 from simulator.web.recordings.proxy_serializers import PatchedProxyConfig
 from simulator.web.sharing.display import ANONYMOUS
@@ -40,11 +41,11 @@ def show_search(row: Experiment, who: Who) -> dict[str, object]:
     return {**staged_api.show_entry(row, result["fix"], who), **result}
 
 
-def _inherit_choices(wanted: Mapping[str, UUID], who: Who) -> dict[str, object]:
+def _inherit_choices(wanted: StressSource, who: Who) -> dict[str, object]:
     """The tests, SLO, load and seeds of the source, if it has any."""
-    for name, find in (("stress_test", find_stress_test), ("fix", find_search)):
-        if name in wanted:
-            return select_shared(get_request(find(wanted[name], who)))
+    for key, find in ((wanted.stress_test, find_stress_test), (wanted.fix, find_search)):
+        if key:
+            return select_shared(get_request(find(key, who)))
     return {}
 
 
@@ -66,7 +67,7 @@ class Searches(Api):
     def post(self, request: Request) -> Response:
         """Start the experiment."""
         access.needs_create(self.who)
-        body, wanted = whole(request), checked(StressSource, request)
+        body, wanted = whole(request), read_request(StressSource, request)
         again = attempt(request.headers.get(KEY.name, ""), [fix.KIND, body], self.who)
         source = staged_api.find_source(wanted, self.who)
         choices = _inherit_choices(wanted, self.who) | {name: value for name, value in body.items() if name not in SOURCES}
@@ -97,8 +98,8 @@ class Watch(Api):
     )
     def post(self, request: Request, id: UUID) -> Response:
         """Create the run or comparison."""
-        row, wanted = find_search(id, self.who), checked(StressPosition, request)
-        return staged_api.respond_with_stage(fix_results.open_cell(row, self.who, wanted["row"], wanted["test"]))
+        row, wanted = find_search(id, self.who), read_request(StressPosition, request)
+        return staged_api.respond_with_stage(fix_results.open_cell(row, self.who, wanted.row, wanted.test))
 
 
 class FixedScenario(Api):

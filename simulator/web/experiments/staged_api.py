@@ -1,6 +1,6 @@
 """What the routes of stress tests and of searches for a fix share."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from typing import cast
 from uuid import UUID
 
@@ -10,6 +10,7 @@ from rest_framework.request import Request
 from rest_framework.response import Response
 from rest_framework.throttling import BaseThrottle
 
+from simulator.routes.stress import StressSource
 from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.experiments import fix, stress
@@ -29,27 +30,27 @@ from simulator.web.experiments.question_serializers import TaskExperiment
 S = 1_000_000_000
 
 
-def find_stress_test(key: UUID, who: Who) -> Experiment:
+def find_stress_test(key: UUID | str, who: Who) -> Experiment:
     """The experiment with this id, if it is a stress test that `who` may see."""
     return _find(stress.KIND, key, who)
 
 
-def find_search(key: UUID, who: Who) -> Experiment:
+def find_search(key: UUID | str, who: Who) -> Experiment:
     """The experiment with this id, if it is a search for a fix that `who` may see."""
     return _find(fix.KIND, key, who)
 
 
-def _find(kind: str, key: UUID, who: Who) -> Experiment:
+def _find(kind: str, key: UUID | str, who: Who) -> Experiment:
     return cast(Experiment, lookup.found(Experiment.objects.select_related("scenario").filter(plan__kind=kind), who, pk=key))
 
 
-def find_source(wanted: Mapping[str, object], who: Who) -> Source:
-    """wanted: a validated StressSource."""
-    ((name, value),) = wanted.items()
-    if name == "document":
-        return Source(cast(Json, value))
-    if name == "pool":
-        return read_pool(cast(Json, value))
+def find_source(wanted: StressSource, who: Who) -> Source:
+    """The scenario that a request names."""
+    if wanted.document is not None:
+        return Source(wanted.document)
+    if wanted.pool is not None:
+        return read_pool(wanted.pool)
+    (name,) = wanted.model_fields_set
     finders: dict[str, Callable[..., Owned]] = {
         "scenario": lookup.scenario,
         "run": lookup.run,
@@ -58,7 +59,7 @@ def find_source(wanted: Mapping[str, object], who: Who) -> Source:
         "stress_test": find_stress_test,
         "fix": find_search,
     }
-    return read_source(finders[name](value, who), who)
+    return read_source(finders[name](getattr(wanted, name), who), who)
 
 
 def show_entry(row: Experiment, result: Json, who: Who) -> dict[str, object]:

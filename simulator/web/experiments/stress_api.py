@@ -9,14 +9,16 @@ from rest_framework.request import Request
 from rest_framework.response import Response
 
 from simulator.answers.stress import exports
+from simulator.routes.stress import StressPosition, StressSource
 from simulator.runs import access
 from simulator.runs.access import Who
 from simulator.runs.deduplication.idempotency import attempt
 from simulator.runs.experiments import stress, stress_results
 from simulator.runs.experiments.stress_creation import create_stress_test
 from simulator.runs.models import Experiment
-from simulator.web.api.base import CONFIRM, Api, checked, whole
+from simulator.web.api.base import CONFIRM, Api, whole
 from simulator.web.api.schema import operation
+from simulator.web.api.shared_routes import read_request
 from simulator.web.experiments import staged_api
 from simulator.web.experiments.api import KEY
 from simulator.web.experiments.exports_api import named
@@ -25,8 +27,6 @@ from simulator.web.experiments.stress_serializers import (
     SOURCES,
     NewStressTest,
     StageAtMoment,
-    StressPosition,
-    StressSource,
     StressTable,
     StressTestShape,
 )
@@ -60,7 +60,7 @@ class StressTests(Api):
         body = whole(request)
         # With the kind, so that the key and body of a grid do not return that grid.
         again = attempt(request.headers.get(KEY.name, ""), [stress.KIND, body], self.who)
-        source = staged_api.find_source(checked(StressSource, request), self.who)
+        source = staged_api.find_source(read_request(StressSource, request), self.who)
         choices = {name: value for name, value in body.items() if name not in SOURCES}
         return Response(show_stress_test(create_stress_test(source, choices, self.who, again), self.who), status=201)
 
@@ -89,8 +89,8 @@ class Watch(Api):
     )
     def post(self, request: Request, id: UUID) -> Response:
         """Create the run or comparison."""
-        row, wanted = find_stress_test(id, self.who), checked(StressPosition, request)
-        return staged_api.respond_with_stage(stress_results.open_cell(row, self.who, wanted["row"], wanted["test"]))
+        row, wanted = find_stress_test(id, self.who), read_request(StressPosition, request)
+        return staged_api.respond_with_stage(stress_results.open_cell(row, self.who, wanted.row, wanted.test))
 
 
 class ResultsJSON(Export):

@@ -6,6 +6,8 @@ from drf_spectacular.types import OpenApiTypes
 from drf_spectacular.utils import OpenApiParameter
 from rest_framework.response import Response
 
+from simulator.routes.results import ChosenEvent
+from simulator.routes.runs import Branching, NewRun
 from simulator.runs import Mistake, access, service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, State
@@ -13,6 +15,7 @@ from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged, whole
 from simulator.web.api.schema import BINARY, operation
+from simulator.web.api.shared_routes import read_request
 from simulator.web.api.spooled import Spooled, SpooledJSON
 from simulator.web.api.throttles import Heavy
 from simulator.web.hunts import shapes as hunt_shapes
@@ -34,12 +37,13 @@ class Runs(Api):
 
     @operation(
         N_("Start a run from a scenario or a full document."),
-        shapes.RunShape, 400, 413, 415, status=201, body=shapes.NewRun)
+        shapes.RunShape, 400, 413, 415, status=201, body=NewRun)
     def post(self, request):
-        wanted = checked(shapes.NewRun, request)
-        scenario = lookup.scenario(wanted["scenario"], self.who) if "scenario" in wanted else None
-        document = scenario.document if scenario else wanted["document"]
-        made = service.create_run(shapes.promising(document, wanted), self.who, wanted.get("seed"), scenario, wanted.get("journal", ()))
+        wanted = read_request(NewRun, request)
+        scenario = lookup.scenario(wanted.scenario, self.who) if wanted.scenario else None
+        document = (scenario.document if scenario else wanted.document) | wanted.pick_overrides("objective")
+        journal = [action.model_dump() for action in wanted.journal or ()]
+        made = service.create_run(document, self.who, wanted.seed, scenario, journal)
         return Response(shown.run(made, self.who), status=201)
 
 
@@ -96,11 +100,11 @@ class Branch(Api):
 
     @operation(
         N_("Create a branch: a new run that is identical to this one until `at_ns`, when the action is applied."),
-        shapes.RunShape, 400, 413, 415, status=201, body=shapes.Branching)
+        shapes.RunShape, 400, 413, 415, status=201, body=Branching)
     def post(self, request, id):
         run = lookup.run(id, self.who)
-        wanted = checked(shapes.Branching, request)
-        made = service.branch(run, wanted["at_ns"], wanted["action"], self.who)
+        wanted = read_request(Branching, request)
+        made = service.branch(run, wanted.at_ns, wanted.action.model_dump(), self.who)
         return Response(shown.run(made, self.who), status=201)
 
 
@@ -168,14 +172,10 @@ class Why(Api):
 
     @operation(
         N_("The minimal causal history of a protocol event: at most 20 events, each described in one sentence."),
-        hunt_shapes.WhyShape, 400, 409, 413, parameters=[OpenApiParameter("event", int, required=True, description=N_(
-            "The event number of a message, timer, node start or action."))])
+        hunt_shapes.WhyShape, 400, 409, 413, query=ChosenEvent)
     def get(self, request, id):
         run = lookup.run(id, self.who)
-        event = request.query_params.get("event", "")
-        if not (event.isascii() and event.isdecimal()) or len(event) > DIGITS:
-            raise Mistake("event", N_("event must be an event number (a non-negative integer)."))
-        return Response(service.why(run, int(event), self.who))
+        return Response(service.why(run, read_request(ChosenEvent, request).event, self.who))
 
 
 class Summary(Api):

@@ -3,17 +3,18 @@
 from uuid import UUID
 
 from django.utils.translation import gettext_noop as N_
-from rest_framework import serializers
 from rest_framework.request import Request
 from rest_framework.response import Response
 from rest_framework.throttling import BaseThrottle
 
 from simulator.reports.causes import Causes
+from simulator.routes.results import ChosenAlternative
 from simulator.runs.runs import causes
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
-from simulator.web.api.base import Api, checked
+from simulator.web.api.base import Api
 from simulator.web.api.schema import operation
+from simulator.web.api.shared_routes import read_request
 from simulator.web.api.throttles import Heavy
 from simulator.web.api.typed_shapes import shape_of
 
@@ -44,12 +45,6 @@ class ComparisonCauses(_Causes):
         return Response(causes.causes_of(list(lookup.comparison(id, self.who).runs.order_by("lane")), self.who))
 
 
-class ChosenAlternative(serializers.Serializer):
-    """One of the alternatives in a run's causes."""
-
-    key = serializers.CharField(max_length=100)
-
-
 class CompareCause(Api):
     """Shows a cause."""
 
@@ -65,5 +60,5 @@ class CompareCause(Api):
     )
     def post(self, request: Request, id: UUID) -> Response:
         """See the operation."""
-        made = causes.compare_cause(lookup.run(id, self.who), checked(ChosenAlternative, request)["key"], self.who)
+        made = causes.compare_cause(lookup.run(id, self.who), read_request(ChosenAlternative, request).key, self.who)
         return Response(shown.comparison(made, self.who), status=201)

@@ -3,16 +3,18 @@
 from uuid import UUID
 
 from django.utils.translation import gettext_noop as N_
-from rest_framework import serializers
 from rest_framework.request import Request
 from rest_framework.response import Response
 
+from simulator.routes import runs as declared
 from simulator.runs import access, service
 from simulator.runs.models import Comparison
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
+from simulator.web.api.request_serializers import serializer_of
 from simulator.web.api.schema import operation
+from simulator.web.api.shared_routes import read_request
 from simulator.web.runs.api import change
 
 
@@ -28,14 +30,12 @@ class Comparisons(Api):
 
     @operation(
         N_("Start two to four runs of one scenario. Each lane specifies its Config overrides."),
-        shapes.ComparisonShape, 400, 413, 415, status=201, body=shapes.NewComparison)
+        shapes.ComparisonShape, 400, 413, 415, status=201, body=declared.NewComparison)
     def post(self, request):
-        wanted = checked(shapes.NewComparison, request)
-        scenario = lookup.scenario(wanted["scenario"], self.who) if "scenario" in wanted else None
-        document = scenario.document if scenario else wanted["document"]
-        if "seed" in wanted:
-            document = {**document, "seed": wanted["seed"]}
-        made = service.create_comparison(shapes.promising(document, wanted), wanted["lanes"], self.who, scenario)
+        wanted = read_request(declared.NewComparison, request)
+        scenario = lookup.scenario(wanted.scenario, self.who) if wanted.scenario else None
+        document = (scenario.document if scenario else wanted.document) | wanted.pick_overrides("seed", "objective")
+        made = service.create_comparison(document, [lane.model_dump() for lane in wanted.lanes], self.who, scenario)
         return Response(shown.comparison(made, self.who), status=201)
 
 
@@ -64,25 +64,15 @@ class Branch(Api):
     @operation(
         N_("Branch the comparison: each new run is identical to its parent until `at_ns`, when the action is applied to all of the new "
            "runs."),
-        shapes.ComparisonShape, 400, 413, 415, status=201, body=shapes.Branching)
+        shapes.ComparisonShape, 400, 413, 415, status=201, body=declared.Branching)
     def post(self, request, id):
-        wanted = checked(shapes.Branching, request)
+        wanted = read_request(declared.Branching, request)
         comparison = lookup.comparison(id, self.who)
-        made = service.branch_comparison(comparison, wanted["at_ns"], wanted["action"], self.who)
+        made = service.branch_comparison(comparison, wanted.at_ns, wanted.action.model_dump(), self.who)
         return Response(shown.comparison(made, self.who), status=201)
 
 
-class CopiedLane(shapes.Lane):
-    """A copy of an existing lane. `config` holds only the options that differ from that lane."""
-
-    lane = serializers.IntegerField(help_text=N_("The number of the lane to copy, starting at 0."))
-    title = serializers.CharField(max_length=100, required=False)
-
-
-class NewLanes(serializers.Serializer):
-    """Two to four lanes based on those of a comparison."""
-
-    lanes = CopiedLane(many=True, min_length=2, max_length=4)
+CopiedLane, NewLanes = serializer_of(declared.CopiedLane), serializer_of(declared.NewLanes)  # released names
 
 
 class Lanes(Api):
@@ -91,8 +81,8 @@ class Lanes(Api):
     @operation(
         N_("Start a new comparison with the same scenario, seed and actions. Each lane copies an existing lane and may override its "
            "options."),
-        shapes.ComparisonShape, 400, 413, 415, status=201, body=NewLanes)
+        shapes.ComparisonShape, 400, 413, 415, status=201, body=declared.NewLanes)
     def post(self, request: Request, id: UUID) -> Response:
-        wanted = checked(NewLanes, request)
-        made = service.change_lanes(lookup.comparison(id, self.who), wanted["lanes"], self.who)
+        lanes = [lane.model_dump(exclude_none=True) for lane in read_request(declared.NewLanes, request).lanes]
+        made = service.change_lanes(lookup.comparison(id, self.who), lanes, self.who)
         return Response(shown.comparison(made, self.who), status=201)

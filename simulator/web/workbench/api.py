@@ -4,25 +4,22 @@ from uuid import UUID
 
 from django.http import HttpResponse
 from django.utils.translation import gettext_noop as N_
-from rest_framework import serializers
 from rest_framework.request import Request
 from rest_framework.response import Response
 from rest_framework.throttling import BaseThrottle
 
+from simulator.routes import workbench
 from simulator.runs.runs.ahead import segment_ahead
 from simulator.runs.runs.layout import set_layout
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
-from simulator.web.api.base import Api, checked
+from simulator.web.api.base import Api
+from simulator.web.api.request_serializers import serializer_of
 from simulator.web.api.schema import BINARY, operation
+from simulator.web.api.shared_routes import read_request
 from simulator.web.api.throttles import Reading, Writing
 
-
-class LayoutChange(serializers.Serializer):
-    """A new title, new positions, or both."""
-
-    title = serializers.CharField(max_length=200, required=False)
-    positions = shapes.Free(required=False, help_text=N_("The position [x, y] of each component on the canvas, by name."))
+LayoutChange = serializer_of(workbench.LayoutChange)  # a released name
 
 
 class Layout(Api):
@@ -33,12 +30,12 @@ class Layout(Api):
         shapes.RunShape,
         400,
         415,
-        body=LayoutChange,
+        body=workbench.LayoutChange,
     )
     def patch(self, request: Request, id: UUID) -> Response:
         """Save the fields that are given."""
         run = lookup.run(id, self.who)
-        set_layout(run, checked(LayoutChange, request), self.who)
+        set_layout(run, read_request(workbench.LayoutChange, request).model_dump(exclude_unset=True), self.who)
         return Response(shown.run(run, self.who))
 
 

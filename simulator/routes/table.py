@@ -1,0 +1,90 @@
+"""The routes that an interactive site answers, and the server's view for each. Paths are below /api/."""
+
+from importlib import import_module
+from typing import NamedTuple
+
+from simulator.routes.request import Request
+
+
+class Route(NamedTuple):
+    """Code is named here, not imported: both ends lie in higher layers, and a browser loads each module on first use."""
+
+    method: str
+    path: str
+    """With at most one placeholder, as its second part: `{id}` for a run, a comparison or a stress test, and `{key}` for a challenge."""
+    browser: str
+    """A function below simulator.browser_engine, which takes a Call."""
+    server: str | None = None
+    """A view below simulator.web."""
+    request: str | None = None
+    """A Request below simulator.routes: the query of a GET, and otherwise the body."""
+    status: int = 200
+    """Of a success."""
+    why_no_server: str = ""
+
+    def load_request(self) -> type[Request] | None:
+        """The class that `request` names."""
+        if self.request is None:
+            return None
+        module, _dot, name = self.request.rpartition(".")
+        declared: type[Request] = getattr(import_module(f"{__package__}.{module}"), name)
+        return declared
+
+
+SHARED = (
+    Route("POST", "scenarios/check/", "run_routes.check", "api.scenarios.Check", "runs.DocumentOnly"),
+    Route("POST", "runs/", "run_routes.create_run", "runs.api.Runs", "runs.NewRun", 201),
+    Route("GET", "runs/{id}/", "run_routes.show", "runs.api.OneRun"),
+    Route("POST", "runs/{id}/branch/", "run_routes.branch", "runs.api.Branch", "runs.Branching", 201),
+    Route("POST", "runs/{id}/cancel/", "run_routes.cancel", "runs.api.Cancel"),
+    Route("PATCH", "runs/{id}/layout/", "workbench_routes.layout", "workbench.api.Layout", "workbench.LayoutChange"),
+    Route("GET", "runs/{id}/report/", "result_routes.report", "runs.reports_api.RunReport"),
+    Route("GET", "runs/{id}/verdicts/", "result_routes.verdicts", "histories.api.Verdicts"),
+    Route("GET", "runs/{id}/why/", "result_routes.why", "runs.api.Why", "results.ChosenEvent"),
+    Route("GET", "runs/{id}/causes/", "cause_routes.causes", "runs.causes_api.RunCauses"),
+    Route("POST", "runs/{id}/causes/compare/", "cause_routes.compare", "runs.causes_api.CompareCause", "results.ChosenAlternative", 201),
+    Route("GET", "runs/{id}/requests.csv", "export_routes.requests_csv", "runs.exports_api.RequestsCSV"),
+    Route("GET", "runs/{id}/requests.json", "export_routes.requests_json", "runs.exports_api.RequestsJSON"),
+    Route("GET", "runs/{id}/messages.csv", "export_routes.messages_csv", "runs.exports_api.MessagesCSV"),
+    Route("GET", "runs/{id}/messages.json", "export_routes.messages_json", "runs.exports_api.MessagesJSON"),
+    Route("GET", "runs/{id}/series.csv", "export_routes.series_csv", "runs.exports_api.SeriesCSV"),
+    Route("GET", "runs/{id}/series.json", "export_routes.series_json", "runs.exports_api.SeriesJSON"),
+    Route("GET", "runs/{id}/history.json", "export_routes.history_json", "runs.exports_api.HistoryJSON"),
+    Route("GET", "runs/{id}/history.edn", "export_routes.history_edn", "runs.exports_api.HistoryEDN"),
+    Route("GET", "runs/{id}/shiviz.log", "export_routes.shiviz", "runs.exports_api.ShiViz"),
+    Route("GET", "runs/{id}/chrome-trace.json", "export_routes.chrome_trace", "runs.exports_api.ChromeTrace"),
+    Route("GET", "runs/{id}/document.json", "export_routes.document", "runs.exports_api.WholeDocument"),
+    Route("POST", "comparisons/", "run_routes.create_comparison", "runs.comparisons_api.Comparisons", "runs.NewComparison", 201),
+    Route("GET", "comparisons/{id}/", "run_routes.show", "runs.comparisons_api.OneComparison"),
+    Route("POST", "comparisons/{id}/branch/", "run_routes.branch", "runs.comparisons_api.Branch", "runs.Branching", 201),
+    Route("POST", "comparisons/{id}/lanes/", "run_routes.change_lanes", "runs.comparisons_api.Lanes", "runs.NewLanes", 201),
+    Route("GET", "comparisons/{id}/report/", "result_routes.report", "runs.reports_api.ComparisonReport"),
+    Route("GET", "comparisons/{id}/causes/", "cause_routes.causes", "runs.causes_api.ComparisonCauses"),
+    Route("POST", "challenges/{key}/runs/", "challenge_routes.start", "challenges.api.Beginning", "challenges.Begin", 201),
+    Route("POST", "challenges/{key}/judge/", "challenge_routes.judge", "challenges.api.Judge", "challenges.Judging"),
+    Route("POST", "stress-tests/", "stress.routes.create", "experiments.stress_api.StressTests", "stress.StressSource", 201),
+    Route("GET", "stress-tests/{id}/", "stress.routes.show", "experiments.stress_api.OneStressTest"),
+    Route("POST", "stress-tests/{id}/watch/", "stress.routes.watch", "experiments.stress_api.Watch", "stress.StressPosition", 201),
+    Route("GET", "stress-tests/{id}/results.json", "stress.routes.export_json", "experiments.stress_api.ResultsJSON"),
+    Route("GET", "stress-tests/{id}/results.csv", "stress.routes.export_csv", "experiments.stress_api.ResultsCSV"),
+    Route("GET", "stress-tests/{id}/report.html", "stress.routes.export_html", "experiments.stress_api.Report"),
+)
+
+_PROGRAMS = "A server never runs a user's program."
+_FILE = "The worker has no network, so the page supplies the files. A server has GET runs/{id}/file.html."
+_NO_WORKERS = "A server's workers compute a stress test and store its results; here the page does both."
+
+SITE_ONLY = (
+    Route("GET", "stages/{id}/", "run_routes.stage", why_no_server="A server puts this data into the page."),
+    Route("POST", "programs/", "program_routes.replay", why_no_server=_PROGRAMS),
+    Route("POST", "programs/flags/", "program_routes.check_flags", why_no_server=_PROGRAMS),
+    Route("POST", "programs/export/", "program_routes.export", why_no_server=_PROGRAMS),
+    Route("POST", "runs/{id}/needed-files/", "file_routes.needed_files", why_no_server=_FILE),
+    Route("POST", "runs/{id}/file.html", "file_routes.file", why_no_server=_FILE),
+    Route("POST", "runs/{id}/rename/", "workbench_routes.rename", why_no_server="Only a link changes with the run's layout."),
+    Route("GET", "runs/{id}/budget/", "workbench_routes.budget", why_no_server="It is the share of the browser's own limit."),
+    Route("POST", "stress-tests/{id}/advance/", "stress.routes.advance", why_no_server=_NO_WORKERS),
+    Route("GET", "stress-tests/{id}/tasks/", "stress.routes.list_results", why_no_server=_NO_WORKERS),
+    Route("PUT", "stress-tests/{id}/tasks/", "stress.routes.restore_results", why_no_server=_NO_WORKERS),
+    Route("POST", "stress-tests/{id}/cancel/", "stress.routes.cancel", why_no_server="A server cancels it as an experiment."),
+)
