@@ -1,20 +1,25 @@
-"""Short runs of three systems, and the files that can be exported from them."""
+"""Short runs of three systems, and everything that can be requested about them."""
 
+from urllib.parse import urlencode
+
+from simulator.routes.table import SHARED
 from tests.in_browser.server import after_actions
 
-COMMON = ["series.csv", "series.json", "document.json"]
-OF_PROTOCOLS = ["messages.csv", "messages.json", "history.json", "history.edn", "shiviz.log", "chrome-trace.json", *COMMON]
 CRASH = {"at_ns": 1_000_000_000, "kind": "crash", "target": "server-0"}
-CASES = {
-    "raft": ([CRASH], OF_PROTOCOLS),
-    "load_balancer": ([CRASH], ["requests.csv", "requests.json", *COMMON]),
-    "architecture": ([], OF_PROTOCOLS),
-}
+JOURNALS = {"raft": [CRASH], "load_balancer": [CRASH], "architecture": []}
+
+
+def list_paths(run_id):
+    """Each shared GET below a run, with its example as the query. Some do not apply to every system, and are refused."""
+    for route in SHARED:
+        if route.method == "GET" and route.path.startswith("runs/{id}/"):
+            declared = route.load_request()
+            yield route.path.format(id=run_id) + (f"?{urlencode(declared.example)}" if declared else "")
 
 
 def run_on(side, system):
     document = {"format": "distviz-scenario/1", "system": system, "title": "Größe", "duration_s": 2}
-    return after_actions(side, side.ask("POST", "runs/", {"document": document}), CASES[system][0])
+    return after_actions(side, side.ask("POST", "runs/", {"document": document}), JOURNALS[system])
 
 
 def file_of(worker, run_id, name):

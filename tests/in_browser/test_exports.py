@@ -6,7 +6,7 @@ import pytest
 
 from simulator.browser_engine import export_routes
 from simulator.exports import tables
-from tests.in_browser.exports import CASES, file_of, run_on
+from tests.in_browser.exports import JOURNALS, file_of, list_paths, run_on
 from tests.in_browser.native import Worker
 from tests.in_browser.server import after_actions, server_fixture  # noqa: F401
 
@@ -14,14 +14,16 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.quick_rows("raft")
-@pytest.mark.parametrize("system", CASES)
+@pytest.mark.parametrize("system", JOURNALS)
 def test_every_file_has_the_bytes_that_a_server_sends(server, system, monkeypatch):
     worker = Worker()
     stored, linked = run_on(server, system), run_on(worker, system)
-    expected = {name: server.fetch("GET", f"runs/{stored}/{name}") for name in CASES[system][1]}
-    monkeypatch.setattr(tables, "HAS_ORJSON", False)
-    for name, content in expected.items():
-        assert file_of(worker, linked, name).split(b"\n") == content.split(b"\n"), name
+    for path in filter(lambda path: "." in path, list_paths("ID")):
+        with monkeypatch.context() as browser:
+            browser.setattr(tables, "HAS_ORJSON", False)
+            head, content = worker.request("GET", path.replace("ID", linked))
+        expected = server.fetch("GET", path.replace("ID", stored), status=head["status"])
+        assert head["status"] == 409 or content.split(b"\n") == expected.split(b"\n"), path
 
 
 def test_json_is_the_same_without_orjson(monkeypatch):
@@ -41,7 +43,7 @@ def test_a_file_that_is_too_large_or_does_not_apply_is_refused(monkeypatch):
     worker = Worker()
     run = run_on(worker, "raft")
     monkeypatch.setattr(export_routes, "MAX_BYTES", 1000)
-    monkeypatch.setattr(export_routes, "MAX_EXPLAINED", 10)
+    monkeypatch.setattr(export_routes, "MAX_EVENTS_IN_BROWSER", 10)
     assert "installed distviz" in worker.ask("GET", f"runs/{run}/messages.csv", status=413)["error"]
     assert "limited to 10" in worker.ask("GET", f"runs/{run}/shiviz.log", status=413)["error"]
     assert "Export its messages" in worker.ask("GET", f"runs/{run}/requests.csv", status=409)["error"]

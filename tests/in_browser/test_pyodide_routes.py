@@ -5,7 +5,7 @@ import pytest
 from simulator.scenarios.challenges.library import builtin_challenge
 from tests.in_browser import native, pyodide
 from tests.in_browser.attempts import FILES, attempted, verdict
-from tests.in_browser.exports import CASES, file_of, run_on
+from tests.in_browser.exports import JOURNALS, list_paths, run_on
 
 pytestmark = pytest.mark.proof
 
@@ -35,8 +35,9 @@ def test_the_solution_passes(worker, key):
     assert verdict(worker, key, attempted(worker, key, solution), solution.answer)["met"]
 
 
-@pytest.mark.parametrize("system", CASES)
-def test_every_file_has_the_native_bytes(worker, system):
+@pytest.mark.parametrize("system", JOURNALS)
+def test_every_reply_about_a_run_has_the_native_bytes(worker, system):
     here, run = native.Worker(), run_on(worker, system)
-    for name in CASES[system][1]:
-        assert file_of(worker, run, name).split(b"\n") == file_of(here, run, name).split(b"\n"), name
+    for path in list_paths(run):
+        (head, content), (native_head, expected) = (side.request("GET", path) for side in (worker, here))
+        assert (head, content.split(b"\n")) == (native_head, expected.split(b"\n")), path

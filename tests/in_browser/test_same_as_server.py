@@ -1,4 +1,4 @@
-"""The same requests, sent to the server's REST API and to the worker's Python, get the same answers."""
+"""Each kind of action gives the same branch on a server and in the worker's Python. test_shared_routes.py compares the routes."""
 
 import pytest
 
@@ -6,6 +6,7 @@ from simulator.runs.runs.worker import execute
 from simulator.runs.scheduling import task_queue
 from simulator.scenarios import play
 from simulator.scenarios.library import builtin_scenario
+from tests.in_browser.both_sides import OF_STORAGE
 from tests.in_browser.native import Worker
 
 pytestmark = pytest.mark.slow
@@ -24,7 +25,6 @@ ONE_OF_EACH_SYSTEM = (
     "commit-one-transaction",
     "architecture-false-payments",
 )
-OF_STORAGE = {"id", "parent", "url", "created", "visibility", "scenario"}
 
 
 @pytest.fixture
@@ -37,11 +37,11 @@ def server(client, db, monkeypatch):
     return client
 
 
-def assert_same_branch(server, document, action, language, paths):
-    worker, headers = Worker(language), {"Accept-Language": language}
+def assert_same_branch(server, document, action):
+    worker = Worker()
     started, body = {"document": document.document()}, {"at_ns": document.duration_ns // 2, "action": action}
     parent = server.post("/api/runs/", started, "application/json").json()["id"]
-    made = server.post(f"/api/runs/{parent}/branch/", body, "application/json", headers=headers)
+    made = server.post(f"/api/runs/{parent}/branch/", body, "application/json")
     server.post(f"/api/runs/{parent}/cancel/")
     status = 200 if made.status_code == 201 else made.status_code
     local = worker.ask("POST", f"runs/{worker.ask('POST', 'runs/', started)['id']}/branch/", body, status)
@@ -50,20 +50,12 @@ def assert_same_branch(server, document, action, language, paths):
         return "rejected"
     url = f"/api/runs/{made.json()['id']}/"
     execute(made.json()["id"], "test")
-    ended, stored = worker.watch(local["id"])[0], server.get(url, headers=headers).json()
+    ended, stored = worker.watch(local["id"])[0], server.get(url).json()
     names = set(stored) - OF_STORAGE if stored["state"] == "done" else {"state", "error"}
     assert {name: ended[name] for name in names} == {name: stored[name] for name in names}
-    for path in paths if stored["state"] == "done" else ():
-        expected = server.get(url + path, headers=headers)
-        assert worker.ask("GET", f"runs/{local['id']}/{path}", status=expected.status_code) == expected.json(), path
+    if stored["state"] == "done":
+        assert worker.ask("GET", f"runs/{local['id']}/report/") == server.get(f"{url}report/").json()
     return stored["state"]
-
-
-@pytest.mark.parametrize("language", ["en", "zh-hans"])
-def test_a_branch_has_the_same_results_verdicts_and_explanations(server, language):
-    paths = ["report/", "verdicts/", "why/?event=40", "why/?event=99999999", "why/?event=x"]
-    crash = {"kind": "crash", "target": "server-1"}
-    assert assert_same_branch(server, builtin_scenario("raft-first-election"), crash, language, paths) == "done"
 
 
 def list_kinds(key):
@@ -95,7 +87,5 @@ def test_every_kind_of_action_has_the_same_outcome(server, key, select, min_done
         special = {"": "", "link": f"{nodes[0]['id']}->{nodes[-1]['id']}", "message": "1"}
         target = special.get(spec.role, next((node["id"] for node in nodes if spec.suits(node["role"])), nodes[0]["id"]))
         params = {"groups": f"{nodes[0]['id']}|{nodes[-1]['id']}"} if spec.kind == "partition" else {}
-        outcomes[spec.kind] = assert_same_branch(
-            server, document, {"kind": spec.kind, "target": target, "params": params}, "en", ["report/"]
-        )
+        outcomes[spec.kind] = assert_same_branch(server, document, {"kind": spec.kind, "target": target, "params": params})
     assert list(outcomes.values()).count("done") >= min_done, outcomes  # a restart of a running node, for example, fails in both
