@@ -10,6 +10,7 @@ export const LONG_PER_SLOT = 10,
   LONG_AT_COMPONENT = 20,
   LONG_PER_CORE = 3; // judges.backlog
 export const BEHIND_S = 8; // systems.replicated_log.findings
+export const INTERNAL_MIN_ISR = 2; // systems.replicated_log.bootstrap
 export const GUESSING = 0.2,
   LEARNED = 0.6,
   BLIND = 0.25; // systems.federated_learning.findings

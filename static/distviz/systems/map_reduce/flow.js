@@ -16,6 +16,9 @@ import {
 import { chipValue, errorText, groupTexts, keyText, recordCount, valueText } from "./records.js";
 
 const PAD = 6;
+const LEADING = 3; // px between lines of text
+const TWO_LINES_FROM = 33; // px of a map task's height
+const FEW_LINES = 4; // a card with no more may have two columns
 
 /** `layout`: see flow_layout.js; `state`: see flow_state.js. */
 export function drawFlow(pen, layout, state) {
@@ -72,73 +75,80 @@ function drawArrow(pen, x, { y, height }, active) {
     );
 }
 
+/** A split's text, or the record that crashed its task. */
 function drawInput(pen, box, { input, crash, tone }) {
   const { theme } = pen;
-  const bad = crash && tone === "bad";
-  pen.rect(box.x, box.y, box.width, box.height, bad ? theme.failedSoft : theme.sunken, 1, 4);
+  const crashed = crash && tone === "bad";
+  pen.rect(box.x, box.y, box.width, box.height, crashed ? theme.failedSoft : theme.sunken, 1, 4);
   drawArrow(pen, box.x + box.width + 2, box, tone !== "idle");
   if (box.height < TEXT_FROM) return;
+
   const size = box.height > 50 ? 13 : 11;
-  const lines = wrapped(
-    pen,
-    (bad ? crash.text : input.text) || t("(empty)"),
-    box.width - 2 * PAD,
-    Math.max(1, Math.floor((box.height - 4) / (size + 3))),
-    size,
-  );
+  const pitch = size + LEADING;
+  const text = (crashed ? crash.text : input.text) || t("(empty)");
+  const mostLines = Math.max(1, Math.floor((box.height - 4) / pitch));
+  const lines = wrapped(pen, text, box.width - 2 * PAD, mostLines, size);
+  const look = { size, colour: crashed ? theme.failed : theme.ink2 };
+  const middle = box.y + box.height / 2;
   lines.forEach((line, nth) => {
-    pen.text(
-      box.x + PAD,
-      box.y + box.height / 2 + (nth - (lines.length - 1) / 2) * (size + 3) + 0.5,
-      line,
-      { size, colour: bad ? theme.failed : theme.ink2 },
-    );
+    const offset = (nth - (lines.length - 1) / 2) * pitch;
+    pen.text(box.x + PAD, middle + offset + 0.5, line, look);
   });
 }
 
-/** `withInput`: the row shows its split until it has output. */
+/** A map task in a row that is too low for text. */
+function drawMapBar(pen, { x, y, width, height }, tone) {
+  const { theme } = pen;
+  const usual = tone === "idle" ? theme.line : theme.hues[0];
+  const alpha = tone === "running" ? 0.35 : 0.8;
+  pen.rect(x, y, width, height, alarmColour(theme, tone) ?? usual, alpha, 2);
+}
+
+/**
+ * A map task: its name and a caption, with its data on a second line. In a card of one line, the
+ * data takes the caption's place unless the task is in trouble.
+ * `withInput`: the splits have no column, so the data is the split until the task has output.
+ */
 function drawMap(pen, box, task, job, withInput) {
   const { theme } = pen;
-  const { name, tone, status, hasOutput, output } = task;
-  const alarm = alarmColour(theme, tone);
-  if (box.height < TEXT_FROM)
-    return void pen.rect(
-      box.x,
-      box.y,
-      box.width,
-      box.height,
-      alarm ?? (tone === "idle" ? theme.line : theme.hues[0]),
-      tone === "running" ? 0.35 : 0.8,
-      2,
-    );
+  const { name, tone, hasOutput } = task;
+  if (box.height < TEXT_FROM) return void drawMapBar(pen, box, tone);
   drawCard(pen, box, tone, tone === "running" ? theme.hues[0] : theme.line2);
+
+  const alarm = alarmColour(theme, tone);
   const size = box.height > 50 && box.width > 200 ? 13 : 11;
-  const two = box.height >= 33 && (hasOutput || withInput);
-  const [first, second] = (two ? [-0.68, 0.68] : [0, 0]).map(
-    (lines) => box.y + box.height / 2 + lines * size + 0.5,
-  );
-  const [left, right] = [
-    box.x + PAD + pen.width("m00", size, 650) + 4 + (name.length > 3 ? 7 : 0),
-    box.x + box.width - 4,
-  ];
-  pen.text(box.x + PAD, first, name, { size, weight: 650, colour: alarm ?? theme.hues[0] });
-  const data = { x: two ? box.x + PAD : left, y: second, right, size };
-  if (hasOutput) drawPairs(pen, data, output, job);
-  else if (withInput && (two || !alarm))
-    pen.text(data.x, second, excerpt(pen, task.input.text, right - data.x, size), {
-      size,
-      colour: theme.ink2,
-    });
-  if (!two && !alarm && (hasOutput || withInput)) return;
-  if (hasOutput && withInput)
-    return void pen.text(left, first, excerpt(pen, task.input.text, right - left, size), {
-      size,
-      colour: theme.ink2,
-    });
-  const records = hasOutput && recordCount(output.sizes.reduce((sum, count) => sum + count, 0));
-  const texts = records ? [...status.map((text) => `${text} · ${records}`), records] : status;
-  const look = { size, weight: alarm ? 650 : 400, colour: alarm ?? theme.ink3 };
-  pen.text(left, first, firstFitting(pen, texts, right - left, size, look.weight), look);
+  const hasData = hasOutput || withInput;
+  const twoLines = hasData && box.height >= TWO_LINES_FROM;
+  const middle = box.y + box.height / 2;
+  const offset = twoLines ? 0.68 * size : 0;
+  const left = box.x + PAD;
+  const longNameExtra = name.length > 3 ? 7 : 0;
+  const afterName = left + pen.width("m00", size, 650) + 4 + longNameExtra;
+  const caption = { x: afterName, y: middle - offset + 0.5, right: box.x + box.width - 4, size };
+  const data = { ...caption, x: twoLines ? left : afterName, y: middle + offset + 0.5 };
+  const hasCaption = twoLines || alarm || !hasData;
+
+  pen.text(left, caption.y, name, { size, weight: 650, colour: alarm ?? theme.hues[0] });
+  if (hasOutput) drawPairs(pen, data, task.output, job);
+  else if (withInput && (twoLines || !alarm)) drawSplitExcerpt(pen, data, task.input);
+  if (!hasCaption) return;
+  if (hasOutput && withInput) drawSplitExcerpt(pen, caption, task.input);
+  else drawMapStatus(pen, caption, task, alarm);
+}
+
+function drawSplitExcerpt(pen, { x, y, right, size }, { text }) {
+  pen.text(x, y, excerpt(pen, text, right - x, size), { size, colour: pen.theme.ink2 });
+}
+
+/** The longest status that fits, with the number of records once there is output. */
+function drawMapStatus(pen, { x, y, right, size }, { status, hasOutput, output }, alarm) {
+  let texts = status;
+  if (hasOutput) {
+    const records = recordCount(output.sizes.reduce((sum, count) => sum + count, 0));
+    texts = [...status.map((text) => `${text} · ${records}`), records];
+  }
+  const look = { size, weight: alarm ? 650 : 400, colour: alarm ?? pen.theme.ink3 };
+  pen.text(x, y, firstFitting(pen, texts, right - x, size, look.weight), look);
 }
 
 /** As many chips as fit, and the number of keys left out. */
@@ -171,7 +181,7 @@ function drawPairs(pen, { x, y, right, size }, { groups, keys }, job) {
 /** The text lines of a card: {size, count, y(nth), left, width}. */
 function linesIn(box) {
   const size = box.height > 80 && box.width > 150 ? 12.5 : 11;
-  const step = size + 3;
+  const step = size + LEADING;
   const count = Math.max(1, Math.floor((box.height - 6) / step));
   const top =
     count === 1 ? box.y + box.height / 2 - (box.height > 18 ? 1 : 0) : box.y + 2 + step / 2;
@@ -194,7 +204,7 @@ function drawReducer(pen, box, { name, part, tone, status, input }, job, { most,
   }
   drawCard(pen, box, tone, colour);
   const lines = linesIn(box);
-  const thick = box.height - lines.count * (lines.size + 3) > 8 ? 4 : 2;
+  const thick = box.height - lines.count * (lines.size + LEADING) > 8 ? 4 : 2;
   const dots = Math.ceil((input?.records ?? 0) / perDot);
   for (let nth = 0; nth < dots; nth += 1)
     pen.rect(
@@ -225,107 +235,112 @@ function drawReducer(pen, box, { name, part, tone, status, input }, job, { most,
 function drawOutput(pen, box, { part, output }, job) {
   const { theme } = pen;
   const colour = reducerColour(theme, part);
-  if (box.height < TEXT_FROM)
+  const isWrong = output?.errors > 0;
+  if (box.height < TEXT_FROM) {
+    const written = isWrong ? theme.failed : colour;
     return void pen.rect(
       box.x,
       box.y,
       box.width,
       box.height,
-      !output ? theme.sunken : output.errors ? theme.failed : colour,
+      output ? written : theme.sunken,
       0.8,
       2,
     );
+  }
   const name = t("file {number}", { number: part });
-  drawCard(pen, box, !output ? "idle" : output.errors ? "bad" : "done", colour);
-  if (!output)
-    return void drawTitled(pen, linesIn(box), {
-      name,
-      colour: theme.ink3,
-      status: [t("not written yet"), t("empty")],
-      rows: [],
-      all: 0,
-    });
-  const rows = output.rows.map((row) => {
-    const [value, error] = [
-      row.value === null ? "–" : valueText(job, row.value, 4),
-      errorText(job, row),
-    ];
-    const short = Array.isArray(row.value)
-      ? [valueText(job, row.value, 1), `${row.value[0]}${row.value.length > 1 ? ", …" : ""}`]
-      : [];
-    return {
-      key: keyText(row.key),
-      texts: error ? [`${value} (${error})`, value, ...short] : [value, ...short],
-      alarm: error && theme.failed,
-      error,
-    };
-  });
-  const twice = output.rows.some(({ error }) => error === "duplicate");
-  const status = !output.errors
-    ? [recordCount(output.records)]
-    : twice
-      ? [t("written twice"), t("wrong")]
-      : [t("wrong result"), t("wrong")];
+  if (!output) {
+    const status = [t("not written yet"), t("empty")];
+    drawCard(pen, box, "idle", colour);
+    drawTitled(pen, linesIn(box), { name, colour: theme.ink3, status, rows: [], all: 0 });
+    return;
+  }
+  drawCard(pen, box, isWrong ? "bad" : "done", colour);
   drawTitled(pen, linesIn(box), {
     name,
     colour,
-    alarm: output.errors > 0 && theme.failed,
-    status,
-    rows,
+    alarm: isWrong && theme.failed,
+    status: outputStatus(output),
+    rows: output.rows.map((row) => describeOutputRow(row, job, theme)),
     all: output.records,
   });
 }
 
+/** The status of an output file, longest text first. */
+function outputStatus({ errors, records, rows }) {
+  if (!errors) return [recordCount(records)];
+  const hasDuplicate = rows.some(({ error }) => error === "duplicate");
+  return [hasDuplicate ? t("written twice") : t("wrong result"), t("wrong")];
+}
+
+/** A row for `drawRow`. Only the first of its texts, the longest, names an error. */
+function describeOutputRow(row, job, theme) {
+  const value = row.value === null ? "–" : valueText(job, row.value, 4);
+  const error = errorText(job, row);
+  const texts = error ? [`${value} (${error})`, value] : [value];
+  if (Array.isArray(row.value)) {
+    const ellipsis = row.value.length > 1 ? ", …" : "";
+    texts.push(valueText(job, row.value, 1), `${row.value[0]}${ellipsis}`);
+  }
+  return { key: keyText(row.key), texts, alarm: error && theme.failed, error };
+}
+
 /**
- * A title with its status, then a line for each of `rows` that fits, of `all`.
- * A card of one line shows its first row instead of a status that is no alarm.
+ * A title with its status, then as many of `rows` as fit. `all`: how many rows exist, which may be
+ * more than are given. A card of one line shows its first row instead of a status that is no alarm.
  */
 function drawTitled(pen, lines, { name, colour, alarm, status, rows, all }) {
   const { size, count, y, left, width } = lines;
   const indent = pen.width(name, size, 650) + 6;
   pen.text(left, y(0), name, { size, weight: 650, colour: alarm || colour });
-  if (count === 1 && rows.length && !alarm)
-    return void drawRow(pen, left + indent, y(0), width - indent, size, rows[0]);
+  const isRowInTitle = count === 1 && rows.length > 0 && !alarm;
+  if (isRowInTitle) return void drawRow(pen, left + indent, y(0), width - indent, size, rows[0]);
   const look = { size: 11, weight: alarm ? 650 : 400, colour: alarm || pen.theme.ink3 };
-  pen.text(
-    left + indent,
-    y(0),
-    firstFitting(pen, status, width - indent, look.size, look.weight),
-    look,
-  );
-  const across =
-    count <= 4 &&
-    rows.every(({ key, texts }) => pen.width(`${key}: ${texts[0]}`, size, 600) < width / 2 - 4)
-      ? 2
-      : 1;
-  const shown = rows.slice(
-    0,
-    across * (count > 4 && all > Math.min(rows.length, count - 1) ? count - 2 : count - 1),
-  );
-  const unexplained = shown.filter(
-    (row, nth) =>
-      drawRow(
-        pen,
-        left + ((nth % across) * width) / across,
-        y(1 + Math.floor(nth / across)),
-        width / across,
-        size,
-        row,
-      ) > 0 && row.error,
-  );
-  const next = 1 + Math.ceil(shown.length / across);
-  if (next >= count) return;
+  const statusText = firstFitting(pen, status, width - indent, look.size, look.weight);
+  pen.text(left + indent, y(0), statusText, look);
+  drawRows(pen, lines, { rows, all, alarm });
+}
+
+/**
+ * The rows below a title. A line that is left over counts the rows that are not shown, or else
+ * names the first error for which its own row had no room.
+ */
+function drawRows(pen, lines, { rows, all, alarm }) {
+  const { size, count, y, left, width } = lines;
+  const { columns, shown } = chooseRows(pen, lines, rows, all);
+  let omittedError = null;
+  shown.forEach((row, nth) => {
+    const x = left + ((nth % columns) * width) / columns;
+    const line = 1 + Math.floor(nth / columns);
+    const isShortened = drawRow(pen, x, y(line), width / columns, size, row) > 0;
+    if (isShortened) omittedError ||= row.error;
+  });
+
+  const freeLine = 1 + Math.ceil(shown.length / columns);
+  if (freeLine >= count) return;
   const more = all - shown.length;
-  if (more > 0)
-    pen.text(left, y(next), t("and {count} more", { count: number(more) }), {
-      colour: pen.theme.ink3,
-    });
-  else if (unexplained.length)
-    pen.text(left, y(next), firstFitting(pen, [unexplained[0].error], width, size, 650), {
-      size,
-      weight: 650,
-      colour: alarm,
-    });
+  if (more > 0) {
+    const text = t("and {count} more", { count: number(more) });
+    pen.text(left, y(freeLine), text, { colour: pen.theme.ink3 });
+  } else if (omittedError) {
+    const text = firstFitting(pen, [omittedError], width, size, 650);
+    pen.text(left, y(freeLine), text, { size, weight: 650, colour: alarm });
+  }
+}
+
+/**
+ * {columns, shown: the rows that fit}. A card of few lines uses all of them for rows, in two
+ * columns if every row is short. A taller one keeps its last line to count what is left out.
+ */
+function chooseRows(pen, { size, count, width }, rows, all) {
+  const belowTitle = count - 1;
+  if (count > FEW_LINES) {
+    const allFit = all <= Math.min(rows.length, belowTitle);
+    return { columns: 1, shown: rows.slice(0, allFit ? belowTitle : belowTitle - 1) };
+  }
+  const isShort = ({ key, texts }) => pen.width(`${key}: ${texts[0]}`, size, 600) < width / 2 - 4;
+  const columns = rows.every(isShort) ? 2 : 1;
+  return { columns, shown: rows.slice(0, columns * belowTitle) };
 }
 
 /**

@@ -9,6 +9,7 @@ const GUTTER = 22; // the same to the left of the workers
 const AXIS = 20;
 const FLOW_LEAST = 96;
 const FLOW_NARROW = 380; // px for a flow of three columns
+const CHART_LEAST = 236; // px of width beside a flow
 const SEEN_IN_RECORDS = ["submit", "cut", "heal"];
 const SLOWDOWNS = /^(slow|pause$|pace$)/;
 
@@ -66,30 +67,49 @@ export function arrangeGantt(nodes, width, height, subject = "time") {
   };
 }
 
-/** The data flow is to the left of the chart in a wide picture, and above it otherwise. */
+/**
+ * The boxes {flow, strip, gantt}. The data flow is to the left of the chart in a wide picture, and
+ * above it otherwise. The chart gets more room if the subject is failures, and all if it is time.
+ */
 function regions(width, height, workers, subject) {
-  const whole = { x: MARGIN, width: width - 2 * MARGIN };
-  const below = (y) => ({
-    strip: { ...whole, y, height: STRIP },
-    gantt: { ...whole, y: y + STRIP + CHANNEL, height: height - y - STRIP - CHANNEL },
+  const fullWidth = { x: MARGIN, width: width - 2 * MARGIN };
+  const chartFrom = (y) => ({
+    strip: { ...fullWidth, y, height: STRIP },
+    gantt: { ...fullWidth, y: y + STRIP + CHANNEL, height: height - y - STRIP - CHANNEL },
   });
-  const alone = { ...below(MARGIN), flow: null };
-  if (subject === "time") return alone;
-  if (width >= 600 && width > 1.4 * height) {
-    const chartWidth =
-      subject === "failures"
-        ? Math.max(236, Math.min(width * 0.6, width - FLOW_NARROW))
-        : Math.max(236, width * 0.35, width < 990 ? Math.min(width / 2, width - 420) : 0); // a flow of three columns needs less
-    const gantt = { ...alone.gantt, x: width - MARGIN - chartWidth, width: chartWidth };
-    return { strip: alone.strip, gantt, flow: { ...alone.gantt, width: gantt.x - MARGIN - 4 } };
+  const chartAlone = { ...chartFrom(MARGIN), flow: null };
+  if (subject === "time") return chartAlone;
+
+  const isWide = width >= 600 && width > 1.4 * height;
+  if (isWide) {
+    const chartWidth = chartWidthBesideFlow(width, subject);
+    const gantt = { ...chartAlone.gantt, x: width - MARGIN - chartWidth, width: chartWidth };
+    const flow = { ...chartAlone.gantt, width: gantt.x - MARGIN - 4 };
+    return { strip: chartAlone.strip, gantt, flow };
   }
-  const needed = (row) => STRIP + CHANNEL + AXIS + workers * row;
-  const chartHeight = Math.max(
-    needed(ROW.least + 1),
-    Math.min(needed(2 * ROW.comfortable), height * (subject === "failures" ? 0.55 : 0.43)),
-  );
-  const flow = { ...whole, y: MARGIN, height: height - chartHeight - MARGIN - 6 };
-  return flow.height < FLOW_LEAST ? alone : { ...below(height - chartHeight), flow };
+
+  const chartHeight = chartHeightBelowFlow(height, workers, subject);
+  const flow = { ...fullWidth, y: MARGIN, height: height - chartHeight - MARGIN - 6 };
+  if (flow.height < FLOW_LEAST) return chartAlone;
+  return { ...chartFrom(height - chartHeight), flow };
+}
+
+function chartWidthBesideFlow(width, subject) {
+  if (subject === "failures")
+    return Math.max(CHART_LEAST, Math.min(width * 0.6, width - FLOW_NARROW));
+  const usual = Math.max(CHART_LEAST, width * 0.35);
+  if (width >= 990) return usual;
+  // The flow has only three columns here, and needs less.
+  return Math.max(usual, Math.min(width / 2, width - 420));
+}
+
+/** The height includes the strip. */
+function chartHeightBelowFlow(height, workers, subject) {
+  const heightWithRows = (row) => STRIP + CHANNEL + AXIS + workers * row;
+  const least = heightWithRows(ROW.least + 1);
+  const most = heightWithRows(2 * ROW.comfortable);
+  const share = subject === "failures" ? 0.55 : 0.43;
+  return Math.max(least, Math.min(most, height * share));
 }
 
 function places(nodes, suits) {

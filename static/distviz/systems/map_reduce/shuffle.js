@@ -63,31 +63,37 @@ export function drawShuffle({ context, theme }, layout, { maps, reducers, failur
  * would cover another key.
  */
 export function drawTransfers(pen, layout, { transfers }, t_ns) {
-  const { x, width } = layout.columns.shuffle;
   const moving = transfers
     .filter(({ from_ns, until_ns }) => from_ns <= t_ns && t_ns <= until_ns)
-    .map(({ split, part, key, from_ns, until_ns }) => {
-      const [line, colour] = [ends(layout, split, part), reducerColour(pen.theme, part)];
-      const word = chip(pen, keyText(key), "", colour, 11, width - 8);
-      const margin = (Number.isFinite(word.width) ? word.width / 2 + 1 : 4) / width;
-      stroke(pen.context, line, colour, 1.5, 0.9);
-      return {
-        word,
-        colour,
-        at: pointAt(
-          line,
-          margin + ((1 - 2 * margin) * (t_ns - from_ns)) / (until_ns - from_ns || 1),
-        ),
-      };
-    });
+    .map((transfer) => placeTransfer(pen, layout, transfer, t_ns));
+  for (const { line, colour } of moving) stroke(pen.context, line, colour, 1.5, 0.9);
   const labelled = [];
   for (const transfer of moving) {
-    const { word, at, colour } = transfer;
-    const covers = (other) =>
-      Math.abs(other.at[1] - at[1]) < 15 &&
-      Math.abs(other.at[0] - at[0]) < (other.word.width + word.width) / 2 + 2;
-    if (Number.isFinite(word.width) && !labelled.some(covers)) labelled.push(transfer);
-    else pen.ring(...at, 3, colour, 0, colour);
+    const { x, y, colour, fits } = transfer;
+    if (fits && !labelled.some((other) => chipsOverlap(transfer, other))) labelled.push(transfer);
+    else pen.ring(x, y, 3, colour, 0, colour);
   }
-  for (const { word, at } of labelled) word.draw(Math.max(x, at[0] - word.width / 2), at[1]);
+  // The chips come last, so that no line or dot covers them.
+  const left = layout.columns.shuffle.x;
+  for (const { word, x, y } of labelled) word.draw(Math.max(left, x - word.width / 2), y);
+}
+
+/** A transfer at `t_ns`: {line, colour, word: its key's chip, fits: whether that does, x, y}. */
+function placeTransfer(pen, layout, { split, part, key, from_ns, until_ns }, t_ns) {
+  const { width } = layout.columns.shuffle;
+  const line = ends(layout, split, part);
+  const colour = reducerColour(pen.theme, part);
+  const word = chip(pen, keyText(key), "", colour, 11, width - 8);
+  const fits = Number.isFinite(word.width);
+  // Its middle stays this share of the line from both ends, which keeps it inside the column.
+  const margin = (fits ? word.width / 2 + 1 : 4) / width;
+  const duration_ns = until_ns - from_ns || 1;
+  const travelled = ((1 - 2 * margin) * (t_ns - from_ns)) / duration_ns;
+  const [x, y] = pointAt(line, margin + travelled);
+  return { line, colour, word, fits, x, y };
+}
+
+function chipsOverlap(a, b) {
+  const leastApart = (a.word.width + b.word.width) / 2 + 2;
+  return Math.abs(a.y - b.y) < 15 && Math.abs(a.x - b.x) < leastApart;
 }

@@ -3,7 +3,7 @@
 
 import { number } from "../../lib/format.js";
 import { t, tn } from "../../lib/text.js";
-import { condition } from "../../marks/node.js";
+import { condition, isGone } from "../../marks/node.js";
 import { illsOf } from "../../trace/usual.js";
 import { groupsOf } from "./consumer_groups.js";
 import { missingRecords } from "./deliveries.js";
@@ -126,10 +126,8 @@ function brokerCard({ fields: { standing, groups = {} } }) {
   return Object.keys(groups).length ? { status: t("group coordinator") } : {};
 }
 
-function producerCard(
-  { state, fields: { standing, written = 0, acknowledged = 0, refused = 0, unknown = 0 } },
-  config,
-) {
+function producerCard(node, config) {
+  const { standing, written = 0, acknowledged = 0, refused = 0, unknown = 0 } = node.fields;
   const pending = written - acknowledged - refused - unknown;
   const lines = [
     { text: t("{count} written", { count: number(written) }), minor: true },
@@ -139,11 +137,10 @@ function producerCard(
     },
     refused > 0 && { text: t("{count} rejected", { count: number(refused) }), tone: "bad" },
     unknown > 0 && { text: t("{count} timed out", { count: number(unknown) }), tone: "warn" },
-    state !== "down" &&
-      state !== "removed" && {
-        text: t("{count} pending", { count: number(pending) }),
-        tone: pending > 0 ? "strong" : "",
-      },
+    !isGone(node) && {
+      text: t("{count} pending", { count: number(pending) }),
+      tone: pending > 0 ? "strong" : "",
+    },
   ].filter(Boolean);
   return standing === "fenced"
     ? { status: t("fenced"), tone: "bad", lines }

@@ -4,104 +4,91 @@
 import { number } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, finding } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
-import { BEHIND_S } from "../../lib/thresholds.js";
+import { BEHIND_S, INTERNAL_MIN_ISR } from "../../lib/thresholds.js";
 import { groupsOf } from "./consumer_groups.js";
 import { partitionMetadata } from "./partitions.js";
 import { latched, operationRows, sampled, switched, windowOf } from "../../trace/progress.js";
 
-/**
- * A group is behind if its oldest unprocessed record is this many seconds old, and has caught up at
- * less than half of that. The first rebalance of a healthy group takes about six.
- */
+/** The shortest time over which the lag is said to grow or fall. */
 const TREND_NS = 5e9;
-const INTERNAL_MIN_ISR = 2;
 
 const isWrite = ({ f }) => f !== "poll" && f !== "seek"; // an idle consumer's poll waits by design
 const counted = (count) => ({ count: number(count) });
 
+function findings(context) {
+  const { frame, service, faults } = context;
+  const { committed_lag: lag, offline } = frame.gauges;
+  const metadata = partitionMetadata(frame.nodes);
+  const consumers = frame.nodes.filter(({ role }) => role === "consumer");
+  const ofConsumers = consumerFindings(context, consumers);
+  const consumersAreHealthy = consumers.length > 0 && ofConsumers.length === 0;
+  return [
+    ...availability(context, metadata),
+    ...losses(frame.gauges),
+    ...service,
+    ...ofConsumers,
+    ...redundancy(context, metadata),
+    ...faults,
+    offline === 0 && finding(HEALTHY, t("every partition has a leader"), { ifHealthy: true }),
+    consumersAreHealthy && lag >= 0 && finding(HEALTHY, t("consumer lag is {count}", counted(lag))),
+  ];
+}
+
 /** Kafka's counts include the partitions of internal topics, which the picture does not draw. */
-function withInternal(fact, nodes, matches) {
-  const count = Object.entries(partitionMetadata(nodes)).filter(
-    ([name, state]) => name.startsWith("__") && matches(state),
-  ).length;
+function withInternal(fact, metadata, matches) {
+  const internal = Object.entries(metadata).filter(([name]) => name.startsWith("__"));
+  const count = internal.filter(([, partition]) => matches(partition)).length;
   return count ? t("{fact} ({count} internal)", { fact, ...counted(count) }) : fact;
 }
 
-function findings(context) {
-  const { frame, service, faults } = context;
-  const { committed_lag: lag } = frame.gauges;
-  const consumers = consumerFindings(context);
-  return [
-    ...availability(context),
-    ...losses(frame.gauges),
-    ...service,
-    ...consumers,
-    ...redundancy(context),
-    ...faults,
-    frame.gauges.offline === 0 &&
-      finding(HEALTHY, t("every partition has a leader"), { ifHealthy: true }),
-    !consumers.some(Boolean) &&
-      lag >= 0 &&
-      frame.nodes.some(({ role }) => role === "consumer") &&
-      finding(HEALTHY, t("consumer lag is {count}", counted(lag))),
-  ];
+/**
+ * The controllers see a crashed leader only once they have fenced it. Until then its partitions
+ * are "orphaned": not counted as offline, but unavailable all the same.
+ */
+function availability({ frame: { nodes, gauges }, run: { config } }, metadata) {
+  const partitions = Object.values(metadata);
+  const stopped = new Set(nodes.filter(({ state }) => state !== "up").map(({ id }) => id));
+  const isOffline = ({ leader }) => leader === null;
+  const isOrphaned = ({ leader }) => leader !== null && stopped.has(`broker-${leader}`);
+  const { offline, under_min_isr: belowMinIsr } = gauges;
+  const orphaned = partitions.filter(isOrphaned).length;
+  const level = offline + orphaned >= partitions.length ? OUTAGE : FAILED;
+
+  const found = [];
+  if (offline > 0) {
+    const fact = tn(
+      "{count} partition is offline",
+      "{count} partitions are offline",
+      offline,
+      counted(offline),
+    );
+    found.push(finding(level, withInternal(fact, metadata, isOffline)));
+  }
+  if (orphaned > 0) {
+    const fact = tn(
+      "the leader of {count} partition is not running",
+      "the leaders of {count} partitions are not running",
+      orphaned,
+      counted(orphaned),
+    );
+    found.push(finding(level, withInternal(fact, metadata, isOrphaned)));
+  }
+  if (belowMinIsr > offline) {
+    const fact = tn(
+      "{count} partition is below min.insync.replicas",
+      "{count} partitions are below min.insync.replicas",
+      belowMinIsr,
+      counted(belowMinIsr),
+    );
+    // A leader refuses writes for too small an ISR only with acks=all.
+    const isrLevel = config.producers.acks === "all" ? FAILED : DEGRADED;
+    found.push(finding(isrLevel, withInternal(fact, metadata, isBelowInternalMinIsr)));
+  }
+  return found;
 }
 
-/**
- * The controllers see a crashed leader only once they have fenced it; its partitions are
- * unavailable from the crash on.
- */
-function availability({ frame: { nodes, gauges }, run: { config } }) {
-  const partitions = Object.values(partitionMetadata(nodes));
-  const stopped = new Set(nodes.filter(({ state }) => state !== "up").map(({ id }) => id));
-  const isOrphaned = ({ leader }) => leader !== null && stopped.has(`broker-${leader}`);
-  const orphaned = partitions.filter(isOrphaned).length;
-  const level = gauges.offline + orphaned >= partitions.length ? OUTAGE : FAILED;
-  const short = gauges.under_min_isr;
-  return [
-    gauges.offline > 0 &&
-      finding(
-        level,
-        withInternal(
-          tn(
-            "{count} partition is offline",
-            "{count} partitions are offline",
-            gauges.offline,
-            counted(gauges.offline),
-          ),
-          nodes,
-          ({ leader }) => leader === null,
-        ),
-      ),
-    orphaned > 0 &&
-      finding(
-        level,
-        withInternal(
-          tn(
-            "the leader of {count} partition is not running",
-            "the leaders of {count} partitions are not running",
-            orphaned,
-            counted(orphaned),
-          ),
-          nodes,
-          isOrphaned,
-        ),
-      ),
-    short > gauges.offline &&
-      finding(
-        config.producers.acks === "all" ? FAILED : DEGRADED,
-        withInternal(
-          tn(
-            "{count} partition is below min.insync.replicas",
-            "{count} partitions are below min.insync.replicas",
-            short,
-            counted(short),
-          ),
-          nodes,
-          ({ isr, replicas }) => isr.length < Math.min(INTERNAL_MIN_ISR, replicas.length),
-        ),
-      ),
-  ];
+function isBelowInternalMinIsr({ isr, replicas }) {
+  return isr.length < Math.min(INTERNAL_MIN_ISR, replicas.length);
 }
 
 function losses({ deleted_unread: deleted, skipped }) {
@@ -132,75 +119,75 @@ function losses({ deleted_unread: deleted, skipped }) {
   ];
 }
 
-/** Nodes start one after the other, and the first controller leads as soon as it has started. */
-function redundancy({
-  frame: {
-    t_ns,
-    nodes,
-    gauges: { under_replicated: count, under_min_isr: short, controllers },
-  },
-  run: { config },
-}) {
-  return [
-    controllers === 0 &&
-      t_ns > 1e6 * config.stagger_ms &&
-      finding(DEGRADED, t("there is no active controller")),
-    count > short &&
-      finding(
-        DEGRADED,
-        withInternal(
-          tn(
-            "{count} partition is under-replicated",
-            "{count} partitions are under-replicated",
-            count,
-            counted(count),
-          ),
-          nodes,
-          ({ isr, replicas, adding = [] }) => isr.length < replicas.length - adding.length,
-        ),
-      ),
-  ];
+function redundancy({ frame: { t_ns, gauges }, run: { config } }, metadata) {
+  const { under_replicated: count, under_min_isr: belowMinIsr, controllers } = gauges;
+  const found = [];
+  // Nodes start one after the other, and the first controller leads as soon as it has started.
+  if (controllers === 0 && t_ns > 1e6 * config.stagger_ms)
+    found.push(finding(DEGRADED, t("there is no active controller")));
+  if (count > belowMinIsr) {
+    const fact = tn(
+      "{count} partition is under-replicated",
+      "{count} partitions are under-replicated",
+      count,
+      counted(count),
+    );
+    found.push(finding(DEGRADED, withInternal(fact, metadata, isUnderReplicated)));
+  }
+  return found;
 }
 
-function consumerFindings({ frame, store }) {
-  const consumers = frame.nodes.filter(({ role }) => role === "consumer");
-  const dead = [...new Set(consumers.map(({ fields }) => fields.group))].filter(
-    (group) => !consumers.some(({ state, fields }) => state === "up" && fields.group === group),
-  );
-  const rebalancing = groupsOf(frame.nodes).find(
-    ({ phase, generation }) =>
-      /Rebalance$/.test(phase) && generation > (phase === "PreparingRebalance" ? 0 : 1),
-  );
-  return [
-    dead.length > 0 &&
-      finding(
-        consumers.some(({ state }) => state === "up") ? FAILED : OUTAGE,
-        t("{group} has no running consumer", { group: dead[0] || t("the topic") }),
-      ),
-    consumers.length > 0 &&
-      frame.gauges.lag > 0 &&
-      frame.gauges.committed_lag > 0 &&
-      (dead.length > 0 || isBehind(store, frame)) &&
-      finding(DEGRADED, lagText(store, frame)),
-    !dead.length &&
-      rebalancing &&
-      finding(DEGRADED, t("{group} is rebalancing", { group: rebalancing.name })),
-  ];
+/** Replicas that a reassignment is still adding are not expected in the ISR. */
+function isUnderReplicated({ isr, replicas, adding = [] }) {
+  return isr.length < replicas.length - adding.length;
+}
+
+function consumerFindings({ frame, store }, consumers) {
+  const running = consumers.filter(({ state }) => state === "up");
+  const runningGroups = new Set(running.map(({ fields }) => fields.group));
+  const abandoned = consumers.find(({ fields }) => !runningGroups.has(fields.group));
+  const hasLag = consumers.length > 0 && frame.gauges.lag > 0 && frame.gauges.committed_lag > 0;
+  const rebalancing = groupsOf(frame.nodes).find(isRebalancingAgain);
+
+  const found = [];
+  if (abandoned) {
+    const group = abandoned.fields.group || t("the topic");
+    const level = running.length ? FAILED : OUTAGE;
+    found.push(finding(level, t("{group} has no running consumer", { group })));
+  }
+  if (hasLag && (abandoned || isBehind(store, frame)))
+    found.push(finding(DEGRADED, lagText(store, frame)));
+  if (rebalancing && !abandoned)
+    found.push(finding(DEGRADED, t("{group} is rebalancing", { group: rebalancing.name })));
+  return found;
 }
 
 /**
- * Runs of older engines do not record the age of the lag, so it is estimated from the write rate.
+ * Every group starts with a rebalance, which is no problem. That one is prepared in generation 0
+ * and completed in generation 1.
+ */
+function isRebalancingAgain({ phase, generation }) {
+  if (phase === "PreparingRebalance") return generation > 0;
+  return phase === "CompletingRebalance" && generation > 1;
+}
+
+/**
+ * A group is behind once its oldest unprocessed record is BEHIND_S old, and has caught up at less
+ * than half of that.
  */
 function isBehind(store, { t_ns, nodes, gauges }) {
-  const per_s =
-    (1e9 * nodes.reduce((sum, { fields }) => sum + (fields.acknowledged ?? 0), 0)) / t_ns;
-  const age = (at_ns) =>
-    gauges.lag_age >= 0
-      ? sampled(store, "lag_age", at_ns)
-      : sampled(store, "lag", at_ns) / Math.max(2, per_s);
-  return latched(store, t_ns, (at_ns) =>
-    switched(age(at_ns) >= BEHIND_S, !(age(at_ns) >= BEHIND_S / 2)),
-  );
+  const acknowledged = nodes.reduce((sum, { fields }) => sum + (fields.acknowledged ?? 0), 0);
+  const writes_per_s = Math.max(2, (1e9 * acknowledged) / t_ns);
+  const ageAt = (at_ns) => {
+    if (gauges.lag_age >= 0) return sampled(store, "lag_age", at_ns);
+    // Runs of older engines do not record the age, so it is estimated from the write rate.
+    return sampled(store, "lag", at_ns) / writes_per_s;
+  };
+  return latched(store, t_ns, (at_ns) => {
+    const age_s = ageAt(at_ns);
+    const hasCaughtUp = Number.isNaN(age_s) || age_s < BEHIND_S / 2;
+    return switched(age_s >= BEHIND_S, hasCaughtUp);
+  });
 }
 
 /**

@@ -5,6 +5,9 @@ const WIDE_FROM = 620;
 const HEADINGS_FROM = 330; // px of height
 const GAP = 5;
 const LINE = 13; // the lowest row that has text
+const NARROW_PANEL = 480; // px of width
+const FOCUS_GAP = 4; // px that an expanded panel among lines needs beside its own height
+// The px of an expanded panel's head, axis and foot, and the least and most for a replica's row.
 const ROOMY = { head: 24, axis: 16, foot: 28, least: 17, most: 36 };
 const TIGHT = { head: 18, axis: 0, foot: 19, least: 13, most: 22 };
 
@@ -184,57 +187,60 @@ function withClientStrip({ producers, consumers }, body) {
 
 /**
  * A panel for every partition: {partition, box, rows: a box per replica if it is expanded, sizes}.
- * If they cannot all be expanded, the chosen or the least healthy one is, and the others get a line
- * or a tile each.
+ * If they cannot all be expanded, only the focus is: the chosen or else the least healthy one. The
+ * others get a line each, or if even that is too much, a tile.
  */
 function panelsOf(partitions, area, chosen) {
   if (!partitions.length) return [];
   const replicas = Math.max(...partitions.map(({ copies }) => copies.length));
-  const expand = (partition, y, sizes) =>
-    expanded(partition, { ...area, y, height: sizes.height }, sizes);
-  const sizesIn = (height) =>
-    sizesFor(height, replicas, partitions[0].groups.length > 0, area.width);
-  const all = sizesIn((area.height + GAP) / partitions.length - GAP);
-  if (all) {
-    const top = area.y + (area.height + GAP - partitions.length * (all.height + GAP)) / 2;
-    return partitions.map((partition, nth) =>
-      expand(partition, top + nth * (all.height + GAP), all),
-    );
-  }
-  const others = partitions.length - 1;
+  const consumed = partitions[0].groups.length > 0;
+  const sizesIn = (height) => sizesFor(height, replicas, consumed, area.width);
+  const all = expandAll(partitions, area, sizesIn);
+  if (all) return all;
   const focus = partitions.find(({ name }) => name === chosen) ?? leastHealthy(partitions);
-  const inline = [24, 20, 16, LINE]
-    .map((line) => sizesIn(Math.min(164, area.height - others * line - 4)))
-    .find(Boolean);
-  if (inline) {
-    const line = Math.min(34, (area.height - inline.height - 4) / others);
-    const at = partitions.indexOf(focus);
-    return partitions.map((partition, nth) =>
-      nth === at
-        ? expand(partition, area.y + nth * line + 1, inline)
-        : {
-            partition,
-            box: {
-              ...area,
-              y: area.y + nth * line + (nth > at ? inline.height + 4 - line : 0),
-              height: line - Math.min(2, line - LINE + 0.5),
-            },
-          },
-    );
-  }
-  const above =
-    sizesIn(Math.min(0.45 * area.height, 130 + LINE * replicas)) ??
-    sizesIn(Math.min(0.85 * area.height, TIGHT.head + TIGHT.foot + LINE * replicas));
-  const used = above ? above.height + GAP : 0;
-  const tiles = grid(
-    partitions.length,
-    { ...area, y: area.y + used, height: area.height - used },
-    { least: LINE, most: 26, gap: 1 },
+  return (
+    expandAmongLines(partitions, focus, area, sizesIn) ??
+    expandAboveTiles(partitions, focus, area, sizesIn, replicas)
   );
-  return [
-    ...(above ? [expand(focus, area.y, above)] : []),
-    ...partitions.map((partition, nth) => ({ partition, box: tiles[nth], tile: true })),
-  ];
+}
+
+/** Equal expanded panels, centred in `area`; null if they do not fit. */
+function expandAll(partitions, area, sizesIn) {
+  const sizes = sizesIn((area.height + GAP) / partitions.length - GAP);
+  if (!sizes) return null;
+  const pitch = sizes.height + GAP;
+  const top = area.y + (area.height + GAP - partitions.length * pitch) / 2;
+  return partitions.map((partition, nth) => expand(partition, area, top + nth * pitch, sizes));
+}
+
+/** A list of lines in which the focus is expanded in place; null if it does not fit. */
+function expandAmongLines(partitions, focus, area, sizesIn) {
+  const others = partitions.length - 1;
+  // The lines shrink only as far as the focus needs it, and then share what it leaves.
+  const roomBeside = (linePitch) => Math.min(164, area.height - others * linePitch - FOCUS_GAP);
+  const sizes = [24, 20, 16, LINE].map(roomBeside).map(sizesIn).find(Boolean);
+  if (!sizes) return null;
+  const pitch = Math.min(34, (area.height - sizes.height - FOCUS_GAP) / others);
+  const lineHeight = pitch - Math.min(2, pitch - LINE + 0.5);
+  const focusIndex = partitions.indexOf(focus);
+  return partitions.map((partition, nth) => {
+    const y = area.y + nth * pitch;
+    if (nth === focusIndex) return expand(partition, area, y + 1, sizes);
+    const shift = nth > focusIndex ? sizes.height + FOCUS_GAP - pitch : 0;
+    return { partition, box: { ...area, y: y + shift, height: lineHeight } };
+  });
+}
+
+/** A tile for every partition. The focus is also expanded above them, if it fits. */
+function expandAboveTiles(partitions, focus, area, sizesIn, replicas) {
+  const comfortable = Math.min(0.45 * area.height, 130 + LINE * replicas);
+  const tight = Math.min(0.85 * area.height, TIGHT.head + TIGHT.foot + LINE * replicas);
+  const sizes = sizesIn(comfortable) ?? sizesIn(tight);
+  const used = sizes ? sizes.height + GAP : 0;
+  const below = { ...area, y: area.y + used, height: area.height - used };
+  const boxes = grid(partitions.length, below, { least: LINE, most: 26, gap: 1 });
+  const tiles = partitions.map((partition, nth) => ({ partition, box: boxes[nth], tile: true }));
+  return sizes ? [expand(focus, area, area.y, sizes), ...tiles] : tiles;
 }
 
 function leastHealthy(partitions) {
@@ -250,27 +256,30 @@ function leastHealthy(partitions) {
  * A narrow panel has a line of its own for its problem.
  */
 function sizesFor(height, replicas, consumed, width) {
-  for (const [sizes, note] of [
-    ...(width < 480
-      ? [
-          [ROOMY, 28],
-          [TIGHT, 13],
-        ]
-      : []),
-    [ROOMY, 0],
-    [TIGHT, 0],
-  ]) {
+  const narrow = width < NARROW_PANEL;
+  const withNote = [
+    { ...ROOMY, note: 28 },
+    { ...TIGHT, note: 13 },
+  ];
+  const withoutNote = [
+    { ...ROOMY, note: 0 },
+    { ...TIGHT, note: 0 },
+  ];
+  for (const sizes of narrow ? [...withNote, ...withoutNote] : withoutNote) {
     const foot = consumed ? sizes.foot : sizes.foot / 4;
-    const fixed = sizes.head + note + sizes.axis + foot;
-    const row = Math.min(width < 480 ? 28 : sizes.most, (height - fixed) / replicas);
-    if (row >= sizes.least) return { ...sizes, note, foot, row, height: fixed + replicas * row };
+    const fixed = sizes.head + sizes.note + sizes.axis + foot;
+    const row = Math.min(narrow ? 28 : sizes.most, (height - fixed) / replicas);
+    if (row >= sizes.least) return { ...sizes, foot, row, height: fixed + replicas * row };
   }
   return null;
 }
 
-function expanded(partition, box, sizes) {
+/** The expanded panel that begins at `y` and is as wide as `area`. */
+function expand(partition, area, y, sizes) {
+  const box = { ...area, y, height: sizes.height };
   const top = box.y + sizes.head + sizes.note + sizes.axis;
-  const indent = box.width < 480 ? 22 : 30; // for the links between the leader and its followers
+  // The indent is for the links between the leader and its followers.
+  const indent = box.width < NARROW_PANEL ? 22 : 30;
   return {
     partition,
     box,

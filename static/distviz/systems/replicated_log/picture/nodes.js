@@ -7,6 +7,9 @@ import { numberOf } from "../partitions.js";
 import { lagText } from "./partition_panel.js";
 
 const DOT = 7; // px between the dots of a heap
+const ROW_SHARE = 0.87; // of DOT between its rows: sin 60°, as each dot rests between two others
+const DOT_RADIUS = DOT * 0.43;
+const HEAP_CAPTION = 46; // px above a heap, for the lag and its unit
 
 export const roleTitle = (role) => (role === "controller" ? t("Controllers") : t("Brokers"));
 
@@ -111,30 +114,42 @@ function drawLines(brush, box, { node, status, tone, lines, lag, lagging }) {
 }
 
 /**
- * The lag as a heap of dots.
- * A dot stands for the smallest round number of records with which the heap fits.
+ * The shape of a heap for `lag` records in a box: {unit: records per dot, dots, base: the dots in
+ * its lowest row}. Each row has one dot less than the row below, up to the tip or the top of the
+ * box. The unit is the smallest round number with which the heap fits, and the base the narrowest.
  */
+function planHeap({ width, height }, lag) {
+  const widestBase = Math.floor((width - 14) / DOT);
+  const mostRows = Math.floor((height - HEAP_CAPTION) / (DOT * ROW_SHARE));
+  const capacityOf = (base) => {
+    const rows = Math.min(mostRows, base);
+    return rows * base - (rows * (rows - 1)) / 2;
+  };
+  const capacity = capacityOf(widestBase);
+  const factors = [2, 2.5, 2]; // 1, 2, 5, 10, 20, ...
+  let unit = 1;
+  for (let step = 0; lag / unit > capacity; step += 1) unit *= factors[step % factors.length];
+  const dots = Math.ceil(lag / unit);
+  let base = 1;
+  while (capacityOf(base) < dots) base += 1;
+  return { unit, dots, base };
+}
+
+/** The lag as a heap of dots, below its number. */
 function drawHeap(brush, { x, y, width, height }, lag) {
   const { failed } = brush.theme;
-  const across = Math.floor((width - 14) / DOT);
-  const rows = Math.min(across, Math.floor((height - 46) / (DOT * 0.87)));
-  const capacity = rows * across - (rows * (rows - 1)) / 2;
-  let unit = 1;
-  for (let step = 0; lag / unit > capacity; step += 1) unit *= [2, 2.5, 2][step % 3];
-  let left = Math.ceil(lag / unit);
-  let base = 1;
-  while (
-    Math.min(rows, base) * base - (Math.min(rows, base) * (Math.min(rows, base) - 1)) / 2 <
-    left
-  )
-    base += 1;
-  for (let row = 0; left > 0; row += 1) {
-    const count = Math.min(left, base - row);
-    const first =
-      x + width / 2 - ((base - row - 1) * DOT) / 2 + Math.floor((base - row - count) / 2) * DOT;
+  const { unit, dots, base } = planHeap({ width, height }, lag);
+  let remaining = dots;
+  for (let row = 0; remaining > 0; row += 1) {
+    const places = base - row;
+    const count = Math.min(remaining, places);
+    const firstPlaceX = x + width / 2 - ((places - 1) * DOT) / 2;
+    // The top row may be short. It skips whole places, so that its dots still rest between others.
+    const firstX = firstPlaceX + Math.floor((places - count) / 2) * DOT;
+    const rowY = y + height - 2 - row * DOT * ROW_SHARE;
     for (let nth = 0; nth < count; nth += 1)
-      brush.ring(first + nth * DOT, y + height - 2 - row * DOT * 0.87, DOT * 0.43, null, 0, failed);
-    left -= count;
+      brush.ring(firstX + nth * DOT, rowY, DOT_RADIUS, null, 0, failed);
+    remaining -= count;
   }
   brush.label(x + width / 2, y + 18, number(lag), {
     align: "center",

@@ -13,12 +13,20 @@ export class Polyline {
     this.length = this.pieces.reduce((sum, { length }) => sum + length, 0);
   }
 
-  /** The points of an S-curve that leaves and arrives horizontally. */
+  /**
+   * The points of an S-curve that leaves and arrives horizontally: a cubic Bézier curve whose
+   * control points are halfway across, at the heights of its ends.
+   */
   static curve(x0, y0, x1, y1) {
-    return Array.from({ length: CURVE_STEPS + 1 }, (_, step) => step / CURVE_STEPS).flatMap((s) => [
-      x0 + (x1 - x0) * (1.5 * s * (1 - s) + s ** 3),
-      y0 + (y1 - y0) * s * s * (3 - 2 * s),
-    ]);
+    const [dx, dy] = [x1 - x0, y1 - y0];
+    const points = [];
+    for (let step = 0; step <= CURVE_STEPS; step += 1) {
+      const s = step / CURVE_STEPS;
+      const across = dx * (1.5 * s * (1 - s) + s ** 3);
+      const down = dy * s * s * (3 - 2 * s);
+      points.push(x0 + across, y0 + down);
+    }
+    return points;
   }
 
   /** The point at `share` of the length. */
@@ -32,23 +40,29 @@ export class Polyline {
   }
 
   distance(px, py) {
-    return Math.min(
-      ...this.pieces.map(({ x, y, dx, dy, length }) => {
-        const share = Math.max(0, Math.min(1, ((px - x) * dx + (py - y) * dy) / length ** 2));
-        return Math.hypot(px - x - dx * share, py - y - dy * share);
-      }),
-    );
+    return Math.min(...this.pieces.map((piece) => distanceToPiece(piece, px, py)));
   }
 
-  /** Whether the straight line from (x0, y0) to (x1, y1) crosses it. */
+  /**
+   * Whether the straight line from (x0, y0) to (x1, y1) crosses it. Cramer's rule gives the share
+   * of a piece, and that of the line, at which their extensions meet. If they are parallel, the
+   * shares are not finite.
+   */
   crosses(x0, y0, x1, y1) {
+    const [lineDx, lineDy] = [x1 - x0, y1 - y0];
+    const isWithin = (share) => share >= 0 && share <= 1;
     return this.pieces.some(({ x, y, dx, dy }) => {
-      const determinant = dx * (y1 - y0) - dy * (x1 - x0);
-      const shares = [
-        (x0 - x) * (y1 - y0) - (y0 - y) * (x1 - x0),
-        (x0 - x) * dy - (y0 - y) * dx,
-      ].map((product) => product / determinant);
-      return shares.every((share) => share >= 0 && share <= 1);
+      const determinant = dx * lineDy - dy * lineDx;
+      const ofPiece = ((x0 - x) * lineDy - (y0 - y) * lineDx) / determinant;
+      const ofLine = ((x0 - x) * dy - (y0 - y) * dx) / determinant;
+      return isWithin(ofPiece) && isWithin(ofLine);
     });
   }
+}
+
+/** The nearest point of a piece is the projection of (px, py) on it, or else one of its ends. */
+function distanceToPiece({ x, y, dx, dy, length }, px, py) {
+  const projected = ((px - x) * dx + (py - y) * dy) / length ** 2;
+  const share = Math.max(0, Math.min(1, projected));
+  return Math.hypot(px - x - dx * share, py - y - dy * share);
 }

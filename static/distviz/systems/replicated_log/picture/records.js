@@ -9,35 +9,35 @@ const HISTORY = 0.4; // of the width
 export const HISTORY_ALPHA = 0.35;
 
 /**
- * {start, split: the offset of the first cell, end, cell: its width, left, cells: the x of the
- * first cell, right, broken, at(offset): x}.
+ * The offset axis that all replicas of a partition share. `cell`: the width of a record in px.
+ * `history`: the share of the width that older records get if the axis is broken.
+ *
+ *   offsets:  start                      split              end
+ *             | older records |  break   | a cell a record  |
+ *   x:        left            historyEnd cells              right
+ *
+ * Returns these, `cell`, `broken` and `at(offset)`: its x. An unbroken axis has only cells, which
+ * begin at `left`.
  */
 export function axisOf({ copies, mark }, left, width, cell, history = HISTORY) {
   const start = Math.min(mark, ...copies.map((copy) => copy.start));
   const end = Math.max(mark, ...copies.map((copy) => copy.end));
+  const right = left + width;
   const broken = end - start > Math.floor(width / cell);
-  const count = broken
-    ? Math.max(1, Math.floor((width * (1 - history) - BREAK) / cell))
-    : end - start;
-  const split = end - count;
-  const cells = broken ? left + width - count * cell : left;
-  const at = (offset) =>
-    offset >= split
-      ? cells + (Math.min(offset, end) - split) * cell
-      : left +
-        (broken ? (Math.max(0, offset - start) / (split - start)) * (cells - BREAK - left) : 0);
-  return {
-    start,
-    split,
-    end,
-    cell,
-    left,
-    cells,
-    right: left + width,
-    broken,
-    at,
-    historyEnd: cells - BREAK,
-  };
+  const widthAfterBreak = width * (1 - history) - BREAK;
+  const cellCount = broken ? Math.max(1, Math.floor(widthAfterBreak / cell)) : end - start;
+  const split = end - cellCount;
+  const cells = broken ? right - cellCount * cell : left;
+  const historyEnd = cells - BREAK;
+
+  function at(offset) {
+    if (offset >= split) return cells + (Math.min(offset, end) - split) * cell;
+    if (!broken) return left;
+    const share = Math.max(0, offset - start) / (split - start);
+    return left + share * (historyEnd - left);
+  }
+
+  return { start, split, end, cell, left, cells, right, broken, at, historyEnd };
 }
 
 /** How the records of a span (replicas.js) look: {fill, alpha, stroke, dash, ink}. */

@@ -12,6 +12,7 @@ const MESH_UP_TO = 12;
 
 const pairOf = (a, b) => (a < b ? `${a} ${b}` : `${b} ${a}`);
 const isClient = (id) => /^(producer|consumer)/.test(id);
+const isController = (id) => id.startsWith("controller");
 
 export class Wires {
   #byPair = new Map();
@@ -151,36 +152,25 @@ export class Wires {
     for (const { src, dst } of links)
       for (const { line } of this.between(src, dst))
         drawWire(context, line.points, theme.unknown, 2);
-    const directions = new Set(cut.map(([src, dst]) => `${src}->${dst}`));
-    const counts = new Map();
-    for (const id of cut.flat()) counts.set(id, (counts.get(id) ?? 0) + 1);
-    const failed = new Set(
-      cut
-        .filter(
-          ([a, b]) =>
-            this.#byPair.get(pairOf(a, b))?.[0].drawn ||
-            (cut.length <= CLIENT_WIRES_AT_MOST && !/controller/.test(a + b)),
-        )
-        .flatMap(([a, b]) => this.between(a, b)),
-    );
+    const failed = this.#failedWires(cut);
     for (const { line } of failed) drawWire(context, line.points, theme.failed, 1.5, [4, 3]);
     for (const name of marked)
       for (const { line } of this.between(...name.split("->")))
         drawWire(context, line.points, theme.focus, 2.5);
-    for (const { a, b, line, strip, chip } of failed) {
-      // Links in the strip overlap, so the chip goes below the node that is cut off
-      // from more others.
-      const [x, y] =
-        chip ??
-        (strip
-          ? line.points.slice(...(counts.get(a) > counts.get(b) ? [2, 4] : [4, 6]))
-          : line.at(0.5));
-      const [there, back] = [directions.has(`${a}->${b}`), directions.has(`${b}->${a}`)];
-      const [[x0, y0], [x1, y1]] = [line.at(0.45), line.at(0.55)];
-      if (there && back) cutChip(context, x, y, 6, theme);
-      else
-        oneWayChip(context, x, y, 7, Math.atan2(y1 - y0, x1 - x0) + (there ? 0 : Math.PI), theme);
-    }
+    drawFailureChips(context, failed, cut, theme);
+  }
+
+  /**
+   * The wires of the links in `cut`, each once. A link that is not drawn while it works appears
+   * only if few links have failed and neither end is a controller.
+   */
+  #failedWires(cut) {
+    const areFew = cut.length <= CLIENT_WIRES_AT_MOST;
+    const isShown = ([a, b]) => {
+      const isAlwaysDrawn = this.#byPair.get(pairOf(a, b))?.[0].drawn;
+      return isAlwaysDrawn || (areFew && !isController(a) && !isController(b));
+    };
+    return new Set(cut.filter(isShown).flatMap(([a, b]) => this.between(a, b)));
   }
 
   /** The nearest link within `reach` px as "a->b", or null. Of overlapping ones, the shortest. */
@@ -194,12 +184,36 @@ export class Wires {
 
   /** Both directions of every link that a straight line crosses. */
   crossed(x0, y0, x1, y1) {
-    return [
-      ...new Set(
-        this.drawn
-          .filter(({ line }) => line.crosses(x0, y0, x1, y1))
-          .flatMap(({ a, b }) => [`${a}->${b}`, `${b}->${a}`]),
-      ),
-    ];
+    const wires = this.drawn.filter(({ line }) => line.crosses(x0, y0, x1, y1));
+    const names = wires.flatMap(({ a, b }) => [`${a}->${b}`, `${b}->${a}`]);
+    return [...new Set(names)];
   }
+}
+
+/** A chip on each failed wire. If only one direction has failed, the chip points that way. */
+function drawFailureChips(context, wires, cut, theme) {
+  const directions = new Set(cut.map(([src, dst]) => `${src}->${dst}`));
+  const failuresByNode = new Map();
+  for (const id of cut.flat()) failuresByNode.set(id, (failuresByNode.get(id) ?? 0) + 1);
+  for (const wire of wires) {
+    const [x, y] = placeChip(wire, failuresByNode);
+    const forth = directions.has(`${wire.a}->${wire.b}`);
+    const back = directions.has(`${wire.b}->${wire.a}`);
+    if (forth && back) {
+      cutChip(context, x, y, 6, theme);
+      continue;
+    }
+    const [x0, y0] = wire.line.at(0.45);
+    const [x1, y1] = wire.line.at(0.55);
+    const angle = Math.atan2(y1 - y0, x1 - x0) + (forth ? 0 : Math.PI);
+    oneWayChip(context, x, y, 7, angle, theme);
+  }
+}
+
+function placeChip({ a, b, line, strip, chip }, failuresByNode) {
+  if (chip) return chip;
+  if (!strip) return line.at(0.5);
+  // Links in the strip overlap, so the chip goes below the node that is cut off from more others.
+  const [belowA, belowB] = [line.points.slice(2, 4), line.points.slice(4, 6)];
+  return failuresByNode.get(a) > failuresByNode.get(b) ? belowA : belowB;
 }
