@@ -199,9 +199,8 @@ export class Dots {
       return;
     }
     context.fillStyle = pitch >= SHAPES_FROM ? this.#pattern(context, grid, run) : this.#plain(run);
-    if (pitch < SHAPES_FROM)
-      context.globalAlpha =
-        run.hollow && !run.update ? 0.3 : run.grade === 0 && !run.update ? 0.6 : 1;
+    if (pitch < SHAPES_FROM) context.globalAlpha = alphaWithoutShape(run);
+    // At most three rectangles: the rest of the first row, the full rows, the start of the last.
     for (let at = from, until = from + run.count; at < until;) {
       const across = Math.min(columns - (at % columns), until - at);
       const rows = across === columns ? Math.floor((until - at) / columns) : 1;
@@ -217,11 +216,8 @@ export class Dots {
   }
 
   #plain({ grade, update }) {
-    return update === "broken"
-      ? this.theme.ink
-      : update
-        ? this.theme.hues[2]
-        : colourOf(grade, this.theme);
+    if (update === "broken") return this.theme.ink;
+    return update ? this.theme.hues[2] : colourOf(grade, this.theme);
   }
 
   #pattern(context, { x, y, pitch }, sign) {
@@ -237,6 +233,13 @@ export class Dots {
     patterns.get(key).setTransform(new DOMMatrix([1 / ratio, 0, 0, 1 / ratio, x, y]));
     return patterns.get(key);
   }
+}
+
+/** Dots that are too small for a shape are paler if disconnected or fresh. */
+function alphaWithoutShape({ grade, hollow, update }) {
+  if (update) return 1;
+  if (hollow) return 0.3;
+  return grade === 0 ? 0.6 : 1;
 }
 
 /**
@@ -303,35 +306,38 @@ export function drawOverlay(pen, box, { node, ills, severed, selected, hovered }
   const { context, theme } = pen;
   const { x, y, width, height } = box;
   const side = Math.min(width, height);
-  const size = Math.min(11, Math.max(5, side * 0.17));
-  if (node.fields.place && side >= 18)
-    drawTaskTier(
-      pen,
-      x + width / 2 + Math.min(width / 2 - size - 1, side * 0.32),
-      y + size + 1,
-      size,
-      node.fields.place,
-    );
-  if (isGone(node)) {
-    pen.rect(x, y, width, height, theme.stoppedSoft, 0.6, 4);
-    cross(
-      context,
-      x + width / 2,
-      y + height / 2,
-      Math.min(14, side * 0.28),
-      theme.stopped,
-      Math.min(3, side * 0.15),
-    );
-  } else if (ills.length && side >= 12) {
-    pen.ring(x + size + 1, y + size + 1, size, theme.unknown, 1, theme.surface);
-    badges(context, x + 1 + size * 0.45, y + size + 1, size * 0.55, ills.slice(0, 1), theme);
+  // Each badge has its corner: the tier top right, a fault top left, a failed link bottom left.
+  const radius = Math.min(11, Math.max(5, side * 0.17));
+  const [left, top, bottom] = [x + radius + 1, y + radius + 1, y + height - radius - 1];
+
+  if (node.fields.place && side >= 18) {
+    // In a wide slot it stays with the symbol, which is in the middle.
+    const offset = Math.min(width / 2 - radius - 1, side * 0.32);
+    drawTaskTier(pen, x + width / 2 + offset, top, radius, node.fields.place);
   }
-  if (severed && side >= 8)
-    cutChip(context, x + size + 1, y + height - size - 1, Math.min(size, side / 2 - 1), theme);
-  if (!selected && !hovered) return;
+  if (isGone(node)) {
+    crossOut(pen, box, side);
+  } else if (ills.length && side >= 12) {
+    pen.ring(left, top, radius, theme.unknown, 1, theme.surface);
+    badges(context, x + 1 + radius * 0.45, top, radius * 0.55, ills.slice(0, 1), theme);
+  }
+  if (severed && side >= 8) cutChip(context, left, bottom, Math.min(radius, side / 2 - 1), theme);
+  if (selected || hovered) drawOutline(pen, box, side, selected);
+}
+
+function crossOut(pen, { x, y, width, height }, side) {
+  const { context, theme } = pen;
+  const size = Math.min(14, side * 0.28);
+  const line = Math.min(3, side * 0.15);
+  pen.rect(x, y, width, height, theme.stoppedSoft, 0.6, 4);
+  cross(context, x + width / 2, y + height / 2, size, theme.stopped, line);
+}
+
+function drawOutline({ context, theme }, { x, y, width, height }, side, selected) {
   const line = Math.min(selected ? 2.5 : 1.25, side / 4);
+  const radius = Math.min(6, side / 4);
   context.beginPath();
-  context.roundRect(x + line / 2, y + line / 2, width - line, height - line, Math.min(6, side / 4));
+  context.roundRect(x + line / 2, y + line / 2, width - line, height - line, radius);
   Object.assign(context, { strokeStyle: selected ? theme.focus : theme.ink3, lineWidth: line });
   context.stroke();
 }

@@ -1,6 +1,7 @@
 // Layout of an edge system: the cloud above the region, the sites in one row below it, and each
 // site's devices in a field below the site.
 
+import { STEPS } from "../../layouts/ways.js";
 import { dotsIn } from "./devices.js";
 
 const MARGIN = 10;
@@ -12,7 +13,8 @@ const SEAT_WIDEST = 104;
 const LONE_SEAT_WIDEST = 200; // the only device of a system is the subject of its picture
 const FIELD_WIDEST = 760;
 const LINE_BESIDE_FROM = 230;
-const STEPS = 24; // segments of a path; see layouts/ways.js
+const NARROW_COLUMN = 100; // px per site
+const LOW_MAP = 300; // px of height
 
 /**
  * The layout for `sites` sites, each with `seats` slots for nodes of up to `size` devices:
@@ -73,29 +75,46 @@ export function arrangeMap({ sites, seats, size }, width, height) {
   };
 }
 
-/** The heights of the card rows, the gaps and the fields. More devices get a larger share. */
+/**
+ * The heights from top to bottom: {hub: the card of the cloud or the region, backbone: the gap
+ * between those two, uplink: the gap below the region, site: its card, radio: the gap below it,
+ * field}. The cards have fixed heights, and the gaps and the field share the rest by weight.
+ */
 function heightsOf({ column, stacked, scale, lone, devices }, height) {
-  const low = height < 300;
-  const hub = (height < 230 ? 24 : low ? 38 : 48) * scale;
-  const site = (column < 100 ? (low || column < 18 ? 36 : 48) : low ? 44 : 76) * scale;
-  const weights = lone
-    ? { backbone: stacked ? 0.5 : 0, uplink: 1.3, radio: 2.3, field: 4.6 }
-    : {
-        backbone: stacked ? 0.9 : 0,
-        uplink: 2,
-        radio: devices <= 4 ? 2.4 : column < 100 ? 0.6 : 1.4,
-        field: devices <= 4 ? 2.8 : devices <= 60 ? 4.6 : devices < 500 ? 6 : 8,
-      };
-  const unit = Math.max(
-    2,
-    (height - hub * (stacked ? 2 : 1) - site) /
-      Object.values(weights).reduce((sum, weight) => sum + weight),
-  );
+  const hub = hubHeight(height) * scale;
+  const site = siteHeight(column, height) * scale;
+  const rest = height - hub * (stacked ? 2 : 1) - site;
+  const { backbone, uplink, radio, field } = weighRows({ column, stacked, lone, devices });
+  const unit = Math.max(2, rest / (backbone + uplink + radio + field));
   return {
     hub,
     site,
-    ...Object.fromEntries(Object.entries(weights).map(([name, weight]) => [name, weight * unit])),
+    backbone: backbone * unit,
+    uplink: uplink * unit,
+    radio: radio * unit,
+    field: field * unit,
   };
+}
+
+function hubHeight(mapHeight) {
+  if (mapHeight < 230) return 24;
+  return mapHeight < LOW_MAP ? 38 : 48;
+}
+
+function siteHeight(column, mapHeight) {
+  const isLow = mapHeight < LOW_MAP;
+  if (column >= NARROW_COLUMN) return isLow ? 44 : 76;
+  return isLow || column < 18 ? 36 : 48;
+}
+
+/** More `devices` at a site get a larger field. A cloud beside the region needs no backbone gap. */
+function weighRows({ column, stacked, lone, devices }) {
+  if (lone) return { backbone: stacked ? 0.5 : 0, uplink: 1.3, radio: 2.3, field: 4.6 };
+  const upper = { backbone: stacked ? 0.9 : 0, uplink: 2 };
+  if (devices <= 4) return { ...upper, radio: 2.4, field: 2.8 };
+  const radio = column < NARROW_COLUMN ? 0.6 : 1.4;
+  if (devices <= 60) return { ...upper, radio, field: 4.6 };
+  return { ...upper, radio, field: devices < 500 ? 6 : 8 };
 }
 
 function bandsAndLegends(
@@ -138,37 +157,48 @@ function bandsAndLegends(
  * inside a slot}.
  */
 function gridOf(field, seats, size, { scale, widest }) {
-  const caption = field.width >= 34 && field.height >= 64 ? Math.round(20 * scale) : 0;
+  const hasCaption = field.width >= 34 && field.height >= 64;
+  const caption = hasCaption ? Math.round(20 * scale) : 0;
   const padding = Math.min(6, Math.floor(field.width * 0.03), Math.floor(field.height * 0.05));
-  const [across, down] = [
-    field.width - 2 * padding,
-    field.height - caption - (caption ? 1 : 2) * padding,
-  ];
-  const inset =
-    size > 1 ? Math.min(size < 100 ? 2 : 1, Math.floor(across / 24), Math.floor(down / 50)) : 0;
+  const across = field.width - 2 * padding;
+  // A caption takes the place of the lower padding.
+  const down = field.height - caption - (hasCaption ? 1 : 2) * padding;
+  const inset = insetOf(size, across, down);
+  const longestSide = size === 1 ? widest : Infinity;
+
   let best = null;
   for (let columns = 1; columns <= seats; columns += 1) {
-    const rows = Math.ceil(seats / columns);
-    const [width, height] = [across / columns, down / rows].map((length) =>
-      Math.max(1, Math.floor(Math.min(length, size === 1 ? widest : Infinity))),
-    );
-    const { pitch } = dotsIn(width - 2 * inset, height - 2 * inset, size);
-    // prefer full rows and square slots
-    const shapely = (seats % columns ? 1 : 1.12) * Math.min(width / height, height / width) ** 0.05;
-    const score = rows > down || columns > across ? 0 : pitch * shapely;
-    if (!best || score > best.score)
-      best = { score, columns, rows, ...shrunk(width, height, inset, size) };
+    const grid = rateGrid(columns, { seats, size, across, down, inset, longestSide });
+    if (!best || grid.score > best.score) best = grid;
   }
-  const { columns, rows, width, height } = best;
-  return {
-    columns,
-    width,
-    height,
-    caption,
-    inset,
-    x: Math.floor((field.width - columns * width) / 2),
-    y: padding + Math.floor((down - rows * height) / 2),
-  };
+  const { columns, rows } = best;
+  const { width, height } = shrunk(best.width, best.height, inset, size);
+  const x = Math.floor((field.width - columns * width) / 2);
+  const y = padding + Math.floor((down - rows * height) / 2);
+  return { columns, width, height, caption, inset, x, y };
+}
+
+/** The px between a slot's edge and the dots of its batch. A single device has none. */
+function insetOf(size, across, down) {
+  if (size <= 1) return 0;
+  const wanted = size < 100 ? 2 : 1;
+  return Math.min(wanted, Math.floor(across / 24), Math.floor(down / 50));
+}
+
+/**
+ * The grid with `columns` columns: {columns, rows, width, height: of a slot, score}. The score is
+ * the pitch of its dots, with a small preference for full rows and square slots.
+ */
+function rateGrid(columns, { seats, size, across, down, inset, longestSide }) {
+  const rows = Math.ceil(seats / columns);
+  const sideFor = (room) => Math.max(1, Math.floor(Math.min(room, longestSide)));
+  const [width, height] = [sideFor(across / columns), sideFor(down / rows)];
+  const { pitch } = dotsIn(width - 2 * inset, height - 2 * inset, size);
+  const fullRowsBonus = seats % columns === 0 ? 1.12 : 1;
+  const squareness = Math.min(width / height, height / width);
+  const preference = fullRowsBonus * squareness ** 0.05;
+  const isBelowOnePixel = rows > down || columns > across;
+  return { columns, rows, width, height, score: isBelowOnePixel ? 0 : pitch * preference };
 }
 
 /** Shrinks a slot to little more than its dots need. */
@@ -227,16 +257,19 @@ export function seatsOf(homes, sites, seats) {
   });
 }
 
-/** The points of a link from the bottom of `upper`, at `share` of its width, down to [x, y]. */
+/**
+ * The points of a link from the bottom of `upper`, at `share` of its width, down to [x, y]. It
+ * leaves and arrives vertically: a cubic Bézier curve whose control points are halfway down.
+ */
 export function descent(upper, share, [x, y]) {
   const [x0, y0] = [upper.x + upper.width * share, upper.y + upper.height];
+  const [dx, dy] = [x - x0, y - y0];
   const points = new Float32Array(2 * (STEPS + 1));
   for (let step = 0; step <= STEPS; step += 1) {
     const s = step / STEPS;
-    points.set(
-      [x0 + (x - x0) * s * s * (3 - 2 * s), y0 + (y - y0) * (1.5 * s * (1 - s) + s * s * s)],
-      2 * step,
-    );
+    const across = dx * s * s * (3 - 2 * s);
+    const down = dy * (1.5 * s * (1 - s) + s * s * s);
+    points.set([x0 + across, y0 + down], 2 * step);
   }
   return points;
 }

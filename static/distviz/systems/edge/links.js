@@ -54,20 +54,22 @@ export class Links extends Wires {
   #route(upper, lower) {
     const [from, to] = [this.boxes[upper], this.boxes[lower]];
     if (to.y < from.y + from.height) return way([from, to], 0, 1).points;
-    const x = to.x + to.width / 2;
-    const {
-      fields: [field],
-      sites,
-    } = this.plan;
     const { role } = this.nodes[lower];
-    const [left, right] =
-      role === "site"
-        ? [sites[0].x, sites.at(-1).x + sites[0].width]
-        : [-0.5, 0.5].map((side) => from.x + from.width / 2 + side * field.width);
-    return descent(from, 0.15 + 0.7 * Math.max(0, Math.min(1, (x - left) / (right - left))), [
-      x,
-      role === "device" ? field.y : to.y,
-    ]);
+    const x = to.x + to.width / 2;
+    const y = role === "device" ? this.plan.fields[0].y : to.y;
+    // The links leave the middle 70 % of the upper card in the order of their lower ends.
+    const [left, right] = this.#spanBelow(from, role);
+    const position = Math.max(0, Math.min(1, (x - left) / (right - left)));
+    return descent(from, 0.15 + 0.7 * position, [x, y]);
+  }
+
+  /** [left, right] of the nodes with `role` below `card`: the row of sites, or else one field. */
+  #spanBelow(card, role) {
+    const { fields, sites } = this.plan;
+    if (role === "site") return [sites[0].x, sites.at(-1).x + sites[0].width];
+    const middle = card.x + card.width / 2;
+    const half = fields[0].width / 2;
+    return [middle - half, middle + half];
   }
 
   /** A key of all link states. The links are redrawn when it changes. */
@@ -184,6 +186,11 @@ export class Links extends Wires {
   }
 }
 
+/** [x, y, x, y, ...] from the last point to the first. */
 function reversed(points) {
-  return points.map((_, at) => points[points.length - 2 - at + 2 * (at % 2)]);
+  const lastX = points.length - 2;
+  return points.map((_, at) => {
+    const axis = at % 2;
+    return points[lastX - (at - axis) + axis];
+  });
 }

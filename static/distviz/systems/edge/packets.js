@@ -15,6 +15,7 @@ const NAMED_UP_TO = 10;
 const WILLS_NAMED_UP_TO = 3;
 const LARGE_UP_TO = 60;
 const MAX_KEPT = 20_000;
+const LABEL_GAP = 6; // px between a packet and its label
 
 /**
  * Classifies a result of `findMessage`: {name, sort: "reading" | "will" | "connect" | "task" |
@@ -147,36 +148,37 @@ export class Packets extends Couriers {
     return pen.ring(x, y, size * 0.4, colour, 0, theme.surface);
   }
 
-  /** Labels packets where the label covers neither a card nor another label. */
-  #name(pen, packets, size, width, boxes) {
+  /**
+   * Labels packets where the label covers neither a card nor another label. A response tries its
+   * left side first, and any other packet its right.
+   */
+  #name(pen, packets, radius, pictureWidth, cards) {
     const { theme } = pen;
-    const letters = (width >= 820 && packets.length <= 3 ? 15 : 12) * this.scale;
-    const taken = [...boxes];
-    const isFree = (label) =>
-      label.x >= 0 &&
-      label.x + label.width <= width &&
-      !taken.some(
-        (other) =>
-          label.x < other.x + other.width &&
-          other.x < label.x + label.width &&
-          label.y < other.y + other.height &&
-          other.y < label.y + label.height,
-      );
+    const isRoomy = pictureWidth >= 820 && packets.length <= 3;
+    const size = (isRoomy ? 15 : 12) * this.scale;
+    const weight = 620;
+    const taken = [...cards];
+    const isInside = (box) => box.x >= 0 && box.x + box.width <= pictureWidth;
+    const isFree = (box) => isInside(box) && !taken.some((other) => overlap(box, other));
     for (const { x, y, name, sort, look } of packets) {
-      const text = look === LOOK.DEAD ? t("{packet}, lost", { packet: name }) : name;
-      const length = widthOf(pen, text, letters, 620);
-      const sides = [x + size + 6, x - size - 6 - length];
-      const box = (sort === "answer" ? sides.reverse() : sides)
-        .map((left) => ({ x: left, y: y - letters / 2, width: length, height: letters }))
-        .find(isFree);
+      const isLost = look === LOOK.DEAD;
+      const isResponse = sort === "answer";
+      const text = isLost ? t("{packet}, lost", { packet: name }) : name;
+      const width = widthOf(pen, text, size, weight);
+      const right = { x: x + radius + LABEL_GAP, y: y - size / 2, width, height: size };
+      const left = { ...right, x: x - radius - LABEL_GAP - width };
+      const box = (isResponse ? [left, right] : [right, left]).find(isFree);
       if (!box) continue;
       taken.push(box);
-      pen.text(box.x, y + 0.5, text, {
-        size: letters,
-        weight: 620,
-        colour: look === LOOK.DEAD ? theme.failed : sort === "answer" ? theme.ink2 : theme.ink,
-        halo: theme.surface,
-      });
+      const ink = isResponse ? theme.ink2 : theme.ink;
+      const colour = isLost ? theme.failed : ink;
+      pen.text(box.x, y + 0.5, text, { size, weight, colour, halo: theme.surface });
     }
   }
+}
+
+function overlap(a, b) {
+  const shareColumns = a.x < b.x + b.width && b.x < a.x + a.width;
+  const shareRows = a.y < b.y + b.height && b.y < a.y + a.height;
+  return shareColumns && shareRows;
 }
