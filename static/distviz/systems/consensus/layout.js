@@ -108,38 +108,54 @@ function cardSize({ along, across, slot, minor }, wanted, fitting, rows) {
  * The link between the places `a` < `b`, as in layouts/ways.js: straight between the facing sides
  * of neighbouring tiers, and an arc between the nodes of one tier. `area`: [width, height].
  */
-export function tierWay({ boxes, rows, arcs }, a, b, area) {
+export function tierWay(plan, a, b, area) {
+  const { boxes, rows } = plan;
   const [from, to] = [boxes[a], boxes[b]];
-  const next = boxes.find(({ tier }) => tier === from.tier + 1);
-  const room = next
-    ? (rows ? next.y - from.y - from.height : next.x - from.x - from.width) * ARC_SHARE
-    : arcs - 4;
-  const peers = from.tier === to.tier && room > 4;
-  if (!peers && Math.abs(from.tier - to.tier) !== 1) return way(boxes, a, b, area);
-  const reach = area[rows ? 0 : 1];
-  const [start, end] = [port(from, to, rows, reach), port(to, from, rows, reach)];
-  const depth = peers
-    ? room * (0.35 + 0.65 * Math.min(1, Math.abs(end[1] - start[1]) / (0.7 * reach)))
-    : 0;
+  const arcRoom = roomForArcs(plan, from);
+  const isArc = from.tier === to.tier && arcRoom > 4;
+  const joinsNeighbours = Math.abs(from.tier - to.tier) === 1;
+  if (!isArc && !joinsNeighbours) return way(boxes, a, b, area);
+
+  const tierLength = rows ? area[0] : area[1];
+  const start = port(from, to, rows, tierLength);
+  const end = port(to, from, rows, tierLength);
+  // Peers that are further apart get a deeper arc, which passes around the shorter ones.
+  const apart = Math.min(1, Math.abs(end.cross - start.cross) / (0.7 * tierLength));
+  const depth = isArc ? arcRoom * (0.35 + 0.65 * apart) : 0;
   const points = new Float32Array(2 * (STEPS + 1));
-  for (let nth = 0; nth <= STEPS; nth += 1) {
-    const share = nth / STEPS;
-    const point = [
-      start[0] + (end[0] - start[0]) * share + depth * Math.sin(Math.PI * share) ** 0.8,
-      start[1] + (end[1] - start[1]) * share,
-    ];
-    points.set(rows ? point.reverse() : point, 2 * nth);
+  for (let step = 0; step <= STEPS; step += 1) {
+    const share = step / STEPS;
+    const bulge = depth * Math.sin(Math.PI * share) ** 0.8;
+    const main = start.main + (end.main - start.main) * share + bulge;
+    const cross = start.cross + (end.cross - start.cross) * share;
+    points.set(rows ? [cross, main] : [main, cross], 2 * step);
   }
   return { a, b, points };
 }
 
-/** [main, cross] of the point at which the link to `other` leaves `box`. */
-function port(box, other, rows, reach) {
-  const spans = ({ x, y, width, height }) =>
-    rows ? [y, height, x + width / 2, width] : [x, width, y + height / 2, height];
-  const [start, extent, middle, breadth] = spans(box);
-  return [
-    other.tier < box.tier ? start - 1 : start + extent + 1,
-    middle + ((spans(other)[2] - middle) / reach) * breadth * 0.5,
-  ];
+/** The px by which an arc may bulge from the tier of `box` towards the next tier or the edge. */
+function roomForArcs({ boxes, rows, arcs }, box) {
+  const next = boxes.find(({ tier }) => tier === box.tier + 1);
+  if (!next) return arcs - 4;
+  const gap = rows ? next.y - box.y - box.height : next.x - box.x - box.width;
+  return gap * ARC_SHARE;
+}
+
+/**
+ * The point {main, cross} at which the link to `other` leaves `box`. It is shifted along the card's
+ * side towards `other`, so that the links of one card do not all meet in one point.
+ */
+function port(box, other, rows, tierLength) {
+  const own = alongAxes(box, rows);
+  const towards = (alongAxes(other, rows).middle - own.middle) / tierLength;
+  return {
+    main: other.tier < box.tier ? own.start - 1 : own.start + own.extent + 1,
+    cross: own.middle + towards * own.breadth * 0.5,
+  };
+}
+
+/** A box as its start and extent on the main axis, and its middle and breadth on the cross axis. */
+function alongAxes({ x, y, width, height }, rows) {
+  if (rows) return { start: y, extent: height, middle: x + width / 2, breadth: width };
+  return { start: x, extent: width, middle: y + height / 2, breadth: height };
 }

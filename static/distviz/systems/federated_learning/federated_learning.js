@@ -20,7 +20,7 @@ import { drawWire } from "../../marks/wire.js";
 import { Picture as Cards } from "../../pictures/cards.js";
 import { Wires } from "../../pictures/link_layer.js";
 import { Couriers } from "../../pictures/message_layer.js";
-import { countOf, federationOf } from "./federation.js";
+import { countOf, federationOf, runningPoisoners } from "./federation.js";
 import { DigitPad } from "./digit_pad.js";
 import { ScreenReaderText } from "./screen_reader_text.js";
 import { statusMembers } from "./status.js";
@@ -238,12 +238,7 @@ export function headline({ nodes, gauges }) {
       title: t("privacy budget used"),
       value: `ε ${three(held.epsilon)}`,
     },
-    some(
-      "poisoning",
-      t("poisoning clients"),
-      clients.filter(({ poisoning, node }) => poisoning && node.state === "up").length,
-      "bad",
-    ),
+    some("poisoning", t("poisoning clients"), runningPoisoners(federation).length, "bad"),
     some("late", t("late clients"), countOf(federation, "late"), "warn"),
     some("dropped", t("dropped out"), countOf(federation, "dropped"), "warn"),
   ].filter(Boolean);

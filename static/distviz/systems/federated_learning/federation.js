@@ -83,6 +83,11 @@ export function countOf({ clients }, activity) {
   return clients.filter((client) => client.activity === activity).length;
 }
 
+/** The poisoning clients that are running. */
+export function runningPoisoners({ clients }) {
+  return clients.filter(({ poisoning, node }) => poisoning && node.state === "up");
+}
+
 /** Whether the model is clearly worse than it was before an attack. */
 export function hasFallen({ held, last, before }) {
   return before !== null && last.accuracy < FALLEN * held.curve[before.round]?.accuracy;

@@ -1,7 +1,7 @@
 // Layout of federated learning: charts at the top, and below them the server between two
 // rows of clients.
 
-import { way } from "../../layouts/ways.js";
+import { STEPS, way } from "../../layouts/ways.js";
 
 const USUAL = [840, 540]; // a larger picture is scaled up
 const MARGIN = 12;
@@ -10,7 +10,6 @@ const CARD = [124, 116]; // maximum size
 const SIDE_BY_SIDE_FROM = 440;
 const METERS_FROM = 700;
 const NARROW = { rounds: 0.52, labels: 0.48 };
-const POINTS = 25; // points of a path; see layouts/ways.js
 
 /**
  * {boxes: one per node, server: its index, charts: {rounds, labels, directions}, meters:
@@ -151,18 +150,25 @@ function cardsIn(bank, count, { columns, gap, width, height }, upper) {
  */
 export function federationWay({ boxes, server }, a, b) {
   if (a !== server && b !== server) return way(boxes, a, b);
-  const [hub, card] = [boxes[server], boxes[a === server ? b : a]];
-  const x1 = card.x + card.width / 2;
+  const startsAtServer = a === server;
+  const hub = boxes[server];
+  const card = boxes[startsAtServer ? b : a];
+  const cardX = card.x + card.width / 2;
   const middle = hub.x + hub.width / 2;
-  const x0 = middle + 0.45 * hub.width * (x1 / middle - 1);
-  const [y0, y1] = card.y < hub.y ? [hub.y, card.y + card.height] : [hub.y + hub.height, card.y];
-  const points = new Float32Array(2 * POINTS);
-  for (let step = 0; step < POINTS; step += 1) {
-    const share = step / (POINTS - 1);
-    points.set(
-      [x0 + (x1 - x0) * share * share * (3 - 2 * share), y0 + (y1 - y0) * share],
-      2 * (a === server ? step : POINTS - 1 - step),
-    );
+  // The paths leave the server's edge in the order of their clients.
+  const side = cardX / middle - 1; // -1 at the picture's left edge, 0 in line with the server
+  const hubX = middle + 0.45 * hub.width * side;
+  const isAbove = card.y < hub.y;
+  const hubY = isAbove ? hub.y : hub.y + hub.height;
+  const cardY = isAbove ? card.y + card.height : card.y;
+  const points = new Float32Array(2 * (STEPS + 1));
+  for (let step = 0; step <= STEPS; step += 1) {
+    const share = step / STEPS;
+    // Smoothstep, so that the path is vertical at both ends.
+    const across = (cardX - hubX) * share * share * (3 - 2 * share);
+    const down = (cardY - hubY) * share;
+    const index = startsAtServer ? step : STEPS - step;
+    points.set([hubX + across, hubY + down], 2 * index);
   }
   return { a, b, points };
 }

@@ -218,19 +218,26 @@ export function drawArrow(
  * poisoned ones.
  */
 export function fanOf(updates, plot) {
-  const rooted = ({ x, y }) => [x, -y].map((part) => part / (Math.sqrt(Math.hypot(x, y)) || 1));
-  const ends = [[0, 0], ...updates.map(rooted)];
-  const [[left, right], [top, bottom]] = [0, 1].map((axis) =>
-    [Math.min, Math.max].map((end) => end(...ends.map((point) => point[axis]))),
-  );
-  const scale = Math.min(plot.width / (right - left || 1e-9), plot.height / (bottom - top || 1e-9));
+  const tips = updates.map(shortenToRoot);
+  const xs = tips.map(([x]) => x);
+  const ys = tips.map(([, y]) => y);
+  // The bounds include the origin, where all arrows start.
+  const [left, right] = [Math.min(0, ...xs), Math.max(0, ...xs)];
+  const [top, bottom] = [Math.min(0, ...ys), Math.max(0, ...ys)];
+  const [width, height] = [right - left || 1e-9, bottom - top || 1e-9];
+  const scale = Math.min(plot.width / width, plot.height / height);
+  const originX = plot.x + (plot.width - scale * (left + right)) / 2;
+  const originY = plot.y + (plot.height - scale * (top + bottom)) / 2;
   return {
-    origin: [
-      plot.x + (plot.width - scale * (left + right)) / 2,
-      plot.y + (plot.height - scale * (top + bottom)) / 2,
-    ],
-    reach: (update) => rooted(update).map((part) => part * scale),
+    origin: [originX, originY],
+    reach: (update) => shortenToRoot(update).map((part) => part * scale),
   };
+}
+
+/** [dx, dy] on the canvas, where y points down, with the square root of the update's length. */
+function shortenToRoot({ x, y }) {
+  const root = Math.sqrt(Math.hypot(x, y)) || 1;
+  return [x / root, -y / root];
 }
 
 /**

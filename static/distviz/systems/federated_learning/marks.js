@@ -106,36 +106,45 @@ export function drawClient(context, box, client, { ills, selected, hovered }, th
 
 /** The label histogram, with the dominant digits written above their bars. */
 function drawHistogram(context, plot, labels, theme) {
-  const size = plot.height >= 50 ? 17 : plot.height >= 24 && plot.width >= 30 ? 12 : 0;
-  const main = size ? mainDigits(labels) : [];
+  const size = digitSizeIn(plot);
+  const dominant = size ? mainDigits(labels) : [];
   const pitch = plot.width / DIGITS.length;
-  const most = Math.max(1, ...labels, labels.reduce((sum, count) => sum + count, 0) / 6);
-  const [floor, room] = [plot.y + plot.height - 1, plot.height - 2 - (main.length ? size : 0)];
+  const total = labels.reduce((sum, count) => sum + count, 0);
+  // The scale reaches at least a sixth of the samples, so evenly spread data has lower bars.
+  const fullCount = Math.max(1, ...labels, total / 6);
+  const baseline = plot.y + plot.height - 1;
+  const fullHeight = plot.height - 2 - (dominant.length ? size : 0);
   context.fillStyle = theme.line2;
-  context.fillRect(plot.x, floor, plot.width, 1);
+  context.fillRect(plot.x, baseline, plot.width, 1);
   labels.forEach((count, digit) => {
+    if (!count) return;
+    const height = (fullHeight * count) / fullCount;
     context.fillStyle = digitColour(theme, digit);
-    if (count)
-      context.fillRect(
-        plot.x + (digit + 0.08) * pitch,
-        floor - (room * count) / most,
-        pitch * 0.84,
-        (room * count) / most,
-      );
+    context.fillRect(plot.x + (digit + 0.08) * pitch, baseline - height, pitch * 0.84, height);
   });
-  const gap = Math.min(size * 0.95, plot.width / main.length);
-  let from = plot.x - gap;
-  main.forEach((digit, index) => {
-    from = Math.min(
-      Math.max(plot.x + (digit + 0.5) * pitch, from + gap),
-      plot.x + plot.width - (main.length - index - 0.65) * gap,
-    );
-    caption(context, String(digit), from, plot.y + size / 2 + 1, theme, {
-      size,
-      weight: 750,
-      colour: digitColour(theme, digit),
-      align: "center",
-    });
+  drawDominantDigits(context, plot, dominant, size, theme);
+}
+
+/** The font size of the digits above a histogram; 0 if it has no room for them. */
+function digitSizeIn({ width, height }) {
+  if (height >= 50) return 17;
+  return height >= 24 && width >= 30 ? 12 : 0;
+}
+
+/**
+ * A digit can be wider than its bar. So each moves right until it clears the previous one, but
+ * leaves room for those that follow.
+ */
+function drawDominantDigits(context, plot, digits, size, theme) {
+  const pitch = plot.width / DIGITS.length;
+  const gap = Math.min(size * 0.95, plot.width / digits.length);
+  let x = plot.x - gap;
+  digits.forEach((digit, index) => {
+    const aboveBar = plot.x + (digit + 0.5) * pitch;
+    const rightmost = plot.x + plot.width - (digits.length - index - 0.65) * gap;
+    x = Math.min(Math.max(aboveBar, x + gap), rightmost);
+    const look = { size, weight: 750, colour: digitColour(theme, digit), align: "center" };
+    caption(context, String(digit), x, plot.y + size / 2 + 1, theme, look);
   });
 }
 

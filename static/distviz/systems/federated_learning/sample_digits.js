@@ -26,14 +26,25 @@ export function strokesOf(text) {
     .map((stroke) => smooth(stroke.split(" ").map((point) => point.split(",").map(Number))));
 }
 
-/** A Catmull-Rom spline. */
+/** A Catmull-Rom spline through `points`. The first and last stand in for missing neighbours. */
 function smooth(points) {
-  const at = (place) => points[Math.max(0, Math.min(points.length - 1, place))];
-  return Array.from({ length: (points.length - 1) * BETWEEN + 1 }, (_, step) => {
-    const [place, s] = [Math.floor(step / BETWEEN), (step % BETWEEN) / BETWEEN];
-    return [0, 1].map((axis) => {
-      const [a, b, c, d] = [-1, 0, 1, 2].map((more) => at(place + more)[axis]);
-      return b + (s * (c - a + s * (2 * a - 5 * b + 4 * c - d + s * (3 * (b - c) + d - a)))) / 2;
-    });
+  const last = points.length - 1;
+  const pointAt = (index) => points[Math.max(0, Math.min(last, index))];
+  return Array.from({ length: last * BETWEEN + 1 }, (_, step) => {
+    const index = Math.floor(step / BETWEEN);
+    const share = (step % BETWEEN) / BETWEEN;
+    const nearest = [index - 1, index, index + 1, index + 2].map(pointAt);
+    const xs = nearest.map(([x]) => x);
+    const ys = nearest.map(([, y]) => y);
+    return [interpolate(xs, share), interpolate(ys, share)];
   });
+}
+
+/** The cubic from `from` to `to` whose slope at each is that of the line between its neighbours. */
+function interpolate([before, from, to, after], share) {
+  const linear = to - before;
+  const quadratic = 2 * before - 5 * from + 4 * to - after;
+  const cubic = 3 * (from - to) + after - before;
+  const change = share * (linear + share * (quadratic + share * cubic));
+  return from + change / 2;
 }

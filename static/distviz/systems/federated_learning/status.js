@@ -16,7 +16,7 @@ import { t, tn } from "../../lib/text.js";
 import { BLIND, GUESSING, LEARNED } from "../../lib/thresholds.js";
 import { roundShown, trafficText } from "./format.js";
 import { clusterFrame } from "../../trace/cluster.js";
-import { federationOf, hasFallen, weakestOf } from "./federation.js";
+import { federationOf, hasFallen, runningPoisoners, weakestOf } from "./federation.js";
 import { reachable } from "../consensus/quorum.js";
 
 const ROUNDS_TO_LEARN = 3;
@@ -103,8 +103,9 @@ function learning(federation) {
   );
 }
 
-function attack({ last, clients }) {
-  const attackers = clients.filter(({ poisoning, node }) => poisoning && node.state === "up");
+function attack(federation) {
+  const { last, clients } = federation;
+  const attackers = runningPoisoners(federation);
   const aggregated = attackers.filter(
     ({ update, held: own }) => update && own.lied_from > 0 && own.lied_from <= last.round,
   );

@@ -59,42 +59,55 @@ function withServices(area, count) {
 }
 
 /**
+ * A cell for each of `count` nodes, in the first arrangement that suits them: a row, a ring, a
+ * frame, a tree or a grid. `links`: the pairs of nodes that exchange messages.
  * A cell holds a card and its clients: {x, y, width, height, strip: the height for the clients,
  * below, centred}.
- * The cells have the shape of the suggested topology if the program uses no other `links`.
  */
 function cellsOf(count, config, links, area) {
-  const suggested = new Set(suggestedLinks(config, count).map(String));
-  const shape =
-    suggested.size && links.every((link) => suggested.has(String(link)))
-      ? config.topology
-      : "total";
-  if (count <= 2)
-    return rows([count], area, count === 1 ? SINGLE_CARD : MAX_CARD).map((cell) => ({
-      ...cell,
-      centred: true,
-    }));
-  const inRing = count <= (shape === "total" ? MAX_IN_RING : 3) && ringCells(count, area);
+  if (count <= 2) {
+    const cells = rows([count], area, count === 1 ? SINGLE_CARD : MAX_CARD);
+    return cells.map((cell) => ({ ...cell, centred: true }));
+  }
+  const shape = chooseShape(count, config, links);
+  const isMesh = shape === "total";
+  const inRing = count <= (isMesh ? MAX_IN_RING : 3) && ringCells(count, area);
   if (inRing) return inRing;
-  const hub =
-    links.length === count - 1
-      ? links[0].find((index) => links.every((link) => link.includes(index)))
-      : undefined;
-  if (shape === "total" && links.length && count <= MAX_IN_FRAME)
-    return frameCells(count, hub, area);
-  const tree = shape.startsWith("tree") && treeCells(count, branchesOf(shape), area);
-  if (tree) return tree;
-  const columns =
-    shape === "grid"
-      ? Math.ceil(Math.sqrt(count))
-      : Math.min(count, Math.ceil(Math.sqrt((count * area.width) / (1.3 * area.height))));
-  const cells = rows(Array(Math.ceil(count / columns)).fill(columns), area, MAX_CARD);
-  const winding = (index) =>
-    Math.floor(index / columns) % 2 ? index + columns - 1 - 2 * (index % columns) : index;
-  return Array.from(
-    { length: count },
-    (_, index) => cells[shape === "line" ? winding(index) : index],
-  );
+  if (isMesh && links.length && count <= MAX_IN_FRAME)
+    return frameCells(count, findHub(count, links), area);
+  const inTree = shape.startsWith("tree") && treeCells(count, branchesOf(shape), area);
+  return inTree || gridCells(count, shape, area);
+}
+
+/** The suggested topology if the program uses no other links, and else "total": a full mesh. */
+function chooseShape(count, config, links) {
+  const suggested = new Set(suggestedLinks(config, count).map(String));
+  const isFollowed = suggested.size > 0 && links.every((link) => suggested.has(String(link)));
+  return isFollowed ? config.topology : "total";
+}
+
+/** The node in the middle if the links form a star; otherwise undefined. */
+function findHub(count, links) {
+  if (links.length !== count - 1) return undefined;
+  return links[0].find((node) => links.every((link) => link.includes(node)));
+}
+
+/**
+ * Cells row by row. The topology "grid" keeps its square; other shapes get the number of columns
+ * at which a cell is about 1.3 times as wide as high.
+ */
+function gridCells(count, shape, area) {
+  const forArea = Math.ceil(Math.sqrt((count * area.width) / (1.3 * area.height)));
+  const columns = shape === "grid" ? Math.ceil(Math.sqrt(count)) : Math.min(count, forArea);
+  const rowCount = Math.ceil(count / columns);
+  const cells = rows(Array(rowCount).fill(columns), area, MAX_CARD);
+  if (shape !== "line") return cells.slice(0, count);
+  // Every other row of a line runs backwards, so that neighbours stay next to each other.
+  return Array.from({ length: count }, (_, index) => {
+    const [row, step] = [Math.floor(index / columns), index % columns];
+    const column = row % 2 ? columns - 1 - step : step;
+    return cells[row * columns + column];
+  });
 }
 
 function ringCells(count, area) {

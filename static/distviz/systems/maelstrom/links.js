@@ -93,20 +93,15 @@ export class Links extends Wires {
     this.direct ??= this.#serverPairs().map(([a, b]) =>
       straight(a, b, centreOf(this.boxes[a]), centreOf(this.boxes[b])),
     );
-    const [left, right, top, bottom] = [
-      Math.min(x0, x1),
-      Math.max(x0, x1),
-      Math.min(y0, y1),
-      Math.max(y0, y1),
-    ];
-    const isNear = ({ points }) =>
-      Math.max(points[0], points.at(-2)) >= left &&
-      Math.min(points[0], points.at(-2)) <= right &&
-      Math.max(points[1], points.at(-1)) >= top &&
-      Math.min(points[1], points.at(-1)) <= bottom;
-    return this.direct
-      .filter((link) => isNear(link) && crosses(link, x0, y0, x1, y1))
-      .flatMap((link) => [this.name(link, false), this.name(link, true)]);
+    // There is a link for every pair of nodes, and `crosses` tests each of its STEPS pieces.
+    // Comparing bounding boxes first is cheaper.
+    const lineBounds = boundsOf(x0, y0, x1, y1);
+    const isNear = ({ points }) => {
+      const linkBounds = boundsOf(points[0], points[1], points.at(-2), points.at(-1));
+      return boundsTouch(lineBounds, linkBounds);
+    };
+    const found = this.direct.filter((link) => isNear(link) && crosses(link, x0, y0, x1, y1));
+    return found.flatMap((link) => [this.name(link, false), this.name(link, true)]);
   }
 
   /** Colours the links without labelling each. The status line gives the amounts. */
@@ -144,10 +139,28 @@ function centreOf({ x, y, width, height }) {
   return [x + width / 2, y + height / 2];
 }
 
-function straight(a, b, from, to) {
-  const points = Float32Array.from(
-    { length: 2 * (STEPS + 1) },
-    (_, at) => from[at % 2] + ((to[at % 2] - from[at % 2]) * (at >> 1)) / STEPS,
-  );
+/** The bounding box of a straight line. */
+function boundsOf(x0, y0, x1, y1) {
+  return {
+    left: Math.min(x0, x1),
+    right: Math.max(x0, x1),
+    top: Math.min(y0, y1),
+    bottom: Math.max(y0, y1),
+  };
+}
+
+function boundsTouch(a, b) {
+  const shareColumns = a.left <= b.right && b.left <= a.right;
+  const shareRows = a.top <= b.bottom && b.top <= a.bottom;
+  return shareColumns && shareRows;
+}
+
+/** A straight link between the nodes `a` and `b`, as in layouts/ways.js. */
+function straight(a, b, [x0, y0], [x1, y1]) {
+  const points = new Float32Array(2 * (STEPS + 1));
+  for (let step = 0; step <= STEPS; step += 1) {
+    points[2 * step] = x0 + ((x1 - x0) * step) / STEPS;
+    points[2 * step + 1] = y0 + ((y1 - y0) * step) / STEPS;
+  }
   return { a, b, points };
 }
