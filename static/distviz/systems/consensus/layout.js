@@ -12,6 +12,8 @@ const APART = 10;
 /** The share of the space between two tiers that the links within the first may take. */
 const ARC_SHARE = 0.6;
 
+const sum = (values) => values.reduce((total, value) => total + value, 0);
+
 /**
  * Places `tiers`: [{places: of its nodes, width: of a card in font sizes, lines: of text in a card,
  * minor: drawn smaller, peers: whether the last tier gets room for links between its nodes}].
@@ -35,57 +37,66 @@ export function arrangeTiers(tiers, width, height, prefer) {
   return plans.sort((a, b) => score(b) - score(a))[0] ?? null;
 }
 
-/** `main` is the axis from tier to tier, and `cross` the axis along a tier. */
+/**
+ * The tiers as `rows` or as columns, with the largest font at which all cards fit.
+ * `main` is the axis from tier to tier, and `cross` the axis along a tier.
+ */
 function planOf(tiers, width, height, rows) {
   const margin = Math.min(width, height) < 380 ? 8 : 16;
-  const [main, cross] = (rows ? [height, width] : [width, height]).map(
-    (length) => length - 2 * margin,
-  );
-  const sized = tiers.map((tier) => {
-    const size = [tier.lines * LINE + PADDING, tier.width].map(
-      (length) => length * (tier.minor ? FONT.minor : 1),
-    );
-    return {
-      ...tier,
-      along: size[rows ? 0 : 1],
-      across: size[rows ? 1 : 0],
-      slot: (cross + APART) / tier.places.length - APART,
-    };
-  });
-  const arcs = tiers.at(-1)?.peers ? Math.min(130, main * (rows ? 0.17 : 0.06)) : 0;
-  const gaps = (tiers.length - 1) * main * (rows ? 0.15 : 0.135);
-  const fitting = (main - arcs - gaps) / sized.reduce((sum, { along }) => sum + along, 0);
-  const font = Math.min(
-    fitting,
-    ...sized.map(({ slot, across, minor }) => (slot / across) * (minor ? 1.5 : 1)),
-  );
-  const cards = sized.map((tier) => cardSize(tier, font, fitting, rows));
-  if (!cards.length || cards.some((card) => card.width < LEAST.width || card.height < LEAST.height))
-    return null;
+  const main = (rows ? height : width) - 2 * margin;
+  const cross = (rows ? width : height) - 2 * margin;
+  const arcShare = rows ? 0.17 : 0.06;
+  const arcs = tiers.at(-1)?.peers ? Math.min(130, main * arcShare) : 0;
+  const gapCount = tiers.length - 1;
+  const leastGaps = gapCount * main * (rows ? 0.15 : 0.135);
+
+  const sized = tiers.map((tier) => measureTier(tier, cross, rows));
+  const fontForMain = (main - arcs - leastGaps) / sum(sized.map(({ along }) => along));
+  // A minor tier limits the font less: its cards shrink to their slots instead.
+  const fontsForCross = sized.map(({ slot, across, minor }) => (slot / across) * (minor ? 1.5 : 1));
+  const font = Math.min(fontForMain, ...fontsForCross);
+  const cards = sized.map((tier) => cardSize(tier, font, fontForMain, rows));
+  const isTooSmall = (card) => card.width < LEAST.width || card.height < LEAST.height;
+  if (!cards.length || cards.some(isTooSmall)) return null;
+
   const extents = cards.map((card) => (rows ? card.height : card.width));
-  const spare = main - arcs - extents.reduce((sum, extent) => sum + extent, 0);
-  const gap = tiers.length > 1 ? Math.min(rows ? 190 : 300, spare / (tiers.length - 1)) : 0;
-  let from = margin + (spare - gap * (tiers.length - 1)) / 2;
+  const spare = main - arcs - sum(extents);
+  const widestGap = rows ? 190 : 300;
+  const gap = gapCount ? Math.min(widestGap, spare / gapCount) : 0;
+  let from = margin + (spare - gap * gapCount) / 2;
   const boxes = [];
   cards.forEach((card, tier) => {
     const { places } = tiers[tier];
-    const across = rows ? card.width : card.height;
-    const step = Math.min(
-      across * 1.7,
-      places.length > 1 ? (cross - across) / (places.length - 1) : 0,
-    );
-    places.forEach((place, nth) => {
-      const at = margin + (cross - across) / 2 + (nth - (places.length - 1) / 2) * step;
-      boxes[place] = {
-        ...card,
-        tier,
-        x: Math.round(rows ? at : from),
-        y: Math.round(rows ? from : at),
-      };
+    const breadth = rows ? card.width : card.height;
+    spreadCards(places.length, breadth, margin, cross).forEach((at, nth) => {
+      const [x, y] = rows ? [at, from] : [from, at];
+      boxes[places[nth]] = { ...card, tier, x: Math.round(x), y: Math.round(y) };
     });
     from += extents[tier] + gap;
   });
-  return { boxes, rows, font, arcs: arcs + (main - from + gap + margin - arcs) * 0.6 };
+  // The arcs also get a share of what is left behind the last tier.
+  const unused = main - from + gap + margin - arcs;
+  return { boxes, rows, font, arcs: arcs + unused * ARC_SHARE };
+}
+
+/**
+ * A tier with the size of its cards in font sizes, `along` the main axis and `across` it, and the
+ * `slot`: the px that each card may take on the cross axis.
+ */
+function measureTier(tier, cross, rows) {
+  const share = tier.minor ? FONT.minor : 1;
+  const height = (tier.lines * LINE + PADDING) * share;
+  const width = tier.width * share;
+  const [along, across] = rows ? [height, width] : [width, height];
+  return { ...tier, along, across, slot: (cross + APART) / tier.places.length - APART };
+}
+
+/** Where each of `count` cards starts on the cross axis. They are centred, and not far apart. */
+function spreadCards(count, breadth, margin, cross) {
+  const fillingStep = count > 1 ? (cross - breadth) / (count - 1) : 0;
+  const step = Math.min(breadth * 1.7, fillingStep);
+  const centred = margin + (cross - breadth) / 2;
+  return Array.from({ length: count }, (_, nth) => centred + (nth - (count - 1) / 2) * step);
 }
 
 /**

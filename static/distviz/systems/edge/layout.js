@@ -24,55 +24,60 @@ const LOW_MAP = 300; // px of height
  */
 export function arrangeMap({ sites, seats, size }, width, height) {
   const roomy = width >= 820 && height >= 440;
-  const scale = roomy ? Math.min(1.5, Math.max(1, Math.min(width / 960, height / 540))) : 1;
+  const enlargement = Math.min(width / 960, height / 540);
+  const scale = roomy ? Math.min(1.5, Math.max(1, enlargement)) : 1;
+  // A roomy map names the tiers in a gutter on the left. Any other has its legend at the top.
   const left = roomy ? GUTTER * scale : MARGIN - 4;
-  const column = (width - left - (roomy ? MARGIN : MARGIN - 4)) / sites;
+  const rightMargin = roomy ? MARGIN : MARGIN - 4;
+  const keyLines = width < 700 && height >= 260 ? 2 : 1;
+  const top = roomy ? MARGIN : 6 + KEY_LINE * keyLines;
+  const column = (width - left - rightMargin) / sites;
   const middle = left + (column * sites) / 2;
-  const top = roomy ? MARGIN : 6 + KEY_LINE * (width < 700 && height >= 260 ? 2 : 1);
   const stacked = roomy || height >= 500;
   const lone = sites * seats * size === 1;
-  const widest = (lone ? LONE_SEAT_WIDEST : SEAT_WIDEST) * scale;
-  const rows = heightsOf(
-    { column, stacked, scale, lone, devices: seats * size },
-    height - top - FOOT,
-  );
-  const hub = Math.min(214 * scale, stacked ? width - 2 * MARGIN : (width - 2 * MARGIN) * 0.44);
-  const box = (x, y, across, down) => ({
-    x: Math.round(x - across / 2),
-    y: Math.round(y),
-    width: Math.floor(across),
-    height: Math.floor(down),
-  });
-  const under = stacked ? top + rows.hub + rows.backbone : top;
-  const last = width - MARGIN - hub / 2;
-  const cloud = box(stacked ? middle : last, top, hub, rows.hub);
-  const region = box(
-    stacked ? middle : Math.min(middle, last - hub - 0.1 * width),
-    under,
-    hub,
-    rows.hub,
-  );
-  const y = under + rows.hub + rows.uplink;
-  const each = (make) =>
-    Array.from({ length: sites }, (_, nth) => make(left + (nth + 0.5) * column));
+  const devices = seats * size;
+  const rows = heightsOf({ column, stacked, scale, lone, devices }, height - top - FOOT);
+  const regionY = stacked ? top + rows.hub + rows.backbone : top;
+  const siteY = regionY + rows.hub + rows.uplink;
+  const fieldY = siteY + rows.site + rows.radio;
+
+  const hubs = placeHubs({ width, middle, stacked, scale });
+  const cloud = centredBox(hubs.cloudX, top, hubs.width, rows.hub);
+  const region = centredBox(hubs.regionX, regionY, hubs.width, rows.hub);
+
+  const centres = Array.from({ length: sites }, (_, nth) => left + (nth + 0.5) * column);
   const gap = Math.min(14, Math.max(1, Math.round(column * 0.07)));
-  const across = Math.min(column - gap, FIELD_WIDEST * scale, seats * size * widest + 90 * scale);
-  const fields = each((x) => box(x, y + rows.site + rows.radio, across, rows.field));
-  const plan = {
-    roomy,
-    scale,
-    width,
-    column,
-    cloud,
-    region,
-    fields,
-    sites: each((x) => box(x, y, Math.min(column - gap, SITE_WIDEST * scale), rows.site)),
-  };
+  const widest = (lone ? LONE_SEAT_WIDEST : SEAT_WIDEST) * scale;
+  const siteWidth = Math.min(column - gap, SITE_WIDEST * scale);
+  const fieldWidth = Math.min(column - gap, FIELD_WIDEST * scale, devices * widest + 90 * scale);
+  const cards = centres.map((x) => centredBox(x, siteY, siteWidth, rows.site));
+  const fields = centres.map((x) => centredBox(x, fieldY, fieldWidth, rows.field));
+
+  const plan = { roomy, scale, width, column, cloud, region, fields, sites: cards };
+  const grid = gridOf(fields[0], seats, size, { scale, widest });
+  return { ...plan, ...bandsAndLegends(plan, left, height), grid };
+}
+
+/** A box on whole pixels, given the middle of its upper edge. */
+function centredBox(x, y, width, height) {
   return {
-    ...plan,
-    ...bandsAndLegends(plan, left, height),
-    grid: gridOf(fields[0], seats, size, { scale, widest }),
+    x: Math.round(x - width / 2),
+    y: Math.round(y),
+    width: Math.floor(width),
+    height: Math.floor(height),
   };
+}
+
+/**
+ * The width and the middles of the cloud's and the region's cards. Unless they are `stacked`, the
+ * cloud is at the right edge, and the region is as near to `middle` as that allows.
+ */
+function placeHubs({ width: mapWidth, middle, stacked, scale }) {
+  const room = mapWidth - 2 * MARGIN;
+  const width = Math.min(214 * scale, stacked ? room : room * 0.44);
+  if (stacked) return { width, cloudX: middle, regionX: middle };
+  const cloudX = mapWidth - MARGIN - width / 2;
+  return { width, cloudX, regionX: Math.min(middle, cloudX - width - 0.1 * mapWidth) };
 }
 
 /**

@@ -31,10 +31,10 @@ const DASHED = ["down", "removed", "dropped"];
 
 /** The header and footer heights of a client card of this size; 0 if omitted. */
 function partsOf({ width, height }) {
-  return {
-    head: width >= 40 && height >= 44 ? (height >= 80 ? 22 : 15) : 0,
-    foot: width >= 58 && height >= 64 ? (height >= 80 ? 21 : 16) : 0,
-  };
+  const full = height >= 80 ? { head: 22, foot: 21 } : { head: 15, foot: 16 };
+  const hasHead = width >= 40 && height >= 44;
+  const hasFoot = width >= 58 && height >= 64;
+  return { head: hasHead ? full.head : 0, foot: hasFoot ? full.foot : 0 };
 }
 
 function drawFrame(context, { x, y, width, height }, { tone, loud, dashed }, theme) {

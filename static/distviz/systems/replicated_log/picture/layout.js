@@ -5,6 +5,7 @@ const WIDE_FROM = 620;
 const HEADINGS_FROM = 330; // px of height
 const GAP = 5;
 const LINE = 13; // the lowest row that has text
+const MANY_CLIENTS = 12;
 const NARROW_PANEL = 480; // px of width
 const FOCUS_GAP = 4; // px that an expanded panel among lines needs beside its own height
 // The px of an expanded panel's head, axis and foot, and the least and most for a replica's row.
@@ -159,10 +160,18 @@ function withHeaps(boxes, consumers, column) {
   });
 }
 
+/** The px from one row of the clients' strip to the next. */
+function clientRowPitch(count, rows, bodyHeight) {
+  if (count > MANY_CLIENTS) return 10;
+  if (bodyHeight >= 330) return 48;
+  return rows > 1 || bodyHeight < 150 ? 20 : 33;
+}
+
 function withClientStrip({ producers, consumers }, body) {
   const count = producers.length + consumers.length;
-  const rows = Math.min(count > 12 ? 4 : 2, Math.ceil((count * 82) / body.width));
-  const down = count > 12 ? 10 : body.height >= 330 ? 48 : rows > 1 || body.height < 150 ? 20 : 33;
+  const mostRows = count > MANY_CLIENTS ? 4 : 2;
+  const rows = Math.min(mostRows, Math.ceil((count * 82) / body.width));
+  const down = clientRowPitch(count, rows, body.height);
   const columns = Math.ceil(count / rows);
   const across = (body.width + 3) / columns;
   const top = body.y + body.height - rows * down;

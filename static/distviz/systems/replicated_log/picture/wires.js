@@ -99,15 +99,16 @@ export class Wires {
     const box = boxes.get(id);
     const produces = id.startsWith("producer");
     const edge = produces ? area.x : area.x + area.width;
-    if (wide)
-      return Polyline.curve(
-        edge + (produces ? 3 - gutter : gutter - 3),
-        box.y + (box.heap ?? 0) / 2 + box.height / 2,
-        edge + (produces ? -2 : 2),
-        y,
-      );
-    const [side, below] = [edge + (produces ? -7 : 7), area.y + area.height + 6];
-    return [middleOf(box)[0], below + 5, middleOf(box)[0], below, side, below, side, y, edge, y];
+    const outwards = produces ? -1 : 1;
+    if (wide) {
+      const belowHeapY = box.y + (box.heap ?? 0) / 2 + box.height / 2;
+      return Polyline.curve(edge + outwards * (gutter - 3), belowHeapY, edge + outwards * 2, y);
+    }
+    // From the strip of clients: along the bottom of the partitions, and then up their side.
+    const [x] = middleOf(box);
+    const side = edge + outwards * 7;
+    const below = area.y + area.height + 6;
+    return [x, below + 5, x, below, side, below, side, y, edge, y];
   }
 
   /** A link that ends at a node of the strip. */
