@@ -71,34 +71,49 @@ export function onTracks(items) {
 
 export const trackCount = (items) => largest(items.map((item) => item.track + 1));
 
-/** Labelled instants. Their labels take the `height` above the plot. */
+/**
+ * Labelled instants: {height, draw(t_ms, bottom), describe(t_ms)}. Their labels take the `height`
+ * above the plot, which is enough for any of the `siblings`.
+ */
 export function markers(scene, { width, time, siblings }, xOf) {
-  const inOrder = (other) =>
-    other.markers.filter(({ at_ms }) => at_ms >= time.from_ms).sort((a, b) => a.at_ms - b.at_ms);
-  const place = (other) =>
-    onTracks(
-      inOrder(other).map((one) => {
-        const words = shortened(one.label, width - 16, TAG),
-          w = widthOf(words, TAG),
-          left = clamp(xOf(one.at_ms) - w / 2, 8, width - 8 - w);
-        return { ...one, words, left, right: left + w + 10 };
-      }),
+  const place = (other) => placeMarkers(other.markers, { width, time, xOf });
+  const placed = place(scene);
+  const height = 12 + LINE * trackCount(siblings.flatMap(place));
+  const past = (t_ms) => placed.filter((marker) => marker.at_ms <= t_ms);
+  const yOf = (marker) => height - 10 - marker.track * LINE;
+
+  function draw(t_ms, bottom) {
+    const shown = past(t_ms);
+    const lines = shown.map((marker) => {
+      const x = xOf(marker.at_ms);
+      return rule(x, yOf(marker) + 8, x, bottom, "lp-marker", marker.tone);
+    });
+    const labels = shown.map((marker) =>
+      text(marker.words, marker.left, yOf(marker), { font: TAG, tone: marker.tone, look: "halo" }),
     );
-  const placed = place(scene),
-    height = 12 + LINE * trackCount(siblings.flatMap(place));
-  const past = (t_ms) => placed.filter((marker) => marker.at_ms <= t_ms),
-    yOf = (marker) => height - 10 - marker.track * LINE;
-  return {
-    height,
-    draw: (t_ms, bottom) => [
-      past(t_ms).map((one) =>
-        rule(xOf(one.at_ms), yOf(one) + 8, xOf(one.at_ms), bottom, "lp-marker", one.tone),
-      ),
-      past(t_ms).map((one) =>
-        text(one.words, one.left, yOf(one), { font: TAG, tone: one.tone, look: "halo" }),
-      ),
-    ],
-    describe: (t_ms) =>
-      past(t_ms).map((marker) => detailed(timeText(marker.at_ms, time), [marker.label])),
-  };
+    return [lines, labels];
+  }
+
+  function describe(t_ms) {
+    return past(t_ms).map(({ at_ms, label }) => detailed(timeText(at_ms, time), [label]));
+  }
+
+  return { height, draw, describe };
+}
+
+/**
+ * The markers in order of time, with their labels' {words, left, right, track}. A label is centred
+ * on its instant as far as the picture's edges allow.
+ */
+function placeMarkers(all, { width, time, xOf }) {
+  const [margin, gap] = [8, 10];
+  const shown = all.filter(({ at_ms }) => at_ms >= time.from_ms);
+  shown.sort((a, b) => a.at_ms - b.at_ms);
+  const labelled = shown.map((marker) => {
+    const words = shortened(marker.label, width - 2 * margin, TAG);
+    const w = widthOf(words, TAG);
+    const left = clamp(xOf(marker.at_ms) - w / 2, margin, width - margin - w);
+    return { ...marker, words, left, right: left + w + gap };
+  });
+  return onTracks(labelled);
 }

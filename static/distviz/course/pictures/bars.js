@@ -8,58 +8,71 @@ import { LINE, mostLines, paragraphs, STRONG, widest } from "./labels.js";
 import { concealment, rectangle } from "./shapes.js";
 import { detailed, frameAt } from "./states.js";
 
-const BAR = 22,
-  GAP = 10;
+const BAR = 22; // px of height
+const GAP = 10;
 
 export function bars(scene, { width, siblings }) {
-  const printed = (bar) =>
-    bar.text || (bar.value === null ? "–" : valueText(bar.value, scene.unit));
-  const frames = siblings.flatMap((other) => other.frames),
-    all = frames.flatMap((frame) => frame.bars);
-  const labels = all.map((bar) => bar.label),
-    texts = all.map(printed),
-    margin = marginFor(width),
-    room = width - 2 * margin;
-  const values = Math.min(room / 2, widest(texts, STRONG)),
-    above = widest(labels, STRONG) + values > room * 0.55;
-  const names = above ? room - values - GAP : widest(labels, STRONG);
-  const heading = above
-    ? LINE * Math.max(mostLines(labels, names, STRONG), mostLines(texts, values, STRONG)) + 4
-    : 0;
-  const pitch = heading + BAR + GAP,
-    [x, w] = above ? [margin, room] : [margin + names + GAP, room - names - values - 2 * GAP];
+  const format = (bar) => formatBar(bar, scene.unit);
+  const frames = siblings.flatMap((other) => other.frames);
+  const allBars = frames.flatMap((frame) => frame.bars);
+  const labels = allBars.map((bar) => bar.label);
+  const layout = layOutRow(labels, allBars.map(format), width);
+  const mostBars = largest(frames.map((frame) => frame.bars.length));
 
-  function drawBar(bar, index, concealed) {
-    const box = { x, y: 14 + index * pitch + heading, w, h: BAR },
-      y = above ? box.y - heading / 2 - 1 : box.y + BAR / 2;
-    const style = { font: STRONG, tone: bar.tone, anchor: above ? "end" : "start" };
-    return html`<g>
-      ${paragraphs([[bar.label, { font: STRONG, tone: "plain" }]], margin, y, names)}
-      ${
-        concealed
-          ? concealment(box, scene.unit)
-          : [
-              rectangle(box, "lp-track", "muted", 5),
-              bar.value > 0 &&
-                rectangle(
-                  { ...box, w: Math.max(2, (w * bar.value) / scene.max) },
-                  "lp-solid lp-bar",
-                  bar.tone,
-                  5,
-                ),
-              paragraphs([[printed(bar), style]], above ? x + w : x + w + GAP, y, values),
-            ]
-      }
-    </g>`;
+  function draw(t_ms, concealed) {
+    const { bars: shown } = frameAt(scene, t_ms);
+    return shown.map((bar, index) => drawRow(bar, index, scene, layout, concealed));
   }
 
-  const describeBar = (bar, concealed) =>
-    detailed(bar.label, [concealed ? t("hidden until you answer") : printed(bar)]);
-  return {
-    height: 20 + pitch * largest(frames.map((frame) => frame.bars.length)),
-    draw: (t_ms, concealed) =>
-      frameAt(scene, t_ms).bars.map((bar, index) => drawBar(bar, index, concealed)),
-    describe: (t_ms, concealed) =>
-      frameAt(scene, t_ms).bars.map((bar) => describeBar(bar, concealed)),
-  };
+  function describe(t_ms, concealed) {
+    const describeValue = concealed ? () => t("hidden until you answer") : format;
+    return frameAt(scene, t_ms).bars.map((bar) => detailed(bar.label, [describeValue(bar)]));
+  }
+
+  return { height: 20 + layout.pitch * mostBars, draw, describe };
+}
+
+function formatBar({ text, value }, unit) {
+  if (text) return text;
+  return value === null ? "–" : valueText(value, unit);
+}
+
+/**
+ * What all rows share: {margin, x, w: of the bar's track, nameRoom, valueRoom: the widths for the
+ * texts, above: whether these are above the bar, heading: their height there, pitch}.
+ */
+function layOutRow(labels, values, width) {
+  const margin = marginFor(width);
+  const room = width - 2 * margin;
+  const widestName = widest(labels, STRONG);
+  const valueRoom = Math.min(room / 2, widest(values, STRONG));
+  const above = widestName + valueRoom > room * 0.55;
+  if (!above) {
+    const x = margin + widestName + GAP;
+    const w = room - widestName - valueRoom - 2 * GAP;
+    return { margin, x, w, nameRoom: widestName, valueRoom, above, heading: 0, pitch: BAR + GAP };
+  }
+  const nameRoom = room - valueRoom - GAP;
+  const lines = Math.max(mostLines(labels, nameRoom, STRONG), mostLines(values, valueRoom, STRONG));
+  const heading = LINE * lines + 4;
+  const pitch = heading + BAR + GAP;
+  return { margin, x: margin, w: room, nameRoom, valueRoom, above, heading, pitch };
+}
+
+function drawRow(bar, index, { unit, max }, layout, concealed) {
+  const { margin, x, w, nameRoom, valueRoom, above, heading, pitch } = layout;
+  const track = { x, y: 14 + index * pitch + heading, w, h: BAR };
+  const textY = above ? track.y - heading / 2 - 1 : track.y + BAR / 2;
+  const name = paragraphs([[bar.label, { font: STRONG, tone: "plain" }]], margin, textY, nameRoom);
+  if (concealed) return html`<g>${name}${concealment(track, unit)}</g>`;
+
+  const filled = { ...track, w: Math.max(2, (w * bar.value) / max) };
+  const valueX = above ? x + w : x + w + GAP;
+  const style = { font: STRONG, tone: bar.tone, anchor: above ? "end" : "start" };
+  const revealed = [
+    rectangle(track, "lp-track", "muted", 5),
+    bar.value > 0 && rectangle(filled, "lp-solid lp-bar", bar.tone, 5),
+    paragraphs([[formatBar(bar, unit), style]], valueX, textY, valueRoom),
+  ];
+  return html`<g>${name}${revealed}</g>`;
 }

@@ -3,7 +3,7 @@
 import { html } from "../../lib/html.js";
 import { t } from "../../lib/text.js";
 import { markers, scale, ticks, timeAxis, valueText } from "./axes.js";
-import { clamp, largest, marginFor, spread } from "./geometry.js";
+import { clamp, isNarrow, largest, marginFor, spread } from "./geometry.js";
 import {
   LINE,
   mostLines,
@@ -20,93 +20,127 @@ import { rule, stroke } from "./shapes.js";
 import { detailed } from "./states.js";
 
 const PLOT_HEIGHT = 140;
+const TICKS = 5;
 
 export function chart(scene, frame) {
-  const { width, time, siblings } = frame,
-    margin = marginFor(width),
-    max = scene.max || 1,
-    font = width < 480 ? TAG : STRONG;
-  const levels = ticks(0, max, 5),
-    labels = siblings.flatMap((other) => other.lines.map((line) => line.label));
-  const unitAbove = widthOf(scene.unit, SMALL) > 24,
-    nameOf = (value) => valueText(value, unitAbove ? "" : scene.unit);
-  // The margins rarely depend on the content, so that the time axes of stacked charts line up.
-  const room = Math.max(
-    clamp(width * 0.15, 64, 110),
-    Math.min(width * 0.24, widestWord(labels, font)),
-  );
-  const left = Math.max(width < 480 ? 46 : 62, 12 + widest(levels.map(nameOf), SMALL)),
-    right = width - margin / 2 - room - 10;
-  const xOf = scale(time.from_ms, time.until_ms, left, right),
-    instants = markers(scene, frame, xOf);
-  const pitch = (mostLines(labels, room, font) + 1) * LINE + 2,
-    top = instants.height + (unitAbove ? 22 : 6);
-  const bottom =
-    top + Math.max(PLOT_HEIGHT, pitch * largest(siblings.map((other) => other.lines.length)));
-  const background = (high, yOf) =>
-    html`<g>
-      ${ticks(0, high, 5).map((value) => [
-        rule(left, yOf(value), right, yOf(value), "lp-grid"),
-        text(nameOf(value), left - 6, yOf(value), { font: SMALL, anchor: "end" }),
-      ])}
-      ${timeAxis(time, xOf, bottom, width)}
-      ${unitAbove && text(scene.unit, margin, top - 16, { font: SMALL })}
-    </g>`;
-  const linesAt = (t_ms) =>
-    scene.lines
-      .map((line) => ({ ...line, points: upTo(line.points, t_ms) }))
-      .filter((line) => line.points.length);
+  const plot = layOutPlot(scene, frame);
+  const { max, top, bottom, xOf, instants } = plot;
+
+  function linesAt(t_ms) {
+    const lines = scene.lines.map((line) => ({ ...line, points: upTo(line.points, t_ms) }));
+    return lines.filter((line) => line.points.length);
+  }
 
   function draw(t_ms, concealed) {
-    // An axis that reached far above the lines would tell the learner where they are going.
-    const peak = largest(linesAt(t_ms).flatMap((line) => line.points.map(([, value]) => value)));
-    const high = (concealed && [max / 4, max / 2].find((limit) => peak <= limit)) || max,
-      yOf = scale(0, high, bottom, top);
-    const lines = linesAt(t_ms).map((line) => ({
-      ...line,
-      path: line.points.map(([at_ms, value]) => ({ x: xOf(at_ms), y: yOf(value) })),
-    }));
-    const ends = lines.map((line) => ({ ...line, ...line.path.at(-1) })).sort((a, b) => a.y - b.y);
-    const places = spread(
-      ends.map((end) => end.y),
-      pitch,
-      top + pitch / 2 - 10,
-      bottom - pitch / 2 + 2,
-    );
-    const label = ({ label: name, tone, points }, index) => {
-      const parts = [
-        [name, { font }],
-        [nameOf(points.at(-1)[1]), { font: SMALL }],
-      ];
-      return paragraphs(parts, xOf(t_ms) + 10, places[index], room, { tone, look: "halo" });
-    };
+    const shown = linesAt(t_ms);
+    const high = concealed ? concealedTop(shown, max) : max;
+    const yOf = scale(0, high, bottom, top);
+    const toPoint = ([at_ms, value]) => ({ x: xOf(at_ms), y: yOf(value) });
+    const lines = shown.map((line) => ({ ...line, path: line.points.map(toPoint) }));
+    const ends = lines.map((line) => ({ ...line, ...line.path.at(-1) }));
+    ends.sort((a, b) => a.y - b.y);
     return [
-      background(high, yOf),
+      drawAxes(plot, frame, scene.unit, high, yOf),
       instants.draw(t_ms, bottom),
-      lines.map(({ path, dashed, tone }) =>
-        stroke(path, `lp-line ${dashed ? "lp-dashed" : ""}`, tone),
-      ),
-      ends.map(
-        ({ x, y, tone }) =>
-          html`<circle class="lp-solid" data-tone=${tone} cx=${x} cy=${y} r="3.5" />`,
-      ),
-      ends.map(label),
+      lines.map(drawLine),
+      ends.map(drawEnd),
+      drawEndLabels(ends, xOf(t_ms) + 10, plot),
     ];
   }
 
-  function describeLine({ label, points }) {
-    const values = points.map(([, value]) => value);
-    const [now, low, high] = [values.at(-1), Math.min(...values), largest(values)].map((value) =>
-      valueText(value, scene.unit),
-    );
-    return detailed(label, [now, low !== high && t("between {low} and {high}", { low, high })]);
+  function describe(t_ms) {
+    const lines = linesAt(t_ms).map((line) => describeLine(line, scene.unit));
+    return [...lines, ...instants.describe(t_ms)];
   }
 
-  return {
-    height: bottom + 30,
-    draw,
-    describe: (t_ms) => [...linesAt(t_ms).map(describeLine), ...instants.describe(t_ms)],
+  return { height: bottom + 30, draw, describe };
+}
+
+/**
+ * The plot's edges and scales. The values of the axis are to its left, the markers above it, and
+ * the lines' labels, `labelRoom` wide and `labelPitch` apart, to its right.
+ */
+function layOutPlot(scene, frame) {
+  const { width, time, siblings } = frame;
+  const margin = marginFor(width);
+  const max = scene.max || 1;
+  const font = isNarrow(width) ? TAG : STRONG;
+  const labels = siblings.flatMap((other) => other.lines.map((line) => line.label));
+  // A long unit is written once above the axis, not at every tick.
+  const unitAbove = widthOf(scene.unit, SMALL) > 24;
+  const format = (value) => valueText(value, unitAbove ? "" : scene.unit);
+
+  // The margins rarely depend on the content, so that the time axes of stacked charts line up.
+  const usualLabelRoom = clamp(width * 0.15, 64, 110);
+  const neededLabelRoom = Math.min(width * 0.24, widestWord(labels, font));
+  const labelRoom = Math.max(usualLabelRoom, neededLabelRoom);
+  const usualLeft = isNarrow(width) ? 46 : 62;
+  const tickTexts = ticks(0, max, TICKS).map(format);
+  const left = Math.max(usualLeft, 12 + widest(tickTexts, SMALL));
+  const right = width - margin / 2 - labelRoom - 10;
+  const xOf = scale(time.from_ms, time.until_ms, left, right);
+
+  const instants = markers(scene, frame, xOf);
+  const labelLines = mostLines(labels, labelRoom, font) + 1; // the last is the value
+  const labelPitch = labelLines * LINE + 2;
+  const mostLabels = largest(siblings.map((other) => other.lines.length));
+  const top = instants.height + (unitAbove ? 22 : 6);
+  const bottom = top + Math.max(PLOT_HEIGHT, labelPitch * mostLabels);
+  const edges = { margin, left, right, top, bottom };
+  return { ...edges, max, xOf, instants, unitAbove, format, font, labelRoom, labelPitch };
+}
+
+/** An axis that reached far above the lines would tell the learner where they are going. */
+function concealedTop(lines, max) {
+  const values = lines.flatMap((line) => line.points.map(([, value]) => value));
+  const peak = largest(values);
+  return [max / 4, max / 2].find((limit) => peak <= limit) ?? max;
+}
+
+function drawAxes(plot, { width, time }, unit, high, yOf) {
+  const { margin, left, right, top, bottom, xOf, unitAbove, format } = plot;
+  const drawLevel = (value) => {
+    const y = yOf(value);
+    const label = text(format(value), left - 6, y, { font: SMALL, anchor: "end" });
+    return [rule(left, y, right, y, "lp-grid"), label];
   };
+  return html`<g>
+    ${ticks(0, high, TICKS).map(drawLevel)}
+    ${timeAxis(time, xOf, bottom, width)}
+    ${unitAbove && text(unit, margin, top - 16, { font: SMALL })}
+  </g>`;
+}
+
+function drawLine({ path, dashed, tone }) {
+  return stroke(path, `lp-line ${dashed ? "lp-dashed" : ""}`, tone);
+}
+
+function drawEnd({ x, y, tone }) {
+  return html`<circle class="lp-solid" data-tone=${tone} cx=${x} cy=${y} r="3.5" />`;
+}
+
+/** `ends` are sorted from top to bottom. Each label is as near its end as the others allow. */
+function drawEndLabels(ends, x, { top, bottom, format, font, labelRoom, labelPitch }) {
+  const wanted = ends.map((end) => end.y);
+  const highest = top + labelPitch / 2 - 10;
+  const lowest = bottom - labelPitch / 2 + 2;
+  const ys = spread(wanted, labelPitch, highest, lowest);
+  return ends.map(({ label, tone, points }, index) => {
+    const [, value] = points.at(-1);
+    const parts = [
+      [label, { font }],
+      [format(value), { font: SMALL }],
+    ];
+    return paragraphs(parts, x, ys[index], labelRoom, { tone, look: "halo" });
+  });
+}
+
+function describeLine({ label, points }, unit) {
+  const values = points.map(([, value]) => value);
+  const now = valueText(values.at(-1), unit);
+  const low = valueText(Math.min(...values), unit);
+  const high = valueText(largest(values), unit);
+  return detailed(label, [now, low !== high && t("between {low} and {high}", { low, high })]);
 }
 
 /**

@@ -14,7 +14,9 @@ export const overlap = (a, b) =>
   a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
 export const pathData = (path) =>
   path.map(({ x, y }, index) => `${index ? "L" : "M"}${x.toFixed(1)} ${y.toFixed(1)}`).join("");
-export const marginFor = (width) => (width < 480 ? 12 : 24);
+/** Whether a picture of this width is laid out for a phone. */
+export const isNarrow = (width) => width < 480;
+export const marginFor = (width) => (isNarrow(width) ? 12 : 24);
 
 const SEGMENTS = 32;
 const sampled = (pointAt) =>
@@ -23,14 +25,24 @@ const sampled = (pointAt) =>
 export const straight = (a, b) => sampled((share) => between(a, b, share));
 
 /**
- * A curve that leaves `a` and reaches `b` horizontally, with both control points at `x`: an S by
- * default, an arc if `x` is outside.
+ * A cubic Bézier curve that leaves `a` and reaches `b` horizontally, with both control points at
+ * `controlX`. By default it is an S.
  */
-export function curve(a, b, x = (a.x + b.x) / 2) {
-  return sampled((s) => ({
-    x: (1 - s) ** 3 * a.x + 3 * s * (1 - s) * x + s ** 3 * b.x,
-    y: a.y + (b.y - a.y) * s * s * (3 - 2 * s),
-  }));
+export function curve(a, b, controlX = (a.x + b.x) / 2) {
+  return sampled((s) => {
+    const weightOfA = (1 - s) ** 3;
+    const weightOfControls = 3 * s * (1 - s);
+    const weightOfB = s ** 3;
+    const x = weightOfA * a.x + weightOfControls * controlX + weightOfB * b.x;
+    const y = a.y + (b.y - a.y) * s * s * (3 - 2 * s);
+    return { x, y };
+  });
+}
+
+/** A curve between two points with the same x that bulges `depth` px, to the left if negative. */
+export function arc(a, b, depth) {
+  // In the middle of a curve, the control points have three quarters of the weight.
+  return curve(a, b, a.x + depth / 0.75);
 }
 
 /**

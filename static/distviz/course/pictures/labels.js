@@ -9,6 +9,8 @@ export const NAME = { size: 13, weight: 700 },
 export const TAG = { size: 11, weight: 700 },
   SMALL = { size: 11, weight: 400 };
 export const LINE = 15;
+const CLEARANCE = 7; // px between a label and its point
+const SAME_LABEL_SPAN = 44; // px: the square around a point in which a label is not repeated
 
 // What stays on one line: a short Chinese phrase with its punctuation, or a word with the small
 // number after it ("term 3").
@@ -89,52 +91,53 @@ export function paragraphs(parts, x, y, width, shared = {}) {
 }
 
 /**
- * A label near `point` that avoids `taken` and `avoided`, and is added to `taken`.
- * Null if there is no room, or its twin is near.
+ * A label near `point`, inside `area`, that avoids the boxes in `taken` and `avoided`. It is added
+ * to `taken`. Null if there is no room, or if the same label is already near.
+ *
+ * The search is greedy: it tries every offset of `sides` in order, and takes the first that is
+ * free. If none is, it wraps the label more narrowly and tries again.
  */
 export function placeLabel({ label, tone }, point, taken, area, sides, avoided = []) {
-  if (!label || taken.some((box) => box.label === label && overlap(box, around(point, 44))))
-    return null;
-  const attempts = [1, 0.7, 0.5].map((share) => [share, sides]),
-    obstacles = [...taken, ...avoided];
-  for (const [share, tried] of sides.includes(above) && !avoided.length
-    ? [...attempts, [1, [farAbove]]]
-    : attempts) {
-    const room = Math.max(
-      widestWord([label], TAG),
-      Math.min(widthOf(label, TAG), area.w - 12) * share,
-    );
-    const lines = wrap(label, room, TAG),
-      w = widest(lines, TAG) + 6,
-      h = lines.length * LINE;
-    const box = tried
-      .flatMap((offsets) => offsets(w / 2 + 7, h / 2 + 7))
-      .map(([dx, dy]) =>
-        around(
-          { x: clamp(point.x + dx, area.x + w / 2, area.x + area.w - w / 2), y: point.y + dy },
-          w,
-          h,
-        ),
-      )
-      .find(
-        (one) =>
-          one.y >= area.y &&
-          one.y + h <= area.y + area.h &&
-          !obstacles.some((other) => overlap(one, other)),
-      );
+  if (!label) return null;
+  const nearby = around(point, SAME_LABEL_SPAN);
+  if (taken.some((box) => box.label === label && overlap(box, nearby))) return null;
+
+  const obstacles = [...taken, ...avoided];
+  const attempts = [1, 0.7, 0.5].map((share) => ({ share, sides }));
+  // Moving further away is the last resort, so it is not done merely to avoid `avoided`.
+  if (sides.includes(above) && !avoided.length) attempts.push({ share: 1, sides: [farAbove] });
+  const fullWidth = Math.min(widthOf(label, TAG), area.w - 12);
+  const leastWidth = widestWord([label], TAG);
+  for (const attempt of attempts) {
+    const room = Math.max(leastWidth, fullWidth * attempt.share);
+    const lines = wrap(label, room, TAG);
+    const size = { w: widest(lines, TAG) + 6, h: lines.length * LINE };
+    const box = findFreeBox(size, point, attempt.sides, area, obstacles);
     if (!box) continue;
     taken.push({ ...box, label });
-    return html`<g class="lp-label">
-      <rect x=${box.x} y=${box.y} width=${w} height=${h} rx="4" />
-      ${paragraphs(
-        [[label, { font: TAG, tone, anchor: "middle" }]],
-        box.x + w / 2,
-        box.y + h / 2,
-        room,
-      )}
-    </g>`;
+    return drawLabel(label, tone, box, room);
   }
   return null;
+}
+
+/** A box that would stick out at a side of `area` is pushed back in; above or below, it is not. */
+function findFreeBox({ w, h }, point, sides, area, obstacles) {
+  const offsets = sides.flatMap((side) => side(w / 2 + CLEARANCE, h / 2 + CLEARANCE));
+  const [leftmost, rightmost] = [area.x + w / 2, area.x + area.w - w / 2];
+  for (const [dx, dy] of offsets) {
+    const box = around({ x: clamp(point.x + dx, leftmost, rightmost), y: point.y + dy }, w, h);
+    const isInside = box.y >= area.y && box.y + h <= area.y + area.h;
+    if (isInside && !obstacles.some((other) => overlap(box, other))) return box;
+  }
+  return null;
+}
+
+function drawLabel(label, tone, { x, y, w, h }, room) {
+  const parts = [[label, { font: TAG, tone, anchor: "middle" }]];
+  return html`<g class="lp-label">
+    <rect x=${x} y=${y} width=${w} height=${h} rx="4" />
+    ${paragraphs(parts, x + w / 2, y + h / 2, room)}
+  </g>`;
 }
 
 // The `sides` of placeLabel: offsets to try, given those at which a label just clears its point.

@@ -20,124 +20,165 @@ import { dividerOf } from "./partition.js";
 import { arrowhead, cross, mark, rule, stroke, tail } from "./shapes.js";
 import { describeNode, healthWord, latest, lingering, presentAt, stateAt } from "./states.js";
 
-const MAX_LABELS = 8,
-  QUICK_SHARE = 0.015;
+const MAX_LABELS = 8;
+const QUICK_SHARE = 0.015; // a message that takes less of the scene's time lights up its wire
 
 /**
  * A message starts further from its card than it ends, so that a reply does not cover the request
  * that has just arrived.
  */
 const pointOn = (path, share) => along(path, share, 9, 23);
-const isUpright = (path) =>
-  Math.abs(path[0].y - path.at(-1).y) > 1.5 * Math.abs(path[0].x - path.at(-1).x);
+
+function isUpright(path) {
+  const [from, to] = [path[0], path.at(-1)];
+  return Math.abs(from.y - to.y) > 1.5 * Math.abs(from.x - to.x);
+}
 
 export const talkingPairs = (scene) => pairsOf(scene.messages.map(({ src, dst }) => [src, dst]));
 export const wiredPairs = (scene) =>
   pairsOf([...talkingPairs(scene), ...scene.cuts.flatMap((cut) => cut.links)]);
 
-/** boxes: each node's card. route(a, b): the path from a to b. */
+/**
+ * The part of a picture that lies between its cards: {draw(t_ms), describe(t_ms)}.
+ * boxes: each node's card. route(a, b): the path from a to b. area: where labels may go.
+ */
 export function network(scene, { boxes, route, area, time }) {
-  const talking = new Set(talkingPairs(scene).map((pair) => pairKey(...pair)));
-  const wires = wiredPairs(scene)
-    .map((pair) => pair.toSorted())
-    .map(([a, b]) => ({ a, b, path: route(a, b), used: talking.has(pairKey(a, b)) }));
-  const wireOf = ({ src, dst }) =>
-    wires.find(({ a, b }) => (a === src && b === dst) || (a === dst && b === src));
-  const pathOf = (message, wire = wireOf(message)) =>
-    wire.a === message.src ? wire.path : wire.path.toReversed();
-  const dividers = scene.cuts.map(({ at_ms, links }) => {
-    const paths = (blocked) =>
-      wires
-        .filter(({ a, b, used }) => used && blocks(links, a, b) === blocked)
-        .map((wire) => wire.path);
-    return { at_ms, line: dividerOf(links, boxes, paths(false), paths(true)) };
-  });
-  const flights = flightsOf(scene, (message) =>
-    barrier(pathOf(message), latest(dividers, message.sent_ms).line),
-  ).map((flight) => ({ ...flight, wire: wireOf(flight), path: pathOf(flight) }));
+  const wires = routeWires(scene, route);
+  const dividers = scene.cuts.map((cut) => placeDivider(cut, wires, boxes));
+  const flights = routeFlights(scene, wires, dividers);
+  const quick_ms = QUICK_SHARE * (time.until_ms - time.from_ms);
   const quick = flights.filter(
-    (one) => !one.fails && one.end_ms - one.sent_ms < QUICK_SHARE * (time.until_ms - time.from_ms),
+    ({ fails, sent_ms, end_ms }) => !fails && end_ms - sent_ms < quick_ms,
   );
 
-  function drawWires(t_ms) {
-    const links = linksAt(scene, t_ms),
-      line = latest(dividers, t_ms)?.line,
-      present = presentAt(scene.nodes, t_ms).map((node) => node.id);
-    // A link without messages is drawn only if nothing else would show the cut.
-    const evident = line || links.some((link) => talking.has(pairKey(...link)));
-    const shown = wires.filter(
-      ({ a, b, used }) => (used || !evident) && present.includes(a) && present.includes(b),
-    );
-    // A message can be quicker than a frame, so its wire stays lit for a moment.
-    const lit = new Map(
-      quick.filter((one) => lingering(t_ms, one.end_ms, time)).map((one) => [one.wire, one]),
-    );
-    const glow = ({ path, tone, end_ms }) =>
-      html`<g opacity=${lingering(t_ms, end_ms, time)}>${stroke(path, "lp-glow", tone)}</g>`;
-    const divider =
-      line && rule(line.x, line.y, line.x + line.w, line.y + line.h, "lp-divider", "failed");
-    return [[...lit.values()].map(glow), shown.map((wire) => drawWire(wire, links, line)), divider];
+  function draw(t_ms) {
+    const line = latest(dividers, t_ms)?.line;
+    const background = [
+      drawGlows(quick, t_ms, time),
+      drawWires(scene, wires, line, t_ms),
+      line && rule(line.x, line.y, line.x + line.w, line.y + line.h, "lp-divider", "failed"),
+    ];
+    return [background, drawMessages(scene, flights, { boxes, area, time }, t_ms)];
   }
 
-  function drawMessages(t_ms) {
-    const fading = (flight) => crossOpacity(flight, t_ms, time);
-    const shown = [...flights.filter((one) => isMoving(one, t_ms)), ...flights.filter(fading)].map(
-      (flight) => ({ ...flight, point: pointOn(flight.path, shareAt(flight, t_ms)) }),
+  function describe(t_ms) {
+    const nodes = presentAt(scene.nodes, t_ms).map((node) =>
+      describeNode(node, t_ms, scene.legend),
     );
-    const tags = scene.nodes
-      .map((node) => [boxes.get(node.id), stateAt(node, t_ms)])
-      .filter(([, state]) => healthWord(state));
-    const taken = [
-      ...boxes.values(),
-      ...tags.map((tag) => healthBox(...tag)),
-      ...shown.map(({ point }) => around(point, 12)),
-    ];
-    // If it can, a label keeps its distance from other messages, so that it is not
-    // taken for theirs.
-    const label = (one) => {
-      const place = (avoided) =>
-        placeLabel(
-          one,
-          one.point,
-          taken,
-          area,
-          isUpright(one.path) ? [beside, above] : [above, beside],
-          avoided,
-        );
-      return (
-        place(
-          shown
-            .filter((other) => other.wire !== one.wire)
-            .map(({ point }) => around(point, 30, 24)),
-        ) ?? place([])
-      );
-    };
-    return [
-      shown.map((one) => !hasFailed(one, t_ms) && tail(one.point, one.tone)),
-      shown
-        .filter((one) => one.label)
-        .slice(0, MAX_LABELS)
-        .map(label),
-      shown.map((one) =>
-        hasFailed(one, t_ms) ? cross(one.point, fading(one)) : mark(one.point, { tone: one.tone }),
-      ),
-    ];
+    return [...nodes, ...describeNetwork(scene, flights, t_ms, time)];
   }
 
-  const describe = (t_ms) => [
-    ...presentAt(scene.nodes, t_ms).map((node) => describeNode(node, t_ms, scene.legend)),
-    ...describeNetwork(scene, flights, t_ms, time),
-  ];
-  return { describe, draw: (t_ms) => [drawWires(t_ms), drawMessages(t_ms)] };
+  return { describe, draw };
+}
+
+/** By `pairKey`: {a, b, path: from a to b, used: whether any message of the scene takes it}. */
+function routeWires(scene, route) {
+  const talking = new Set(talkingPairs(scene).map((pair) => pairKey(...pair)));
+  const wires = new Map();
+  for (const pair of wiredPairs(scene)) {
+    const [a, b] = pair.toSorted();
+    const key = pairKey(a, b);
+    wires.set(key, { a, b, path: route(a, b), used: talking.has(key) });
+  }
+  return wires;
+}
+
+/** {at_ms, line: between the sides of a partition, or null if no line can show the cut}. */
+function placeDivider({ at_ms, links }, wires, boxes) {
+  const [open, blocked] = [[], []];
+  for (const { a, b, path, used } of wires.values()) {
+    if (!used) continue;
+    if (blocks(links, a, b)) blocked.push(path);
+    else open.push(path);
+  }
+  return { at_ms, line: dividerOf(links, boxes, open, blocked) };
+}
+
+/** The flights (see messages.js), each with its `wire` and the `path` from its sender. */
+function routeFlights(scene, wires, dividers) {
+  function findRoute({ src, dst }) {
+    const wire = wires.get(pairKey(src, dst));
+    return { wire, path: wire.a === src ? wire.path : wire.path.toReversed() };
+  }
+
+  function findBarrier(message) {
+    const { line } = latest(dividers, message.sent_ms);
+    return barrier(findRoute(message).path, line);
+  }
+
+  return flightsOf(scene, findBarrier).map((flight) => ({ ...flight, ...findRoute(flight) }));
 }
 
 /** The share of a path that lies just before the divider, or before the break in its middle. */
 function barrier(path, line) {
-  const side = ({ x, y }) => (line.w ? y < line.y : x < line.x);
-  const step = line
-    ? path.findIndex((_, index) => side(pointOn(path, index / path.length)) !== side(path[0]))
-    : -1;
-  return step < 0 ? 0.3 : Math.max(0, step - 2) / path.length;
+  const beforeBreak = 0.3;
+  if (!line) return beforeBreak;
+  const isHorizontal = line.w > 0;
+  const sideOf = ({ x, y }) => (isHorizontal ? y < line.y : x < line.x);
+  const isBeyond = (step) => sideOf(pointOn(path, step / path.length)) !== sideOf(path[0]);
+  const crossing = path.findIndex((_, step) => isBeyond(step));
+  return crossing < 0 ? beforeBreak : Math.max(0, crossing - 2) / path.length;
+}
+
+/** A message can be quicker than a frame, so its wire stays lit for a moment. */
+function drawGlows(quick, t_ms, time) {
+  const opacityOf = ({ end_ms }) => lingering(t_ms, end_ms, time);
+  const lastByWire = new Map(quick.filter(opacityOf).map((flight) => [flight.wire, flight]));
+  return [...lastByWire.values()].map(
+    (flight) =>
+      html`<g opacity=${opacityOf(flight)}>${stroke(flight.path, "lp-glow", flight.tone)}</g>`,
+  );
+}
+
+function drawWires(scene, wires, divider, t_ms) {
+  const links = linksAt(scene, t_ms);
+  const present = presentAt(scene.nodes, t_ms).map((node) => node.id);
+  // A link without messages is drawn only if nothing else would show the cut.
+  const isCutEvident = divider || links.some((link) => wires.get(pairKey(...link))?.used);
+  const isShown = ({ a, b, used }) =>
+    (used || !isCutEvident) && present.includes(a) && present.includes(b);
+  return [...wires.values()].filter(isShown).map((wire) => drawWire(wire, links, divider));
+}
+
+/** The messages in flight, and the crosses of those that have just failed. */
+function drawMessages(scene, flights, { boxes, area, time }, t_ms) {
+  const opacityOf = (flight) => crossOpacity(flight, t_ms, time);
+  const moving = flights.filter((flight) => isMoving(flight, t_ms));
+  const fading = flights.filter(opacityOf);
+  const shown = [...moving, ...fading].map((flight) => ({
+    ...flight,
+    point: pointOn(flight.path, shareAt(flight, t_ms)),
+    failed: hasFailed(flight, t_ms),
+  }));
+  const tails = shown.map(({ failed, point, tone }) => !failed && tail(point, tone));
+  const heads = shown.map((flight) => {
+    const { failed, point, tone } = flight;
+    return failed ? cross(point, opacityOf(flight)) : mark(point, { tone });
+  });
+  const cardsAndTags = [...boxes.values(), ...healthBoxesAt(scene, boxes, t_ms)];
+  return [tails, labelMessages(shown, cardsAndTags, area), heads];
+}
+
+function healthBoxesAt(scene, boxes, t_ms) {
+  return scene.nodes.flatMap((node) => {
+    const state = stateAt(node, t_ms);
+    return healthWord(state) ? [healthBox(boxes.get(node.id), state)] : [];
+  });
+}
+
+/** The first few labels. They cover no obstacle, no message and no earlier label. */
+function labelMessages(shown, obstacles, area) {
+  const taken = [...obstacles, ...shown.map(({ point }) => around(point, 12))];
+  const labelled = shown.filter((flight) => flight.label).slice(0, MAX_LABELS);
+  return labelled.map((flight) => {
+    const sides = isUpright(flight.path) ? [beside, above] : [above, beside];
+    const place = (avoided) => placeLabel(flight, flight.point, taken, area, sides, avoided);
+    // If it can, a label keeps its distance from messages on other wires, so that it is not
+    // taken for theirs.
+    const others = shown.filter((other) => other.wire !== flight.wire);
+    const nearOthers = others.map(({ point }) => around(point, 30, 24));
+    return place(nearOthers) ?? place([]);
+  });
 }
 
 function drawWire({ a, b, path, used }, links, divided) {

@@ -4,6 +4,7 @@
 
 import { cardSize, leastCardWidth } from "./cards.js";
 import {
+  arc,
   around,
   bounds,
   centre,
@@ -32,47 +33,50 @@ const transposed = (item) => ({ ...item, x: item.y, y: item.x, w: item.h, h: ite
  * Cards have the same size in all `siblings`.
  */
 export function layOut(idsByColumn, { siblings, pairs: wired, width }) {
-  const pairs = pairsOf(wired).filter((pair) =>
-    pair.every((id) => idsByColumn.flat().includes(id)),
-  );
-  const room = width - 2 * marginFor(width);
-  const columns = idsByColumn.map((ids) => {
-    const steps = pairs
-      .filter((pair) => pair.every((id) => ids.includes(id)))
-      .map(([a, b]) => Math.abs(ids.indexOf(a) - ids.indexOf(b)));
-    const nodes = siblings.flatMap((other) => other.nodes).filter((node) => ids.includes(node.id));
-    return {
-      ids,
-      nodes,
-      least: leastCardWidth(nodes),
-      linked: steps.includes(1),
-      arcs: bulge(largest(steps) - 1),
-    };
-  });
-  const labels = siblings.flatMap((other) => other.messages.map((message) => message.label));
-  const labelGap = largest([
-    60,
-    widestWord(labels, TAG) + 14,
-    Math.min(widest(labels, TAG) + 16, room / 6),
-  ]);
-  const roomy = sideBySide(columns, room, labelGap),
-    across = roomy.fit >= 1.25 ? roomy : sideBySide(columns, width - 24, MIN_GAP);
-  const down = stacked(columns, room);
-  const plan = across.fit >= 1.05 || across.fit >= down.fit ? across : down,
-    turn = plan === down ? transposed : (item) => item;
+  const shownIds = idsByColumn.flat();
+  const pairs = pairsOf(wired).filter((pair) => pair.every((id) => shownIds.includes(id)));
+  const columns = idsByColumn.map((ids) => measureColumn(ids, pairs, siblings));
+  const { plan, isStacked } = choosePlan(columns, siblings, width);
   if (!pairs.length) plan.gap = Math.min(plan.gap, MIN_GAP);
-  const placed = place(
-    plan,
-    siblings.some((other) => other.cuts.some((cut) => sidesOf(cut.links))),
-  );
-  const route = (a, b) =>
-    routeOf(placed.get(a), placed.get(b), [...placed.values()], plan).map(turn);
+  const cuts = siblings.flatMap((other) => other.cuts);
+  const isDivided = cuts.some((cut) => sidesOf(cut.links));
+  const placed = place(plan, isDivided);
+
+  const turn = isStacked ? transposed : (item) => item;
+  const cards = [...placed.values()];
+  const route = (a, b) => routeOf(placed.get(a), placed.get(b), cards, plan).map(turn);
   const boxes = new Map([...placed].map(([id, box]) => [id, turn(box)]));
-  return {
-    boxes,
-    route,
-    extent: bounds([...boxes.values(), ...pairs.flatMap((pair) => route(...pair))]),
-  };
+  const wirePoints = pairs.flatMap((pair) => route(...pair));
+  return { boxes, route, extent: bounds([...boxes.values(), ...wirePoints]) };
+}
+
+/**
+ * {ids, nodes: theirs in all siblings, least: width of a card, linked: whether a wire joins
+ * neighbours in the column, arcs: px beside it for the wires that skip cards}.
+ */
+function measureColumn(ids, pairs, siblings) {
+  const within = pairs.filter((pair) => pair.every((id) => ids.includes(id)));
+  const steps = within.map(([a, b]) => Math.abs(ids.indexOf(a) - ids.indexOf(b)));
+  const nodes = siblings.flatMap((other) => other.nodes).filter((node) => ids.includes(node.id));
+  const arcs = bulge(largest(steps) - 1);
+  return { ids, nodes, least: leastCardWidth(nodes), linked: steps.includes(1), arcs };
+}
+
+/**
+ * In order of preference: columns with gaps for the messages' labels, columns with the least gaps,
+ * and rows. If the columns are too tight either way, the better fit wins.
+ */
+function choosePlan(columns, siblings, width) {
+  const room = width - 2 * marginFor(width);
+  const labels = siblings.flatMap((other) => other.messages.map((message) => message.label));
+  const forWord = widestWord(labels, TAG) + 14;
+  const forLabel = Math.min(widest(labels, TAG) + 16, room / 6);
+  const roomy = sideBySide(columns, room, Math.max(60, forWord, forLabel));
+  if (roomy.fit >= 1.25) return { plan: roomy, isStacked: false };
+  const tight = sideBySide(columns, width - 24, MIN_GAP);
+  const rows = stacked(columns, room);
+  if (tight.fit >= 1.05 || tight.fit >= rows.fit) return { plan: tight, isStacked: false };
+  return { plan: rows, isStacked: true };
 }
 
 /** `fit` is the room for cards, relative to the least that they need. */
@@ -137,38 +141,70 @@ function place({ columns, gap, limit }, divided) {
   return placed;
 }
 
+/** The path from card `a` to card `b`, among all `boxes`. */
 function routeOf(a, b, boxes, plan) {
-  if (a.column > b.column || (a.column === b.column && a.row > b.row))
-    return routeOf(b, a, boxes, plan).toReversed();
-  const port = (box, x, towards) => ({
-    x,
-    y: centre(box).y + clamp((towards - centre(box).y) / 8, 10 - box.h / 2, box.h / 2 - 10),
-  });
-  if (a.column === b.column) {
-    if (b.row === a.row + 1)
-      return straight({ x: centre(a).x, y: a.y + a.h }, { x: centre(a).x, y: b.y });
-    const [x, outwards] = a.column === 0 ? [a.x, -1] : [a.x + a.w, 1];
-    return curve(
-      { x, y: centre(a).y },
-      { x, y: centre(b).y },
-      x + (outwards * bulge(b.row - a.row - 1)) / 0.75,
-    );
-  }
-  const from = port(a, a.x + a.w, centre(b).y),
-    to = port(b, b.x, centre(a).y);
+  const isBackwards = a.column === b.column ? a.row > b.row : a.column > b.column;
+  if (isBackwards) return routeOf(b, a, boxes, plan).toReversed();
+  if (a.column === b.column) return routeWithinColumn(a, b);
   const skipped = boxes.filter((box) => a.column < box.column && box.column < b.column);
-  if (!skipped.length) return curve(from, to);
-  const isClear = (path, room) =>
-    !path.some((point) => skipped.some((box) => overlap(around(point, room), box)));
-  if (isClear(curve(from, to), 24)) return curve(from, to);
-  const { x, w } = bounds(skipped),
-    limit = plan.limit ?? Infinity,
-    detour = (y) => Math.abs(y - (from.y + to.y) / 2);
-  const [y] = skipped
-    .flatMap((box) => [box.y - CLEARANCE, box.y + box.h + CLEARANCE])
-    .map((level) => clamp(level, -limit, limit))
-    .filter((level) => isClear(straight({ x, y: level }, { x: x + w, y: level }), 8))
-    .sort((p, q) => detour(p) - detour(q))
-    .concat(limit);
-  return [...curve(port(a, from.x, y), { x, y }), ...curve({ x: x + w, y }, port(b, to.x, y))];
+  return routeAcrossColumns(a, b, skipped, plan.limit ?? Infinity);
+}
+
+/**
+ * Straight down to the next card, or an arc past those in between. Arcs are to the left of the
+ * first column, and to the right of the others.
+ */
+function routeWithinColumn(upper, lower) {
+  const skipped = lower.row - upper.row - 1;
+  const [from, to] = [centre(upper), centre(lower)];
+  if (!skipped) return straight({ x: from.x, y: upper.y + upper.h }, { x: from.x, y: lower.y });
+  const onLeft = upper.column === 0;
+  const x = onLeft ? upper.x : upper.x + upper.w;
+  const depth = onLeft ? -bulge(skipped) : bulge(skipped);
+  return arc({ x, y: from.y }, { x, y: to.y }, depth);
+}
+
+/**
+ * An S-curve from `a` rightwards to `b`. If that comes too near one of the `skipped` cards, the
+ * wire instead curves to a free level, crosses their columns there, and curves on to `b`.
+ */
+function routeAcrossColumns(a, b, skipped, limit) {
+  const from = port(a, a.x + a.w, centre(b).y);
+  const to = port(b, b.x, centre(a).y);
+  const direct = curve(from, to);
+  if (!skipped.length || isClear(direct, skipped, 24)) return direct;
+  const { x: left, w } = bounds(skipped);
+  const right = left + w;
+  const y = findFreeLevel(skipped, { left, right, limit }, (from.y + to.y) / 2);
+  const approach = curve(port(a, from.x, y), { x: left, y });
+  const departure = curve({ x: right, y }, port(b, to.x, y));
+  return [...approach, ...departure];
+}
+
+/**
+ * The y nearest to `wanted` at which a wire passes just above or below one of `boxes` and touches
+ * none. It is within ±`limit`, the edges of the picture.
+ */
+function findFreeLevel(boxes, { left, right, limit }, wanted) {
+  const edges = boxes.flatMap((box) => [box.y - CLEARANCE, box.y + box.h + CLEARANCE]);
+  const levels = edges.map((y) => clamp(y, -limit, limit));
+  const isFree = (y) => isClear(straight({ x: left, y }, { x: right, y }), boxes, 8);
+  const detour = (y) => Math.abs(y - wanted);
+  const [nearest] = levels.filter(isFree).sort((p, q) => detour(p) - detour(q));
+  return nearest ?? limit;
+}
+
+/**
+ * Where a wire meets the side of `box` at `x`. It leans towards the wire's other end, so that the
+ * wires of one card fan out, but stays 10 px from the corners.
+ */
+function port(box, x, towardsY) {
+  const middle = centre(box).y;
+  const most = box.h / 2 - 10;
+  return { x, y: middle + clamp((towardsY - middle) / 8, -most, most) };
+}
+
+/** Whether a square of `size` px can follow the points of `path` without touching `boxes`. */
+function isClear(path, boxes, size) {
+  return !path.some((point) => boxes.some((box) => overlap(around(point, size), box)));
 }

@@ -5,7 +5,7 @@ import { html } from "../../lib/html.js";
 import { t } from "../../lib/text.js";
 import { cardFrame } from "./cards.js";
 import { cellGrid } from "./cells.js";
-import { along, centre, clamp, curve, largest, marginFor, sum } from "./geometry.js";
+import { along, centre, clamp, curve, isNarrow, largest, marginFor, sum } from "./geometry.js";
 import {
   LINE,
   mostLines,
@@ -126,7 +126,7 @@ function serverSize(siblings, width) {
         NAME,
       ),
     ),
-    slot = width < 480 ? 32 : width < 640 ? 40 : 56;
+    slot = isNarrow(width) ? 32 : width < 640 ? 40 : 56;
   const w = name + slot + 20,
     beside = width >= 640,
     texts = states.map((state) => state.text),
@@ -167,9 +167,9 @@ function layOut(scene, siblings, width) {
   const notes = siblings.map((other) => other.clients),
     w = clamp(widest(notes, STRONG) + 16, 70, Math.max(76, width / 6));
   const h = 31 + LINE * Math.max(1, mostLines(notes, w - 8, STRONG));
-  const clients = scene.balancer && width < 480 ? null : { x: margin, y: y - h / 2, w, h },
+  const clients = scene.balancer && isNarrow(width) ? null : { x: margin, y: y - h / 2, w, h },
     start = clients ? margin + w : 0;
-  const r = width < 480 ? 29 : 32,
+  const r = isNarrow(width) ? 29 : 32,
     balancer = { x: start + r + (x - start - 2 * r) * (width < 640 ? 0.22 : 0.3), y, r };
   const fork = scene.balancer ? balancer.x + r : start,
     queueRoom = (x - fork) * 0.58;

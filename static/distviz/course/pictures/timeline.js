@@ -3,7 +3,7 @@
 import { html } from "../../lib/html.js";
 import { t } from "../../lib/text.js";
 import { markers, onTracks, scale, timeAxis, timeText, trackCount } from "./axes.js";
-import { along, around, largest, marginFor, straight, sum } from "./geometry.js";
+import { along, around, isNarrow, largest, marginFor, straight, sum } from "./geometry.js";
 import {
   beside,
   LINE,
@@ -36,210 +36,201 @@ const periods = (changes) =>
   changes.map((change, index) => ({ ...change, until_ms: changes[index + 1]?.at_ms ?? Infinity }));
 
 export function timeline(scene, frame) {
-  const { width, time, siblings } = frame,
-    margin = marginFor(width),
-    font = width < 480 ? STRONG : NAME;
-  const cutWords = widestWord(
-    siblings.flatMap((other) => other.cuts.map(cutWord)),
-    TAG,
-  );
-  const names = Math.min(
-    width * 0.26,
-    Math.max(
-      cutWords,
-      widest(
-        siblings.flatMap((other) => other.nodes.map((one) => one.label)),
-        font,
-      ),
-    ),
-  );
-  const left = margin + names + 12,
-    right = width - margin,
-    xOf = scale(time.from_ms, time.until_ms, left, right);
-  const plot = { left, right, xOf, time, margin, names, font },
-    instants = markers(scene, frame, xOf);
-  const { lanes, bottom } = lanesOf(scene, siblings, plot, instants.height),
-    all = [...lanes.values()];
+  const { width, time, siblings } = frame;
+  const plot = layOutPlot(frame);
+  const { left, xOf } = plot;
+  const instants = markers(scene, frame, xOf);
+  const top = instants.height;
+  const { lanes, bottom } = lanesOf(scene, siblings, plot, top);
+  const allLanes = [...lanes.values()];
   const cuts = periods(scene.cuts).map((cut) => ({ ...cut, levels: levelsOf(cut, lanes) }));
-  const flights = flightsOf(scene, (message) =>
-    barrier(endsOf(message, lanes), latest(cuts, message.sent_ms).levels),
-  );
-  const arrows = arrowsOf(flights, lanes, plot, {
-    x: left,
-    y: instants.height,
-    w: width - left - 2,
-    h: bottom - instants.height - 4,
+  const flights = flightsOf(scene, (message) => {
+    const { levels } = latest(cuts, message.sent_ms);
+    return barrier(endsOf(message, lanes), levels);
   });
-  const sent = (t_ms) => arrows.filter((arrow) => arrow.sent_ms <= t_ms);
-  const background = html`<g>${timeAxis(time, xOf, bottom, width)}</g>`;
-  const present = (t_ms) => presentAt(scene.nodes, t_ms).map((node) => lanes.get(node.id));
-  const drawLane = ({ node, y }) => [
-    rule(left, y, right, y, "lp-grid"),
-    paragraphs([[node.label, { font, tone: "plain" }]], margin, y, names),
-  ];
+  const labelArea = { x: left, y: top, w: width - left - 2, h: bottom - top - 4 };
+  const arrows = arrowsOf(flights, lanes, plot, labelArea);
+  const axis = html`<g>${timeAxis(time, xOf, bottom, width)}</g>`;
+  const lanesAt = (t_ms) => presentAt(scene.nodes, t_ms).map((node) => lanes.get(node.id));
 
-  const draw = (t_ms) => [
-    background,
-    present(t_ms).map(drawLane),
-    drawCuts(cuts, plot, t_ms),
-    t_ms < time.until_ms && rule(xOf(t_ms), instants.height, xOf(t_ms), bottom, "lp-axis"),
-    instants.draw(t_ms, bottom),
-    sent(t_ms).map((one) =>
-      stroke(
-        [one.start, one.pointAt(t_ms)],
-        one.tone === "response" ? "lp-arrow lp-dashed" : "lp-arrow",
-        one.tone,
-      ),
-    ),
-    all.map((lane) =>
-      lane.downtimes
-        .filter((state) => state.at_ms <= t_ms)
-        .map((state) => drawDowntime(state, lane.y, xOf, t_ms)),
-    ),
-    all.map((lane) =>
-      lane.spans
-        .filter((span) => span.from_ms <= t_ms)
-        .reverse()
-        .map((span) => drawSpan(span, lane, xOf, t_ms)),
-    ),
-    sent(t_ms).map((arrow) => [arrow.caption_ms <= t_ms && arrow.caption, drawHead(arrow, t_ms)]),
-  ];
-  const describe = (t_ms) => [
-    ...present(t_ms).map(({ node, spans }) =>
-      describeNode(node, t_ms, [], describeSpans(spans, t_ms, time)),
-    ),
-    ...instants.describe(t_ms),
-    ...describeNetwork(scene, flights, t_ms, time),
-  ];
+  function draw(t_ms) {
+    const sent = arrows.filter((arrow) => arrow.sent_ms <= t_ms);
+    const cursor = t_ms < time.until_ms && rule(xOf(t_ms), top, xOf(t_ms), bottom, "lp-axis");
+    // From back to front: an arrow's shaft passes behind the spans, and its head stays visible.
+    return [
+      axis,
+      lanesAt(t_ms).map((lane) => drawLane(lane, plot)),
+      drawCuts(cuts, plot, t_ms),
+      cursor,
+      instants.draw(t_ms, bottom),
+      sent.map((arrow) => drawShaft(arrow, t_ms)),
+      allLanes.map((lane) => drawDowntimes(lane, xOf, t_ms)),
+      allLanes.map((lane) => drawSpans(lane, xOf, t_ms)),
+      sent.map((arrow) => [arrow.caption_ms <= t_ms && arrow.caption, drawHead(arrow, t_ms)]),
+    ];
+  }
+
+  function describe(t_ms) {
+    const describeLane = ({ node, spans }) =>
+      describeNode(node, t_ms, [], describeSpans(spans, t_ms, time));
+    return [
+      ...lanesAt(t_ms).map(describeLane),
+      ...instants.describe(t_ms),
+      ...describeNetwork(scene, flights, t_ms, time),
+    ];
+  }
+
   return { height: bottom + 30, draw, describe };
 }
 
+/** Time runs from `left` to `right`. Before it, `names` px are for the names of lanes and cuts. */
+function layOutPlot({ width, time, siblings }) {
+  const margin = marginFor(width);
+  const font = isNarrow(width) ? STRONG : NAME;
+  const cutWords = siblings.flatMap((other) => other.cuts.map(cutWord));
+  const labels = siblings.flatMap((other) => other.nodes.map((node) => node.label));
+  const needed = Math.max(widestWord(cutWords, TAG), widest(labels, font));
+  const names = Math.min(width * 0.26, needed);
+  const left = margin + names + 12;
+  const right = width - margin;
+  const xOf = scale(time.from_ms, time.until_ms, left, right);
+  return { left, right, xOf, time, margin, names, font };
+}
+
+function drawLane({ node, y }, { left, right, margin, names, font }) {
+  const name = paragraphs([[node.label, { font, tone: "plain" }]], margin, y, names);
+  return [rule(left, y, right, y, "lp-grid"), name];
+}
+
 /**
- * Spans stack upwards (`side` -1), except in the last lane, where that would put their labels
- * among the messages.
+ * {lanes: by node id, bottom}. The scene's lanes are stretched to the height of the tallest
+ * sibling. Spans stack upwards (`side` -1), except in the last lane, where that would put their
+ * labels among the messages. That lane is "turned", and its spans take the `foot` below it.
  */
 function lanesOf(scene, siblings, plot, top) {
-  const talkers = new Set(
-    siblings.flatMap((other) => other.messages.flatMap(({ src, dst }) => [src, dst])),
-  );
-  const talks = talkers.size > 0,
-    least = talks || siblings.some((other) => other.cuts.length) ? 60 : 38;
-  const heights = new Map(),
-    isTurned = ({ nodes }, index) => talks && index > 0 && index === nodes.length - 1;
-  let foot = 0;
-  for (const other of siblings) {
-    for (const [index, { id, label }] of other.nodes.entries()) {
-      const { h } = packed(other, id, plot),
-        turned = isTurned(other, index);
-      if (turned) foot = Math.max(foot, h - 24);
-      const needed = [
-        index ? least : 36,
-        turned ? 0 : h + 14,
-        wrap(label, plot.names, plot.font).length * LINE + 8,
-      ];
-      heights.set(id, largest(needed, heights.get(id)));
-    }
-  }
-  const extent = (nodes) => sum(nodes.map((node) => heights.get(node.id))),
-    total = largest(siblings.map((other) => extent(other.nodes)));
-  const lanes = new Map(
-    scene.nodes.map((node, index) => {
-      const y = top + (extent(scene.nodes.slice(0, index + 1)) * total) / extent(scene.nodes) - 14;
-      const side = foot && isTurned(scene, index) ? 1 : -1,
-        own = packed(scene, node.id, plot);
-      const clearAbove =
-        !own.spans.length &&
-        !scene.nodes.slice(0, index).some(({ id }) => !talks || talkers.has(id));
-      const downtimes = (one) => downtimesOf(one, y + (clearAbove ? -16 : -16 * side), plot);
-      // Other labels avoid the downtimes of all runs, so that their places do not announce a crash.
-      const reserved = siblings
-        .flatMap((other) => other.nodes)
-        .filter(({ id }) => id === node.id)
-        .flatMap(downtimes);
-      return [node.id, { node, y, side, downtimes: downtimes(node), reserved, ...own }];
-    }),
-  );
+  const messages = siblings.flatMap((other) => other.messages);
+  const talkers = new Set(messages.flatMap(({ src, dst }) => [src, dst]));
+  const talks = talkers.size > 0;
+  const { heights, foot } = measureLanes(siblings, plot, talks);
+  const extentOf = (nodes) => sum(nodes.map((node) => heights.get(node.id)));
+  const total = largest(siblings.map((other) => extentOf(other.nodes)));
+  const allNodes = siblings.flatMap((other) => other.nodes);
+
+  const lanes = new Map();
+  scene.nodes.forEach((node, index) => {
+    const earlier = scene.nodes.slice(0, index);
+    const y = top + (extentOf([...earlier, node]) * total) / extentOf(scene.nodes) - 14;
+    const side = foot && isTurned(scene, index, talks) ? 1 : -1;
+    const own = packed(scene, node.id, plot);
+    // A downtime is named on the side opposite to the spans, or above if nothing else is there.
+    const isBusyAbove = own.spans.length > 0 || earlier.some(({ id }) => !talks || talkers.has(id));
+    const labelY = isBusyAbove ? y - 16 * side : y - 16;
+    const downtimes = downtimesOf(node, labelY, plot);
+    // Other labels avoid the downtimes of all runs, so that their places do not announce a crash.
+    const inAllRuns = allNodes.filter(({ id }) => id === node.id);
+    const reserved = inAllRuns.flatMap((other) => downtimesOf(other, labelY, plot));
+    lanes.set(node.id, { node, y, side, downtimes, reserved, ...own });
+  });
   return { lanes, bottom: top + total + foot + 10 };
 }
 
-/**
- * A lane's spans on tracks. A label is outside its bar, so it can be longer.
- * In a crowded lane, only labels that have room are kept.
- */
-function packed(scene, lane, { left, right, xOf }) {
-  const spans = scene.spans
-    .filter((span) => span.lane === lane)
-    .sort((a, b) => a.from_ms - b.from_ms)
-    .map((span) => {
-      const w = Math.min(right - left, widthOf(wordsOf(span, true), TAG)),
-        start = xOf(span.from_ms);
-      const crossed =
-        span.tone === "failed" && !scene.legend.some((item) => item.tone === "failed");
-      return {
-        ...span,
-        w,
-        crossed,
-        x: Math.min(start + 2, right - w),
-        left: start,
-        right: xOf(span.until_ms ?? Infinity),
-      };
-    });
-  let placed = onTracks(
-    spans.map((span) => ({
-      ...span,
-      left: span.x - 2,
-      right: Math.max(span.right, span.w && span.x + span.w + 4),
-    })),
-  );
-  if (trackCount(placed) > MAX_LABELLED_TRACKS) {
-    placed = onTracks(spans);
-    const ends = [],
-      crowded = trackCount(placed) > MAX_LABELLED_TRACKS;
-    for (const span of placed) {
-      if (crowded || span.x < (ends[span.track] ?? 0)) span.w = 0;
-      else ends[span.track] = span.x + span.w + 6;
-    }
-  }
-  // Spans that follow each other stay on the lane, where their messages start; only their
-  // labels are stacked.
-  const sequential = trackCount(onTracks(spans)) === 1,
-    tracks = trackCount(placed),
-    first = placed.some((span) => span.w) ? 30 : BAR + 3;
-  const pitch = sequential ? LINE : Math.min(first, MAX_LANE_HEIGHT / tracks);
-  return { spans: placed, sequential, pitch, h: first + Math.max(0, tracks - 1) * pitch };
+function isTurned({ nodes }, index, talks) {
+  return talks && index > 0 && index === nodes.length - 1;
 }
 
+/** {heights: by node id, the most px that any sibling needs above that lane, foot}. */
+function measureLanes(siblings, plot, talks) {
+  const hasCuts = siblings.some((other) => other.cuts.length);
+  const leastApart = talks || hasCuts ? 60 : 38;
+  const heights = new Map();
+  let foot = 0;
+  for (const other of siblings) {
+    for (const [index, { id, label }] of other.nodes.entries()) {
+      const { h } = packed(other, id, plot);
+      const turned = isTurned(other, index, talks);
+      if (turned) foot = Math.max(foot, h - 24);
+      const least = index ? leastApart : 36;
+      const forSpans = turned ? 0 : h + 14;
+      const forName = wrap(label, plot.names, plot.font).length * LINE + 8;
+      heights.set(id, largest([least, forSpans, forName], heights.get(id)));
+    }
+  }
+  return { heights, foot };
+}
+
+/**
+ * A lane's spans on tracks: {spans, sequential, pitch: of the tracks, h}. A span's bar goes from
+ * `left` to `right`. Its label, at `x` and `w` wide, is outside the bar, so it can be longer.
+ */
+function packed(scene, lane, { left, right, xOf }) {
+  const own = scene.spans.filter((span) => span.lane === lane);
+  own.sort((a, b) => a.from_ms - b.from_ms);
+  const legendExplainsFailure = scene.legend.some((item) => item.tone === "failed");
+  const spans = own.map((span) => {
+    const w = Math.min(right - left, widthOf(wordsOf(span, true), TAG));
+    const [start, end] = [xOf(span.from_ms), xOf(span.until_ms ?? Infinity)];
+    const x = Math.min(start + 2, right - w);
+    const crossed = span.tone === "failed" && !legendExplainsFailure;
+    return { ...span, w, crossed, x, left: start, right: end };
+  });
+  const placed = assignTracks(spans);
+  const tracks = trackCount(placed);
+  // Spans that follow each other stay on the lane, where their messages start; only their
+  // labels are stacked.
+  const sequential = trackCount(onTracks(spans)) === 1;
+  const trackHeight = placed.some((span) => span.w) ? 30 : BAR + 3;
+  const pitch = sequential ? LINE : Math.min(trackHeight, MAX_LANE_HEIGHT / tracks);
+  return { spans: placed, sequential, pitch, h: trackHeight + Math.max(0, tracks - 1) * pitch };
+}
+
+/**
+ * If few tracks suffice, each span reserves room for its label. Otherwise only the bars count, and
+ * labels are dropped (`w` 0): those that have no room, or all if there are still many tracks.
+ */
+function assignTracks(spans) {
+  const withLabel = (span) => {
+    const labelEnd = span.w ? span.x + span.w + 4 : 0;
+    return { ...span, left: span.x - 2, right: Math.max(span.right, labelEnd) };
+  };
+  const labelled = onTracks(spans.map(withLabel));
+  if (trackCount(labelled) <= MAX_LABELLED_TRACKS) return labelled;
+  const placed = onTracks(spans);
+  const crowded = trackCount(placed) > MAX_LABELLED_TRACKS;
+  const labelEnds = [];
+  for (const span of placed) {
+    if (crowded || span.x < (labelEnds[span.track] ?? 0)) span.w = 0;
+    else labelEnds[span.track] = span.x + span.w + 6;
+  }
+  return placed;
+}
+
+/** The spans that have begun. Earlier ones are drawn on top. */
+function drawSpans(lane, xOf, t_ms) {
+  const begun = lane.spans.filter((span) => span.from_ms <= t_ms);
+  return begun.reverse().map((span) => drawSpan(span, lane, xOf, t_ms));
+}
+
+/** A span is a grey outline until it ends, so that it does not give away its result. */
 function drawSpan(span, lane, xOf, t_ms) {
-  const ended = hasEnded(span, t_ms),
-    tone = ended ? span.tone : "muted";
-  const { side } = lane,
-    level = lane.y + side * span.track * lane.pitch,
-    y = lane.sequential ? lane.y : level;
-  const x = xOf(span.from_ms),
-    w = Math.max(3, xOf(ended ? span.until_ms : t_ms) - x - 1),
-    h = Math.min(BAR, lane.pitch * 0.8);
-  return html`<g class="lp-span">
-    ${rectangle(
-      { x, y: y - h / 2, w, h },
-      ended ? "lp-solid" : "lp-outline",
-      tone,
-      Math.min(3, w / 4),
-    )}
-    ${
-      span.w > 0 &&
-      level !== y &&
-      rule(x + 1, level + side * 7, x + 1, y + (side * h) / 2, "lp-axis")
-    }
-    ${ended && span.crossed && !span.w && cross({ x: x + w + 3, y })}
-    ${
-      span.w > 0 &&
-      text(shortened(wordsOf(span, ended), span.w, TAG), span.x, level + side * 14, {
-        font: TAG,
-        tone,
-        look: "halo",
-      })
-    }
-  </g>`;
+  const { side, pitch } = lane;
+  const ended = hasEnded(span, t_ms);
+  const tone = ended ? span.tone : "muted";
+  const trackY = lane.y + side * span.track * pitch;
+  const y = lane.sequential ? lane.y : trackY;
+  const x = xOf(span.from_ms);
+  const w = Math.max(3, xOf(ended ? span.until_ms : t_ms) - x - 1);
+  const h = Math.min(BAR, pitch * 0.8);
+  const name = ended ? "lp-solid" : "lp-outline";
+  const bar = rectangle({ x, y: y - h / 2, w, h }, name, tone, Math.min(3, w / 4));
+  if (!span.w) {
+    const failure = ended && span.crossed && cross({ x: x + w + 3, y });
+    return html`<g class="lp-span">${bar}${failure}</g>`;
+  }
+  const barEdge = y + (side * h) / 2;
+  const leaderLine = trackY !== y && rule(x + 1, trackY + side * 7, x + 1, barEdge, "lp-axis");
+  const words = shortened(wordsOf(span, ended), span.w, TAG);
+  const label = text(words, span.x, trackY + side * 14, { font: TAG, tone, look: "halo" });
+  return html`<g class="lp-span">${bar}${leaderLine}${label}</g>`;
 }
 
 function describeSpans(spans, t_ms, time) {
@@ -272,6 +263,11 @@ function downtimesOf(node, y, { xOf, right, time }) {
       if (label) free = x + w + 6;
       return { ...state, label };
     });
+}
+
+function drawDowntimes({ downtimes, y }, xOf, t_ms) {
+  const begun = downtimes.filter((state) => state.at_ms <= t_ms);
+  return begun.map((state) => drawDowntime(state, y, xOf, t_ms));
 }
 
 /** The band is taller than a span, so that it shows behind one. */
@@ -372,6 +368,11 @@ function arrowsOf(flights, lanes, { xOf, time }, area) {
       placeLabel(arrow, arrow.pointAt(arrow.caption_ms), taken, area, [beside], avoided);
     return { ...arrow, caption: place(lines) ?? place([]) };
   });
+}
+
+function drawShaft({ start, pointAt, tone }, t_ms) {
+  const name = tone === "response" ? "lp-arrow lp-dashed" : "lp-arrow";
+  return stroke([start, pointAt(t_ms)], name, tone);
 }
 
 function drawHead(arrow, t_ms) {
