@@ -53,29 +53,22 @@ export class Picture extends Cards {
     return [this.width, this.height - (this.area?.height ?? 0)];
   }
 
+  /** Draws the logs, unless nothing that they show has changed since the last call. */
   #drawLogs(shown, { store, selection, nodes = [], hovered }) {
     const marked = [selection, hovered, ...nodes].filter(Boolean);
     const faulty = this.faultyLeaders();
     const logs = logsOf(shown.nodes, this.system);
     this.#fitArea(store, logs);
-    const held = logs.flatMap(({ list, votes, compacted }) => [list, votes, compacted]);
-    const cacheKey = [
-      ...held,
-      marked.join(),
-      faulty.join(),
-      ...logs.flatMap(({ node, committed, stored }) => [
-        committed,
-        stored.list,
-        stored.votes,
-        node.state,
-        node.hue,
-        this.#statusOf(node),
-      ]),
-    ];
+
+    // The key starts with the logs' contents, because only they decide which columns there are.
+    const contents = logs.flatMap(({ list, votes, compacted }) => [list, votes, compacted]);
+    const looks = logs.flatMap((log) => this.#lookOf(log));
+    const cacheKey = [...contents, marked.join(), faulty.join(), ...looks];
     if (same(this.cacheKey, cacheKey)) return;
-    if (!this.extent || !same(this.cacheKey?.slice(0, held.length), held))
-      this.extent = extentOf(logs);
+    const hasSameContents = same(this.cacheKey?.slice(0, contents.length), contents);
+    if (!this.extent || !hasSameContents) this.extent = extentOf(logs);
     this.cacheKey = cacheKey;
+
     this.logs = logs;
     this.columns = placed(columnsOf(this.extent, this.area.fitting), this.area);
     const options = {
@@ -95,22 +88,25 @@ export class Picture extends Cards {
     );
   }
 
+  /** The values besides its contents on which the appearance of a log depends. */
+  #lookOf({ node, committed, stored }) {
+    return [committed, stored.list, stored.votes, node.state, node.hue, this.#statusOf(node)];
+  }
+
   /**
    * Sizes the grid for the whole run, once that is loaded.
    * Until then it keeps its size, unless the logs outgrow it.
    */
   #fitArea(store, logs) {
-    if (
-      this.measured !== store &&
-      store.has(store.count - 1) &&
-      store.contiguous + 1 === store.count
-    ) {
-      Object.assign(this, { measured: store, longest: longestLog(store, this.fullArea.fitting) });
+    // After an action, the branch's store takes the stage while the worker is still computing its
+    // future. Until all of that has arrived, `longest` is still that of the parent.
+    const isLoaded = () => store.has(store.count - 1) && store.contiguous + 1 === store.count;
+    if (this.measured !== store && isLoaded()) {
+      this.measured = store;
+      this.longest = longestLog(store, this.fullArea.fitting);
     }
-    const area = narrowed(
-      this.fullArea,
-      Math.max(this.longest ?? Infinity, ...logs.map(({ last }) => last)),
-    );
+    const needed = Math.max(this.longest ?? Infinity, ...logs.map(({ last }) => last));
+    const area = narrowed(this.fullArea, needed);
     if (area.fitting === this.area.fitting) return;
     this.contexts[1].clearRect(0, area.y, this.width, area.height);
     Object.assign(this, { area, cacheKey: null, cells: new Map() });
@@ -126,9 +122,11 @@ export class Picture extends Cards {
    */
   hit(x, y, shown, reach = 8) {
     if (!this.area || !shown || y < this.area.y) return super.hit(x, y, shown, reach);
-    const log = this.logs?.[Math.floor((y - this.area.y - this.area.head) / this.area.row)];
+    const row = Math.floor((y - this.area.y - this.area.head) / this.area.row);
+    const log = this.logs?.[row];
+    if (!log) return null;
     const column = this.columns?.find((column) => x >= column.x && x < column.x + column.width);
-    return log ? { node: log.node.id, index: column?.index } : null;
+    return { node: log.node.id, index: column?.index };
   }
 
   tip({ node, index }) {

@@ -24,28 +24,27 @@ export class Spray {
     this.pixels = { data: this.image.data, width, height }; // ImageData's getters are slow
   }
 
-  /** Blends an anti-aliased dot of radius `size` over the earlier ones; in CSS pixels. */
+  /**
+   * Blends an anti-aliased dot of radius `size` over the earlier ones; in CSS pixels.
+   * Every pixel has the colour already, so only its opacity changes.
+   */
   dot(x, y, size, alpha) {
-    const {
-      ratio,
-      pixels: { data, width, height },
-    } = this;
-    const across = x * ratio - 0.5;
-    const down = y * ratio - 0.5;
-    const reach = size * ratio + 0.5;
-    for (
-      let row = Math.max(0, Math.ceil(down - reach));
-      row < Math.min(height, down + reach);
-      row += 1
-    ) {
-      for (
-        let column = Math.max(0, Math.ceil(across - reach));
-        column < Math.min(width, across + reach);
-        column += 1
-      ) {
-        const covered =
-          reach - Math.sqrt((column - across) * (column - across) + (row - down) * (row - down));
-        const at = 4 * (row * width + column) + 3;
+    const { data, width, height } = this.pixels;
+    // In device pixels, shifted so that whole numbers are the centres of pixels.
+    const centreX = x * this.ratio - 0.5;
+    const centreY = y * this.ratio - 0.5;
+    const reach = size * this.ratio + 0.5;
+    const left = Math.max(0, Math.ceil(centreX - reach));
+    const right = Math.min(width, centreX + reach);
+    const top = Math.max(0, Math.ceil(centreY - reach));
+    const bottom = Math.min(height, centreY + reach);
+    for (let row = top; row < bottom; row += 1) {
+      for (let column = left; column < right; column += 1) {
+        const dx = column - centreX;
+        const dy = row - centreY;
+        // From 0 to 1 across the pixel at the edge, and more inside.
+        const covered = reach - Math.sqrt(dx * dx + dy * dy);
+        const at = 4 * (row * width + column) + 3; // the pixel's alpha byte
         if (covered > 0) data[at] += (255 - data[at]) * alpha * Math.min(1, covered);
       }
     }

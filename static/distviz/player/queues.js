@@ -4,6 +4,7 @@
 // Travel time is stretched to be visible, whatever the network delay was.
 // A dot reaches and leaves its server when the request did.
 
+import { pointOn, sCurve } from "../lib/bezier.js";
 import { roundRect } from "../lib/canvas.js";
 import { t } from "../lib/text.js";
 import { dot, prepare, stroke } from "../marks/dots.js";
@@ -73,30 +74,23 @@ function drawLinks(context, { balancer: { x, y }, servers }, theme) {
   context.moveTo(0, y);
   context.lineTo(x, y);
   for (const spot of servers) {
-    const [, a, b, end] = curve({ x, y }, spot);
+    const [, a, b, end] = wireTo(spot, { x, y });
     context.moveTo(x, y);
     context.bezierCurveTo(a.x, a.y, b.x, b.y, end.x, end.y);
   }
   context.stroke();
 }
 
-function curve(from, spot) {
-  const end = { x: spot.x, y: spot.y + spot.height / 2 };
-  const half = (from.x + end.x) / 2;
-  return [from, { x: half, y: from.y }, { x: half, y: end.y }, end];
+/** The curve from the balancer to the left edge of a server's box. */
+function wireTo(spot, balancer) {
+  return sCurve(balancer, { x: spot.x, y: spot.y + spot.height / 2 });
 }
 
 /** The position at `share` (0 to 1) of the path from the left edge to a server. */
-function positionAt(share, from, spot) {
-  if (share < TO_BALANCER) return { x: (from.x * share) / TO_BALANCER, y: from.y };
-  const [a, b, c, d] = curve(from, spot);
-  const s = (share - TO_BALANCER) / (1 - TO_BALANCER);
-  const mix = (axis) =>
-    (1 - s) ** 3 * a[axis] +
-    3 * (1 - s) ** 2 * s * b[axis] +
-    3 * (1 - s) * s ** 2 * c[axis] +
-    s ** 3 * d[axis];
-  return { x: mix("x"), y: mix("y") };
+function positionAt(share, balancer, spot) {
+  if (share < TO_BALANCER) return { x: (balancer.x * share) / TO_BALANCER, y: balancer.y };
+  const shareOfWire = (share - TO_BALANCER) / (1 - TO_BALANCER);
+  return pointOn(wireTo(spot, balancer), shareOfWire);
 }
 
 function drawRequests(context, { trace, at_ns, spots, theme }) {

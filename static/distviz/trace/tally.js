@@ -37,23 +37,21 @@ function timesOf(segment, requests) {
   return segment.tallied.times;
 }
 
-function collected(
-  { from_ns, until_ns, number, tables: { samples } },
-  { sent_ns: sent, done, outcome },
-) {
+function collected(segment, { sent_ns, done, outcome }) {
+  const { from_ns, until_ns, number, tables } = segment;
+  // A window includes its end but not its start, except at the start of the run.
+  const isInWindow = (at_ns) =>
+    at_ns <= until_ns && (at_ns > from_ns || (number === 0 && at_ns === 0));
   const times = { sent: [], ok: [], failed: [] };
-  const within = (at_ns) => at_ns <= until_ns && (at_ns > from_ns || (number === 0 && at_ns === 0));
-  for (let row = 0; row < sent.length; row += 1) {
-    if (within(sent[row])) times.sent.push(sent[row]);
-    if (within(sent[row] + done[row]))
-      times[outcome[row] === OK ? "ok" : "failed"].push(sent[row] + done[row]);
+  for (let row = 0; row < sent_ns.length; row += 1) {
+    const done_ns = sent_ns[row] + done[row];
+    if (isInWindow(sent_ns[row])) times.sent.push(sent_ns[row]);
+    if (isInWindow(done_ns)) times[outcome[row] === OK ? "ok" : "failed"].push(done_ns);
   }
-  const whole = NAMES.every(
-    (name) => times[name].length === samples[name].reduce((sum, count) => sum + count, 0),
-  );
-  return whole
-    ? Object.fromEntries(NAMES.map((name) => [name, Float64Array.from(times[name]).sort()]))
-    : null;
+  const sampledTotal = (name) => tables.samples[name].reduce((sum, count) => sum + count, 0);
+  const isComplete = NAMES.every((name) => times[name].length === sampledTotal(name));
+  if (!isComplete) return null;
+  return Object.fromEntries(NAMES.map((name) => [name, Float64Array.from(times[name]).sort()]));
 }
 
 function grown(column, current, share) {
@@ -94,10 +92,15 @@ function verifiedVisits({ keyframe, tables: { requests, attempts, samples, serve
 
 /** Under processor sharing every request starts at once; those beyond the slots count as queued. */
 function countVisits(visits, t_ns, count, servers) {
-  const [queue, busy] = [new Float32Array(count), new Float32Array(count)];
+  const queue = new Float32Array(count);
+  const busy = new Float32Array(count);
   for (const [server, arrived, started, left] of visits) {
-    if (arrived <= t_ns && !(left <= t_ns))
-      (started <= t_ns && !(busy[server] >= servers[server]?.slots) ? busy : queue)[server] += 1;
+    // Not `left > t_ns`, which is false for the NaN of a request that has not left.
+    const isPresent = arrived <= t_ns && !(left <= t_ns);
+    if (!isPresent) continue;
+    const isFull = busy[server] >= servers[server]?.slots;
+    if (started <= t_ns && !isFull) busy[server] += 1;
+    else queue[server] += 1;
   }
   return { queue, busy };
 }

@@ -1,47 +1,53 @@
 // The fan: clients, the balancers, and a wire to each row of servers, with room for the
 // queues to the right.
 
+import { pointOn, sCurve } from "../../../lib/bezier.js";
+
 const SIDE_BY_SIDE = 470; // in a narrower picture the clients are above the balancer
 const THINNEST_ROW = 7; // if rows would be thinner, each holds several servers
+const TO_HUB = 0.2; // with several balancers: the share of the way to a server that leads to the hub
 
 /**
  * The layout of `count` servers behind `balancers` balancers.
- * All rectangles are {x, y, width, height}.
- * {figures, clients, balancer: the only one or the title of several, front: the rack of several
- * balancers or null, servers: their rack, yard: where queues and notes go, under: the free space
- * below the balancers, hub: the point at which the fan opens, scale}.
+ *
+ *   +------------------------ figures -------------------------+
+ *   |                                 .-- server               |
+ *   |  clients --- balancer --- hub --+-- server     yard      |
+ *   |       under                     '-- server               |
+ *   +----------------------------------------------------------+
+ *
+ * It is built from left to right, and the yard gets the width that is left.
+ *
+ *   figures, clients     rectangles {x, y, width, height}, like balancer, yard and under
+ *   balancer             the only one, or the title of several
+ *   front                the rack of several balancers, or null
+ *   hub                  the point at which the fan opens
+ *   servers              their rack
+ *   yard                 where queues and notes go
+ *   under                the free space below the balancers
+ *   scale                how much a large picture enlarges its marks
  */
 export function fan(count, width, height, balancers = 1) {
-  const figures = {
-    x: 0,
-    y: 0,
-    width,
-    height: height >= 380 && width >= SIDE_BY_SIDE ? 62 : height >= 230 ? 42 : 34,
-  };
+  const figures = { x: 0, y: 0, width, height: figuresHeight(width, height) };
   const margin = height >= 300 ? 9 : 5;
   const area = {
     y: figures.height + margin,
     height: Math.max(20, height - figures.height - 2 * margin),
   };
   const scale = Math.max(1, Math.min(1.3, width / 700, height / 360));
+
   const left =
     width >= SIDE_BY_SIDE ? beside(width, area, scale, balancers) : stacked(width, area, balancers);
   const right = left.balancer.x + left.balancer.width;
-  const hub = {
-    x: right + (left.front ? Math.min(18, width * 0.03) : 0),
-    y: area.y + area.height / 2,
-  };
+  const toHub = left.front ? Math.min(18, width * 0.03) : 0;
+  const hub = { x: right + toHub, y: area.y + area.height / 2 };
+
   const x = hub.x + width * (width > 700 ? 0.12 : 0.1);
-  const boxWidth = scale * (width >= 420 ? 122 : width >= 300 ? 76 : width >= 220 ? 40 : 24);
-  const servers = rack(
-    count,
-    {
-      ...area,
-      x,
-      width: area.height / count < THINNEST_ROW ? Math.max(boxWidth, width * 0.22) : boxWidth,
-    },
-    44 * scale,
-  );
+  const boxWidth = scale * serverWidth(width);
+  const needsColumns = area.height / count < THINNEST_ROW;
+  const rackWidth = needsColumns ? Math.max(boxWidth, width * 0.22) : boxWidth;
+  const servers = rack(count, { ...area, x, width: rackWidth }, 44 * scale);
+
   const yardX = x + servers.width + 7;
   const foot = left.front
     ? left.front.y + left.front.rows * left.front.pitch
@@ -58,6 +64,17 @@ export function fan(count, width, height, balancers = 1) {
     yard: { ...area, x: yardX, width: width - yardX - 6 },
     under: { x: 5, y: foot + 6, width: right + 2, height: area.y + area.height - foot - 6 },
   };
+}
+
+function figuresHeight(width, height) {
+  if (height >= 380 && width >= SIDE_BY_SIDE) return 62;
+  return height >= 230 ? 42 : 34;
+}
+
+function serverWidth(pictureWidth) {
+  if (pictureWidth >= 420) return 122;
+  if (pictureWidth >= 300) return 76;
+  return pictureWidth >= 220 ? 40 : 24;
 }
 
 function beside(width, area, scale, balancers) {
@@ -128,24 +145,29 @@ export function frontAt(layout, index) {
 }
 
 /**
- * The node at a point: "clients", "balancer" (the only one, or the title of several), {balancer:
- * index}, {server: index}, or null.
+ * The node at a point: "clients", "balancer" (the only one, or the title of several),
+ * {balancer: index}, {server: index}, or null.
  */
 export function nodeAt(layout, x, y) {
-  const inside = (box) =>
-    x >= box.x && y >= box.y && x <= box.x + box.width && y <= box.y + box.height;
   const balancer = layout.front ? indexAt(layout.front, x, y) : -1;
   if (balancer >= 0) return { balancer };
   const server = indexAt(layout.servers, x, y);
-  return server >= 0
-    ? { server }
-    : (["clients", "balancer"].find((name) => inside(layout[name])) ?? null);
+  if (server >= 0) return { server };
+  if (contains(layout.clients, x, y)) return "clients";
+  return contains(layout.balancer, x, y) ? "balancer" : null;
 }
 
-function indexAt(found, x, y) {
-  const column = Math.floor(((x - found.x) / found.width) * found.columns);
-  const index = Math.floor((y - found.y) / found.pitch) * found.columns + column;
-  return column >= 0 && column < found.columns && index >= 0 && index < found.count ? index : -1;
+function contains(box, x, y) {
+  return x >= box.x && y >= box.y && x <= box.x + box.width && y <= box.y + box.height;
+}
+
+/** The index of a rack's box at a point, or -1. The gaps count, so thin boxes are easier to hit. */
+function indexAt({ x: left, y: top, width, columns, pitch, count }, x, y) {
+  const column = Math.floor(((x - left) / width) * columns);
+  const row = Math.floor((y - top) / pitch);
+  const index = row * columns + column;
+  const isInside = column >= 0 && column < columns && index >= 0 && index < count;
+  return isInside ? index : -1;
 }
 
 /** The wire from the clients to balancer `index`, as the four points of a Bézier curve. */
@@ -154,9 +176,9 @@ export function wireIn(layout, index) {
   const box = frontAt(layout, index);
   const end = { x: layout.balancer.x, y: box.y + box.height / 2 };
   if (!layout.stacked)
-    return curve({ x: clients.x + clients.width, y: clients.y + clients.height / 2 }, end);
+    return sCurve({ x: clients.x + clients.width, y: clients.y + clients.height / 2 }, end);
   if (!several)
-    return curve(
+    return sCurve(
       { x: box.x + box.width / 2, y: clients.y + clients.height },
       { x: box.x + box.width / 2, y: box.y },
     );
@@ -166,7 +188,7 @@ export function wireIn(layout, index) {
 
 /** The wire from balancer `index` of several to the point at which the fan opens. */
 export function wireToHub(layout, index) {
-  return curve(
+  return sCurve(
     { x: layout.front.x + layout.front.width, y: rowY(layout.front, rowOf(layout.front, index)) },
     layout.hub,
   );
@@ -174,12 +196,7 @@ export function wireToHub(layout, index) {
 
 /** The wire to a row of servers. */
 export function wireOut({ hub, servers }, row) {
-  return curve(hub, { x: servers.x, y: rowY(servers, row) });
-}
-
-function curve(from, to) {
-  const half = (from.x + to.x) / 2;
-  return [from, { x: half, y: from.y }, { x: half, y: to.y }, to];
+  return sCurve(hub, { x: servers.x, y: rowY(servers, row) });
 }
 
 /**
@@ -188,16 +205,9 @@ function curve(from, to) {
  */
 export function along(layout, balancer, server, progress) {
   if (progress <= 0.5) return pointOn(wireIn(layout, balancer), 2 * progress);
-  const [share, toHub] = [2 * progress - 1, layout.front ? 0.2 : 0];
+  const share = 2 * progress - 1; // of the way from the balancer to the server
+  const toHub = layout.front ? TO_HUB : 0;
   if (share < toHub) return pointOn(wireToHub(layout, balancer), share / toHub);
-  return pointOn(wireOut(layout, rowOf(layout.servers, server)), (share - toHub) / (1 - toHub));
-}
-
-function pointOn([a, b, c, d], s) {
-  const mix = (axis) =>
-    (1 - s) ** 3 * a[axis] +
-    3 * (1 - s) ** 2 * s * b[axis] +
-    3 * (1 - s) * s ** 2 * c[axis] +
-    s ** 3 * d[axis];
-  return { x: mix("x"), y: mix("y") };
+  const wire = wireOut(layout, rowOf(layout.servers, server));
+  return pointOn(wire, (share - toHub) / (1 - toHub));
 }

@@ -1,5 +1,9 @@
 // The picture of a load balancer: the key figures, the fan from the balancer to the servers, their
 // queues, and the requests in flight.
+//
+// It has two clocks. The requests move with the cursor, so their canvas is drawn in every frame.
+// Wires, nodes and numbers show the state at the time that all views share, which advances in
+// steps during playback. Their two canvases are drawn only when something on them has changed.
 
 import { sizeCanvas } from "../../../lib/canvas.js";
 import { number } from "../../../lib/format.js";
@@ -18,10 +22,14 @@ import { backlogOf, drawBacklog } from "./backlog.js";
 import { drawFigures } from "./figures.js";
 import { drawFront } from "./front_tier.js";
 import { hangingDots } from "./hanging.js";
+import { isHeap } from "./notes.js";
 
-// its multiples pick requests evenly, without following the period of round robin
+/** Its multiples pick requests evenly, without following the period of round robin. */
 const GOLDEN = (Math.sqrt(5) - 1) / 2;
+/** The length of wire that each drawn request needs. */
 const PIXELS_PER_DOT = 11;
+/** Below this share of the allowed dots, twice as many requests still fit with room to spare. */
+const SPARSE = 0.4;
 
 export class Picture {
   /** `canvases`: three stacked canvases, for wires, nodes and requests. */
@@ -34,7 +42,7 @@ export class Picture {
       layout: null,
       drawn: null,
     });
-    /** Only every n-th request is collected. */
+    /** Only every n-th request is collected. Always a power of two. */
     this.every = 1;
     /** The requests on the canvas: [{k, x, y, sign, trail}]. */
     this.dots = [];
@@ -51,16 +59,29 @@ export class Picture {
   }
 
   /**
-   * Draws `view` = {store, t_ns: of what moves, state_ns: of queues and numbers (default t_ns),
-   * linger_ns, selection, hovered, run, chosen, dots_at_most, stores: of all lanes, whose queues
-   * share one scale}. Returns the frame shown, or null if it is not loaded.
+   * Draws `view`. Returns the frame shown, or null if it is not loaded.
+   *
+   *   store, run           of this lane
+   *   stores               of all lanes, whose queues share one scale
+   *   t_ns                 the time of what moves
+   *   state_ns             the time of queues and numbers; by default `t_ns`
+   *   selection, hovered   ids of nodes
+   *   chosen               the number of the selected request
+   *   linger_ns            see `flight`
+   *   dots_at_most         how many requests a frame may collect
    */
   draw(view) {
     const { store, stores = [store], selection, hovered, state_ns = view.t_ns } = view;
     if (!this.width || !this.theme) return null;
-    const key = `${selection}/${hovered}/${state_ns}/${stores.map(({ revision }) => revision.peek())}`;
+    // A segment can arrive while the cursor stands still, in this lane or in one that shares its
+    // scale. Each arrival raises a revision.
+    const revisions = stores.map(({ revision }) => revision.peek());
+    const key = `${selection}/${hovered}/${state_ns}/${revisions}`;
+    // After an action, the branch's store replaces its parent's at the same cursor. It counts its
+    // own revisions, so the key alone could be the same.
     if (this.drawn?.key !== key || this.drawn.store !== store) {
       const shown = frameAt(store, state_ns);
+      // The cursor is ahead of the segments. The last picture stays, and the caller requests them.
       if (!shown) return null;
       this.drawn = { key, store, shown };
       this.#drawState(shown, view);
@@ -71,65 +92,23 @@ export class Picture {
     return this.drawn.shown;
   }
 
-  #drawState(shown, { store, stores = [], run, selection, hovered }) {
-    const {
-      contexts: [wires, nodes],
-      width,
-      height,
-      theme,
-    } = this;
-    const layout = (this.layout = fan(shown.servers.length, width, height, shown.balancers.length));
-    const marked = (id) => ({ selected: selection === id, hovered: hovered === id });
-    const backlog = backlogOf(shown);
-    const others =
-      backlog.kind === "none"
-        ? []
-        : stores.filter((other) => other !== store).map((other) => frameAt(other, shown.t_ns));
-    const alike = others.filter((other) => other && backlogOf(other).kind === backlog.kind);
-    const scene = {
-      longestElsewhere: Math.max(0, ...alike.map(({ queue }) => Math.max(...queue))),
-      shown,
-      store,
-      run,
-      marked,
-      backlog,
-      flow: flowAt(store, shown),
-      held: shown.held,
-      responses: responsesUpTo(store, shown.t_ns),
-    };
-    for (const context of [wires, nodes]) context.clearRect(0, 0, width, height);
+  #drawState(shown, view) {
+    const { width, height, theme } = this;
+    const [wires, nodes] = this.contexts;
+    const layout = fan(shown.servers.length, width, height, shown.balancers.length);
+    this.layout = layout;
+    const scene = sceneOf(shown, view);
+    wires.clearRect(0, 0, width, height);
+    nodes.clearRect(0, 0, width, height);
     drawWires(wires, layout, scene, theme);
     drawFigures(nodes, layout.figures, scene, theme);
     drawFront(nodes, layout, scene, theme);
-    const hitRates = hitRatesAt(store, shown.t_ns);
-    shown.servers.forEach((server, index) => {
-      const figures = {
-        busy: shown.busy[index],
-        rate: scene.flow.rates?.[index],
-        hitRate: hitRates?.shares[index] ?? NaN,
-      };
-      drawServer(
-        nodes,
-        boxAt(layout.servers, index),
-        { server, ...figures, ...marked(server.id) },
-        theme,
-      );
-    });
-    if ((layout.servers.columns > 1 || layout.servers.pitch < 12.5) && !layout.stacked) {
-      const style = { size: 11.5, weight: 600, colour: theme.ink2, align: "right" };
-      const count = shown.servers.filter(({ state }) => state !== "removed").length;
-      write(
-        nodes,
-        tn("{count} server", "{count} servers", count, { count: number(count) }),
-        (layout.hub.x + layout.servers.x) / 2,
-        layout.servers.y + 6,
-        style,
-        theme,
-      );
-    }
+    drawServers(nodes, layout, scene, theme);
+    drawServerCount(nodes, layout, scene, theme);
     drawBacklog(nodes, layout, scene, theme);
   }
 
+  /** Fills the buffer with the requests that are in flight at `t_ns` or still leave a trail. */
   #collect({ store, t_ns, linger_ns, dots_at_most }) {
     const { buffer } = this;
     clear(buffer);
@@ -139,59 +118,48 @@ export class Picture {
       ? (table, row, at_ns) => hangOf(periods, table, row, at_ns)
       : null;
     const current = store.shownAt(t_ns);
+    // The cursor runs ahead of the state, so it can reach a missing segment first.
     if (!store.has(current)) return;
+    // Null if the store dropped them to save memory. It decodes them again, and then raises its
+    // revision, which causes another frame.
     const requests = store.requests(current);
-    const {
-      from_ns,
-      tables: { attempts },
-    } = store.segment(current);
+    const { attempts } = store.segment(current).tables;
     if (requests) flight(requests, t_ns, linger_ns, buffer, this.every);
     if (attempts) flight(attempts, t_ns, linger_ns, buffer, this.every);
-    // Trails that began in earlier windows.
-    for (let at = current, begin_ns = from_ns; at > 0 && t_ns - begin_ns < linger_ns; at -= 1) {
-      const before = store.segment(at - 1);
-      if (!before?.tables.requests) break;
-      flight(before.tables.requests, t_ns, linger_ns, buffer, this.every, begin_ns);
-      begin_ns = before.from_ns;
-    }
+    this.#collectEarlierTrails(store, current, t_ns, linger_ns);
+    // This takes effect in the next frame.
     if (buffer.count > dots_at_most) this.every *= 2;
-    else if (this.every > 1 && buffer.count < dots_at_most * 0.4) this.every /= 2;
+    else if (this.every > 1 && buffer.count < dots_at_most * SPARSE) this.every /= 2;
+  }
+
+  /** Adds the requests that ended before segment `current` began, but whose trails remain. */
+  #collectEarlierTrails(store, current, t_ns, linger_ns) {
+    let begin_ns = store.segment(current).from_ns;
+    for (let at = current - 1; at >= 0 && t_ns - begin_ns < linger_ns; at -= 1) {
+      const earlier = store.segment(at);
+      if (!earlier?.tables.requests) return;
+      flight(earlier.tables.requests, t_ns, linger_ns, this.buffer, this.every, begin_ns);
+      begin_ns = earlier.from_ns;
+    }
   }
 
   /**
-   * Puts the collected requests on their wires.
-   * Where a tier's wires would be covered, only a sample is kept.
+   * Puts the collected requests on their wires. Where they would cover the wires before or behind
+   * the balancer, only a sample is kept.
    */
   #place({ chosen, store, t_ns }) {
     const { buffer, layout } = this;
-    const progress = (at) =>
-      buffer.way[at] === WAY.HOME ? 1 - buffer.progress[at] : buffer.progress[at];
-    const tiers = [[], []];
-    for (let at = 0; at < buffer.count; at += 1) tiers[Number(progress(at) > 0.5)].push(at);
-    const [start, , , end] = wireIn(layout, 0);
-    const lengths = [
-      Math.hypot(end.x - start.x, end.y - start.y) * Math.min(4, layout.balancers),
-      ((layout.servers.x - layout.hub.x) * Math.min(12, layout.servers.rows)) / 2,
+    const beforeBalancer = [];
+    const behindBalancer = [];
+    for (let at = 0; at < buffer.count; at += 1) {
+      const tier = progressOf(buffer, at) > 0.5 ? behindBalancer : beforeBalancer;
+      tier.push(at);
+    }
+    const kept = [
+      ...sampleToFit(buffer, beforeBalancer, lengthBeforeBalancer(layout), chosen),
+      ...sampleToFit(buffer, behindBalancer, lengthBehindBalancer(layout), chosen),
     ];
-    this.dots = tiers
-      .flatMap((tier, index) =>
-        tier.filter(
-          (at) =>
-            buffer.k[at] === chosen ||
-            (buffer.k[at] * GOLDEN) % 1 < lengths[index] / PIXELS_PER_DOT / tier.length,
-        ),
-      )
-      .map((at) => ({
-        k: buffer.k[at],
-        trail: buffer.trail[at],
-        sign: signOf(buffer, at),
-        ...along(
-          layout,
-          Math.min(buffer.balancer[at], layout.balancers - 1),
-          Math.min(buffer.server[at], layout.count - 1),
-          progress(at),
-        ),
-      }));
+    this.dots = kept.map((at) => dotOf(buffer, at, layout));
     this.dots.push(...hangingDots(layout, hangingAt(store, t_ns), this.#dotSize, chosen));
   }
 
@@ -200,11 +168,8 @@ export class Picture {
   }
 
   #drawRequests({ chosen }) {
-    const {
-      contexts: [, , context],
-      theme,
-      dots,
-    } = this;
+    const { theme, dots } = this;
+    const context = this.contexts[2];
     const size = this.#dotSize;
     context.clearRect(0, 0, this.width, this.height);
     for (const sign of ["out", "home", "failed"]) {
@@ -225,19 +190,24 @@ export class Picture {
 
   /**
    * What is at a point: {request: k}, {node: "clients" | "balancer" (all of several) | the id of a
-   * balancer or server}, or null.
+   * balancer or server}, or null. `shown`: the frame that `draw` last returned, so a click means
+   * what the user saw, wherever the cursor is by now.
    */
   hit(x, y, shown, within = 8) {
+    // A click can come before the first frame, or between a resize and the next frame.
     if (!this.layout || !shown) return null;
     const node = nodeAt(this.layout, x, y);
-    if (node?.server !== undefined) return { node: shown.servers[node.server].id };
-    if (node?.balancer !== undefined) return { node: shown.balancers[node.balancer].id };
-    if (node !== null)
-      return { node: node === "balancer" && !this.layout.front ? shown.balancers[0].id : node };
-    const away = (dot) => Math.hypot(dot.x - x, dot.y - y);
-    const [nearest] = this.dots
-      .filter((dot) => away(dot) < within)
-      .sort((a, b) => away(a) - away(b));
+    if (node === null) return this.#requestAt(x, y, within);
+    if (node.server !== undefined) return { node: shown.servers[node.server].id };
+    if (node.balancer !== undefined) return { node: shown.balancers[node.balancer].id };
+    const isOnlyBalancer = node === "balancer" && !this.layout.front;
+    return { node: isOnlyBalancer ? shown.balancers[0].id : node };
+  }
+
+  #requestAt(x, y, within) {
+    const distance = (dot) => Math.hypot(dot.x - x, dot.y - y);
+    const near = this.dots.filter((dot) => distance(dot) < within);
+    const [nearest] = near.sort((a, b) => distance(a) - distance(b));
     return nearest ? { request: nearest.k } : null;
   }
 
@@ -250,6 +220,89 @@ export class Picture {
     const index = shown?.servers.findIndex((server) => server.id === node) ?? -1;
     return index < 0 ? null : boxAt(this.layout.servers, index);
   }
+}
+
+/** What the functions that draw the state need to know about the frame `shown`. */
+function sceneOf(shown, { store, stores = [], run, selection, hovered }) {
+  const backlog = backlogOf(shown);
+  const otherStores = stores.filter((other) => other !== store);
+  return {
+    longestElsewhere: longestQueueIn(otherStores, shown.t_ns, backlog.kind),
+    shown,
+    store,
+    run,
+    marked: (id) => ({ selected: selection === id, hovered: hovered === id }),
+    backlog,
+    flow: flowAt(store, shown),
+    held: shown.held,
+    responses: responsesUpTo(store, shown.t_ns),
+  };
+}
+
+/** The longest queue of the lanes whose backlog is of this `kind`, and so is drawn the same way. */
+function longestQueueIn(stores, t_ns, kind) {
+  if (kind === "none") return 0;
+  const frames = stores.map((store) => frameAt(store, t_ns));
+  // Each lane gets its segments separately, so another one may have no frame yet.
+  const alike = frames.filter((frame) => frame && backlogOf(frame).kind === kind);
+  return Math.max(0, ...alike.map(({ queue }) => Math.max(...queue)));
+}
+
+function drawServers(context, layout, { shown, store, flow, marked }, theme) {
+  const hitRates = hitRatesAt(store, shown.t_ns);
+  shown.servers.forEach((server, index) => {
+    const view = {
+      server,
+      busy: shown.busy[index],
+      rate: flow.rates?.[index],
+      hitRate: hitRates?.shares[index] ?? NaN,
+      ...marked(server.id),
+    };
+    drawServer(context, boxAt(layout.servers, index), view, theme);
+  });
+}
+
+/** Writes how many servers there are, if their boxes are too small to count. */
+function drawServerCount(context, { servers: rack, hub, stacked }, { shown }, theme) {
+  const isCrowded = rack.columns > 1 || rack.pitch < 12.5;
+  if (!isCrowded || stacked) return;
+  const count = shown.servers.filter(({ state }) => state !== "removed").length;
+  const text = tn("{count} server", "{count} servers", count, { count: number(count) });
+  const style = { size: 11.5, weight: 600, colour: theme.ink2, align: "right" };
+  write(context, text, (hub.x + rack.x) / 2, rack.y + 6, style, theme);
+}
+
+/** Where a request is: 0 at the clients, 0.5 at the balancer, 1 at the server. */
+function progressOf(buffer, at) {
+  return buffer.way[at] === WAY.HOME ? 1 - buffer.progress[at] : buffer.progress[at];
+}
+
+/** Roughly how many pixels of wire have room for dots, counting at most four wires. */
+function lengthBeforeBalancer(layout) {
+  const [start, , , end] = wireIn(layout, 0);
+  return Math.hypot(end.x - start.x, end.y - start.y) * Math.min(4, layout.balancers);
+}
+
+/** The same for the wires to the servers, counting half the width of at most twelve. */
+function lengthBehindBalancer({ servers, hub }) {
+  return ((servers.x - hub.x) * Math.min(12, servers.rows)) / 2;
+}
+
+/**
+ * About as many of the `places` in the buffer as fit on `length_px` of wire, and the `chosen`
+ * request. The choice depends on a request's number, so the same ones are kept from frame to frame.
+ */
+function sampleToFit(buffer, places, length_px, chosen) {
+  const share = length_px / PIXELS_PER_DOT / places.length;
+  return places.filter((at) => buffer.k[at] === chosen || (buffer.k[at] * GOLDEN) % 1 < share);
+}
+
+function dotOf(buffer, at, layout) {
+  // The layout is that of the state, which lags: a request may go to a server that it lacks so far.
+  const balancer = Math.min(buffer.balancer[at], layout.balancers - 1);
+  const server = Math.min(buffer.server[at], layout.count - 1);
+  const { x, y } = along(layout, balancer, server, progressOf(buffer, at));
+  return { k: buffer.k[at], trail: buffer.trail[at], sign: signOf(buffer, at), x, y };
 }
 
 function signOf(buffer, at) {
@@ -266,54 +319,72 @@ function isFailing(server) {
   return server.state === "down" ? !server.known_down : faultOf(server) !== "";
 }
 
-/**
- * A wire's width shows its share of the traffic. It is red if it feeds a long queue or a server
- * that fails, dashed if out of rotation, and broken if its server is unreachable.
- */
-function drawWires(context, layout, { shown: { servers }, flow: { rates }, backlog }, theme) {
-  const wire = ([a, b, c, d], colour, width, dash = []) => {
-    Object.assign(context, { strokeStyle: colour, lineWidth: width });
-    context.setLineDash(dash);
-    context.beginPath();
-    context.moveTo(a.x, a.y);
-    context.bezierCurveTo(b.x, b.y, c.x, c.y, d.x, d.y);
-    context.stroke();
-  };
-  for (let index = 0; index < layout.balancers; index += layout.front?.columns ?? 1) {
-    wire(wireIn(layout, index), theme.line2, layout.front ? 1.2 : 3);
-    if (layout.front) wire(wireToHub(layout, index), theme.line2, 1.2);
-  }
-  const { rows, columns } = layout.servers;
-  const total = rates?.reduce((sum, rate) => sum + rate, 0);
-  for (let row = 0; row < rows; row += 1) {
-    const members = Array.from(
-      { length: Math.min(columns, servers.length - row * columns) },
-      (_, column) => row * columns + column,
-    );
-    const unused = members.every((index) => isUnused(servers[index], rates?.[index]));
-    const bad =
-      !unused &&
-      members.some(
-        (index) =>
-          isFailing(servers[index]) || (backlog.kind === "one" && index === backlog.longest),
-      );
-    const load = total ? (rows * members.reduce((sum, index) => sum + rates[index], 0)) / total : 1;
-    wire(
-      wireOut(layout, row),
-      bad ? theme.failed : theme.line2,
-      unused ? 1 : Math.min(6, 0.4 + load * (rows > 16 ? 0.6 : 1.1)),
-      unused ? [3, 3] : [],
-    );
-  }
+function drawWires(context, layout, scene, theme) {
+  drawFrontWires(context, layout, theme);
+  drawServerWires(context, layout, scene, theme);
   context.setLineDash([]);
+  drawBreaks(context, layout, scene.shown.servers, theme);
+}
+
+/** The wires from the clients to each row of balancers, and from there to the hub. */
+function drawFrontWires(context, layout, theme) {
+  if (!layout.front) return drawWire(context, wireIn(layout, 0), theme.line2, 3);
+  for (let index = 0; index < layout.balancers; index += layout.front.columns) {
+    drawWire(context, wireIn(layout, index), theme.line2, 1.2);
+    drawWire(context, wireToHub(layout, index), theme.line2, 1.2);
+  }
+}
+
+/**
+ * One wire for each row of servers. Its width shows its share of the traffic. It is dashed if out
+ * of rotation, and red if it feeds the dominant queue or a server that fails.
+ */
+function drawServerWires(context, layout, { shown: { servers }, flow: { rates }, backlog }, theme) {
+  const { rows } = layout.servers;
+  const totalRate = rates?.reduce((sum, rate) => sum + rate, 0);
+  const widthPerLoad = rows > 16 ? 0.6 : 1.1;
+  const isInTrouble = (index) => isFailing(servers[index]) || isHeap(backlog, index);
+  for (let row = 0; row < rows; row += 1) {
+    const members = membersOf(layout.servers, row);
+    const wire = wireOut(layout, row);
+    if (members.every((index) => isUnused(servers[index], rates?.[index]))) {
+      drawWire(context, wire, theme.line2, 1, [3, 3]);
+      continue;
+    }
+    const colour = members.some(isInTrouble) ? theme.failed : theme.line2;
+    // 1 is an even share, which is also assumed if the rates are unknown.
+    const load = totalRate ? (rows * rateOf(members, rates)) / totalRate : 1;
+    drawWire(context, wire, colour, Math.min(6, 0.4 + load * widthPerLoad));
+  }
+}
+
+/** The indices of the servers in a row of their rack. The last row may not be full. */
+function membersOf({ columns, count }, row) {
+  const first = row * columns;
+  return Array.from({ length: Math.min(columns, count - first) }, (_, column) => first + column);
+}
+
+function rateOf(members, rates) {
+  return members.reduce((sum, index) => sum + rates[index], 0);
+}
+
+/** Breaks the wire of each unreachable server. */
+function drawBreaks(context, layout, servers, theme) {
+  const { columns, pitch, x } = layout.servers;
+  // A wire that several servers share is not broken by one of them.
+  if (columns > 1) return;
+  const size = Math.min(9 * layout.scale, 0.42 * pitch, 0.22 * (x - layout.hub.x));
   servers.forEach((server, index) => {
-    // A wire that several servers share is not broken by one of them.
-    if (columns > 1 || faultOf(server) !== "unreachable") return;
-    const size = Math.min(
-      9 * layout.scale,
-      0.42 * layout.servers.pitch,
-      0.22 * (layout.servers.x - layout.hub.x),
-    );
+    if (faultOf(server) !== "unreachable") return;
     wireBreak(context, along(layout, 0, index, BREAK_AT), size, theme.failed);
   });
+}
+
+function drawWire(context, [a, b, c, d], colour, width, dash = []) {
+  Object.assign(context, { strokeStyle: colour, lineWidth: width });
+  context.setLineDash(dash);
+  context.beginPath();
+  context.moveTo(a.x, a.y);
+  context.bezierCurveTo(b.x, b.y, c.x, c.y, d.x, d.y);
+  context.stroke();
 }

@@ -15,42 +15,46 @@ const NEARLY_ALL = 0.95;
 const bySegment = new WeakMap();
 
 /**
- * {rates: attempts per second sent to each server, or null if requests were sampled; extra: retries
- * and hedges per second;
- * failing: failed requests per second; reason: the most frequent outcome among them, or null;
- * origin: where most of them failed, a server's index or "balancer", or null; failingThere: the
- *   rate at that origin; hasOneReason}
- * over the last few windows.
+ * What happened over the last few windows. Rates are per second.
+ *
+ *   rates          the attempts sent to each server, or null if requests were sampled
+ *   extra          retries and hedges
+ *   failing        failed requests
+ *   reason         the most frequent outcome among them, or null
+ *   hasOneReason   whether nearly all have that outcome
+ *   origin         where most of them failed: a server's index, "balancer", or null
+ *   failingThere   the failed requests at that origin; without one, all of them
  */
 export function flowAt(store, { t_ns, servers }) {
   const from_ns = Math.max(0, t_ns - RATE_WINDOWS * store.window_ns);
   const parts = partsOf(store, from_ns, t_ns);
   if (!parts || t_ns === 0)
     return { rates: null, extra: 0, failing: 0, reason: null, origin: null };
-  const rate = (timesOf, since_ns = from_ns) =>
-    (1e9 * countIn(parts, timesOf, since_ns, t_ns)) / (t_ns - since_ns || 1);
-  const failures = OUTCOMES.map((_, outcome) => rate((part) => part.failed[outcome]));
-  const failing = failures.reduce((sum, value) => sum + value, 0);
-  const rates = parts.every(({ stride }) => stride === 1)
-    ? servers.map((_, index) => rate((part) => part.routed[index]))
-    : null;
-  const isOrigin = (timesOf) => rate(timesOf) > MOST * failing;
-  const server = failing
-    ? servers.findIndex((_, index) => isOrigin((part) => part.failedAt[index]))
-    : -1;
-  const origin = server >= 0 ? server : isOrigin((part) => part.unrouted) ? "balancer" : null;
+  const rate = (timesOf) => (1e9 * countIn(parts, timesOf, from_ns, t_ns)) / (t_ns - from_ns || 1);
+  const byOutcome = OUTCOMES.map((_, outcome) => rate((part) => part.failed[outcome]));
+  const failing = byOutcome.reduce((sum, value) => sum + value, 0);
+  const mostFrequent = Math.max(...byOutcome);
+  const isComplete = parts.every(({ stride }) => stride === 1);
   return {
-    origin,
-    failingThere:
-      origin === null
-        ? failing
-        : rate((part) => (server >= 0 ? part.failedAt[server] : part.unrouted)),
-    hasOneReason: Math.max(...failures) >= NEARLY_ALL * failing,
-    rates,
+    ...findOrigin(servers, failing, rate),
+    hasOneReason: mostFrequent >= NEARLY_ALL * failing,
+    rates: isComplete ? servers.map((_, index) => rate((part) => part.routed[index])) : null,
     failing,
-    reason: failing ? OUTCOMES[failures.indexOf(Math.max(...failures))] : null,
+    reason: failing ? OUTCOMES[byOutcome.indexOf(mostFrequent)] : null,
     extra: store.config?.fan_out > 1 ? 0 : rate((part) => part.extra),
   };
+}
+
+/** {origin, failingThere}; see `flowAt`. */
+function findOrigin(servers, failing, rate) {
+  if (!failing) return { origin: null, failingThere: 0 };
+  for (const index of servers.keys()) {
+    const atServer = rate((part) => part.failedAt[index]);
+    if (atServer > MOST * failing) return { origin: index, failingThere: atServer };
+  }
+  const atBalancer = rate((part) => part.unrouted);
+  if (atBalancer > MOST * failing) return { origin: "balancer", failingThere: atBalancer };
+  return { origin: null, failingThere: failing };
 }
 
 /**
@@ -155,22 +159,25 @@ function delayedAt(store, { t_ns, number }) {
   return count * (meta?.requests?.stride ?? 1);
 }
 
+/** The events in the period among each part's `timesOf(part)`, scaled up if it is a sample. */
 function countIn(parts, timesOf, from_ns, until_ns) {
-  return parts.reduce(
-    (sum, part) =>
-      sum +
-      part.stride * (upTo(timesOf(part) ?? [], until_ns) - upTo(timesOf(part) ?? [], from_ns)),
-    0,
-  );
+  let count = 0;
+  for (const part of parts) {
+    const times = timesOf(part) ?? [];
+    count += part.stride * (upTo(times, until_ns) - upTo(times, from_ns));
+  }
+  return count;
 }
 
+/**
+ * What `extract` finds in each segment of the period, or null if one lacks its requests: it has not
+ * arrived yet, or the store dropped them to save memory.
+ */
 function partsOf(store, from_ns, until_ns) {
+  const last = store.shownAt(until_ns);
+  const first = Math.min(store.numberAt(from_ns), last);
   const parts = [];
-  for (
-    let number = store.shownAt(until_ns);
-    number >= Math.min(store.numberAt(from_ns), store.shownAt(until_ns));
-    number -= 1
-  ) {
+  for (let number = last; number >= first; number -= 1) {
     const segment = store.segment(number);
     if (!bySegment.has(segment)) {
       if (!segment?.tables.requests) return null;
