@@ -24,41 +24,55 @@ export function serviceFindings(
   faulty,
   { tolerated = SERIOUS_REQUESTS, few = MIN_FAILURES, ...phrases },
 ) {
-  const { stall, ok, failed, streak, between, window_ns, latency_limit_ns } = progress;
-  if (stall && (faulty || stall.count >= STREAK || stall.length_ns >= 3 * latency_limit_ns)) {
-    return [
-      finding(
-        OUTAGE,
-        stall.since_ns === null
-          ? phrases.never()
-          : phrases.stalled({ time: span(t_ns - stall.since_ns) }),
-      ),
-    ];
+  if (isOutage(progress, faulty)) {
+    const { since_ns } = progress.stall;
+    if (since_ns === null) return [finding(OUTAGE, phrases.never())];
+    return [finding(OUTAGE, phrases.stalled({ time: span(t_ns - since_ns) }))];
   }
-  const above = (least, on, off) =>
-    latched(store, t_ns, (at_ns) => {
-      const counts = between(at_ns - window_ns, at_ns);
-      const share = counts.failed / Math.max(1, counts.ok + counts.failed);
-      return switched(counts.failed >= least && share >= on, share < off);
-    });
-  const share = failed / (ok + failed);
-  if (
-    !failed ||
-    !(
-      above(few, tolerated, tolerated / 4) ||
-      (failed >= MIN_FAILURES && share >= Math.min(0.75, 5 * tolerated))
-    )
-  )
-    return phrases.pending ? piledUp(store, t_ns, progress, phrases) : [];
-  const recovered = streak >= Math.max(2 * STREAK, (ok + failed) / 8);
-  const most =
-    !recovered &&
-    failed >= STREAK &&
-    ((failed >= 2 * STREAK && share >= 0.55 + tolerated) ||
-      above(2 * STREAK, 0.5 + tolerated, 0.3 + tolerated));
-  return [
-    finding(most ? (ok ? FAILED : OUTAGE) : DEGRADED, phrases.failed(recentValues(progress))),
-  ];
+  if (areTooManyFailing(store, t_ns, progress, tolerated, few)) {
+    const fact = phrases.failed(recentValues(progress));
+    if (!areMostFailing(store, t_ns, progress, tolerated)) return [finding(DEGRADED, fact)];
+    return [finding(progress.ok ? FAILED : OUTAGE, fact)];
+  }
+  return phrases.pending ? piledUp(store, t_ns, progress, phrases) : [];
+}
+
+/** Without a known fault, a short stall of a few requests may be random. */
+function isOutage({ stall, latency_limit_ns }, faulty) {
+  if (!stall) return false;
+  return faulty || stall.count >= STREAK || stall.length_ns >= 3 * latency_limit_ns;
+}
+
+function areTooManyFailing(store, t_ns, progress, tolerated, few) {
+  const { ok, failed } = progress;
+  if (!failed) return false;
+  // The latch looks only every quarter of a window. A clear case does not wait for that.
+  const isClear = failed >= MIN_FAILURES && failed / (ok + failed) >= Math.min(0.75, 5 * tolerated);
+  const thresholds = { least: few, on: tolerated, off: tolerated / 4 };
+  return isClear || latchFailures(store, t_ns, progress, thresholds);
+}
+
+function areMostFailing(store, t_ns, progress, tolerated) {
+  const { ok, failed, streak } = progress;
+  // The window still holds the failures for a while after the requests succeed again.
+  const hasRecovered = streak >= Math.max(2 * STREAK, (ok + failed) / 8);
+  if (hasRecovered || failed < STREAK) return false;
+  const least = 2 * STREAK;
+  const isClear = failed >= least && failed / (ok + failed) >= 0.55 + tolerated;
+  const thresholds = { least, on: 0.5 + tolerated, off: 0.3 + tolerated };
+  return isClear || latchFailures(store, t_ns, progress, thresholds);
+}
+
+/**
+ * True from when a window has `least` failures or more and their share reaches `on`, until the
+ * share is below `off`.
+ */
+function latchFailures(store, t_ns, { between, window_ns }, { least, on, off }) {
+  return latched(store, t_ns, (at_ns) => {
+    const { ok, failed } = between(at_ns - window_ns, at_ns);
+    const share = failed / Math.max(1, ok + failed);
+    return switched(failed >= least && share >= on, share < off);
+  });
 }
 
 /**
@@ -112,6 +126,7 @@ export function statusAt(lanes, t_ns, desk) {
     lanes.length === 1
       ? desk.kernel.standing(lanes[0], t_ns, desk)
       : comparisonStatus(lanes, t_ns, desk);
+  // A link can open the stage at a late moment, whose segment arrives before the earlier ones.
   const loading = lanes.some(({ store }) => store.contiguous < store.shownAt(t_ns));
   if (status && (t_ns >= desk.duration_ns || status.hasEnded)) {
     const { report, loading: request } = desk.report(lanes);

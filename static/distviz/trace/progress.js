@@ -35,6 +35,20 @@ export function latched(store, t_ns, test) {
 /** A result for the `test` of `latched`. */
 export const switched = (on, off) => (on ? true : off ? false : null);
 
+/** {now, before, earlier, earliest}: `valueAt(time)` at `t_ns` and one to three windows ago. */
+export function trendOf(store, t_ns, valueAt) {
+  const window_ns = windowOf(store);
+  const [now, before, earlier, earliest] = [0, 1, 2, 3].map((ago) =>
+    valueAt(t_ns - ago * window_ns),
+  );
+  return { now, before, earlier, earliest };
+}
+
+/** Whether a queue with this trend has shrunk sharply, or in three windows in a row. */
+export function isDraining({ now, before, earlier, earliest }) {
+  return now < 0.6 * earlier || (now < before && before < earlier && earlier < earliest);
+}
+
 /** A column of the samples at an earlier time, for trends; NaN where unknown. */
 export function sampled(store, name, t_ns) {
   const found = lastSample(store, t_ns);
@@ -72,71 +86,117 @@ export function operationRows({ from_ns, keyframe, tables }, counts = () => true
 }
 
 /**
- * Client progress at `t_ns`. `rows(segment, run)` returns [[time, succeeded, failed, pending
- * afterwards, latency]] sorted by time;
- * `wait_ns`: how long an operation waits by design. The result has:
- *   succeeded: the total so far; ok, failed: counts within `window_ns`; between(from,
- *     until): {ok, failed}
- *   pending, pendingAt(time); streak: successes since the last failure; failuresInARow: the reverse
- *   latency_limit_ns: the latency limit, beyond which an operation counts as hanging
- *   stall: null, or if no attempt has succeeded for longer than that, {since_ns: the last success
- *     or null, length_ns, count: requests that have failed or hung since}
+ * Client progress at `t_ns`.
+ *
+ * `rows(segment, run)` returns [[time, succeeded, failed, pending afterwards, latency]], sorted by
+ * time. `wait_ns`: how long an operation waits by design. The result has:
+ *
+ *   succeeded                  the total so far
+ *   ok, failed                 the counts within the last `window_ns`
+ *   between(from, until)       {ok, failed} of any period
+ *   pending, pendingAt(time)   the operations without a response
+ *   streak                     the successes since the last failure
+ *   failuresInARow             the failures since the last success
+ *   latency_limit_ns           beyond it, an operation counts as hanging
+ *   stall                      see `findStall`
  */
 export function progressAt({ run, store }, { rows, wait_ns = 0 }, t_ns) {
   const line = timelineOf(store, rows, run);
-  const { times, ok, failed, open } = line;
-  const upTo = (at_ns) => upper(times, at_ns) - 1;
-  const between = (from, until) => ({
-    ok: ok[upTo(until)] - ok[upTo(from)],
-    failed: failed[upTo(until)] - failed[upTo(from)],
-  });
-  const now = upTo(t_ns);
-  const latencies = line.first
-    .filter(([at_ns]) => at_ns <= t_ns)
-    .map(([, ns]) => ns)
-    .sort((a, b) => a - b);
-  const latency_limit_ns =
-    wait_ns +
-    (latencies.length
-      ? Math.max(
-          Math.min(NOTICEABLE_NS, store.duration_ns / 8),
-          USUAL_LATENCIES * latencies[(latencies.length - 1) >> 1],
-        )
-      : Math.min(10e9, Math.max(store.duration_ns / 10, Math.min(2e9, store.duration_ns / 3))));
+  const { ok, failed, open } = line;
+  const now = rowAt(line, t_ns);
   const window_ns = windowOf(store);
-  const [success, failure] = [ok, failed].map((sums) => upper(sums, sums[now] - 1));
-  const held_ns = store.ranges().findLast(([from_ns]) => from_ns <= t_ns)?.[0] ?? 0;
-  let start = Math.max(success, upTo(held_ns));
-  while (start < now && open[start] === 0 && failed[start] === failed[success]) start += 1;
-  const hanging =
-    upTo(t_ns - latency_limit_ns) < start
-      ? 0
-      : Math.max(
-          0,
-          open[upTo(t_ns - latency_limit_ns)] - between(t_ns - latency_limit_ns, t_ns).failed,
-        );
-  const until_ns = hanging ? t_ns : times[failure];
-  const length_ns = until_ns - Math.max(times[start], held_ns);
-  const stalled =
-    (hanging || failure > success) &&
-    length_ns >= latency_limit_ns &&
-    t_ns - until_ns <= Math.max(window_ns, 2 * latency_limit_ns);
-  const since_ns = success || held_ns ? Math.max(times[success], held_ns) : null;
+  const latency_limit_ns = wait_ns + latencyLimit(line, t_ns, store.duration_ns);
   return {
-    ...between(t_ns - window_ns, t_ns),
+    ...countBetween(line, t_ns - window_ns, t_ns),
     succeeded: ok[now],
     pending: open[now],
-    pendingAt: (at_ns) => open[upTo(at_ns)],
-    streak: ok[now] - ok[failure],
-    failuresInARow: failed[now] - failed[success],
-    between,
+    pendingAt: (at_ns) => open[rowAt(line, at_ns)],
+    streak: ok[now] - ok[lastRise(failed, now)],
+    failuresInARow: failed[now] - failed[lastRise(ok, now)],
+    between: (from_ns, until_ns) => countBetween(line, from_ns, until_ns),
     window_ns,
     latency_limit_ns,
-    stall: stalled ? { since_ns, length_ns, count: hanging + failed[now] - failed[success] } : null,
+    stall: findStall(store, line, t_ns, latency_limit_ns),
   };
 }
 
-/** The rows of all loaded segments, with running sums. */
+/** A multiple of the median latency of the first successes, but long enough to be noticed. */
+function latencyLimit({ first }, t_ns, duration_ns) {
+  const known = first.filter(([at_ns]) => at_ns <= t_ns);
+  if (!known.length) {
+    // Nothing says yet what is usual: a tenth of the run, from 2 to 10 s, but at most a third of it.
+    const least_ns = Math.min(2e9, duration_ns / 3);
+    return Math.min(10e9, Math.max(duration_ns / 10, least_ns));
+  }
+  const latencies = known.map(([, latency_ns]) => latency_ns).sort((a, b) => a - b);
+  const median_ns = latencies[Math.floor((latencies.length - 1) / 2)];
+  const noticeable_ns = Math.min(NOTICEABLE_NS, duration_ns / 8);
+  return Math.max(noticeable_ns, USUAL_LATENCIES * median_ns);
+}
+
+/**
+ * A stall is a period of at least `limit_ns` in which clients made attempts and none succeeded.
+ * It starts with the first attempt after the last success. It lasts until now if an operation
+ * hangs, and otherwise until the last failure.
+ *
+ * Returns {since_ns: the last success or null, length_ns, count: the requests that have failed or
+ * hung since}, or null.
+ */
+function findStall(store, line, t_ns, limit_ns) {
+  const { times, ok, failed, open } = line;
+  const now = rowAt(line, t_ns);
+  const lastSuccess = lastRise(ok, now);
+  const lastFailure = lastRise(failed, now);
+  // Segments around the cursor can arrive before earlier ones, which may hold successes.
+  const loadedFrom_ns = store.ranges().findLast(([from_ns]) => from_ns <= t_ns)?.[0] ?? 0;
+
+  const isIdle = (row) => open[row] === 0 && failed[row] === failed[lastSuccess];
+  let start = Math.max(lastSuccess, rowAt(line, loadedFrom_ns));
+  while (start < now && isIdle(start)) start += 1;
+
+  // What was pending one limit ago can only have failed since, so the rest of it hangs.
+  const limitAgo = rowAt(line, t_ns - limit_ns);
+  const failedSince = failed[now] - failed[limitAgo];
+  const hanging = limitAgo < start ? 0 : Math.max(0, open[limitAgo] - failedSince);
+  if (!hanging && lastFailure <= lastSuccess) return null;
+
+  const until_ns = hanging ? t_ns : times[lastFailure];
+  const length_ns = until_ns - Math.max(times[start], loadedFrom_ns);
+  const isRecent = t_ns - until_ns <= Math.max(windowOf(store), 2 * limit_ns);
+  if (!(length_ns >= limit_ns && isRecent)) return null;
+
+  const mayHaveSucceeded = lastSuccess > 0 || loadedFrom_ns > 0;
+  return {
+    since_ns: mayHaveSucceeded ? Math.max(times[lastSuccess], loadedFrom_ns) : null,
+    length_ns,
+    count: hanging + failed[now] - failed[lastSuccess],
+  };
+}
+
+/** The last row of the timeline up to `at_ns`. */
+function rowAt({ times }, at_ns) {
+  return upper(times, at_ns) - 1;
+}
+
+/** The last row up to `row` in which the running `sums` rose; 0 if they have not. */
+function lastRise(sums, row) {
+  return upper(sums, sums[row] - 1);
+}
+
+function countBetween(line, from_ns, until_ns) {
+  const from = rowAt(line, from_ns);
+  const until = rowAt(line, until_ns);
+  return { ok: line.ok[until] - line.ok[from], failed: line.failed[until] - line.failed[from] };
+}
+
+/**
+ * The rows of all loaded segments, as columns. Row 0 precedes the run, so every time has a row.
+ *
+ *   times        ascending
+ *   ok, failed   running sums, so they ascend too
+ *   open         the operations that are pending after the row
+ *   first        not a column: [time, latency] of the first successes
+ */
 function timelineOf(store, rows, run) {
   if (timelines.get(store)?.size === store.entries.size) return timelines.get(store);
   const line = {

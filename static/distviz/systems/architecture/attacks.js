@@ -20,27 +20,34 @@ const LOGIN = /log.?in|sign.?in|passw|登录/i;
 const hasSynBacklog = ({ kind, part }) =>
   kind === "gateway" && (part.header_s === SYN_TIMEOUT_S || Boolean(part.cookies));
 
+/** Whether an attack of this type holds connections open without completing a request. */
+const isStalling = (type) => type === "syn_flood" || type === "slowloris";
+
 /** Sets `attack` and `exhausted` in `readings`, a Map by name. */
 export function markAttacks(row, components, readings) {
-  const reached = new Map(); // component -> the type of the first attack that reaches it
+  const reached = new Map(); // component -> the type of the attack that it is under
   for (const attacker of components.filter(({ part }) => part.hostile)) {
-    const targets = new Set([attacker]);
-    for (const { outgoing } of targets) for (const { target } of outgoing) targets.add(target);
-    const type = attackType(attacker, [...targets]);
+    const downstream = downstreamOf(attacker);
+    const type = attackType(attacker, downstream);
     readings.get(attacker.name).attack = { type };
-    const stallsAt =
-      ["syn_flood", "slowloris"].includes(type) && attacker.outgoing.map(({ target }) => target);
-    for (const target of stallsAt || targets)
-      if (target.kind !== "clients" && (stallsAt || !reached.has(target)))
-        reached.set(target, type);
+    // A stalled connection gets no further than the first hop, where it outranks other attacks.
+    const victims = isStalling(type)
+      ? attacker.outgoing.map(({ target }) => target)
+      : downstream.filter((component) => !reached.has(component));
+    for (const victim of victims) if (victim.kind !== "clients") reached.set(victim, type);
   }
-  for (const [component, type] of reached)
-    readings.get(component.name).exhausted = exhausted(
-      row,
-      component,
-      readings.get(component.name),
-      type,
-    );
+  for (const [component, type] of reached) {
+    const reading = readings.get(component.name);
+    reading.exhausted = findExhausted(row, component, reading, type);
+  }
+}
+
+/** A component and all that it calls, directly or not, nearest first. */
+function downstreamOf(component) {
+  const found = new Set([component]);
+  // The loop also visits what it adds to the set.
+  for (const { outgoing } of found) for (const { target } of outgoing) found.add(target);
+  return [...found];
 }
 
 function attackType({ part, outgoing }, targets) {
@@ -56,63 +63,65 @@ function attackType({ part, outgoing }, targets) {
     : "flood";
 }
 
-/** Stalled connections are shown while they accumulate; any other resource only once it is full. */
-function exhausted(
-  row,
-  component,
-  { rate, attack_rate, errors, rejected, utilisation, threads, instances },
-  type,
-) {
-  const { index, kind, part, nodes } = component;
+/**
+ * The resource of a component that an attack of this `type` exhausts (`exhausted` in readings.js),
+ * or null. Stalled connections are shown while they accumulate; any other resource only once it is
+ * full.
+ */
+function findExhausted(row, component, reading, type) {
+  const cpu = exhaustedCpu(component, reading);
+  // Calls that wait for a core hold a thread, so under a flood full threads may only be a symptom.
+  const resource = isStalling(type)
+    ? (exhaustedPool(row, component, reading, type) ?? cpu)
+    : (cpu ?? exhaustedPool(row, component, reading, type));
+  if (!resource) return null;
+
+  const { rate, errors, rejected } = reading;
   // as for `errors`, of which the dropped calls are a part
   const ended = total(component.incoming, (link) => row.rate("link_ended", link.index));
-  const dropped = {
-    type,
-    dropped_per_s: rejected,
-    dropped_share: rate === null ? null : Math.min(errors ?? 0, ratio(rejected, ended) ?? 0),
+  const dropped_share = rate === null ? null : Math.min(errors ?? 0, ratio(rejected, ended) ?? 0);
+  return { ...resource, type, dropped_per_s: rejected, dropped_share };
+}
+
+/** The threads, connections or SYN backlog of a component if the attack takes them, or null. */
+function exhaustedPool(row, { index, kind, part }, { threads }, type) {
+  if (!threads || kind === "queue") return null;
+  const attacker = row.count("attack_threads", index); // null in a run without figures
+  const isFullNow = threads.used / threads.limit >= FULL;
+  const isFull = isFullNow || (!isStalling(type) && row.value("pool_utilisation", index) >= FULL);
+  const isAttacked = isStalling(type)
+    ? attacker > 0 || (attacker === null && isFull)
+    : isFull && attacker >= MATERIAL * threads.limit;
+  if (!isAttacked) return null;
+  return {
+    resource: poolName(kind, type),
+    limit: threads.limit,
+    attacker,
+    users: attacker === null ? null : threads.used - attacker,
+    full: isFull && !part.cookies,
   };
-  const attacker = row.count("attack_threads", index);
-  const stalls = type === "syn_flood" || type === "slowloris";
-  const isFull =
-    Boolean(threads) &&
-    Math.max(threads.used / threads.limit, stalls ? 0 : row.value("pool_utilisation", index)) >=
-      FULL;
-  const isBusy =
-    kind !== "function" &&
-    utilisation >= FULL &&
-    attack_rate >= MATERIAL * (rate + attack_rate) &&
-    attack_rate > 0;
-  if (
-    threads &&
-    kind !== "queue" &&
-    (stalls
-      ? attacker > 0 || (attacker === null && isFull)
-      : !isBusy && isFull && attacker >= MATERIAL * threads.limit)
-  ) {
-    const resource =
-      type === "syn_flood" ? "syn_backlog" : kind === "service" ? "threads" : "connections";
-    return {
-      resource,
-      limit: threads.limit,
-      attacker,
-      users: attacker === null ? null : threads.used - attacker,
-      full: isFull && !part.cookies,
-      ...dropped,
-    };
-  }
-  if (!isBusy) return null;
-  const limit = total(
-    nodes.filter((_, at) => !["down", "off"].includes(instances[at].state)),
-    ({ node }) => node.fields.cores,
-  );
+}
+
+function poolName(kind, type) {
+  if (type === "syn_flood") return "syn_backlog";
+  return kind === "service" ? "threads" : "connections";
+}
+
+/** The cores of a component if they are busy and the attack has a material share, or null. */
+function exhaustedCpu({ kind, nodes }, { rate, attack_rate, utilisation, instances }) {
+  const isBusy = kind !== "function" && utilisation >= FULL;
+  const isMaterial = attack_rate > 0 && attack_rate >= MATERIAL * (rate + attack_rate);
+  if (!isBusy || !isMaterial) return null;
+  const running = nodes.filter((_, at) => !["down", "off"].includes(instances[at].state));
+  const cores = total(running, ({ node }) => node.fields.cores);
+  // An estimate: the busy cores are divided in proportion to the calls.
   const share = attack_rate / (rate + attack_rate);
   return {
     resource: "cpu",
-    limit,
-    attacker: share * utilisation * limit,
-    users: (1 - share) * utilisation * limit,
+    limit: cores,
+    attacker: share * utilisation * cores,
+    users: (1 - share) * utilisation * cores,
     full: true,
-    ...dropped,
   };
 }
 

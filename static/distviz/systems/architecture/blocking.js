@@ -1,7 +1,7 @@
 // The bottleneck with its demand and capacity, and the components that are blocked on it;
 // see readings.js.
 
-import { drainRate, isUneven, startRate } from "./component_readings.js";
+import { drainRate, startRate } from "./component_readings.js";
 import { ratio, total } from "./figures.js";
 
 /** The values of the column `bottleneck_resource`. */
@@ -39,9 +39,9 @@ const BLOCKED = 1 / 3;
 export function findBottleneck(row, components, readings) {
   const saturated = Boolean(row.diagnosis("saturated"));
   const found = row.meta && !row.window_ns ? undefined : components[row.diagnosis("bottleneck")];
-  const leading = saturated && found ? callersOf(found) : new Set();
+  const upstream = saturated && found ? callersOf(found) : new Set();
   for (const component of components)
-    readings.get(component.name).blocked_on = blockedOn(row, component, readings, found, leading);
+    readings.get(component.name).blocked_on = blockedOn(row, component, readings, found, upstream);
   if (!found) return null;
   const resource = RESOURCES[row.diagnosis("bottleneck_resource")];
   const target = components[row.diagnosis("bottleneck_target") ?? -1];
@@ -79,47 +79,65 @@ function callersOf(component) {
   return found;
 }
 
-function blockedOn(row, component, readings, bottleneck, leading) {
-  const { index, kind, outgoing } = component;
-  const { stalled, threads, function: pool } = readings.get(component.name);
-  if (kind === "clients") return null;
-  if (!row.meta)
-    return leading.has(component) &&
-      component !== bottleneck &&
-      threads &&
-      threads.used >= FULL * threads.limit
-      ? bottleneck.name
-      : null;
-  const open = (link) =>
-    row.count("link_open", link.index) + row.count("link_pool_queued", link.index);
-  const used = threads?.used ?? pool?.busy ?? 0;
+/**
+ * The name of the component for which `component` waits, or null.
+ * `upstream`: the bottleneck and its callers if it is saturated, and otherwise empty.
+ */
+function blockedOn(row, component, readings, bottleneck, upstream) {
+  if (component.kind === "clients") return null;
+  const reading = readings.get(component.name);
+  if (!row.meta) {
+    // A run without figures does not record for what the threads wait.
+    const isCaller = upstream.has(component) && component !== bottleneck;
+    const isFull = reading.threads && reading.threads.used >= FULL * reading.threads.limit;
+    return isCaller && isFull ? bottleneck.name : null;
+  }
+  const isBlocked =
+    component !== bottleneck && waitsForBottleneck(row, component, reading, bottleneck, upstream);
+  // In a deadlock each names the next, so that the status line can follow the cycle.
+  if (isBlocked && !isDeadlockedWith(bottleneck, component, readings)) return bottleneck.name;
+  return reading.stalled ? mostAwaitedStalled(row, component, readings) : null;
+}
+
+/** Whether the calls that lead to the bottleneck have used up a connection pool or the threads. */
+function waitsForBottleneck(row, { index, outgoing }, reading, bottleneck, upstream) {
+  const towards = outgoing.filter(({ target }) => upstream.has(target));
+  if (towards.some((link) => lacksConnections(row, link))) return true;
+
+  const used = reading.threads?.used ?? reading.function?.busy ?? 0;
   const isFull = used > 0 && row.value("pool_utilisation", index) >= FULL;
-  const isDeadlocked = () =>
-    stalled && readings.get(bottleneck.name).stalled && callersOf(component).has(bottleneck);
-  const waiting = total(
-    outgoing.filter(
-      ({ target }) => leading.has(target) && (target.kind !== "queue" || target === bottleneck),
-    ),
-    open,
+  if (!isFull && !reading.stalled) return false;
+  // A queue responds at once, whatever happens behind it.
+  const awaited = towards.filter(({ target }) => target.kind !== "queue" || target === bottleneck);
+  const waiting = total(awaited, (link) => unfinishedCalls(row, link));
+  return waiting > 0 && waiting >= BLOCKED * used;
+}
+
+function lacksConnections(row, { index }) {
+  return (
+    row.count("link_pool_queued", index) > 0 && row.value("link_pool_utilisation", index) >= FULL
   );
-  const lacksConnections = outgoing.some(
-    (link) =>
-      leading.has(link.target) &&
-      row.count("link_pool_queued", link.index) > 0 &&
-      row.value("link_pool_utilisation", link.index) >= FULL,
+}
+
+/** The calls on a link that are under way or wait for a connection. */
+function unfinishedCalls(row, { index }) {
+  return row.count("link_open", index) + row.count("link_pool_queued", index);
+}
+
+/** Whether both are stalled, and the bottleneck in turn waits for `component`. */
+function isDeadlockedWith(bottleneck, component, readings) {
+  const areStalled = [component, bottleneck].every(({ name }) => readings.get(name).stalled);
+  return areStalled && callersOf(component).has(bottleneck);
+}
+
+/** The name of the stalled callee to which a component has most unfinished calls, or null. */
+function mostAwaitedStalled(row, { outgoing }, readings) {
+  const calls = (link) => unfinishedCalls(row, link);
+  const stuck = outgoing.filter(
+    (link) => calls(link) > 0 && readings.get(link.target.name).stalled,
   );
-  if (
-    component !== bottleneck &&
-    (lacksConnections || ((isFull || stalled) && waiting > 0 && waiting >= BLOCKED * used)) &&
-    !isDeadlocked()
-  )
-    return bottleneck.name;
-  const [longest] = stalled
-    ? outgoing
-        .filter((link) => open(link) > 0 && readings.get(link.target.name).stalled)
-        .sort((a, b) => open(b) - open(a))
-    : [];
-  return longest?.target.name ?? null;
+  const [worst] = stuck.sort((a, b) => calls(b) - calls(a));
+  return worst?.target.name ?? null;
 }
 
 /**
@@ -157,24 +175,19 @@ function demandOf(row, bottleneck, link, readings) {
 }
 
 function poolCapacity(row, { index, source }, resource, readings) {
-  const isEven =
-    resource === "connection_pool" && !isUneven(row, source, readings.get(source.name).instances);
-  return isEven
-    ? ratio(
-        row.rate("link_pool_acquired", index) || null,
-        row.value("link_pool_utilisation", index),
-      )
-    : null;
+  if (resource !== "connection_pool" || readings.get(source.name).uneven) return null;
+  const acquired = row.rate("link_pool_acquired", index) || null;
+  return ratio(acquired, row.value("link_pool_utilisation", index));
 }
 
 /**
  * By the utilisation law: what it completes, divided by the utilisation of the resource.
  * Null for faults and for causes such as errors.
  */
-function capacityOf(row, component, resource, { instances }) {
+function capacityOf(row, component, resource, { uneven }) {
   const completed =
     resource === "deliveries" ? drainRate(row, component) : row.value("completed", component.index);
-  if (!completed || isUneven(row, component, instances)) return null;
+  if (!completed || uneven) return null;
   if (resource === "cores" || POOLS.includes(resource))
     return ratio(
       completed,

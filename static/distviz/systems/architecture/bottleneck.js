@@ -6,11 +6,17 @@ import { DEGRADED, FAILED, cause, finding } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { LONG_AT_COMPONENT, LONG_PER_CORE } from "../../lib/thresholds.js";
 import { lastSample } from "../../trace/gauges.js";
-import { latched, sampled, switched, windowOf } from "../../trace/progress.js";
+import { isDraining, latched, sampled, switched, trendOf, windowOf } from "../../trace/progress.js";
 import { RESOURCES } from "./blocking.js";
 
 /** Causes that are not a lack of capacity. */
 const FAILING = ["slow", "errors", "network"];
+/** Causes with which a component does not work at its capacity, so its queue is no overload. */
+const NOT_WORKING = ["paused", "unreachable", "down", "deadlock", ...FAILING];
+/** A queue of this depth (see `longestQueue`) is long at once, and a failure if it grows. */
+const DEEP = 3;
+/** The depths below which that ends. They are lower, so that the status does not flap. */
+const ENDS_BELOW = { long: 0.4, growing: 1.5 };
 /** These fill up however many cores there are, as in guess_note.py. */
 const POOLS = ["threads", "connection_pool", "max_connections"];
 const BUSY = 0.9;
@@ -96,51 +102,54 @@ function saturatedAt(store, t_ns, components, queue) {
 }
 
 /**
- * {backlog: the finding about a long queue, or null; limits: the causes; unexplained: none of them
- * makes requests fail}.
- * `failing`: whether clients' requests fail.
+ * `failing`: whether clients' requests fail. Returns:
+ *
+ *   backlog       the finding about a long queue, or null
+ *   limits        the causes: an attack, the bottleneck, a throttled function
+ *   unexplained   there is a cause, but none that makes requests fail
  */
 export function bottleneckFindings({ frame: { t_ns, nodes }, store }, readings, failing) {
   const components = componentsOf(nodes);
   const queue = longestQueue(lastSample(store, t_ns), components);
   if (!queue) return { backlog: null, limits: [] };
+  const depthAt = (at_ns) => longestQueue(lastSample(store, at_ns), components).depth;
+  const isLong = queue.count > 0 && (queue.depth >= DEEP || hasBeenLong(store, t_ns, depthAt));
+  // A saturated resource is not worth a clause while nobody suffers from it.
+  if (!failing && !isLong) return { unexplained: false, backlog: null, limits: [] };
+
   const saturated = saturatedAt(store, t_ns, components, queue);
-  const window_ns = windowOf(store);
-  const depth = (at_ns) => longestQueue(lastSample(store, at_ns), components).depth;
-  const long =
-    queue.count > 0 &&
-    (queue.depth >= 3 ||
-      latched(store, t_ns, (at_ns) =>
-        switched(
-          Math.min(depth(at_ns), depth(at_ns - window_ns / 2)) >= 1 || depth(at_ns) >= 3,
-          depth(at_ns) < 0.4,
-        ),
-      ));
-  const [attacked] =
-    failing || long ? [...readings.components].filter(([, { exhausted }]) => exhausted?.full) : [];
-  const limiting =
-    saturated &&
-    (failing || long) &&
-    saturated.component.name !== attacked?.[0] &&
-    limit(saturated, readings, failing);
-  const isAside = Boolean(failing && limiting && readings.bottleneck?.awaited === false);
-  const named = isAside ? t("behind a queue, {fact}", { fact: limiting }) : limiting;
-  const throttled = failing
-    ? [...readings.components].filter(
-        ([name, reading]) => isThrottled(reading) && !(named && name === saturated.component.name),
-      )
-    : [];
-  return {
-    unexplained: isAside && !attacked && !throttled.length,
-    backlog: long ? backlog(store, t_ns, queue.at, readings, saturated, depth) : null,
-    limits: [
-      attacked && attack(...attacked),
-      named && withGuesses(named, saturated, store.config.parts),
-      throttled.length > 0 && t("{component} is throttling calls", { component: throttled[0][0] }),
-    ]
-      .filter(Boolean)
-      .map((fact) => cause(fact)),
-  };
+  const { facts, unexplained } = findLimits(saturated, readings, failing, store.config.parts);
+  let backlog = null;
+  if (isLong) {
+    const isGrowing = hasBeenGrowing(store, t_ns, depthAt);
+    backlog = describeBacklog(queue.at, isGrowing, saturated, readings);
+  }
+  return { unexplained, backlog, limits: facts.map((fact) => cause(fact)) };
+}
+
+/** {facts: the clauses of `limits`, unexplained}. An attack replaces its victim's other clause. */
+function findLimits(saturated, readings, failing, parts) {
+  const components = [...readings.components];
+  const facts = [];
+
+  const attacked = components.find(([, { exhausted }]) => exhausted?.full);
+  if (attacked) facts.push(attack(...attacked));
+
+  const bottleneck = saturated?.component.name;
+  const clause = saturated && bottleneck !== attacked?.[0] && limit(saturated, readings, failing);
+  // Clients do not wait for what is behind a queue, so it cannot be why their requests fail.
+  const isAside = Boolean(failing && clause && readings.bottleneck?.awaited === false);
+  if (clause) {
+    const fact = isAside ? t("behind a queue, {fact}", { fact: clause }) : clause;
+    facts.push(withGuesses(fact, saturated, parts));
+  }
+
+  const hasClause = (name) => clause && name === bottleneck;
+  const throttled =
+    failing && components.find(([name, reading]) => isThrottled(reading) && !hasClause(name));
+  if (throttled) facts.push(t("{component} is throttling calls", { component: throttled[0] }));
+
+  return { facts, unexplained: isAside && !attacked && !throttled };
 }
 
 /**
@@ -160,50 +169,61 @@ function withGuesses(fact, { component: { name }, resource }, parts) {
 const isThrottled = ({ kind, rate, rejected }) =>
   kind === "function" && rejected > 0 && rejected >= THROTTLED * rate;
 
-/** A long queue. It counts as an overload from when it grows until it drains. */
-function backlog(store, t_ns, at, readings, saturated, depth) {
-  const growing = latched(store, t_ns, (at_ns) => {
-    const [now, before, earlier, earliest] = [0, 1, 2, 3].map(
-      (windows) => sampled(store, "waiting", at_ns - windows * windowOf(store)) || 0,
-    );
-    const draining =
-      now < 0.6 * earlier || (now < before && before < earlier && earlier < earliest);
-    return switched(
-      depth(at_ns) >= 3 && now > before && before > earlier && now > 1.1 * earliest,
-      depth(at_ns) < 1.5 || draining,
-    );
+/** A queue that is not deep must also have been long half a window ago, so a burst is ignored. */
+function hasBeenLong(store, t_ns, depthAt) {
+  const half_ns = windowOf(store) / 2;
+  return latched(store, t_ns, (at_ns) => {
+    const depth = depthAt(at_ns);
+    const hasLasted = depth >= 1 && depthAt(at_ns - half_ns) >= 1;
+    return switched(hasLasted || depth >= DEEP, depth < ENDS_BELOW.long);
   });
-  const working =
-    [saturated?.component, saturated?.queuedAt].includes(at) &&
-    !["paused", "unreachable", "down", "deadlock", ...FAILING].includes(saturated.resource);
+}
+
+/** True from when the queues have grown for two windows in a row until they drain. */
+function hasBeenGrowing(store, t_ns, depthAt) {
+  const queuedAt = (at_ns) => sampled(store, "waiting", at_ns) || 0;
+  return latched(store, t_ns, (at_ns) => {
+    const depth = depthAt(at_ns);
+    const trend = trendOf(store, at_ns, queuedAt);
+    const { now, before, earlier, earliest } = trend;
+    const grows = now > before && before > earlier && now > 1.1 * earliest;
+    return switched(depth >= DEEP && grows, depth < ENDS_BELOW.growing || isDraining(trend));
+  });
+}
+
+/** The finding about the long queue `at` a component. */
+function describeBacklog(at, isGrowing, saturated, readings) {
+  const isForBottleneck = at === saturated?.component || at === saturated?.queuedAt;
+  const lacksCapacity = isForBottleneck && !NOT_WORKING.includes(saturated.resource);
   const { demand, capacity } = readings.bottleneck ?? {};
-  const isWorse = growing && !(working && demand < EASED * capacity);
-  const count = readings.components.get(at.name).queued;
+  const hasEased = lacksCapacity && demand < EASED * capacity;
+  const fact = queueClause(at, readings.components.get(at.name).queued, saturated);
+  if (!isGrowing || hasEased) return finding(DEGRADED, fact);
+  return finding(FAILED, fact, { label: lacksCapacity ? t("Overload") : t("Growing backlog") });
+}
+
+function queueClause(at, count, saturated) {
   const values = { count: number(count), at: at.name };
-  const fact =
-    saturated?.resource === "unreachable" && saturated.component === at
-      ? tn(
-          "{count} request to {at} is hanging",
-          "{count} requests to {at} are hanging",
-          count,
-          values,
-        )
-      : at.kind === "queue"
-        ? tn(
-            "{count} message is queued in {at}",
-            "{count} messages are queued in {at}",
-            count,
-            values,
-          )
-        : tn(
-            "{count} request is queued at {at}",
-            "{count} requests are queued at {at}",
-            count,
-            values,
-          );
-  return finding(isWorse ? FAILED : DEGRADED, fact, {
-    label: isWorse ? (working ? t("Overload") : t("Growing backlog")) : undefined,
-  });
+  if (saturated?.resource === "unreachable" && saturated.component === at)
+    return tn(
+      "{count} request to {at} is hanging",
+      "{count} requests to {at} are hanging",
+      count,
+      values,
+    );
+  if (at.kind === "queue")
+    return tn(
+      "{count} message is queued in {at}",
+      "{count} messages are queued in {at}",
+      count,
+      values,
+    );
+  return tn(
+    "{count} request is queued at {at}",
+    "{count} requests are queued at {at}",
+    count,
+    values,
+  );
 }
 
 /** The clause about the bottleneck; none for a fault, which has its own. */

@@ -165,6 +165,7 @@ function resources(row, component, instances) {
       resource: null,
       queued: 0,
       queue_limit: null,
+      uneven: false,
       wait_ms: null,
       threads: null,
       queued_for_connection: 0,
@@ -189,6 +190,9 @@ function resources(row, component, instances) {
   const limit =
     row.count("thread_limit", index) ?? total(nodes, ({ node }) => node.fields.threads ?? 0);
   const recorded = row.level("utilisation", index);
+  const uneven = isUneven(row, component, instances);
+  const hasNoRate = uneven || instances.some(({ state }) => state === "paused");
+  const wait_ms = hasNoRate ? null : ratio(1000 * queued, drainRate(row, component));
   return {
     utilisation: row.meta
       ? row.value("utilisation", index)
@@ -199,12 +203,8 @@ function resources(row, component, instances) {
     resource: kind === "function" ? "concurrency" : "cores",
     queued,
     queue_limit,
-    wait_ms:
-      queued === 0
-        ? 0
-        : instances.some(({ state }) => state === "paused") || isUneven(row, component, instances)
-          ? null
-          : ratio(1000 * queued, drainRate(row, component)),
+    uneven,
+    wait_ms: queued === 0 ? 0 : wait_ms,
     queued_for_connection,
     connections,
     threads: connections
@@ -220,14 +220,11 @@ function resources(row, component, instances) {
  * Its total rate then gives neither a wait nor a capacity.
  */
 export function isUneven(row, { kind, nodes }, instances) {
-  const queues = nodes
-    .filter((_, at) => instances[at].state === "up")
-    .map((instance) => levelOf(row, { nodes: [instance] }, "waiting", "outside"));
-  return (
-    kind === "service" &&
-    queues.length > 1 &&
-    Math.max(...queues) > 0.8 * total(queues, (queued) => queued)
-  );
+  if (kind !== "service") return false;
+  const running = nodes.filter((_, at) => instances[at].state === "up");
+  if (running.length < 2) return false;
+  const queues = running.map((node) => levelOf(row, { nodes: [node] }, "waiting", "outside"));
+  return Math.max(...queues) > 0.8 * total(queues, (queued) => queued);
 }
 
 /**

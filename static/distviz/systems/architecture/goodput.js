@@ -79,21 +79,27 @@ function reasonsOf(row, components, readings, failed) {
  * It stands in for the origin where none is recorded, as in the warm-up.
  */
 function failingComponent(readings, components, reason) {
-  const failures = ({ name }) => (readings.get(name).errors ?? 0) * readings.get(name).rate;
-  const own = (component) =>
-    ["rejected", "throttled"].includes(reason)
-      ? readings.get(component.name).rejected
-      : failures(component) -
-        (component.kind === "queue"
-          ? 0
-          : total(component.outgoing, ({ target }) => failures(target)));
-  const candidates = components.filter(
-    (component) => component.kind !== "clients" && (failures(component) > 0 || own(component) > 0),
-  );
-  return (
-    candidates.reduce(
-      (found, component) => (!found || own(component) >= own(found) ? component : found),
-      null,
-    )?.name ?? null
-  );
+  const isRefusal = reason === "rejected" || reason === "throttled";
+  let worst = null;
+  for (const component of components) {
+    if (component.kind === "clients") continue;
+    const { name } = component;
+    const rate = isRefusal ? readings.get(name).rejected : ownFailureRate(component, readings);
+    const fails = rate > 0 || failureRate(component, readings) > 0;
+    if (fails && (!worst || rate >= worst.rate)) worst = { name, rate };
+  }
+  return worst?.name ?? null;
+}
+
+function failureRate({ name }, readings) {
+  const { errors, rate } = readings.get(name);
+  return (errors ?? 0) * rate;
+}
+
+/** The failures per second of a component, less those that it only passes on from its callees. */
+function ownFailureRate(component, readings) {
+  const failures = failureRate(component, readings);
+  // A queue has responded before its consumers run, so it passes on none.
+  if (component.kind === "queue") return failures;
+  return failures - total(component.outgoing, ({ target }) => failureRate(target, readings));
 }

@@ -31,6 +31,7 @@
 //     rejected,                the RATE of calls that it rejects or throttles itself
 //     attack_rate, utilisation, resource: "cores" | "concurrency" | null,
 //     queued, queue_limit, wait_ms,
+//     uneven,                  nearly all of a service's queue is at one of its running instances
 //     of_busiest,              `utilisation` is that of the busiest instance, not the mean
 //     threads: null | {used, limit}, blocked_on: name | null,
 //     queued_for_connection,   the part of `queued` that waits for a connection of one of its pools

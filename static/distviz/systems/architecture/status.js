@@ -159,28 +159,17 @@ function deadlock({ components, bottleneck }) {
 const countersAt = (store, t_ns) =>
   store.segment(store.shownAt(Math.max(0, t_ns)))?.keyframe.nodes ?? [];
 
-/**
- * Dead letters are a failure while they accumulate and a degradation afterwards.
- * Runs of older engines have no gauge for them.
- */
+/** Dead letters are a failure while they accumulate and a degradation afterwards. */
 function deadLetters({ frame: { t_ns, nodes, gauges }, store, progress }) {
-  const exact = gauges.dead_letters >= 0;
-  const countAt = (at_ns) =>
-    exact
-      ? sampled(store, "dead_letters", at_ns) || 0
-      : countersAt(store, at_ns).reduce((sum, { fields }) => sum + (fields.dead_letters ?? 0), 0);
-  const count = exact ? gauges.dead_letters : countAt(t_ns);
+  // Runs of older engines have no gauge, and their counters lag by up to a window.
+  const hasGauge = gauges.dead_letters >= 0;
+  const countAt = (at_ns) => (hasGauge ? sampledDeadLetters : countedDeadLetters)(store, at_ns);
+  const count = hasGauge ? gauges.dead_letters : countAt(t_ns);
   if (!count) return null;
-  const span_ns = Math.max(windowOf(store), store.window_ns);
-  const piling = latched(store, t_ns, (at_ns) =>
-    switched(
-      countAt(at_ns) - countAt(at_ns - span_ns) >= SEVERAL,
-      countAt(at_ns) === countAt(at_ns - span_ns),
-    ),
-  );
+
   const queues = componentsOf(nodes).filter(({ kind }) => kind === "queue");
   const values = {
-    count: exact ? number(count) : t("at least {count}", { count: number(count) }),
+    count: hasGauge ? number(count) : t("at least {count}", { count: number(count) }),
     queue: queues.length === 1 ? queues[0].name : t("the queues"),
   };
   const fact = tn(
@@ -190,7 +179,26 @@ function deadLetters({ frame: { t_ns, nodes, gauges }, store, progress }) {
     values,
   );
   if (count <= NEGLIGIBLE * progress.succeeded) return finding(HEALTHY, fact);
-  return piling ? finding(FAILED, fact, { label: t("Dead letters") }) : finding(DEGRADED, fact);
+  if (!isAccumulating(store, t_ns, countAt)) return finding(DEGRADED, fact);
+  return finding(FAILED, fact, { label: t("Dead letters") });
+}
+
+function sampledDeadLetters(store, t_ns) {
+  return sampled(store, "dead_letters", t_ns) || 0;
+}
+
+function countedDeadLetters(store, t_ns) {
+  return countersAt(store, t_ns).reduce((sum, { fields }) => sum + (fields.dead_letters ?? 0), 0);
+}
+
+/** True from when `countAt(time)` has recently risen by several until it has stopped rising. */
+function isAccumulating(store, t_ns, countAt) {
+  // At least a segment, because counters do not change within one.
+  const span_ns = Math.max(windowOf(store), store.window_ns);
+  return latched(store, t_ns, (at_ns) => {
+    const rise = countAt(at_ns) - countAt(at_ns - span_ns);
+    return switched(rise >= SEVERAL, rise === 0);
+  });
 }
 
 function slowed({ components }) {

@@ -4,7 +4,6 @@
 import { number, span, three } from "../../lib/format.js";
 import {
   DEGRADED,
-  FAILED,
   HEALTHY,
   OUTAGE,
   byLane,
@@ -16,11 +15,10 @@ import {
   statusOf,
 } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
-import { LONG_PER_SLOT } from "../../lib/thresholds.js";
-import { lastSample } from "../../trace/gauges.js";
-import { latched, progressAt, switched, windowOf } from "../../trace/progress.js";
+import { progressAt } from "../../trace/progress.js";
 import { REQUESTS, fewFailures, serviceFindings } from "../../stage/status_line.js";
 import { errorShare } from "../../stage/server_faults.js";
+import { backlogFinding } from "./backlog_finding.js";
 import { faultOf } from "./marks/server.js";
 import { strategyTitle } from "./marks/strategy.js";
 import { approximate } from "./marks/text.js";
@@ -57,7 +55,7 @@ export function statusLine(lane, t_ns) {
   const symptoms = [
     ...unavailable(now, byAction),
     ...serviceFindings(store, t_ns, progress, faults.length > 0, REQUESTS),
-    backlog(store, now),
+    backlogFinding(store, now),
     hanging(now),
   ].filter(Boolean);
   const status = statusOf([
@@ -217,93 +215,6 @@ function faultsOf({ servers, balancers }, counts) {
         tn("{nodes} is out of rotation", "{nodes} are out of rotation", count, values),
     ),
   ].filter(Boolean);
-}
-
-/**
- * A long queue at one server or overall.
- * It counts as an overload from when it grows until it drains.
- */
-function backlog(store, { t_ns, servers, queue, queued, held, pending }) {
-  const slots = Math.max(
-    1,
-    servers.reduce((sum, server) => sum + (server.state === "up" ? server.slots : 0), 0),
-  );
-  const depth = (queues, all) =>
-    Math.max(
-      all / slots / (LONG_PER_SLOT / 2),
-      ...servers.map((server, index) => (queues[index] ?? 0) / server.slots / LONG_PER_SLOT),
-    );
-  const past = (at_ns) => {
-    const found = lastSample(store, at_ns);
-    if (!found) return { depth: 0, queued: 0 };
-    const { row, samples, servers: columns } = found;
-    const width = columns.queue.length / samples.t_ns.length;
-    const { balancers = [] } = store.segment(store.shownAt(at_ns))?.keyframe ?? {};
-    const forCores = balancers.reduce(
-      (sum, { cores, inside, busy_cores: busy }) => sum + (cores ? inside - busy : 0),
-      0,
-    );
-    const all = samples.queued[row] + (samples.pending?.[row] ?? 0) + forCores;
-    return {
-      depth: depth(columns.queue.subarray(row * width, (row + 1) * width), all),
-      queued: all,
-    };
-  };
-  const window_ns = windowOf(store);
-  const long = latched(store, t_ns, (at_ns) =>
-    switched(
-      Math.min(past(at_ns).depth, past(at_ns - window_ns / 2).depth) >= 1 || past(at_ns).depth >= 3,
-      past(at_ns).depth < 0.5,
-    ),
-  );
-  const current = depth(queue, queued); // the samples lag behind: a crash empties a queue at once
-  if (current < 0.25 || !(long || current >= 3)) return null;
-  const growing =
-    current >= 0.75 &&
-    latched(store, t_ns, (at_ns) => {
-      const [now, before, earlier, earliest] = [0, 1, 2, 3].map((windows) =>
-        past(at_ns - windows * window_ns),
-      );
-      const draining =
-        now.queued < 0.6 * earlier.queued ||
-        (now.queued < before.queued &&
-          before.queued < earlier.queued &&
-          earlier.queued < earliest.queued);
-      return switched(
-        now.depth >= 3 && now.queued > before.queued && now.queued > 1.1 * earliest.queued,
-        now.depth < 1.5 || draining,
-      );
-    });
-  const place = queue.reduce((most, count, index) => (count > queue[most] ? index : most), 0);
-  const longest = Math.round(queue[place]);
-  const values = {
-    server: servers[place].id,
-    count: number(queued),
-    there: number(longest),
-    others: number(Math.max(0, queued - longest)),
-  };
-  const overload = (fact) => finding(FAILED, fact, { label: t("Overload"), isOverload: true });
-  if (growing && !pending?.count && held.count > queued / 2)
-    return overload(t("the balancer cannot keep up, with about {count} requests queued", values));
-  if (servers.length > 1 && longest > Math.max(1, queued / 2)) {
-    return growing
-      ? overload(
-          t(
-            "{server} cannot keep up: {there} requests are queued there and {others} at other servers",
-            values,
-          ),
-        )
-      : finding(
-          DEGRADED,
-          t("{there} requests are queued at {server} and {others} at other servers", values),
-        );
-  }
-  return growing
-    ? overload(t("the servers cannot keep up, with {count} requests queued", values))
-    : finding(
-        DEGRADED,
-        tn("{count} request is queued", "{count} requests are queued", queued, values),
-      );
 }
 
 /** See stage/adapters.js: the failed requests if the lanes differ in them, else the queued ones. */
