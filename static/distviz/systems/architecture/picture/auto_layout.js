@@ -173,7 +173,7 @@ function straighten(groups, links, axis, gap) {
     .filter(([from, to]) => from.group !== to.group);
   const count = (end, { group }) => between.filter((ends) => ends[end].group === group).length;
   const align = ({ box, group }, other) => {
-    const shift = middleOf(other.box)[axis === "x" ? 0 : 1] - middleOf(box)[axis === "x" ? 0 : 1];
+    const shift = middleOn(axis, other.box) - middleOn(axis, box);
     const moved = boundsOf(group.map((member) => ({ ...member, [axis]: member[axis] + shift })));
     if (
       !encloses(bounds, moved) ||
@@ -192,23 +192,32 @@ function straighten(groups, links, axis, gap) {
 
 /**
  * If the card straight before `name` does not call it, shifts all earlier ranks along `axis` so
- * that its nearest caller is there.
+ * that its nearest caller is there. `along`: the axis in which the ranks follow each other.
  */
 function faceCaller(name, boxes, links, [axis, along]) {
   const box = boxes.find((other) => other.name === name);
-  const offset = (other, side) =>
-    middleOf(other)[side === "x" ? 0 : 1] - middleOf(box)[side === "x" ? 0 : 1];
+  const ahead = (other) => middleOn(along, other) - middleOn(along, box);
+  const aside = (other) => middleOn(axis, other) - middleOn(axis, box);
   const calls = (other) =>
     links.some(({ source, target }) => source === other.name && target === name);
-  const earlier = boxes
-    .filter((other) => offset(other, along) < -1)
-    .sort((a, b) => Math.abs(offset(a, axis)) - Math.abs(offset(b, axis)));
-  const last = Math.max(...earlier.map((other) => offset(other, along)));
-  const previous = earlier.filter((other) => offset(other, along) > last - 1);
+
+  // The middles of one rank are taken to agree within a pixel.
+  const earlier = boxes.filter((other) => ahead(other) < -1);
+  const previousRank = Math.max(...earlier.map(ahead));
+  const previous = earlier.filter((other) => ahead(other) > previousRank - 1);
+  previous.sort((a, b) => Math.abs(aside(a)) - Math.abs(aside(b)));
+
   const caller = previous.find(calls);
-  if (!caller || Math.abs(offset(caller, axis)) <= Math.abs(offset(previous[0], axis)) + 1) return;
-  const shift = offset(caller, axis);
+  if (!caller) return;
+  const shift = aside(caller);
+  const isNearestAlready = Math.abs(shift) <= Math.abs(aside(previous[0])) + 1;
+  if (isNearestAlready) return;
   for (const other of earlier) other[axis] -= shift;
+}
+
+/** The middle of a box on the axis "x" or "y". */
+function middleOn(axis, box) {
+  return middleOf(box)[axis === "x" ? 0 : 1];
 }
 
 /**

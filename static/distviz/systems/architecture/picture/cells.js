@@ -1,6 +1,15 @@
 // A grid of cells that shows how a limited resource is used: execution environments, connections,
 // queued requests.
 
+/** Roughly the share of a column or row that is the gap after its cell. The last one needs none. */
+const GAP = 0.15;
+/** Each [a, b] is a line from (a, b) to (b, a), in shares of a cell's size. */
+const HATCHES = [
+  [0.1, 0.55],
+  [0.14, 0.86],
+  [0.45, 0.9],
+];
+
 /** The smallest round number of things per cell at which `count` things fit into `cells`. */
 export function perCell(count, cells) {
   for (let power = 1; ; power *= 10)
@@ -22,49 +31,47 @@ export function inCells(counts, each) {
 }
 
 /**
- * Draws groups [[cells, style]] row by row into `box`.
+ * Draws groups [[cells, style]] row by row into `box`. Cells that do not fit are left out.
  * A style is that of Pen.paint, and may be `round` or `hatched`.
  */
 export function drawCells(pen, box, { columns, rows }, groups) {
-  const { context } = pen;
-  const step = box.width / (columns - 0.15);
-  const down = Math.min(step * 1.08, box.height / (rows - 0.15));
-  const size = Math.min(step, down) * (groups[0][1].round ? 0.74 : 0.84);
-  let first = 0;
+  const across = box.width / (columns - GAP);
+  const down = Math.min(across * 1.08, box.height / (rows - GAP));
+  const [, firstStyle] = groups[0];
+  const size = Math.min(across, down) * (firstStyle.round ? 0.74 : 0.84);
+  const cornerOf = (index) => [
+    box.x + (index % columns) * across,
+    box.y + Math.floor(index / columns) * down,
+  ];
+  let used = 0;
   for (const [count, style] of groups) {
-    const corners = Array.from(
-      { length: Math.max(0, Math.min(count, columns * rows - first)) },
-      (_, index) => [
-        box.x + ((first + index) % columns) * step,
-        box.y + Math.floor((first + index) / columns) * down,
-      ],
-    );
-    first += corners.length;
-    const inset = style.stroke ? 0.6 : 0;
-    context.beginPath();
-    for (const [x, y] of corners)
-      context.roundRect(
-        x + inset,
-        y + inset,
-        size - 2 * inset,
-        size - 2 * inset,
-        style.round ? size / 2 : size / 4.5,
-      );
-    pen.paint(style);
-    if (!style.hatched) continue;
-    context.beginPath();
-    for (const [x, y] of corners)
-      for (const [a, b] of [
-        [0.1, 0.55],
-        [0.14, 0.86],
-        [0.45, 0.9],
-      ])
-        pen.trace([
-          [x + a * size, y + b * size],
-          [x + b * size, y + a * size],
-        ]);
-    pen.paint({ stroke: style.stroke, weight: size / 9 });
+    const length = Math.max(0, Math.min(count, columns * rows - used));
+    const corners = Array.from({ length }, (_, index) => cornerOf(used + index));
+    used += corners.length;
+    paintCells(pen, corners, size, style);
+    if (style.hatched) hatchCells(pen, corners, size, style.stroke);
   }
+}
+
+function paintCells(pen, corners, size, style) {
+  const inset = style.stroke ? 0.6 : 0; // half of an outline is outside its path
+  const side = size - 2 * inset;
+  const radius = style.round ? size / 2 : size / 4.5;
+  pen.context.beginPath();
+  for (const [x, y] of corners) pen.context.roundRect(x + inset, y + inset, side, side, radius);
+  pen.paint(style);
+}
+
+function hatchCells(pen, corners, size, stroke) {
+  pen.context.beginPath();
+  for (const [x, y] of corners) {
+    for (const [a, b] of HATCHES) {
+      const from = [x + a * size, y + b * size];
+      const to = [x + b * size, y + a * size];
+      pen.trace([from, to]);
+    }
+  }
+  pen.paint({ stroke, weight: size / 9 });
 }
 
 /** One cell, as the key to a grid, on the baseline `y`. */

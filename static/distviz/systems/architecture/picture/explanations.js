@@ -8,11 +8,13 @@
 
 import { number } from "../../../lib/format.js";
 import { t, tn } from "../../../lib/text.js";
-import { RADIUS, drawGauge } from "./card.js";
-import { gaugeOf, isBlocked, isUnreachable, queuedOf, queuedText } from "./card_model.js";
+import { drawGauge } from "./card.js";
+import { gaugeOf, isBlocked, queuedOf, queuedText } from "./card_model.js";
 import { drawCells, drawSwatch, inCells, perCell } from "./cells.js";
-import { durationText, emphasised, known, perSecond, rateText, shareText } from "./figures.js";
+import { emphasised, known, rateText, shareText } from "./figures.js";
 import { SIGNS } from "./icons.js";
+import { drawQueue, drawShortQueue } from "./queue_panel.js";
+import { drawFooter, drawRow } from "./section_parts.js";
 
 export const LONG_QUEUE = 10;
 const RED = { fill: "failedSoft" };
@@ -59,18 +61,6 @@ export function note(text, ink) {
     fill: { failed: "failedSoft", unknown: "unknownSoft" }[ink] ?? "raised",
     stroke: { failed: "wireBad", unknown: "wireWarn" }[ink] ?? "line2",
   };
-}
-
-/** The tinted lower end of a card, from `y` down. */
-function drawFooter(pen, { width, height }, y, fill) {
-  pen.box({ x: 0, y, width, height: height - y }, RADIUS, { fill });
-  pen.box({ x: 0, y, width, height: RADIUS }, 0, { fill });
-}
-
-/** A caption on the left and a value on the right. */
-function drawRow(pen, { x = 12, width }, y, left, right, size = 12) {
-  const used = pen.spans(right, width - 12, y, { align: "right", width: 0.55 * width });
-  pen.spans(left, x, y, { size, width: width - x - 18 - used, least: 10 });
 }
 
 function errorOf(pen, card) {
@@ -291,86 +281,6 @@ function queueOf(card) {
     side: "left",
     otherwise,
   };
-}
-
-function drawShortQueue(pen, size, card) {
-  const queued = queuedOf(card);
-  drawFooter(pen, size, 0, "unknownSoft");
-  pen.text(queuedText(card), 12, 17, {
-    size: 13,
-    bold: true,
-    colour: "unknown",
-    width: size.width - 24,
-  });
-  drawCells(pen, { x: 12, y: 24, width: size.width - 24, height: 14 }, { columns: 23, rows: 2 }, [
-    [Math.ceil(queued / perCell(queued, 46)), { fill: "queued", round: true }],
-  ]);
-}
-
-function drawQueue(pen, size, card) {
-  const { queue_limit, wait_ms, rejected } = isUnreachable(card) ? {} : card.reading;
-  const queued = queuedOf(card);
-  const paused = card.instances.some(({ state }) => state === "paused");
-  // it does not bound calls that wait for a core or at a paused instance
-  const limit = paused || queued > queue_limit ? null : queue_limit;
-  const { width, height } = size;
-  const full = limit > 0 && queued >= 0.98 * limit;
-  const bound = !(limit > 0)
-    ? []
-    : full
-      ? [
-          [width > 200 ? `${t("limit {count}", { count: number(limit) })}: ` : "", "ink2"],
-          [t("full"), "failed", true],
-        ]
-      : [[t("limit {count}", { count: number(limit) }), "ink2"]];
-  drawRow(
-    pen,
-    size,
-    23,
-    [[queuedText(card), "unknown", true]],
-    width > 200 || full ? bound : [],
-    width > 200 ? 17 : 15,
-  );
-  const waits =
-    width > 200
-      ? (time) => t("Wait at the current rate: {time}", { time })
-      : (time) => t("wait {time}", { time });
-  if (known(wait_ms))
-    pen.spans(emphasised(waits, durationText(wait_ms), "ink", "ink2"), 12, 41, {
-      size: 12.5,
-      width: width - 24,
-    });
-  if (isUnreachable(card))
-    pen.text(t("lost in the network"), 12, 41, { size: 12.5, colour: "ink2", width: width - 24 });
-  if (height < 80) return;
-  const top = known(wait_ms) || isUnreachable(card) ? 51 : 34;
-  const grids = [13, 8.6, 6.5].map((step) => ({
-    columns: Math.round((width - 24) / step),
-    rows: Math.floor((height - top - 24) / (1.07 * step)),
-  }));
-  const grid = grids.find(({ columns, rows }) => columns * rows >= queued) ?? grids.at(-1);
-  const each = perCell(queued, grid.columns * grid.rows);
-  const free = limit > queued ? Math.floor((limit - queued) / each) : 0;
-  drawCells(pen, { x: 12, y: top, width: width - 24, height: height - top - 24 }, grid, [
-    [Math.ceil(queued / each), { fill: "queued", round: true }],
-    [free, { fill: "wireWarn", round: true }],
-  ]);
-  const key = [
-    [
-      each > 1 ? t("1 dot = {count} requests", { count: number(each) }) : t("1 dot = 1 request"),
-      "ink2",
-    ],
-  ];
-  const refused =
-    rejected > 0
-      ? [[`× ${t("{rate} rejected", { rate: perSecond(rejected) })}`, "failed", true]]
-      : [];
-  const used = pen.spans(refused, width - 12, height - 9, {
-    size: 11,
-    align: "right",
-    width: width - 24,
-  });
-  if (pen.widthOf(key, 10.5) < width - 32 - used) pen.spans(key, 12, height - 9, { size: 10.5 });
 }
 
 function exhaustedOf(card) {

@@ -20,6 +20,16 @@ export const encloses = (outer, inner) =>
 
 export const clamp = (value, least, most) => Math.max(least, Math.min(most, value));
 
+/** A box on the screen in world coordinates, where screen = world * zoom + (x, y). */
+export function inWorld(box, { x, y, zoom }) {
+  return {
+    x: (box.x - x) / zoom,
+    y: (box.y - y) / zoom,
+    width: box.width / zoom,
+    height: box.height / zoom,
+  };
+}
+
 /** The smallest rectangle around `boxes`. */
 export function boundsOf(boxes) {
   let [left, top, right, bottom] = boxes.length
@@ -34,51 +44,76 @@ export function boundsOf(boxes) {
   return { x: left, y: top, width: right - left, height: bottom - top };
 }
 
-/** Whether the polyline passes through the rectangle. */
-export function passesThrough(points, { x, y, width, height }) {
-  const [right, bottom] = [x + width, y + height];
+/**
+ * Whether the polyline passes through the rectangle. Touching it does not count.
+ *
+ * By the separating axis theorem, a segment misses a rectangle only if it lies beyond one of the
+ * four edges, or if the whole rectangle lies on one side of the segment's line.
+ */
+export function passesThrough(points, box) {
   for (let at = 1; at < points.length; at += 1) {
     const a = points[at - 1];
     const b = points[at];
-    if (
-      (a[0] <= x && b[0] <= x) ||
-      (a[0] >= right && b[0] >= right) ||
-      (a[1] <= y && b[1] <= y) ||
-      (a[1] >= bottom && b[1] >= bottom)
-    )
-      continue;
-    const [dx, dy] = [b[0] - a[0], b[1] - a[1]];
-    const distance = dx * (y + height / 2 - a[1]) - dy * (x + width / 2 - a[0]);
-    if (Math.abs(distance) < (Math.abs(dx) * height + Math.abs(dy) * width) / 2) return true;
+    if (!isBeyondAnEdge(a, b, box) && lineCuts(a, b, box)) return true;
   }
   return false;
 }
 
-/** Whether the polyline crosses the segment from `p` to `q`. */
+function isBeyondAnEdge(a, b, { x, y, width, height }) {
+  if (a[0] <= x && b[0] <= x) return true;
+  if (a[1] <= y && b[1] <= y) return true;
+  const right = x + width;
+  if (a[0] >= right && b[0] >= right) return true;
+  const bottom = y + height;
+  return a[1] >= bottom && b[1] >= bottom;
+}
+
+/** Whether the infinite line through `a` and `b` cuts the rectangle. */
+function lineCuts(a, b, { x, y, width, height }) {
+  const dx = b[0] - a[0];
+  const dy = b[1] - a[1];
+  const toMiddleX = x + width / 2 - a[0];
+  const toMiddleY = y + height / 2 - a[1];
+  // Both are measured at right angles to the line, and multiplied by the distance from a to b.
+  const lineToMiddle = Math.abs(dx * toMiddleY - dy * toMiddleX);
+  const middleToCorner = (Math.abs(dx) * height + Math.abs(dy) * width) / 2;
+  return lineToMiddle < middleToCorner;
+}
+
+/**
+ * Whether the polyline crosses the segment from `p` to `q`.
+ * Two segments cross if the ends of each lie on different sides of the other.
+ */
 export function crosses(points, p, q) {
-  const side = (a, b, c) =>
-    Math.sign((b[0] - a[0]) * (c[1] - a[1]) - (b[1] - a[1]) * (c[0] - a[0]));
-  return points.some(
-    (b, at) =>
-      at > 0 &&
-      side(p, q, points[at - 1]) !== side(p, q, b) &&
-      side(points[at - 1], b, p) !== side(points[at - 1], b, q),
-  );
+  for (let at = 1; at < points.length; at += 1) {
+    const a = points[at - 1];
+    const b = points[at];
+    if (sideOf(p, q, a) !== sideOf(p, q, b) && sideOf(a, b, p) !== sideOf(a, b, q)) return true;
+  }
+  return false;
+}
+
+/** 1 or -1 for the two sides of a line, and 0 on it: the sign of the cross product. */
+function sideOf([fromX, fromY], [toX, toY], [x, y]) {
+  return Math.sign((toX - fromX) * (y - fromY) - (toY - fromY) * (x - fromX));
 }
 
 /** The distance of a point from the polyline. */
 export function distanceTo(points, x, y) {
   let least = Infinity;
-  for (let at = 1; at < points.length; at += 1) {
-    const [[x0, y0], [x1, y1]] = [points[at - 1], points[at]];
-    const share = clamp(
-      ((x - x0) * (x1 - x0) + (y - y0) * (y1 - y0)) / ((x1 - x0) ** 2 + (y1 - y0) ** 2 || 1),
-      0,
-      1,
-    );
-    least = Math.min(least, Math.hypot(x0 + share * (x1 - x0) - x, y0 + share * (y1 - y0) - y));
-  }
+  for (let at = 1; at < points.length; at += 1)
+    least = Math.min(least, distanceToSegment(points[at - 1], points[at], x, y));
   return least;
+}
+
+/** The nearest point of a segment is the projection onto its line, or else one of its ends. */
+function distanceToSegment([x0, y0], [x1, y1], x, y) {
+  const dx = x1 - x0;
+  const dy = y1 - y0;
+  const squaredLength = dx ** 2 + dy ** 2 || 1; // a polyline may repeat a point
+  const projection = ((x - x0) * dx + (y - y0) * dy) / squaredLength;
+  const share = clamp(projection, 0, 1);
+  return Math.hypot(x0 + share * dx - x, y0 + share * dy - y);
 }
 
 /**
@@ -136,40 +171,46 @@ export function shortenedTo(route, length) {
   return [...route.points.filter((_, at) => at === 0 || route.reached[at] < length), [x, y]];
 }
 
-/** The points of a cubic Bézier curve. */
+/** The points of the cubic Bézier curve from `a` to `d` with the control points `b` and `c`. */
 export function curve(a, b, c, d, steps = 16) {
   const points = [];
   for (let step = 0; step <= steps; step += 1) {
     const s = step / steps;
-    const r = 1 - s;
-    const along = (axis) =>
-      r * r * r * a[axis] + 3 * r * r * s * b[axis] + 3 * r * s * s * c[axis] + s * s * s * d[axis];
-    points.push([along(0), along(1)]);
+    const rest = 1 - s;
+    // Each point is a weighted mean of the four, with the Bernstein polynomials as weights.
+    const weightA = rest * rest * rest;
+    const weightB = 3 * rest * rest * s;
+    const weightC = 3 * rest * s * s;
+    const weightD = s * s * s;
+    const mean = (axis) =>
+      weightA * a[axis] + weightB * b[axis] + weightC * c[axis] + weightD * d[axis];
+    points.push([mean(0), mean(1)]);
   }
   return points;
 }
 
 /** The polyline with round corners. */
 export function rounded(corners, radius) {
-  const towards = (from, to, length) =>
-    from.map(
-      (value, axis) =>
-        value + ((to[axis] - value) * length) / (Math.hypot(to[0] - from[0], to[1] - from[1]) || 1),
-    );
   return corners.flatMap((corner, at) => {
     if (at === 0 || at === corners.length - 1) return [corner];
-    const ends = [corners[at - 1], corners[at + 1]];
-    const reach = Math.min(
-      radius,
-      ...ends.map((end) => Math.hypot(end[0] - corner[0], end[1] - corner[1]) / 2),
-    );
-    const [before, after] = ends.map((end) => towards(corner, end, reach));
-    return curve(
-      before,
-      towards(corner, before, reach * 0.45),
-      towards(corner, after, reach * 0.45),
-      after,
-      8,
-    );
+    return roundCorner(corners[at - 1], corner, corners[at + 1], radius);
   });
+}
+
+function roundCorner(previous, corner, next, radius) {
+  // Half of each segment is left for the corner at its other end.
+  const reach = Math.min(radius, lengthOf(corner, previous) / 2, lengthOf(corner, next) / 2);
+  const start = towards(corner, previous, reach);
+  const end = towards(corner, next, reach);
+  // With its control points here, the curve around a right angle is nearly a quarter circle.
+  const control = reach * 0.45;
+  return curve(start, towards(corner, start, control), towards(corner, end, control), end, 8);
+}
+
+const lengthOf = (from, to) => Math.hypot(to[0] - from[0], to[1] - from[1]);
+
+/** The point at `distance` from `from` in the direction of `to`. */
+function towards(from, to, distance) {
+  const length = lengthOf(from, to) || 1;
+  return from.map((value, axis) => value + ((to[axis] - value) * distance) / length);
 }

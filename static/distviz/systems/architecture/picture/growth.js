@@ -1,5 +1,9 @@
 // Finds room for what cards explain: a section that makes the card taller, or a panel on a free
 // side. Nothing covers another card.
+//
+// The search is greedy. Explanations choose one after the other, and each takes the cheapest of all
+// free places for all of its forms. A place costs more for a poorer form, for a side other than the
+// preferred one, and for each link that it is in the way of.
 
 import { CARD, FUNCTION_CARDS } from "./auto_layout.js";
 import { RADIUS } from "./card.js";
@@ -9,80 +13,110 @@ import { encloses, overlap, padded, passesThrough } from "./geometry.js";
 
 const TUCK = 10; // a panel reaches this far under its card
 const BADGE_ROOM = 14;
+const POORER_FORM = 3; // the cost of each step from the best form
+const OWN_LINK = 4;
 const FOREIGN_LINK = 40; // a cost that rules a place out
 const SIDES = ["below", "right", "left", "above"];
 
 /**
- * Adds sections, panels and notes to `cards`. `space`: {room: the box to stay in, reserved: boxes
- * to keep clear, routes: those of the plain cards, arrows, scale: of panels, or 0 for none,
- * detailed: whether cards can have sections}.
+ * Adds sections, panels and notes to `cards`. `space` has:
+ *
+ *   room       the box to stay in
+ *   reserved   boxes to keep clear
+ *   arrows     with `routes`, their routes between the plain cards
+ *   scale      of panels, or 0 for none
+ *   detailed   whether cards can have sections
  */
 export function grow(pen, cards, space) {
   for (const card of cards.filter(({ part }) => part.kind === "function")) {
-    const large = { ...card.box, ...FUNCTION_CARDS.large };
-    if (
-      space.detailed &&
-      card.reading.function?.throttled_per_s > 0 &&
-      isFree(large, card, cards, space)
-    )
-      card.box = large;
+    enlargeIfThrottled(card, cards, space);
     addEnvironments(card);
   }
-  const urgency = ({ error, bottleneck, tone }) => (error ? 3 : bottleneck ? 2 : tone ? 1 : 0);
-  const wanted = cards
-    .toSorted((a, b) => urgency(b) - urgency(a))
-    .flatMap((card) => explanationsOf(pen, card).map((explanation) => ({ card, ...explanation })));
-  const isSection = ({ forms }) => forms.length > 0 && !forms[0].width;
-  for (const { card, forms, side, otherwise } of [
-    ...wanted.filter(isSection),
-    ...wanted.filter((explanation) => !isSection(explanation)),
-  ]) {
-    const places = forms.flatMap((form, rank) =>
-      (form.width ? panelPlaces(card, form, side, space) : sectionPlaces(card, form, space))
-        .filter(({ box }) => isFree(box, card, cards, space))
-        .map((place) => ({
-          ...place,
-          form,
-          cost: place.cost + 3 * rank + detourCost(place, card, space),
-        })),
-    );
-    const [best] = places
-      .filter(({ cost }) => card.error || cost < FOREIGN_LINK)
-      .sort((a, b) => a.cost - b.cost);
-    if (!best) otherwise();
-    else if (best.content) card.panels.push(best);
-    else {
-      card.sections.push({ ...best.box, draw: best.form.draw });
-      card.box.height += best.box.height;
-    }
+  for (const explanation of explanationsInOrder(pen, cards)) {
+    const place = cheapestPlace(explanation, cards, space);
+    if (place) attach(place, explanation.card);
+    else explanation.otherwise();
   }
 }
 
+function enlargeIfThrottled(card, cards, space) {
+  const large = { ...card.box, ...FUNCTION_CARDS.large };
+  const isThrottled = card.reading.function?.throttled_per_s > 0;
+  if (space.detailed && isThrottled && isFree(large, card, cards, space)) card.box = large;
+}
+
+/**
+ * The explanations of all cards, each with its `card`, the most urgent card first. Those that are
+ * best as sections precede all others, because they move the edges to which panels are attached.
+ */
+function explanationsInOrder(pen, cards) {
+  const byUrgency = cards.toSorted((a, b) => urgencyOf(b) - urgencyOf(a));
+  const all = byUrgency.flatMap((card) =>
+    explanationsOf(pen, card).map((explanation) => ({ card, ...explanation })),
+  );
+  const isSection = ({ forms }) => forms.length > 0 && !forms[0].width;
+  return [...all.filter(isSection), ...all.filter((explanation) => !isSection(explanation))];
+}
+
+function urgencyOf({ error, bottleneck, tone }) {
+  if (error) return 3;
+  if (bottleneck) return 2;
+  return tone ? 1 : 0;
+}
+
+/** {box, form, cost}, for a panel also with `content`; null if there is no acceptable place. */
+function cheapestPlace({ card, forms, side }, cards, space) {
+  let best = null;
+  for (const [rank, form] of forms.entries()) {
+    const places = form.width
+      ? panelPlaces(card, form, side, space)
+      : sectionPlaces(card, form, space);
+    for (const place of places.filter(({ box }) => isFree(box, card, cards, space))) {
+      const cost = place.cost + POORER_FORM * rank + detourCost(place, card, space);
+      // A validation error is shown even if links have to go around it.
+      const isAcceptable = card.error || cost < FOREIGN_LINK;
+      if (isAcceptable && (!best || cost < best.cost)) best = { ...place, form, cost };
+    }
+  }
+  return best;
+}
+
+function attach(place, card) {
+  if (place.content) {
+    card.panels.push(place);
+    return;
+  }
+  card.sections.push({ ...place.box, draw: place.form.draw });
+  card.box.height += place.box.height;
+}
+
+/** Whether `card` can grow by `box`. */
 function isFree(box, card, cards, { room, reserved, arrows }) {
-  if (
-    !encloses(room, box) ||
-    [...reserved, ...card.panels.map((panel) => padded(panel.box, -5))].some((other) =>
-      overlap(padded(other, 4), box),
-    )
-  )
-    return false;
-  const linked = (other) =>
-    arrows.some(
-      ({ source, target }) =>
-        (source === card.name && target === other.name) ||
-        (source === other.name && target === card.name),
-    );
-  const near = padded(box, 48, 36);
-  const crowds = (other, taken) =>
-    overlap(padded(box, 16, 20), taken) ||
-    (linked(other) &&
-      (overlap(padded(box, 48, -TUCK - 2), taken) || overlap(padded(box, 0, 36), taken)));
-  return !cards.some(
-    (other) =>
-      other !== card &&
-      [other.box, ...other.panels.map((panel) => panel.box)].some(
-        (taken) => overlap(near, taken) && crowds(other, taken),
-      ),
+  if (!encloses(room, box)) return false;
+  // Its own panels may touch the box.
+  const ownPanels = card.panels.map((panel) => padded(panel.box, -5));
+  if ([...reserved, ...ownPanels].some((other) => overlap(padded(other, 4), box))) return false;
+  return !cards.some((other) => other !== card && crowds(box, card, other, arrows));
+}
+
+/**
+ * Whether `box`, a part of `card`, is too close to the card `other` or its panels.
+ * Cards with an arrow between them need a wider gap for it, straight across or straight down.
+ */
+function crowds(box, card, other, arrows) {
+  const taken = [other.box, ...other.panels.map((panel) => panel.box)];
+  const isWithin = (across, down) => {
+    const area = padded(box, across, down);
+    return taken.some((part) => overlap(area, part));
+  };
+  if (!isWithin(48, 36)) return false; // spares most cards the search of the arrows
+  if (isWithin(16, 20)) return true;
+  return areLinked(card.name, other.name, arrows) && (isWithin(48, -TUCK - 2) || isWithin(0, 36));
+}
+
+function areLinked(a, b, arrows) {
+  return arrows.some(
+    ({ source, target }) => (source === a && target === b) || (source === b && target === a),
   );
 }
 
@@ -90,11 +124,13 @@ function isFree(box, card, cards, { room, reserved, arrows }) {
 function detourCost({ box, content }, { name }, { routes, arrows }) {
   if (!content) return 0;
   const wide = padded(box, 10);
-  return arrows.reduce((sum, { source, target }, index) => {
-    const crossed =
-      overlap(routes[index].bounds, wide) && passesThrough(routes[index].points, wide);
-    return sum + (!crossed ? 0 : source === name || target === name ? 4 : FOREIGN_LINK);
-  }, 0);
+  let cost = 0;
+  arrows.forEach(({ source, target }, index) => {
+    const { bounds, points } = routes[index];
+    if (!overlap(bounds, wide) || !passesThrough(points, wide)) return;
+    cost += source === name || target === name ? OWN_LINK : FOREIGN_LINK;
+  });
+  return cost;
 }
 
 function sectionPlaces({ box }, { height }, { detailed }) {
@@ -104,37 +140,46 @@ function sectionPlaces({ box }, { height }, { detailed }) {
 }
 
 /** {box: with the part under the card, content: {x, y, zoom}, cost} for each side and alignment. */
-function panelPlaces({ box: card }, form, preferred, { scale }) {
+function panelPlaces(card, form, preferred, { scale }) {
   if (!scale) return [];
-  const [width, height] = [form.width * scale, form.height * scale];
-  const aligned = (start, length, size) =>
-    size <= length
-      ? [start + (length - size) / 2]
-      : [start + (length - size) / 2, start, start + length - size];
+  const size = { width: form.width * scale, height: form.height * scale };
   return SIDES.flatMap((side, order) => {
-    const places =
-      side === "left" || side === "right"
-        ? aligned(card.y, card.height, height).map((y) => ({
-            x: side === "left" ? card.x - width : card.x + card.width - TUCK,
-            y,
-            width: width + TUCK,
-            height,
-          }))
-        : aligned(card.x, card.width, width).map((x) =>
-            side === "below"
-              ? { x, y: card.y + card.height - TUCK, width, height: height + TUCK }
-              : { x, y: card.y - height - BADGE_ROOM, width, height: height + BADGE_ROOM + TUCK },
-          );
-    return places.map((box, alignment) => ({
+    const sideCost = side === preferred ? 0 : 1 + order / 2;
+    // On these two sides, the part under the card comes first.
+    const insetX = side === "right" ? TUCK : 0;
+    const insetY = side === "below" ? TUCK : 0;
+    return panelBoxes(card.box, size, side).map((box, alignment) => ({
       box,
-      content: {
-        x: box.x + (side === "right" ? TUCK : 0),
-        y: box.y + (side === "below" ? TUCK : 0),
-        zoom: scale,
-      },
-      cost: (side === preferred ? 0 : 1 + order / 2) + alignment / 10,
+      content: { x: box.x + insetX, y: box.y + insetY, zoom: scale },
+      cost: sideCost + alignment / 10,
     }));
   });
+}
+
+/** The boxes of a panel on one `side` of the box `card`, in the order of `alignments`. */
+function panelBoxes(card, { width, height }, side) {
+  if (side === "left" || side === "right") {
+    const x = side === "left" ? card.x - width : card.x + card.width - TUCK;
+    return alignments(card.y, card.height, height).map((y) => ({
+      x,
+      y,
+      width: width + TUCK,
+      height,
+    }));
+  }
+  const badgeRoom = side === "above" ? BADGE_ROOM : 0;
+  const y = side === "above" ? card.y - height - badgeRoom : card.y + card.height - TUCK;
+  const fullHeight = height + badgeRoom + TUCK;
+  return alignments(card.x, card.width, width).map((x) => ({ x, y, width, height: fullHeight }));
+}
+
+/**
+ * Where something of `size` can start along an edge: centred, and if it is longer than the edge,
+ * also flush with either end.
+ */
+function alignments(start, length, size) {
+  const centred = start + (length - size) / 2;
+  return size <= length ? [centred] : [centred, start, start + length - size];
 }
 
 export function drawPanel(pen, { box, content, form }) {

@@ -6,6 +6,10 @@ import { RADIUS, drawTile } from "./card.js";
 import { encloses, measured, overlap, padded, passesThrough, pointAt } from "./geometry.js";
 import { SIGNS } from "./icons.js";
 
+const SIGN_RADIUS = 11;
+/** How far from its sign an intruder's card may be, in order of preference. */
+const DISTANCES = [50, 84, 120, 170];
+
 export function threatTitle(type) {
   return (
     {
@@ -24,60 +28,75 @@ export function threatTitle(type) {
 export function placeIntruders(links, { room, taken, scale, unit }) {
   const boxes = [];
   for (const link of links) {
-    const { distance: start = 0, box: meter } = link.meter ?? {};
-    const pastMeter = meter ? start + Math.max(meter.width, meter.height) / 2 + 11 * unit : 0;
-    const { x, y, dx, dy } = pointAt(
-      link.route,
-      Math.min(link.route.length, Math.max(pastMeter, (link.route.length - 12) / 2)),
-    );
-    const look =
-      link.cut > 0
-        ? [SIGNS.cut, link.cut === 1 ? "failed" : "unknown"]
-        : link.open
-          ? [SIGNS.breaker, "failed"]
-          : link.reading.breaker === "half_open"
-            ? [SIGNS.breaker, "unknown"]
-            : link.threats.length
-              ? [SIGNS.attack, "attack"]
-              : link.altered && [SIGNS.error, "unknown"];
+    const look = lookOf(link);
     if (!look) continue;
-    link.sign = {
-      box: padded({ x, y, width: 0, height: 0 }, 11 * unit),
-      icon: look[0],
-      fill: look[1],
-    };
+    const point = signPoint(link, unit);
+    const centre = { x: point.x, y: point.y, width: 0, height: 0 };
+    link.sign = { box: padded(centre, SIGN_RADIUS * unit), ...look };
+
+    const hasIntruder = link.threats.length > 0 && scale;
+    if (hasIntruder) {
+      // These lack the link's own sign, to which the intruder's route must lead.
+      const obstacles = [...taken, ...boxes];
+      const places = intruderPlaces(point, link.threats.length, scale);
+      link.intruder = places.find((place) => isFree(place, room, links, obstacles));
+    }
     boxes.push(link.sign.box);
-    if (!link.threats.length || !scale) continue;
-    const [width, height] = [176 * scale, (58 + 17 * link.threats.length) * scale];
-    const level = Math.abs(dx) >= Math.abs(dy);
-    const places = [50, 84, 120, 170].flatMap((distance) =>
-      [1, -1].map((side) => {
-        const [endX, endY] = level ? [x, y + side * distance] : [x + side * distance * 1.4, y];
-        const box = level
-          ? { x: x - width / 2, y: side > 0 ? endY : endY - height, width, height }
-          : { x: side > 0 ? endX : endX - width, y: y - height / 2, width, height };
-        return {
-          box,
-          scale,
-          route: measured([
-            [endX, endY],
-            [x, y],
-          ]),
-        };
-      }),
-    );
-    link.intruder = places.find(
-      ({ box, route }) =>
-        encloses(room, box) &&
-        !links.some((other) => passesThrough(other.route.points, padded(box, 12))) &&
-        ![...taken, ...boxes.slice(0, -1)].some(
-          (other) =>
-            overlap(padded(box, 14), other) || passesThrough(route.points, padded(other, 6)),
-        ),
-    );
-    if (link.intruder) boxes.push(link.intruder.box, padded(link.intruder.route.bounds, 7));
+    if (hasIntruder && link.intruder)
+      boxes.push(link.intruder.box, padded(link.intruder.route.bounds, 7));
   }
   return boxes;
+}
+
+/** {icon, fill} of the one sign that a link gets, or null. */
+function lookOf({ cut, open, reading, threats, altered }) {
+  if (cut > 0) return { icon: SIGNS.cut, fill: cut === 1 ? "failed" : "unknown" };
+  if (open) return { icon: SIGNS.breaker, fill: "failed" };
+  if (reading.breaker === "half_open") return { icon: SIGNS.breaker, fill: "unknown" };
+  if (threats.length) return { icon: SIGNS.attack, fill: "attack" };
+  return altered ? { icon: SIGNS.error, fill: "unknown" } : null;
+}
+
+/** The point of a link for its sign: near the middle, but past the meter of its pool. */
+function signPoint({ route, meter }, unit) {
+  let distance = Math.max(0, (route.length - 12) / 2);
+  if (meter) {
+    const meterEnd = meter.distance + Math.max(meter.box.width, meter.box.height) / 2;
+    distance = Math.max(distance, meterEnd + SIGN_RADIUS * unit);
+  }
+  return pointAt(route, Math.min(route.length, distance));
+}
+
+/**
+ * The places {box, scale, route: from the card to the sign} for an intruder, nearest first.
+ * They are above and below a link that runs across at the sign, and beside any other.
+ */
+function intruderPlaces({ x, y, dx, dy }, threatCount, scale) {
+  const width = 176 * scale;
+  const height = (58 + 17 * threatCount) * scale;
+  const placeAt = (left, top, start) => ({
+    box: { x: left, y: top, width, height },
+    scale,
+    route: measured([start, [x, y]]),
+  });
+  const runsAcross = Math.abs(dx) >= Math.abs(dy);
+  return DISTANCES.flatMap((distance) => {
+    if (runsAcross) {
+      const [below, above] = [y + distance, y - distance];
+      const left = x - width / 2;
+      return [placeAt(left, below, [x, below]), placeAt(left, above - height, [x, above])];
+    }
+    const [right, left] = [x + distance * 1.4, x - distance * 1.4];
+    const top = y - height / 2;
+    return [placeAt(right, top, [right, y]), placeAt(left - width, top, [left, y])];
+  });
+}
+
+function isFree({ box, route }, room, links, obstacles) {
+  if (!encloses(room, box)) return false;
+  if (links.some((link) => passesThrough(link.route.points, padded(box, 12)))) return false;
+  if (obstacles.some((other) => overlap(padded(box, 14), other))) return false;
+  return !obstacles.some((other) => passesThrough(route.points, padded(other, 6)));
 }
 
 export function drawIntrusion(pen, { sign, intruder, threats }) {

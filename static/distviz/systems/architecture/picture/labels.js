@@ -177,30 +177,36 @@ function sizeOf(pen, lines, scale) {
   };
 }
 
-function freePlace(link, { width, height }, { room, boxes, links }) {
-  for (const extra of [0, 9]) {
+/**
+ * The first free box of this `size` beside a link, or null. It tries the middle of the link and
+ * then points nearer to its ends, and after that all of them again with a wider gap.
+ */
+function freePlace(link, size, near) {
+  for (const extraGap of [0, 9]) {
     for (const share of ALONG) {
-      const { x, y, dx, dy } = pointAt(link.route, share * link.route.length);
-      const reach = (Math.abs(dy) * width + Math.abs(dx) * height) / 2 + link.width / 2 + 6 + extra;
-      for (const side of dx >= 0 ? [1, -1] : [-1, 1]) {
-        const box = {
-          x: x + side * dy * reach - width / 2,
-          y: y - side * dx * reach - height / 2,
-          width,
-          height,
-        };
-        if (
-          encloses(room, box) &&
-          !boxes.some((other) => overlap(other, box)) &&
-          !links.some((other) =>
-            passesThrough(other.route.points, padded(box, other.width / 2 + 2)),
-          )
-        )
-          return box;
-      }
+      const box = boxesBeside(link, share, size, extraGap).find((box) => isFree(box, near));
+      if (box) return box;
     }
   }
   return null;
+}
+
+/** The boxes on both sides of a link at `share` of its length, the upper one first. */
+function boxesBeside(link, share, { width, height }, extraGap) {
+  const { x, y, dx, dy } = pointAt(link.route, share * link.route.length);
+  // How far the box extends from its middle at right angles to the link.
+  const extent = (Math.abs(dy) * width + Math.abs(dx) * height) / 2;
+  const distance = extent + link.width / 2 + 6 + extraGap;
+  return (dx >= 0 ? [1, -1] : [-1, 1]).map((side) => {
+    const middleX = x + side * dy * distance;
+    const middleY = y - side * dx * distance;
+    return { x: middleX - width / 2, y: middleY - height / 2, width, height };
+  });
+}
+
+function isFree(box, { room, boxes, links }) {
+  if (!encloses(room, box) || boxes.some((other) => overlap(other, box))) return false;
+  return !links.some(({ route, width }) => passesThrough(route.points, padded(box, width / 2 + 2)));
 }
 
 export function drawLabel(pen, { box, lines, scale }) {

@@ -6,7 +6,7 @@ import { SYMBOLS, originTitles } from "../origins.js";
 import { drawDot, lookOf } from "./card.js";
 import { withDiagramColours } from "./colours.js";
 import { drawDots } from "./dots.js";
-import { measured, overlap, padded, passesThrough } from "./geometry.js";
+import { inWorld, measured, overlap, padded, passesThrough } from "./geometry.js";
 import { drawLink } from "./links.js";
 import { drawOrigin } from "./origin_marks.js";
 import { Pen } from "./pen.js";
@@ -89,62 +89,56 @@ export const signNotes = () => [
 ];
 
 /**
- * {box, rows: [{width, entries: [{look, text, x}]}]} in screen coordinates: the key to the dots and
- * origins that `scene` shows, in a free corner of the canvas; or null.
+ * The key to the dots and origins that the `picture` shows, in a free corner of the canvas, or
+ * null: {box, rows: [{width, entries: [{look, text, x}]}]} in screen coordinates.
  */
-export function canvasKey(pen, { scene, transform, panel, width, height }) {
-  const cards = [...scene.cards.values()];
-  const looks = new Set(
-    cards.flatMap((card) => card.dots.map((dot) => lookOf(dot.instance, card))),
-  );
-  const origins = new Set(
-    [...cards, ...scene.links].flatMap((item) => item.origins.map((found) => found.origin)),
-  );
-  const rows = [
-    keyRow(pen, "", originTitles(), origins),
-    keyRow(pen, t("instances:"), instanceTitles(), looks),
-  ].filter((row) => row && row.width <= width - 24);
+export function canvasKey(pen, picture) {
+  const rows = keyRows(pen, picture.scene).filter((row) => row.width <= picture.width - 24);
   if (!rows.length) return null;
-  const taken = [
-    ...cards.flatMap((card) => [card, ...card.panels]),
-    ...scene.links.flatMap(({ label, intruder, meter }) => [label, intruder, meter]),
-  ]
-    .filter(Boolean)
-    .map(({ box }) => box)
-    .concat(cards.flatMap(({ badges }) => badges));
-  const { x: left, y: top, zoom } = transform;
-  const isFree = (box) => {
-    const inWorld = padded(
-      {
-        x: (box.x - left) / zoom,
-        y: (box.y - top) / zoom,
-        width: box.width / zoom,
-        height: box.height / zoom,
-      },
-      3,
-    );
-    return (
-      !overlap(box, panel) &&
-      !taken.some((other) => overlap(other, inWorld)) &&
-      !scene.links.some(({ route }) => passesThrough(route.points, inWorld))
-    );
-  };
-  const placed = (shown) => {
-    const size = {
-      width: Math.max(...shown.map((row) => row.width)),
-      height: KEY_ROW * shown.length - 1,
-    };
-    const [right, bottom] = [width - size.width - 12, height - size.height - 5];
-    const box = [
-      [right, bottom],
-      [right, 14],
-      [12, bottom],
-    ]
-      .map(([x, y]) => ({ x, y, ...size }))
-      .find(isFree);
-    return box && { box, rows: shown };
-  };
-  return placed(rows) ?? placed(rows.slice(0, 1)) ?? null;
+  const taken = takenBoxes(picture.scene);
+  return placeKey(rows, picture, taken) ?? placeKey(rows.slice(0, 1), picture, taken);
+}
+
+function keyRows(pen, scene) {
+  const cards = [...scene.cards.values()];
+  const looks = cards.flatMap((card) => card.dots.map((dot) => lookOf(dot.instance, card)));
+  const marks = [...cards, ...scene.links].flatMap(({ origins }) => origins);
+  const origins = marks.map((found) => found.origin);
+  return [
+    keyRow(pen, "", originTitles(), new Set(origins)),
+    keyRow(pen, t("instances:"), instanceTitles(), new Set(looks)),
+  ].filter(Boolean);
+}
+
+/** The boxes of everything in the scene except the links' lines, in world coordinates. */
+function takenBoxes(scene) {
+  const cards = [...scene.cards.values()];
+  const onLinks = scene.links.flatMap(({ label, intruder, meter }) => [label, intruder, meter]);
+  const things = [...cards, ...cards.flatMap(({ panels }) => panels), ...onLinks.filter(Boolean)];
+  return [...things.map(({ box }) => box), ...cards.flatMap(({ badges }) => badges)];
+}
+
+/** {box, rows} in the first free corner of three, or null. */
+function placeKey(rows, picture, taken) {
+  const width = Math.max(...rows.map((row) => row.width));
+  const height = KEY_ROW * rows.length - 1;
+  const right = picture.width - width - 12;
+  const bottom = picture.height - height - 5;
+  const corners = [
+    { x: right, y: bottom, width, height },
+    { x: right, y: 14, width, height },
+    { x: 12, y: bottom, width, height },
+  ];
+  const box = corners.find((corner) => isFree(corner, picture, taken));
+  return box ? { box, rows } : null;
+}
+
+/** Whether a box on the screen covers nothing. */
+function isFree(box, { scene, transform, panel }, taken) {
+  if (overlap(box, panel)) return false;
+  const needed = padded(inWorld(box, transform), 3);
+  if (taken.some((other) => overlap(other, needed))) return false;
+  return !scene.links.some(({ route }) => passesThrough(route.points, needed));
 }
 
 /** The row for those of `titles` that are among `present`, or null. */

@@ -20,7 +20,7 @@ import { readingsAt } from "../readings.js";
 import { withDiagramColours } from "./colours.js";
 import { Diagram } from "./diagram.js";
 import { dotsAt, drawDots, streamsOf } from "./dots.js";
-import { boundsOf, crosses, distanceTo, holds, middleOf, padded } from "./geometry.js";
+import { boundsOf, crosses, distanceTo, holds, inWorld, middleOf, padded } from "./geometry.js";
 import { onScreen, paintCards, paintLinks } from "./paint.js";
 import { Pen } from "./pen.js";
 import { canvasKey } from "./legend.js";
@@ -131,19 +131,10 @@ export class Picture {
    * goodput panel.
    */
   #space() {
-    const inWorld = ({ x, y, width, height }) => {
-      const [left, top] = this.#toWorld(x, y);
-      return {
-        x: left,
-        y: top,
-        width: width / this.transform.zoom,
-        height: height / this.transform.zoom,
-      };
-    };
-    const canvas = inWorld({ x: 6, y: 6, width: this.width - 12, height: this.height - 12 });
+    const canvas = { x: 6, y: 6, width: this.width - 12, height: this.height - 12 };
     return {
-      room: boundsOf([canvas, ...this.diagram.boxes.values()]),
-      reserved: [inWorld(this.panel)],
+      room: boundsOf([inWorld(canvas, this.transform), ...this.diagram.boxes.values()]),
+      reserved: [inWorld(this.panel, this.transform)],
     };
   }
 
@@ -205,33 +196,21 @@ export class Picture {
   }
 
   /**
-   * What is at a point of the canvas: {node: id}, {component: name}, {arrow: [source,
-   * target]} or null.
+   * What is at a point of the canvas: {node: id}, {component: name}, {arrow: [source, target]} or
+   * null. An arrow may be up to `reach` pixels away.
    */
   hit(screenX, screenY, _shown, reach = 8) {
     const { cards, links } = this.scene;
+    // A click can come before the first frame.
     if (!cards) return null;
     const [x, y] = this.#toWorld(screenX, screenY);
-    const topmost = [...cards.values()].reverse();
-    const card =
-      topmost.find(({ box }) => holds(box, x, y)) ??
-      topmost.find(({ panels }) => panels.some(({ box }) => holds(box, x, y)));
-    const dot = card?.dots.find(
-      (near) =>
-        near.instance.id && Math.abs(near.x - x) <= near.radius * 1.35 && Math.abs(near.y - y) <= 7,
-    );
-    if (card) return dot ? { node: dot.instance.id } : { component: card.name };
-    const slack = reach / this.transform.zoom;
-    const distance = ({ label, intruder, meter, route, width }) =>
-      [label, intruder, meter].some((mark) => mark && holds(mark.box, x, y))
-        ? 0
-        : holds(padded(route.bounds, slack + width), x, y)
-          ? distanceTo(route.points, x, y) - width / 2
-          : Infinity;
-    const [nearest] = links
-      .filter((link) => distance(link) <= slack)
-      .sort((a, b) => distance(a) - distance(b));
-    return nearest ? { arrow: [nearest.arrow.source, nearest.arrow.target] } : null;
+    const card = cardAt([...cards.values()], x, y);
+    if (card) {
+      const dot = dotAt(card, x, y);
+      return dot ? { node: dot.instance.id } : { component: card.name };
+    }
+    const link = nearestLink(links, x, y, reach / this.transform.zoom);
+    return link ? { arrow: [link.arrow.source, link.arrow.target] } : null;
   }
 
   /** The box of an instance on the screen: its dot, or its card if it has none. */
@@ -303,4 +282,29 @@ export class Picture {
       )
       .map(({ id }) => id);
   }
+}
+
+/** The topmost card at a point, or else the one whose panel is there: panels reach under cards. */
+function cardAt(cards, x, y) {
+  const isHit = ({ box }) => holds(box, x, y);
+  return cards.findLast(isHit) ?? cards.findLast(({ panels }) => panels.some(isHit));
+}
+
+/** The dot at a point, if it stands for an instance of the run. */
+function dotAt({ dots }, x, y) {
+  const isHit = (dot) => Math.abs(dot.x - x) <= dot.radius * 1.35 && Math.abs(dot.y - y) <= 7;
+  return dots.find((dot) => dot.instance.id && isHit(dot));
+}
+
+function nearestLink(links, x, y, reach) {
+  const distance = (link) => distanceToLink(link, x, y, reach);
+  const near = links.filter((link) => distance(link) <= reach);
+  return near.sort((a, b) => distance(a) - distance(b))[0];
+}
+
+/** From a point to the edge of a link's line; 0 on its marks, and Infinity if clearly out of reach. */
+function distanceToLink({ label, intruder, meter, route, width }, x, y, reach) {
+  if ([label, intruder, meter].some((mark) => mark && holds(mark.box, x, y))) return 0;
+  if (!holds(padded(route.bounds, reach + width), x, y)) return Infinity;
+  return distanceTo(route.points, x, y) - width / 2;
 }

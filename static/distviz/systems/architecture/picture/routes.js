@@ -1,6 +1,15 @@
 // The route of each arrow: which sides of its cards it uses, where on them, and how it
 // avoids other cards.
 //
+// There are three passes:
+//   1. Each arrow by itself takes the pair of sides between which its way costs least.
+//   2. The arrows that share a side are spread along it.
+//   3. One after the other, they take their best way between those ports. A way that would pass
+//      behind a card makes a detour along a *lane*: a straight line that runs past the card.
+//      A lane that an earlier arrow has taken is shifted aside.
+//
+// Costs are in pixels of length, so a cost of 100 is worth avoiding by a way that is 100 px longer.
+//
 // A side is {axis: 0 for left and right, 1 for top and bottom; sign: the direction in which it
 // faces}. A port is a side with a `point`.
 
@@ -27,8 +36,12 @@ const [RIGHT, LEFT, BOTTOM, TOP] = [
 const SIDES = [RIGHT, LEFT, BOTTOM, TOP];
 const HEAD = 16; // the straight end of a route
 const CLEARANCE = 22; // between a detour and the card that it passes
-const BLOCKED = 2000; // the cost of passing behind a card, in pixels of length
+const LANE_GAP = 12; // between the lanes of two arrows
 const MOST_LANES = 10;
+const BLOCKED = 2000; // the cost of passing behind a card
+const U_TURN = 320;
+/** The cost of an elbow, by how it arrives: in the direction of the diagram or across it. */
+const ELBOW = { along: 110, across: 170 };
 
 const low = (box, axis) => (axis ? box.y : box.x);
 const high = (box, axis) => (axis ? box.y + box.height : box.x + box.width);
@@ -119,29 +132,33 @@ function chooseSides(sources, targets, near, direction) {
   return { from: best.from, to: best.to };
 }
 
+/**
+ * The cost of the way between two ports if no card is in it; Infinity if they cannot be joined.
+ * `main`: the axis in which the diagram flows.
+ */
 function leastCost(from, to, main) {
-  const ahead = (a, b) => (b.point[a.axis] - a.point[a.axis]) * a.sign;
-  const length =
-    Math.abs(from.point[0] - to.point[0]) +
-    Math.abs(from.point[1] - to.point[1]) +
-    from.cost +
-    to.cost;
-  if (from.axis !== to.axis)
-    return ahead(from, to) >= 24 && ahead(to, from) >= 32
-      ? length + (to.axis === main ? 110 : 170)
-      : Infinity;
-  if (from.sign === to.sign) return length + 320;
-  const [gap, offset] = [
-    ahead(from, to),
-    Math.abs(from.point[1 - from.axis] - to.point[1 - from.axis]),
-  ];
+  const [[fromX, fromY], [toX, toY]] = [from.point, to.point];
+  const length = Math.abs(fromX - toX) + Math.abs(fromY - toY) + from.cost + to.cost;
+  if (from.axis !== to.axis) {
+    const hasRoom = ahead(from, to) >= 24 && ahead(to, from) >= 32;
+    if (!hasRoom) return Infinity;
+    return length + (to.axis === main ? ELBOW.along : ELBOW.across);
+  }
+  if (from.sign === to.sign) return length + U_TURN;
+
+  // The ports face each other, and the way is an S.
+  const gap = ahead(from, to);
   if (gap < 4) return Infinity;
-  return (
-    length +
-    (from.axis === main ? 0 : 90) +
-    (gap < 40 ? offset * 2 : Math.max(0, offset - 2.2 * gap) * 0.9) +
-    (from.axis !== main && offset > gap ? 60 : 0)
-  );
+  const offset = Math.abs(from.point[1 - from.axis] - to.point[1 - from.axis]);
+  const steepness = gap < 40 ? offset * 2 : Math.max(0, offset - 2.2 * gap) * 0.9;
+  if (from.axis === main) return length + steepness;
+  // It leaves across the flow, which is worse if it then runs mostly along it.
+  return length + 90 + steepness + (offset > gap ? 60 : 0);
+}
+
+/** How far `other` is in front of `port`; negative if it is behind. */
+function ahead(port, other) {
+  return (other.point[port.axis] - port.point[port.axis]) * port.sign;
 }
 
 /**
@@ -149,136 +166,156 @@ function leastCost(from, to, main) {
  * nearly straight.
  */
 function spreadPorts(plans) {
-  const sides = new Map();
-  for (const { from, to, loop } of plans) {
-    for (const [port, other] of loop
-      ? []
-      : [
-          [from, to],
-          [to, from],
-        ]) {
-      if (!sides.has(port.box)) sides.set(port.box, [[], [], [], []]);
-      const [towards, distance] = [
-        other.point[1 - port.axis],
-        Math.abs(other.point[port.axis] - port.point[port.axis]),
-      ];
-      // of two elbows, the longer goes around the shorter
-      const nested = (Math.sign(towards - port.point[1 - port.axis]) * distance) / 1000;
-      sides
-        .get(port.box)
-        [2 * port.axis + (port.sign > 0 ? 1 : 0)].push({ port, towards: towards - nested });
-    }
+  const between = plans.filter(({ loop }) => !loop);
+  const byBox = new Map(); // box -> for each of its sides, [{port, order}]
+  const add = (port, other) => {
+    if (!byBox.has(port.box)) byBox.set(port.box, [[], [], [], []]);
+    const side = 2 * port.axis + (port.sign > 0 ? 1 : 0);
+    byBox.get(port.box)[side].push({ port, order: orderOnSide(port, other) });
+  };
+  for (const { from, to } of between) {
+    add(from, to);
+    add(to, from);
   }
-  for (const ports of [...sides.values()].flat().filter(({ length }) => length))
-    spread(ports.sort((a, b) => a.towards - b.towards).map(({ port }) => port));
-  for (const { from, to } of plans.filter(
-    (plan) => !plan.loop && plan.from.axis === plan.to.axis && plan.from.sign !== plan.to.sign,
-  )) {
-    const across = 1 - from.axis;
-    const fits = (port, at) =>
-      port.alone && at === clamp(at, low(port.box, across) + 22, high(port.box, across) - 22);
-    if (fits(to, from.point[across])) to.point[across] = from.point[across];
-    else if (fits(from, to.point[across])) from.point[across] = to.point[across];
+  for (const side of [...byBox.values()].flat()) {
+    side.sort((a, b) => a.order - b.order);
+    if (side.length) spread(side.map(({ port }) => port));
   }
+  for (const { from, to } of between)
+    if (from.axis === to.axis && from.sign !== to.sign) straighten(from, to);
+}
+
+/** Sorts the ports of a side by where their `other` ends are, so that their arrows do not cross. */
+function orderOnSide({ axis, point }, other) {
+  const towards = other.point[1 - axis];
+  const distance = Math.abs(other.point[axis] - point[axis]);
+  // of two elbows, the longer goes around the shorter
+  const tieBreak = (Math.sign(towards - point[1 - axis]) * distance) / 1000;
+  return towards - tieBreak;
+}
+
+/** Moves one of two facing ports level with the other, if it has its side to itself. */
+function straighten(from, to) {
+  const across = 1 - from.axis;
+  const canMoveTo = ({ alone, box }, at) =>
+    alone && at === clamp(at, low(box, across) + 22, high(box, across) - 22);
+  if (canMoveTo(to, from.point[across])) to.point[across] = from.point[across];
+  else if (canMoveTo(from, to.point[across])) from.point[across] = to.point[across];
 }
 
 /**
- * Moves ports apart on their side, as little as possible: neighbours that are too close are pooled
- * around their mean.
+ * Moves ports apart on their side, as little as possible.
+ *
+ * Ports are `step` apart or more exactly if their positions, less `step` for each port before, do
+ * not decrease. The nearest such sequence is found by pooling adjacent violators: neighbours that
+ * are out of order are replaced by their mean.
  */
 function spread(ports) {
   const [{ box, axis }] = ports;
-  const [first, last] = [low(box, 1 - axis) + 14, high(box, 1 - axis) - 14];
+  const across = 1 - axis;
+  const first = low(box, across) + 14;
+  const last = high(box, across) - 14;
   const step = Math.min(30, (last - first) / Math.max(1, ports.length - 1));
+  const mean = ({ sum, count }) => sum / count;
   const pools = [];
   ports.forEach(({ point }, index) => {
-    let pool = { sum: point[1 - axis] - index * step, count: 1 };
-    while (pools.length && pools.at(-1).sum / pools.at(-1).count > pool.sum / pool.count)
-      pool = { sum: pool.sum + pools.at(-1).sum, count: pool.count + pools.pop().count };
+    let pool = { sum: point[across] - index * step, count: 1 };
+    while (pools.length && mean(pools.at(-1)) > mean(pool)) {
+      const previous = pools.pop();
+      pool = { sum: pool.sum + previous.sum, count: pool.count + previous.count };
+    }
     pools.push(pool);
   });
-  pools
-    .flatMap(({ sum, count }) => Array(count).fill(sum / count))
-    .forEach((start, index) => {
-      ports[index].point[1 - axis] =
-        clamp(start, first, last - (ports.length - 1) * step) + index * step;
-      ports[index].alone = ports.length === 1;
-    });
+  const starts = pools.flatMap((pool) => Array(pool.count).fill(mean(pool)));
+  const lastStart = last - (ports.length - 1) * step;
+  ports.forEach((port, index) => {
+    port.point[across] = clamp(starts[index], first, lastStart) + index * step;
+    port.alone = ports.length === 1;
+  });
 }
 
 /**
  * {points, cost: beyond the direct way, lane} of the best way between two ports.
- * `lanes`: the detours that others have taken.
+ * `near`: the obstacles. `lanes`: the detours that others have taken.
+ *
+ * A lane is {along: its axis, at: its position on the other axis, start, end}.
  */
 function bestWay(from, to, near, lanes) {
-  const { axis } = from;
-  const inTheWay = (points) => {
-    const area = padded(measured(points).bounds, 8);
-    return near.filter(
-      ({ box, wide, inner }) =>
-        overlap(box, area) &&
-        passesThrough(points, box === from.box || box === to.box ? inner : wide),
-    );
-  };
+  const blockingCost = (points) => BLOCKED * countInTheWay(points, from, to, near);
   const turning = from.axis === to.axis && from.sign === to.sign;
-  const direct = turning
-    ? turn(from, to, outermost(from, to) + from.sign * (CLEARANCE + 10))
-    : directWay(from, to);
-  const blocking = inTheWay(direct);
-  let best = { points: direct, cost: BLOCKED * blocking.length };
-  if (from.axis !== to.axis || (!blocking.length && !turning)) return best;
-  const [start, end] = [from, to]
-    .map(({ point }) => point[turning ? 1 - axis : axis])
-    .sort((a, b) => a - b);
-  const along = turning ? 1 - axis : axis;
-  const between = near
-    .map(({ box }) => box)
-    .filter((box) => high(box, along) > start + 1 && low(box, along) < end - 1);
+  const direct = turning ? turn(from, to, turningLane(from, to)) : directWay(from, to);
+  let best = { points: direct, cost: blockingCost(direct) };
+  const isElbow = from.axis !== to.axis;
+  if (isElbow || (best.cost === 0 && !turning)) return best;
+  // Only lanes keep two U-turns apart, so a lane close to the cards must win over the direct way.
   if (turning) best.cost += 100;
-  for (const { at, extra } of lanesBetween(from, to, between, 1 - along, turning)) {
-    if (extra >= best.cost) break;
-    const lane = { along, at, start, end };
-    while (
-      lanes.some(
-        (other) =>
-          other.along === along &&
-          Math.abs(other.at - lane.at) < 11 &&
-          other.start < end &&
-          start < other.end,
-      )
-    ) {
-      lane.at += at > (from.point[1 - along] + to.point[1 - along]) / 2 ? 12 : -12;
-    }
+
+  const along = turning ? 1 - from.axis : from.axis;
+  const start = Math.min(from.point[along], to.point[along]);
+  const end = Math.max(from.point[along], to.point[along]);
+  const isBetween = (box) => high(box, along) > start + 1 && low(box, along) < end - 1;
+  const boxes = near.map(({ box }) => box).filter(isBetween);
+  const middle = (from.point[1 - along] + to.point[1 - along]) / 2;
+  for (const { at, extra } of lanesBetween(from, to, boxes, 1 - along, turning)) {
+    if (extra >= best.cost) break; // the remaining ones are longer still
+    const lane = shiftUntilFree({ along, at, start, end }, lanes, middle);
     const points = turning ? turn(from, to, lane.at) : detour(from, to, lane.at);
-    const cost = extra + Math.abs(lane.at - at) + BLOCKED * inTheWay(points).length;
+    const cost = extra + Math.abs(lane.at - at) + blockingCost(points);
     if (cost < best.cost) best = { points, cost, lane };
   }
   return best;
 }
 
+/** How many obstacles a way passes behind. It may touch the two boxes that it connects. */
+function countInTheWay(points, from, to, near) {
+  const area = padded(measured(points).bounds, 8);
+  const blocks = ({ box, wide, inner }) => {
+    const isOwn = box === from.box || box === to.box;
+    return overlap(box, area) && passesThrough(points, isOwn ? inner : wide);
+  };
+  return near.filter(blocks).length;
+}
+
+/** `lane`, moved away from `middle` until it runs along none of the lanes `taken`. */
+function shiftUntilFree(lane, taken, middle) {
+  const alongside = taken.filter(
+    ({ along, start, end }) => along === lane.along && start < lane.end && lane.start < end,
+  );
+  const step = lane.at > middle ? LANE_GAP : -LANE_GAP;
+  let { at } = lane;
+  while (alongside.some((other) => Math.abs(other.at - at) < LANE_GAP - 1)) at += step;
+  return { ...lane, at };
+}
+
+/** Of two ports that face the same way, the position of the one that is further out. */
 const outermost = (from, to) =>
   from.sign * Math.max(from.sign * from.point[from.axis], from.sign * to.point[from.axis]);
 
-/** Lines along the edges of `boxes` that a detour may follow, the shortest detour first. */
+/** Where a U-turn runs if nothing is in its way. */
+const turningLane = (from, to) => outermost(from, to) + from.sign * (CLEARANCE + 10);
+
+/**
+ * The lanes that a detour may follow, the shortest detour first:
+ * [{at: the position on the axis `across`, extra: what the detour costs}].
+ */
 function lanesBetween(from, to, boxes, across, turning) {
-  const [a, b] = [from.point[across], to.point[across]];
-  const edges = boxes.flatMap((box) => [
+  const a = from.point[across];
+  const b = to.point[across];
+  const pastBoxes = boxes.flatMap((box) => [
     low(box, across) - CLEARANCE,
     high(box, across) + CLEARANCE,
   ]);
-  const free = turning
-    ? [outermost(from, to) + from.sign * (CLEARANCE + 10), ...edges].filter(
-        (at) => (at - outermost(from, to)) * from.sign > CLEARANCE - 1,
-      )
-    : [b, a, ...edges];
-  return [...new Set(free)]
-    .map((at) => ({
-      at,
-      extra:
-        Math.abs(at - a) + Math.abs(at - b) - Math.abs(a - b) + (at === a || at === b ? 10 : 40),
-    }))
-    .sort((p, q) => p.extra - q.extra)
-    .slice(0, MOST_LANES);
+  const clearsBothPorts = (at) => (at - outermost(from, to)) * from.sign > CLEARANCE - 1;
+  const positions = turning
+    ? [turningLane(from, to), ...pastBoxes].filter(clearsBothPorts)
+    : [b, a, ...pastBoxes];
+  const lanes = [...new Set(positions)].map((at) => {
+    const addedLength = Math.abs(at - a) + Math.abs(at - b) - Math.abs(a - b);
+    // A lane that is level with a port needs one bend instead of two.
+    const bends = at === a || at === b ? 10 : 40;
+    return { at, extra: addedLength + bends };
+  });
+  return lanes.sort((p, q) => p.extra - q.extra).slice(0, MOST_LANES);
 }
 
 function directWay(from, to) {
