@@ -28,29 +28,45 @@ export function sections({ properties }) {
  */
 export function schedule(system, config, nodes) {
   const ids = nodeIds(system, config, nodes);
-  const links = () =>
-    ids.flatMap((a) => ids.filter((b) => b !== a).map((b) => `${a}->${b}`)).slice(0, LINKS_OFFERED);
+  const groups = splitInHalves(ids);
+  const offered = system.actions.filter(
+    ({ role, kind }) => role !== "message" && !system.refuses?.[kind],
+  );
+  const prepare = (param) => prepareParam(param, system, groups);
+  return {
+    specs: offered.map((spec) => ({ ...spec, params: spec.params.map(prepare) })),
+    targets: ({ role }) => targetsOf(role, ids),
+  };
+}
+
+/** The groups of a partition between the first and the second half of the nodes; "" for one node. */
+function splitInHalves(ids) {
+  if (ids.length <= 1) return "";
   const half = Math.ceil(ids.length / 2);
-  const groups = ids.length > 1 ? groupsText([ids.slice(0, half), ids.slice(half)]) : "";
-  const filled = (param) => ({
+  return groupsText([ids.slice(0, half), ids.slice(half)]);
+}
+
+/** Labels a parameter's choices. One with a pattern takes `groups` as its example and default. */
+function prepareParam(param, system, groups) {
+  const labelled = param.choices?.map((choice) => [choice, choiceText(system, choice)]);
+  return {
     ...param,
     default: param.pattern && !param.default ? groups : param.default,
     example: param.pattern ? groups : undefined,
-    labels:
-      param.choices &&
-      Object.fromEntries(param.choices.map((choice) => [choice, choiceText(system, choice)])),
-  });
-  return {
-    specs: system.actions
-      .filter(({ role, kind }) => role !== "message" && !system.refuses?.[kind])
-      .map((spec) => ({ ...spec, params: spec.params.map(filled) })),
-    targets: ({ role }) =>
-      role === "link"
-        ? links()
-        : role === "node"
-          ? ids
-          : ids.filter((id) => role.split("|").some((name) => id.startsWith(`${name}-`))),
+    labels: labelled ? Object.fromEntries(labelled) : param.choices,
   };
+}
+
+/** The targets for an action's `role`: "link", "node", or roles of nodes joined by "|". */
+function targetsOf(role, ids) {
+  if (role === "node") return ids;
+  if (role === "link") return linksBetween(ids).slice(0, LINKS_OFFERED);
+  const prefixes = role.split("|").map((name) => `${name}-`);
+  return ids.filter((id) => prefixes.some((prefix) => id.startsWith(prefix)));
+}
+
+function linksBetween(ids) {
+  return ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => `${from}->${to}`));
 }
 
 /**

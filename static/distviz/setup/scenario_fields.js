@@ -68,7 +68,10 @@ function setupPresets({ presets = [] }) {
   return presets.filter(({ option }) => !option);
 }
 
-/** A group of options. A group with a title is collapsed unless it holds an error or a change. */
+/**
+ * A group of options. A group with a title is collapsed unless it holds an error or a change.
+ * `used`: it is also open if the scenario itself has one of them away from its default.
+ */
 function Section({ form, system, title, keys, about = "", used = false }) {
   const options = html`<${Options}
     form=${form}
@@ -78,21 +81,30 @@ function Section({ form, system, title, keys, about = "", used = false }) {
   />`;
   if (!title) return options;
   const expanded =
-    keys.some((key) => !same(form.baseAt(`config.${key}`), form.get(`config.${key}`))) ||
-    [...form.problems().map(({ path }) => path), ...form.refused.value.keys()].some((path) =>
-      keys.some((key) => path.startsWith(`config.${key}`)),
-    ) ||
-    (used &&
-      keys.some((key) => !same(defaultOf(system.schema, key), form.baseAt(`config.${key}`))));
+    hasChange(form, keys) || hasError(form, keys) || (used && isUsed(form, system.schema, keys));
   return html`<details class="setup-section" open=${expanded || undefined}>
     <summary>${title}${about && html` <span class="quiet-text small">${about}</span>`}</summary>
     <div class="setup-sheet-part">${options}</div>
   </details>`;
 }
 
+function hasChange(form, keys) {
+  return keys.some((key) => !same(form.baseAt(`config.${key}`), form.get(`config.${key}`)));
+}
+
+/** Whether the form or the server has found an error in one of the options. */
+function hasError(form, keys) {
+  const paths = [...form.problems().map(({ path }) => path), ...form.refused.value.keys()];
+  return keys.some((key) => paths.some((path) => path.startsWith(`config.${key}`)));
+}
+
+function isUsed(form, schema, keys) {
+  return keys.some((key) => !same(defaultOf(schema, key), form.baseAt(`config.${key}`)));
+}
+
 /** The default value of an option. */
 function defaultOf(schema, key) {
-  // documents omit the former
+  // A document omits an `only_set` option that is at its default.
   return schema.properties[key].only_set
     ? undefined
     : complete(schema.properties[key], schema, undefined);

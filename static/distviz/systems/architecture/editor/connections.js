@@ -12,7 +12,7 @@ import {
   withCalls,
   withRoutes,
 } from "./calls.js";
-import { freeName, mainSteps, update, withMainSteps } from "./edits.js";
+import { flatMainSteps, freeName, mainSteps, update, withMainSteps } from "./edits.js";
 
 const MAX_BRANCHES = 16;
 
@@ -109,77 +109,89 @@ export function routesOf({ routes, target, endpoint = "" }) {
 /**
  * Gives the proxy `name` new routes.
  * Clients get a request for each new path, and no call keeps a path that is gone.
- * `renamed`: [old path, new path], if the calls to one path move to another.
+ * `oldPath`, `newPath`: given if the calls to one path move to another.
  */
 export function rerouted(diagram, name, routes, [oldPath, newPath] = []) {
-  const before = pathsOf(named(diagram, name));
   const next = update(diagram, name, (proxy) =>
     withRoutes("endpoint" in proxy ? { ...proxy, endpoint: "" } : proxy, routes),
   );
+  const oldPaths = pathsOf(named(diagram, name));
   const paths = pathsOf(named(next, name));
-  const hasFallback = routes.some(({ path }) => !path);
   const offered = endpointsOf(name, next.parts);
-  const follow = (call) => {
+  const redirect = (call) => {
     if (call.part !== name || paths.includes(call.endpoint)) return call;
-    if (call.endpoint === oldPath && oldPath) return { ...call, endpoint: newPath };
-    return before.includes(call.endpoint) || !offered.includes(call.endpoint)
-      ? { ...call, endpoint: "" }
-      : call;
+    if (oldPath && call.endpoint === oldPath) return { ...call, endpoint: newPath };
+    const isGone = oldPaths.includes(call.endpoint) || !offered.includes(call.endpoint);
+    return isGone ? { ...call, endpoint: "" } : call;
   };
-  const withPaths = (clients) => {
-    const own = clients.asks.filter(({ part }) => part === name);
-    const kept = own.filter(
-      ({ endpoint }, index) =>
-        (endpoint || hasFallback) &&
-        own.findIndex((other) => other.endpoint === endpoint) === index,
-    );
-    const fallback =
-      hasFallback && kept.every(({ endpoint }) => paths.includes(endpoint)) ? [""] : [];
-    const added = [...fallback, ...paths.filter((path) => !before.includes(path))].filter(
-      (endpoint) => !kept.some((ask) => ask.endpoint === endpoint),
-    );
-    const asks = [
-      ...clients.asks.filter((ask) => ask.part !== name || kept.includes(ask)),
-      ...added.map((endpoint) => ({ part: name, endpoint })),
-    ];
-    return own.length && (paths.length || before.length) && asks.some(({ part }) => part === name)
-      ? { ...clients, asks }
-      : clients;
-  };
+  const change = { name, oldPaths, paths, hasFallback: routes.some(({ path }) => !path) };
+  const parts = next.parts.map((component) => {
+    const redirected = withCalls(component, redirect);
+    return component.kind === "clients" ? withRequestsForPaths(redirected, change) : redirected;
+  });
+  return { ...next, parts };
+}
+
+/**
+ * Adapts the requests that `clients` send to the proxy `name` to its new paths.
+ * The fallback is the route without a path, which a request without an endpoint takes.
+ */
+function withRequestsForPaths(clients, { name, oldPaths, paths, hasFallback }) {
+  const toProxy = clients.asks.filter(({ part }) => part === name);
+  const involvesPaths = paths.length > 0 || oldPaths.length > 0;
+  if (!toProxy.length || !involvesPaths) return clients;
+
+  // Requests whose paths are gone have all lost their endpoint, so they may be duplicates now.
+  const isFirst = (ask, index) =>
+    toProxy.findIndex(({ endpoint }) => endpoint === ask.endpoint) === index;
+  const kept = toProxy.filter(isFirst).filter(({ endpoint }) => endpoint || hasFallback);
+  const keptEndpoints = kept.map(({ endpoint }) => endpoint);
+
+  const newPaths = paths.filter((path) => !oldPaths.includes(path));
+  const isFallbackUnused =
+    hasFallback && keptEndpoints.every((endpoint) => paths.includes(endpoint));
+  const wanted = isFallbackUnused ? ["", ...newPaths] : newPaths;
+  const added = wanted.filter((endpoint) => !keptEndpoints.includes(endpoint));
+  // Without any request, the arrow from the clients to the proxy would disappear.
+  if (!kept.length && !added.length) return clients;
+
+  const remaining = clients.asks.filter((ask) => ask.part !== name || kept.includes(ask));
   return {
-    ...next,
-    parts: next.parts
-      .map((component) => withCalls(component, follow))
-      .map((component) => (component.kind === "clients" ? withPaths(component) : component)),
+    ...clients,
+    asks: [...remaining, ...added.map((endpoint) => ({ part: name, endpoint }))],
   };
+}
+
+/** Adds a call to `callee` to the main steps of a service or function. */
+function withCall(component, callee, diagram) {
+  const merge = findCacheAside(component, callee, diagram);
+  if (!merge) return withStep(component, { do: "call", part: callee.name });
+  const replace = (step) => {
+    if (step === merge.existing) return merge.merged;
+    if (step.do !== "together") return step;
+    return { ...step, branches: step.branches.map((branch) => branch.map(replace)) };
+  };
+  return withMainSteps(component, mainSteps(component).map(replace));
 }
 
 /**
  * Arrows from one service to a look-aside cache and to a database, drawn in either order, make one
- * cache-aside read.
+ * cache-aside read. Returns {existing: the step of the earlier arrow, merged: what replaces it}, or
+ * null if the arrow to `callee` completes no such pair.
  */
-function withCall(component, callee, diagram) {
-  const calls = mainSteps(component)
-    .flatMap((step) => (step.do === "together" ? step.branches.flat() : [step]))
-    .filter((step) => step.do === "call" && !step.cache);
-  const read =
-    isLookAside(callee) &&
-    calls.find(
-      ({ part, endpoint }) => named(diagram, part)?.kind === "store" && endpoint !== "write",
-    );
-  const lookup =
-    callee.kind === "store" && calls.find(({ part }) => isLookAside(named(diagram, part)));
-  const merged = read
-    ? { ...read, cache: callee.name }
-    : lookup && { ...lookup, part: callee.name, endpoint: "", cache: lookup.part };
-  if (!merged) return withStep(component, { do: "call", part: callee.name });
-  const replace = (step) =>
-    step.do === "together"
-      ? { ...step, branches: step.branches.map((branch) => branch.map(replace)) }
-      : step === (read || lookup)
-        ? merged
-        : step;
-  return withMainSteps(component, mainSteps(component).map(replace));
+function findCacheAside(component, callee, diagram) {
+  const calls = flatMainSteps(component).filter((step) => step.do === "call" && !step.cache);
+  if (isLookAside(callee)) {
+    const isRead = ({ part, endpoint }) =>
+      named(diagram, part)?.kind === "store" && endpoint !== "write";
+    const read = calls.find(isRead);
+    return read ? { existing: read, merged: { ...read, cache: callee.name } } : null;
+  }
+  if (callee.kind !== "store") return null;
+  const lookup = calls.find(({ part }) => isLookAside(named(diagram, part)));
+  if (!lookup) return null;
+  const merged = { ...lookup, part: callee.name, endpoint: "", cache: lookup.part };
+  return { existing: lookup, merged };
 }
 
 /** The call comes last, or joins the others if they are all parallel. */

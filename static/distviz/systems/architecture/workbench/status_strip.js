@@ -16,7 +16,7 @@ export function StatusStrip({ desk, acting }) {
   const { workbench } = desk;
   const { editor } = workbench;
   const [error] = diagramErrors(editor);
-  if (error) return html`<${Refusal} workbench=${workbench} error=${error} />`;
+  if (error) return html`<${DiagramError} workbench=${workbench} error=${error} />`;
   if (desk.blank || !workbench.wanted.value) {
     const hint = editor.diagram.value.parts.length
       ? hintOf(editor)
@@ -59,7 +59,7 @@ function overloaded({ bottleneck, goodput, components }) {
   );
 }
 
-function Refusal({ workbench, error }) {
+function DiagramError({ workbench, error }) {
   const { selection, path } = error;
   const subject = selection && (selection.components ?? selection.arrow).join(" → ");
   return html`<div class="verdict-strip failed" role="alert">
