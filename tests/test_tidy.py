@@ -23,8 +23,6 @@ FILE_AT_MOST = 400
 FORMATTED_FUNCTION_AT_MOST = 100
 FORMATTED_FILE_AT_MOST = 500
 """For the JavaScript that Prettier formats at 100 columns, which takes two thirds more lines for the same code."""
-TO_SPLIT = {"static/distviz/marks/field_labels.js", "static/distviz/results/finding_chart.js"}
-"""The first has a function above those limits, and the second is a file above them. The list only shrinks."""
 EXEMPT = 643
 """Files that `make lint` leaves as they are. One that goes lowers the number; it never rises: what is new is checked."""
 
@@ -251,7 +249,7 @@ def test_formatted_javascript_stops_at_100_lines_a_function_and_500_a_file():
         length = len(source.splitlines())
         return long_js_functions(source, FORMATTED_FUNCTION_AT_MOST) + ([f"{length} lines"] if length > FORMATTED_FILE_AT_MOST else [])
 
-    assert every(checked_files(), too_long, TO_SPLIT) == {}
+    assert every(checked_files(), too_long) == {}
 
 
 def test_everything_public_says_what_may_be_relied_upon():
