@@ -5,6 +5,7 @@ import { conceptUrl } from "../lib/concept_links.js";
 
 const SCORE = { start: 160, tag: 100, system: 50, title: 30, summary: 12, heading: 8, text: 4 };
 const PARTIAL = 0.4; // the weight of a concept that a word only begins, or is only a part of
+const LONGEST_TERM = 12; // tokens
 const STOP_WORDS = new Set(
   "a an and are do does how in is of on or the to versus vs what why with 的 和 与 是 什 么".split(
     " ",
@@ -36,6 +37,7 @@ function stem(word) {
     .replace(/(?<=\w\w[^su])s$/, "");
 }
 
+/** With a space on each side of every token, a search for a substring can demand whole words. */
 const padded = (words) => ` ${words.join(" ")} `;
 
 /**
@@ -43,6 +45,9 @@ const padded = (words) => ` ${words.join(" ")} `;
  * `scenarios`: [{key, system, tags, title, summary, heading, text}].
  * Returns search(query) -> {concepts: those that the query names, each with its `url`, scenarios:
  * the matches, best first}.
+ *
+ * A query is split into parts, each a term or another word. A scenario must score for every part,
+ * and its rank is the sum.
  */
 export function searcher(concepts, scenarios) {
   const terms = Object.entries(concepts).flatMap(([key, concept]) =>
@@ -50,65 +55,68 @@ export function searcher(concepts, scenarios) {
   );
   // without spaces: "fail over" is "failover"
   const byTerm = new Map(terms.map(({ key, words }) => [words.join(""), key]));
-  const entries = scenarios.map((scenario) => {
-    const text = [
-      scenario.text,
-      ...scenario.tags.filter((tag) => !Object.hasOwn(concepts, tag)),
-    ].join(" ");
-    const fields = Object.entries({
-      title: scenario.title,
-      summary: scenario.summary,
-      heading: scenario.heading,
-      text,
-    });
-    return {
-      scenario,
-      fields: fields.map(([name, value]) => [SCORE[name], padded(tokens(value))]),
-    };
-  });
+  const entries = scenarios.map((scenario) => ({
+    scenario,
+    fields: indexFields(scenario, concepts),
+  }));
 
-  function conceptScore(key, scenario) {
-    if (concepts[key].start === scenario.key) return SCORE.start;
-    return scenario.tags.includes(key)
-      ? SCORE.tag
-      : concepts[key].systems.includes(scenario.system)
-        ? SCORE.system
-        : 0;
-  }
-
-  /**
-   * score(entry) for one part of a query.
-   * A term matches whole words only ("CAP" is not "capacity"); other words may be unfinished.
-   */
-  function scorer({ words, concept }) {
-    const phrase = concept ? padded(words) : padded(words).trimEnd();
-    const related = concept
-      ? [concept]
-      : terms.filter((term) => padded(term.words).includes(phrase)).map((term) => term.key);
-    return ({ scenario, fields }) =>
-      (concept ? 1 : PARTIAL) * Math.max(0, ...related.map((key) => conceptScore(key, scenario))) +
-      fields.reduce((sum, [score, text]) => sum + (text.includes(phrase) ? score : 0), 0);
-  }
-
-  return (query) => {
+  return function search(query) {
     const parts = significant(split(tokens(query), byTerm));
-    const scorers = parts.map(scorer);
-    const scored = entries.map((entry) => ({
-      scenario: entry.scenario,
-      scores: scorers.map((score) => score(entry)),
-    }));
-    const total = ({ scores }) => scores.reduce((sum, score) => sum + score, 0);
+    const named = new Set(parts.map(({ concept }) => concept).filter(Boolean));
+    const scorers = parts.map((part) => scorerOf(part, terms, concepts));
     return {
-      concepts: [...new Set(parts.filter((part) => part.concept).map((part) => part.concept))].map(
-        (key) => ({ ...concepts[key], url: conceptUrl(key) }),
-      ),
-      scenarios: scored
-        .filter(({ scores }) => scores.length && scores.every(Boolean))
-        .sort((a, b) => total(b) - total(a))
-        .map(({ scenario }) => scenario),
+      concepts: [...named].map((key) => ({ ...concepts[key], url: conceptUrl(key) })),
+      scenarios: rank(entries, scorers),
     };
   };
 }
+
+/** [{text: its padded tokens, score: for a match in it}] of a scenario. */
+function indexFields({ title, summary, heading, text, tags }, concepts) {
+  // A tag that is no concept is searched like any other word.
+  const otherTags = tags.filter((tag) => !Object.hasOwn(concepts, tag));
+  const fields = { title, summary, heading, text: [text, ...otherTags].join(" ") };
+  return Object.entries(fields).map(([name, value]) => ({
+    text: padded(tokens(value)),
+    score: SCORE[name],
+  }));
+}
+
+/**
+ * score(entry) for one part of a query: that of its best concept, plus those of the fields that
+ * contain it. A term matches whole words only ("CAP" is not "capacity"); other words may be
+ * unfinished.
+ */
+function scorerOf({ words, concept }, terms, concepts) {
+  const phrase = concept ? padded(words) : padded(words).trimEnd();
+  const containsPhrase = (term) => padded(term.words).includes(phrase);
+  const related = concept ? [concept] : terms.filter(containsPhrase).map(({ key }) => key);
+  const weight = concept ? 1 : PARTIAL;
+  return ({ scenario, fields }) => {
+    const conceptScores = related.map((key) => conceptScore(key, concepts[key], scenario));
+    const matching = fields.filter(({ text }) => text.includes(phrase));
+    return weight * Math.max(0, ...conceptScores) + sum(matching.map(({ score }) => score));
+  };
+}
+
+function conceptScore(key, { start, systems }, scenario) {
+  if (start === scenario.key) return SCORE.start;
+  if (scenario.tags.includes(key)) return SCORE.tag;
+  return systems.includes(scenario.system) ? SCORE.system : 0;
+}
+
+/** The scenarios to which all `scorers` give a score, best first. Ties keep their order. */
+function rank(entries, scorers) {
+  if (!scorers.length) return [];
+  const matches = [];
+  for (const entry of entries) {
+    const scores = scorers.map((score) => score(entry));
+    if (scores.every(Boolean)) matches.push({ scenario: entry.scenario, total: sum(scores) });
+  }
+  return matches.sort((a, b) => b.total - a.total).map(({ scenario }) => scenario);
+}
+
+const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);
 
 /**
  * The query as [{words, concept?}]: from left to right the longest term, else a single word or a
@@ -117,20 +125,26 @@ export function searcher(concepts, scenarios) {
 function split(words, byTerm) {
   const parts = [];
   for (let start = 0; start < words.length;) {
-    let end = Math.min(words.length, start + 12);
-    while (end > start && !byTerm.has(words.slice(start, end).join(""))) end -= 1;
+    const term = longestTermAt(words, start, byTerm);
+    const word = words[start];
     const last = parts.at(-1);
-    if (end > start)
-      parts.push({
-        words: words.slice(start, end),
-        concept: byTerm.get(words.slice(start, end).join("")),
-      });
-    else if (last && !last.concept && isChinese(last.words[0]) && isChinese(words[start]))
-      last.words.push(words[start]);
-    else parts.push({ words: [words[start]] });
-    start = Math.max(end, start + 1);
+    const continuesRun = last && !last.concept && isChinese(last.words[0]) && isChinese(word);
+    if (term) parts.push(term);
+    else if (continuesRun) last.words.push(word);
+    else parts.push({ words: [word] });
+    start += term ? term.words.length : 1;
   }
   return parts;
+}
+
+/** {words, concept} of the longest term that begins at `start`, or null. */
+function longestTermAt(words, start, byTerm) {
+  for (let end = Math.min(words.length, start + LONGEST_TERM); end > start; end -= 1) {
+    const candidate = words.slice(start, end);
+    const concept = byTerm.get(candidate.join(""));
+    if (concept) return { words: candidate, concept };
+  }
+  return null;
 }
 
 const isChinese = (word) => /\p{Script=Han}/u.test(word);

@@ -6,6 +6,7 @@
 import { escaped } from "./pen.js";
 
 const ANCHORS = { left: "start", start: "start", center: "middle", right: "end", end: "end" };
+const FULL_TURN = 2 * Math.PI;
 const IDENTITY = [1, 0, 0, 1, 0, 0];
 const KEPT = [
   "fillStyle",
@@ -148,12 +149,19 @@ export class SvgContext {
 
   roundRect(x, y, width, height, radius) {
     const r = Math.max(0, Math.min(radius, width / 2, height / 2));
-    const turn = (dx, dy) => `a${px(r)} ${px(r)} 0 0 1 ${px(dx)} ${px(dy)}`;
-    this.#add(
-      `M${px(x + r)} ${px(y)}h${px(width - 2 * r)}${turn(r, r)}v${px(height - 2 * r)}${turn(-r, r)}h${px(2 * r - width)}${turn(-r, -r)}` +
-        `v${px(2 * r - height)}${turn(r, -r)}Z`,
-      `${box(x, y, width, height)} rx="${px(r)}"`,
-    );
+    const across = width - 2 * r;
+    const down = height - 2 * r;
+    const corner = (dx, dy) => `a${px(r)} ${px(r)} 0 0 1 ${px(dx)} ${px(dy)}`;
+    // Clockwise from the top edge: each edge, and the corner at its end.
+    const outline = [
+      `M${px(x + r)} ${px(y)}`,
+      `h${px(across)}${corner(r, r)}`,
+      `v${px(down)}${corner(-r, r)}`,
+      `h${px(-across)}${corner(-r, -r)}`,
+      `v${px(-down)}${corner(r, -r)}`,
+      "Z",
+    ];
+    this.#add(outline.join(""), `${box(x, y, width, height)} rx="${px(r)}"`);
   }
 
   arc(x, y, radius, from, until, back = false) {
@@ -161,19 +169,23 @@ export class SvgContext {
   }
 
   ellipse(x, y, across, down, turned, from, until, back = false) {
-    const sweep = back ? from - until : until - from;
+    const [cos, sin] = [Math.cos(turned), Math.sin(turned)];
     const at = (angle) => {
       const [dx, dy] = [across * Math.cos(angle), down * Math.sin(angle)];
-      return `${px(x + dx * Math.cos(turned) - dy * Math.sin(turned))} ${px(y + dx * Math.sin(turned) + dy * Math.cos(turned))}`;
+      return `${px(x + dx * cos - dy * sin)} ${px(y + dx * sin + dy * cos)}`;
     };
-    const way = `A${px(across)} ${px(down)} ${px((turned * 180) / Math.PI)}`;
+    const arc = `A${px(across)} ${px(down)} ${px((turned * 180) / Math.PI)}`;
     const begin = `${this.steps.length ? "L" : "M"}${at(from)}`;
-    if (sweep >= 2 * Math.PI - 1e-6) {
+    const sweep = back ? from - until : until - from;
+    if (sweep >= FULL_TURN - 1e-6) {
+      // SVG omits an arc that ends where it starts, so a whole ellipse takes two halves.
       const shape = across === down ? `circle cx="${px(x)}" cy="${px(y)}" r="${px(across)}"` : null;
-      return this.#add(`${begin}${way} 1 1 ${at(from + Math.PI)}${way} 1 1 ${at(from)}`, shape);
+      return this.#add(`${begin}${arc} 1 1 ${at(from + Math.PI)}${arc} 1 1 ${at(from)}`, shape);
     }
-    const angle = ((sweep % (2 * Math.PI)) + 2 * Math.PI) % (2 * Math.PI);
-    return this.#add(`${begin}${way} ${angle > Math.PI ? 1 : 0} ${back ? 0 : 1} ${at(until)}`);
+    const angle = ((sweep % FULL_TURN) + FULL_TURN) % FULL_TURN;
+    const largeFlag = angle > Math.PI ? 1 : 0;
+    const clockwiseFlag = back ? 0 : 1;
+    return this.#add(`${begin}${arc} ${largeFlag} ${clockwiseFlag} ${at(until)}`);
   }
 
   // Drawing
@@ -256,12 +268,21 @@ export class SvgContext {
 
   #write(text, x, y, style) {
     if (String(text).trim() === "") return;
-    const [, slant, weight, size, family] = FONT.exec(this.font);
+    const place = `x="${px(x)}" y="${px(y + this.#rise())}"`;
     this.parts.push(
-      `<text x="${px(x)}" y="${px(y + this.#rise())}" font-family="${escaped(family)}" font-size="${size}"` +
-        `${weight === "400" || weight === "normal" ? "" : ` font-weight="${weight}"`}${slant ? ' font-style="italic"' : ""}` +
-        `${ANCHORS[this.textAlign] === "start" ? "" : ` text-anchor="${ANCHORS[this.textAlign]}"`} ${style}${this.#moved()}>${escaped(text)}</text>`,
+      `<text ${place} ${this.#type()} ${style}${this.#moved()}>${escaped(text)}</text>`,
     );
+  }
+
+  /** The attributes of the font and the alignment, without those that are SVG's defaults. */
+  #type() {
+    const [, slant, weight, size, family] = FONT.exec(this.font);
+    const anchor = ANCHORS[this.textAlign];
+    let attributes = `font-family="${escaped(family)}" font-size="${size}"`;
+    if (weight !== "400" && weight !== "normal") attributes += ` font-weight="${weight}"`;
+    if (slant) attributes += ' font-style="italic"';
+    if (anchor !== "start") attributes += ` text-anchor="${anchor}"`;
+    return attributes;
   }
 
   /**
@@ -283,13 +304,15 @@ export class SvgContext {
     return this.rises.get(key);
   }
 
+  /** The attributes of a stroke, without those that are SVG's defaults. */
   #edge() {
     const { colour, alpha } = this.#colour(this.strokeStyle);
-    return (
-      `stroke="${colour}" stroke-width="${px(this.lineWidth)}"${faded("stroke-opacity", alpha)}` +
-      `${this.lineCap === "butt" ? "" : ` stroke-linecap="${this.lineCap}"`}${this.lineJoin === "miter" ? "" : ` stroke-linejoin="${this.lineJoin}"`}` +
-      `${this.dash.length ? ` stroke-dasharray="${this.dash.map(px).join(" ")}"` : ""}`
-    );
+    let attributes = `stroke="${colour}" stroke-width="${px(this.lineWidth)}"`;
+    attributes += faded("stroke-opacity", alpha);
+    if (this.lineCap !== "butt") attributes += ` stroke-linecap="${this.lineCap}"`;
+    if (this.lineJoin !== "miter") attributes += ` stroke-linejoin="${this.lineJoin}"`;
+    if (this.dash.length) attributes += ` stroke-dasharray="${this.dash.map(px).join(" ")}"`;
+    return attributes;
   }
 
   /** A colour in a portable notation, and its opacity. */
@@ -316,8 +339,12 @@ export class SvgContext {
   }
 }
 
+/** An SVG rectangle. A canvas accepts a negative width or height, but SVG does not. */
 function box(x, y, width, height) {
-  return `rect x="${px(Math.min(x, x + width))}" y="${px(Math.min(y, y + height))}" width="${px(Math.abs(width))}" height="${px(Math.abs(height))}"`;
+  const left = Math.min(x, x + width);
+  const top = Math.min(y, y + height);
+  const size = `width="${px(Math.abs(width))}" height="${px(Math.abs(height))}"`;
+  return `rect x="${px(left)}" y="${px(top)}" ${size}`;
 }
 
 function px(value) {

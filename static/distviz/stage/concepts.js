@@ -47,42 +47,54 @@ export function ScenarioConcepts({ desk }) {
   </ul>`;
 }
 
-/**
- * Commands that open the pages of the concepts named by `query`.
- * A stage with a server knows all concepts, any other only its own.
- */
+/** Commands that open the pages of the concepts named by `query`. */
 export function useConceptCommands(desk, query) {
-  const [known, setKnown] = useState(desk.concepts?.entries ?? {});
   const words = query
     .toLowerCase()
     .split(/[\s-]+/)
     .filter(Boolean);
-  const typed = words.length > 0;
+  const known = useKnownConcepts(desk, words.length > 0);
+  if (!words.length) return [];
+
+  const matches = (term) => words.every((word) => containsWord(term, word));
+  const found = Object.entries(known).filter(
+    ([key, { title, terms = [title] }]) => conceptUrl(key) && terms.some(matches),
+  );
+  // Matching titles come first, the shortest first. Two others give NaN, and keep their order.
+  const rank = ({ title }) => (matches(title) ? title.length : Infinity);
+  found.sort(([, a], [, b]) => rank(a) - rank(b) || 0);
+  return found.slice(0, COMMANDS_AT_MOST).map(([key, { title }]) => ({
+    key: `concept-${key}`,
+    keys: [],
+    reason: "",
+    title: t("Learn: {concept}", { concept: title }),
+    run: () => globalThis.open(conceptUrl(key), conceptTarget),
+  }));
+}
+
+/**
+ * The concepts by key. At first these are the stage's own. A stage with a server loads all of them
+ * once they are `wanted`.
+ */
+function useKnownConcepts(desk, wanted) {
+  const [known, setKnown] = useState(desk.concepts?.entries ?? {});
   useEffect(() => {
-    if (!typed || !desk.concepts || desk.reader || backend.local) return;
+    if (!wanted || !desk.concepts || desk.reader || backend.local) return;
+    // The desk keeps the promise, so a palette that is opened again before the response has come
+    // shares the request. After a failure it is forgotten, and the next query tries again.
     desk.allConcepts ??= fetch("/search-index/")
       .then((response) => response.json())
       .then(({ concepts }) => concepts);
     desk.allConcepts.then(setKnown, () => (desk.allConcepts = null));
-  }, [typed]);
-  const names = (term) =>
-    words.every((word) =>
-      /^\w/.test(word)
-        ? ` ${term.toLowerCase().replaceAll("-", " ")}`.includes(` ${word}`)
-        : term.includes(word),
-    );
-  const rank = ({ title }) => (names(title) ? title.length : Infinity);
-  return Object.entries(typed ? known : {})
-    .filter(([key, { title, terms = [title] }]) => conceptUrl(key) && terms.some(names))
-    .sort(([, a], [, b]) => rank(a) - rank(b) || 0)
-    .slice(0, COMMANDS_AT_MOST)
-    .map(([key, { title }]) => ({
-      key: `concept-${key}`,
-      keys: [],
-      reason: "",
-      title: t("Learn: {concept}", { concept: title }),
-      run: () => globalThis.open(conceptUrl(key), conceptTarget),
-    }));
+  }, [wanted]);
+  return known;
+}
+
+/** A Latin word must begin a word of the term. Chinese has no spaces, so it may be anywhere. */
+function containsWord(term, word) {
+  if (!/^\w/.test(word)) return term.includes(word);
+  const spaced = ` ${term.toLowerCase().replaceAll("-", " ")}`;
+  return spaced.includes(` ${word}`);
 }
 
 function link(desk, key, text) {

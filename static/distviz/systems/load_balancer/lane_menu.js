@@ -22,52 +22,53 @@ export function openLaneMenu(desk, box, index) {
   const lanes = desk.lanes.peek();
   const { schema } = desk.system;
   const { choices } = union(unwrap(schema.properties.strategy, schema).node, schema);
-  const kept = lanes.map((_, lane) => ({ lane }));
-  const source = lanes[index ?? 0];
-  const entry = (choice, more) => {
-    const strategy = { name: choice.name };
-    const changed = {
-      lane: index ?? 0,
-      title: laneTitle(lanes, source, choices, choice),
-      config: { strategy },
-    };
-    const isTaken = lanes.some(
-      (lane) => lane.run.config.strategy.name === choice.name && sameSetup(lane, source),
-    );
-    const reason = isTaken && t("already in this comparison");
-    return {
-      title: choiceTitle(choice),
-      reason,
-      run: () => start(desk, kept.toSpliced(index ?? kept.length, 1, changed)),
-      ...more,
-    };
-  };
+  const commandFor = (choice) => strategyCommand(desk, lanes, index, choices, choice);
   const show = (kind, commands) => {
-    desk.menu.value = {
-      target: null,
-      kind,
-      commands,
-      x: box.left,
-      y: box.bottom + 4,
-      title: index === null ? t("Add a strategy") : t("Switch the strategy"),
-    };
+    const title = index === null ? t("Add a strategy") : t("Switch the strategy");
+    desk.menu.value = { target: null, kind, commands, x: box.left, y: box.bottom + 4, title };
   };
-  const all = () =>
-    families(choices).flatMap(({ family, choices: members }) =>
-      members.map((choice) => entry(choice, { about: family })),
+  const showAll = () => {
+    const commands = families(choices).flatMap(({ family, choices: members }) =>
+      members.map((choice) => ({ ...commandFor(choice), about: family })),
     );
-  show("common strategies", [
-    ...COMMON.map((name) =>
-      entry(
-        choices.find((choice) => choice.name === name),
-        { hint: strategyHint({ config: { strategy: { name } } }) },
-      ),
-    ),
-    { title: t("All strategies…"), run: () => show("all strategies", all()) },
-    ...(index !== null && lanes.length > MIN_LANES
-      ? [{ title: t("Remove this lane"), run: () => start(desk, kept.toSpliced(index, 1)) }]
-      : []),
-  ]);
+    show("all strategies", commands);
+  };
+
+  const commands = COMMON.map((name) => {
+    const choice = choices.find((other) => other.name === name);
+    return { ...commandFor(choice), hint: strategyHint({ config: { strategy: { name } } }) };
+  });
+  commands.push({ title: t("All strategies…"), run: showAll });
+  if (index !== null && lanes.length > MIN_LANES) {
+    const remaining = keepAll(lanes).toSpliced(index, 1);
+    commands.push({ title: t("Remove this lane"), run: () => start(desk, remaining) });
+  }
+  show("common strategies", commands);
+}
+
+/** The command that gives lane `index`, or a new last lane if that is null, the strategy `choice`. */
+function strategyCommand(desk, lanes, index, choices, choice) {
+  const source = lanes[index ?? 0];
+  const changed = {
+    lane: index ?? 0,
+    title: laneTitle(lanes, source, choices, choice),
+    config: { strategy: { name: choice.name } },
+  };
+  const wanted =
+    index === null ? [...keepAll(lanes), changed] : keepAll(lanes).with(index, changed);
+  const isTaken = lanes.some(
+    (lane) => lane.run.config.strategy.name === choice.name && sameSetup(lane, source),
+  );
+  return {
+    title: choiceTitle(choice),
+    reason: isTaken && t("already in this comparison"),
+    run: () => start(desk, wanted),
+  };
+}
+
+/** The argument for `start` that changes no lane. */
+function keepAll(lanes) {
+  return lanes.map((_, lane) => ({ lane }));
 }
 
 /** Whether two lanes differ in nothing but their strategy. */
@@ -97,7 +98,9 @@ function laneTitle(lanes, source, choices, choice) {
  * it at the current moment.
  */
 async function start(desk, lanes) {
+  // The menu can be used again while the request is under way, which would start a second one.
   if (starting) return;
+  // A branch is about to replace the comparison whose lanes would be changed.
   if (desk.acting.peek())
     return desk.toast(t("The previous action is still being processed."), { bad: true });
   starting = true;
