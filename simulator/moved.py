@@ -42,6 +42,7 @@ MOVED: dict[str, str] = {
     "parts.balancing.newcomers": "parts.balancing.hot_reload",
     "parts.machine_code": "parts.jit",
     "programs.recorded_run": "inputs.recorded_run",
+    "programs.wasi.cache": "parts.jit.wasm.cache",
     "python_api.stage_page": "stage.lanes",
     "python_api.stage_request": "former.python_api",
     "reports.answer_range": "answers.what_if.answer_range",
