@@ -8,5 +8,9 @@ LANES = [{"title": "Three"}, {"title": "Five", "config": {"servers": 5}}]
 
 
 def link_with(actions=0, **more):
-    body = {"document": DOCUMENT, "seed": 9, "journal": JOURNAL[:actions]} | more
-    return Worker().ask("POST", "comparisons/" if "lanes" in more else "runs/", body)["id"]
+    source = {} if "scenario" in more else {"document": DOCUMENT}
+    worker, noun = Worker(), "comparisons" if "lanes" in more else "runs"
+    link = worker.ask("POST", f"{noun}/", source | {"seed": 9} | more)["id"]
+    for action in JOURNAL[:actions]:
+        link = worker.ask("POST", f"{noun}/{link}/branch/", {"at_ns": action["at_ns"], "action": action})["id"]
+    return link
