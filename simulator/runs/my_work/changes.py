@@ -51,7 +51,7 @@ def standing(key: UUID, who: Who) -> Standing:
     for rows in (*results.values(), *saved):
         visibilities.update(dict(rows.values_list("visibility").annotate(Count("pk"))))
     days = last_days(Run, results["run"].values("pk")) | last_days(Comparison, results["comparison"].values("pk"))
-    return Standing(visibilities, min(days.values(), default=None), _deletion_warnings(key, who))
+    return Standing(visibilities, min(days.values(), default=None), _deletion_warnings(key, results, who))
 
 
 def rename(key: UUID, title: object, who: Who) -> UUID:
@@ -92,8 +92,9 @@ def share(key: UUID, visibility: str, who: Who, confirmed: bool) -> None:
 def keep(key: UUID, who: Who) -> None:
     """Exempt the row's runs and comparisons from retention."""
     needs_create(who)
+    results = _results(key, who)
     for kind in ("run", "comparison"):
-        _results(key, who)[kind].filter(kept=None).update(kept=timezone.now())
+        results[kind].filter(kept=None).update(kept=timezone.now())
 
 
 def delete(key: UUID, who: Who) -> int:
@@ -115,7 +116,11 @@ def _results(key: UUID, who: Who) -> dict[str, QuerySet]:
 
 
 def _with_lanes(results: dict[str, QuerySet]) -> list[QuerySet]:
-    return [*results.values(), Run.objects.filter(comparison__in=results["comparison"])]
+    return [*(results | {"run": _runs_and_lanes(results)}).values()]
+
+
+def _runs_and_lanes(results: dict[str, QuerySet]) -> QuerySet:
+    return Run.objects.filter(Q(pk__in=results["run"]) | Q(comparison__in=results["comparison"]))
 
 
 def _with_recordings(rows: QuerySet) -> QuerySet:
@@ -131,9 +136,8 @@ def _cancel(subject: Owned, who: Who) -> None:
         {Run: cancel, Experiment: cancel_experiment, Hunt: cancel_hunt}[type(subject)](subject, who)
 
 
-def _deletion_warnings(key: UUID, who: Who) -> list[Phrase]:
-    results = _results(key, who)
-    runs = Run.objects.filter(Q(pk__in=results["run"]) | Q(comparison__in=results["comparison"]))
+def _deletion_warnings(key: UUID, results: dict[str, QuerySet], who: Who) -> list[Phrase]:
+    runs = _runs_and_lanes(results)
     foreign = Run.objects.filter(parent__in=runs, lane=0).exclude(pk__in=mine(who, Run.objects.all()))
     counted = (
         (
