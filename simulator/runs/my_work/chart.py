@@ -1,7 +1,6 @@
 """The small chart of an experiment in an expanded row: one metric, with a mean and its interval for each configuration."""
 
 from collections.abc import Mapping, Sequence
-from functools import reduce
 from typing import NamedTuple, TypedDict, cast
 
 from django.utils.translation import gettext as _
@@ -10,13 +9,34 @@ from simulator.presentation.series_colours import series_colours, strategy_at
 from simulator.presentation.told import said
 from simulator.reports.columns import P99
 from simulator.reports.experiment_tables import ERRORS, NUMBER, RESULT
+from simulator.reports.report_json import CellJson, ColumnJson, ReportJson, TableJson
 from simulator.reports.units import estimate
-from simulator.scenarios.experiments.results import Estimate, LatencyPoint
+from simulator.scenarios.experiments.results import Estimate, LabelledAxis, LatencyPoint
 
 MAX_LINES = 8
 DECIMALS = 1
+AXIS = "axis."
+"""Begins the key of an axis's column."""
 
-Json = Mapping[str, object]
+
+class CellPlace(TypedDict):
+    """A cell of an experiment, with its index on each axis. Its other keys hold its estimates."""
+
+    number: int
+    at: list[int]
+
+
+class _Answer(TypedDict, total=False):
+    points: list[LatencyPoint]  # only a latency grid has them
+
+
+class ChartedExperiment(TypedDict):
+    """What a chart needs of an experiment's JSON. `answer` is None until every cell has two seeds."""
+
+    answer: _Answer | None
+    report: ReportJson
+    axes: list[LabelledAxis]
+    cells: list[CellPlace]
 
 
 class Line(TypedDict):
@@ -45,75 +65,120 @@ class _Value(NamedTuple):
     has_failed: bool = False
 
 
-def repeats_chart(report: Json, strategies: Sequence[str | None]) -> Chart | None:
+class _Configuration(NamedTuple):
+    """A row of the report's table with its cells by the column's key, and the experiment's cell that it describes."""
+
+    name: str
+    columns: dict[str, CellJson]
+    cell: CellPlace
+
+    def list_labels(self) -> list[str]:
+        """Its value on each axis. The first axis names the row, and each further one has a column."""
+        return [self.name, *(shown["text"] for key, shown in self.columns.items() if key.startswith(AXIS))]
+
+
+def repeats_chart(report: ReportJson, strategies: Sequence[str | None]) -> Chart | None:
     """The first estimate of the report of repeats. strategies: that of each lane."""
-    chart = next((cast(Json, finding["chart"]) for finding in _all(report, "findings") if finding["chart"]), None)
+    chart = next((finding["chart"] for finding in report["findings"] if finding["chart"]), None)
     if chart is None:
         return None
-    titles, unit = cast(Sequence[str], report["lanes"]), str(chart["unit"])
+    titles, unit = report["lanes"], chart["unit"]
     colours = series_colours(strategies) if titles else [""]
     values = []
-    for series in _all(chart, "series"):
-        lane, (mean, low, high) = cast(int, series["lane"]), cast(Sequence[float], series["values"])
+    for series in chart["series"]:
+        lane = series["lane"]
+        mean, low, high = series["values"]
         values.append(_Value(titles[lane] if titles else "", estimate(mean, high - mean, unit), (low, mean, high), colours[lane]))
-    return _scaled(str(chart["title"]), unit, values)
+    return _scaled(chart["title"], unit, values)
 
 
-def experiment_chart(experiment: Json) -> Chart | None:
+def experiment_chart(experiment: ChartedExperiment) -> Chart | None:
     """From an experiment's JSON. The texts and verdicts are those of its report's table of configurations."""
     if not experiment["answer"]:
         return None
-    table = _all(cast(Json, experiment["report"]), "tables")[0]
-    columns = {str(column["key"]): column for column in _all(table, "columns")}
-    rows = [(str(row["name"]), dict(zip(columns, _all(row, "cells"), strict=True))) for row in _all(table, "rows")]
-    cells = {cell["number"]: cell for cell in _all(experiment, "cells")}
-    rows.sort(key=lambda row: cast(list[int], cells[row[1][NUMBER.key]["value"]]["at"]))  # a sweep shows its trend only in the axes' order
+    table = experiment["report"]["tables"][0]
+    rows = _list_configurations(table, experiment["cells"])
     if len(rows) > MAX_LINES:
-        numbers = _one_point(cast(Json, experiment["answer"]))
-        rows = [(name, row) for name, row in rows if row[NUMBER.key]["value"] in numbers]
+        numbers = _choose_point(experiment["answer"])
+        rows = [row for row in rows if row.cell["number"] in numbers]
     if not 0 < len(rows) <= MAX_LINES:
         return None
-    has_errors = any(row[RESULT.key]["value"] == "errors" for _name, row in rows)  # then latency says little
-    key = next((key for key in columns if key.startswith("metrics.")), ERRORS.key if has_errors else P99.key)
-    if key not in columns:
+    metric = _choose_metric(table, rows)
+    if metric is None:
         return None
-    labels = [[name, *(str(cell["text"]) for of, cell in row.items() if of.startswith("axis."))] for name, row in rows]
-    by_axis = list(zip(*labels, strict=True))
-    varying = [axis for axis, texts in enumerate(by_axis) if len(set(texts)) > 1]
-    shown = [cells[row[NUMBER.key]["value"]] for _name, row in rows]
-    strategies = [strategy_at(_all(experiment, "axes"), cast(Sequence[int], cell["at"])) for cell in shown]
+
+    # A line's label has only the axes whose values differ among the lines. The caption gives the others.
+    labels = [row.list_labels() for row in rows]
+    varying = [axis for axis, texts in enumerate(zip(*labels, strict=True)) if len(set(texts)) > 1]
+    colours = _choose_colours(experiment["axes"], rows)
+    values = []
+    for row, texts, colour in zip(rows, labels, colours, strict=True):
+        label = " · ".join(texts[axis] for axis in varying)
+        found = _find_estimate(row.cell, metric["key"])
+        values.append(_value(label, row.columns[metric["key"]], row.columns[RESULT.key], found, colour))
+    return _scaled(_write_title(table, metric, labels[0], varying), metric["unit"], values)
+
+
+def _list_configurations(table: TableJson, cells: Sequence[CellPlace]) -> list[_Configuration]:
+    """In the order of the axes, not that of the table: only then does a sweep show its trend."""
+    keys = [column["key"] for column in table["columns"]]
+    by_number: dict[object, CellPlace] = {cell["number"]: cell for cell in cells}
+    rows = []
+    for row in table["rows"]:
+        columns = dict(zip(keys, row["cells"], strict=True))
+        rows.append(_Configuration(row["name"], columns, by_number[columns[NUMBER.key]["value"]]))
+    return sorted(rows, key=lambda row: row.cell["at"])
+
+
+def _choose_point(answer: _Answer) -> Sequence[int]:
+    """The cells of a large grid that are shown: those of the last point, usually the highest load, that some configuration serves."""
+    points = answer.get("points", [])
+    served = [point for point in points if point.get("served")]
+    if served:
+        return served[-1]["cells"]
+    return points[0]["cells"] if points else ()
+
+
+def _choose_metric(table: TableJson, rows: Sequence[_Configuration]) -> ColumnJson | None:
+    """A system's first own metric. Otherwise p99, or the errors if a configuration has too many: then latency says little."""
+    columns = {column["key"]: column for column in table["columns"]}
+    has_errors = any(row.columns[RESULT.key]["value"] == "errors" for row in rows)
+    usual = ERRORS.key if has_errors else P99.key
+    return columns.get(next((key for key in columns if key.startswith("metrics.")), usual))
+
+
+def _choose_colours(axes: Sequence[LabelledAxis], rows: Sequence[_Configuration]) -> list[str]:
+    """The colour of each row's strategy; "" if no axis sets it."""
+    strategies = [strategy_at(axes, row.cell["at"]) for row in rows]
     distinct = list(dict.fromkeys(filter(None, strategies)))
     colours = dict(zip(distinct, series_colours(distinct), strict=True))
-    values = [
-        _value(" · ".join(texts[axis] for axis in varying), row[key], row[RESULT.key], _estimate(cell, key), colours.get(strategy, ""))
-        for texts, (_name, row), cell, strategy in zip(labels, rows, shown, strategies, strict=True)
-    ]
-    titles = [str(table["head"]), *(str(column["title"]) for of, column in columns.items() if of.startswith("axis."))]
-    axes = [title if axis in varying else f"{title} = {labels[0][axis]}" for axis, title in enumerate(titles)]
-    title = _("{metric} by {options}").format(metric=columns[key]["title"], options=" · ".join(axes))
-    return _scaled(title if titles[0] else str(columns[key]["title"]), str(columns[key]["unit"]), values)
+    return [colours.get(strategy, "") for strategy in strategies]
 
 
-def _all(parent: Json, name: str) -> Sequence[Json]:
-    return cast(Sequence[Json], parent[name])
+def _write_title(table: TableJson, metric: ColumnJson, labels: Sequence[str], varying: Sequence[int]) -> str:
+    """Such as "p99 by Strategy · Rate = 80". labels: those of any one line."""
+    if not table["head"]:  # there is no axis
+        return metric["title"]
+    titles = [table["head"], *(column["title"] for column in table["columns"] if column["key"].startswith(AXIS))]
+    axes = [title if axis in varying else f"{title} = {labels[axis]}" for axis, title in enumerate(titles)]
+    return _("{metric} by {options}").format(metric=metric["title"], options=" · ".join(axes))
 
 
-def _one_point(answer: Json) -> Sequence[int]:
-    """The cells of a large grid that are shown: those of the last point, usually the highest load, that some configuration serves."""
-    points = cast(Sequence[LatencyPoint], answer.get("points", ()))
-    return next((point["cells"] for point in (*(point for point in points[::-1] if point.get("served")), *points)), ())
+def _find_estimate(cell: Mapping[str, object], key: str) -> Estimate | None:
+    """A column's key is the path of its estimate, such as "latency_ms.p99". Only the first dot separates: a metric's name may have more."""
+    group, _dot, name = key.partition(".")
+    found = cell.get(group)
+    if name and isinstance(found, dict):
+        found = found.get(name)
+    return cast(Estimate | None, found)
 
 
-def _estimate(cell: Json, key: str) -> Estimate | None:
-    return cast(Estimate | None, reduce(lambda found, name: cast(Json, found or {}).get(name), key.split(".", 1), cast(object, cell)))
-
-
-def _value(label: str, cell: Json, result: Json, found: Estimate | None, colour: str) -> _Value:
+def _value(label: str, cell: CellJson, result: CellJson, found: Estimate | None, colour: str) -> _Value:
     has_failed = result["severity"] in ("failure", "violation")
     if not found or result["value"] == "growing":  # the figures of an unstable run depend on how long it lasts
-        return _Value(label, str(result["text"] if has_failed else cell["text"]), (), colour, has_failed)
+        return _Value(label, result["text"] if has_failed else cell["text"], (), colour, has_failed)
     mean, half = found["mean"], found["half"] or 0
-    text = f"{cell['text']} · {result['text']}" if has_failed and result["value"] != "errors" else str(cell["text"])
+    text = f"{cell['text']} · {result['text']}" if has_failed and result["value"] != "errors" else cell["text"]
     return _Value(label, text, (mean - half, mean, mean + half), colour, has_failed)
 
 

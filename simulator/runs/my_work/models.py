@@ -1,12 +1,16 @@
 """The index behind My work. An item has no owner of its own: it belongs to its subject, and is deleted with it."""
 
+from datetime import datetime
 from enum import StrEnum
-from typing import cast
+from typing import TYPE_CHECKING, cast
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
 from simulator.runs.owners.owned import Owned
+
+if TYPE_CHECKING:
+    from simulator.runs.my_work.chart import Chart
 
 SUBJECTS = ("run", "comparison", "experiment", "hunt", "scenario", "recording")
 """The fields of a WorkItem of which exactly one is set."""
@@ -52,7 +56,7 @@ class WorkItem(models.Model):
     row = models.UUIDField(db_index=True)
     category = models.CharField(max_length=8)
     role = models.CharField(max_length=10)
-    touched = models.DateTimeField()
+    touched: datetime = models.DateTimeField()
 
     run = models.OneToOneField("runs.Run", models.CASCADE, null=True, related_name="work_item")
     comparison = models.OneToOneField("runs.Comparison", models.CASCADE, null=True, related_name="work_item")
@@ -64,7 +68,7 @@ class WorkItem(models.Model):
     stamp = models.CharField(max_length=40, blank=True, default="")
     severity = models.CharField(max_length=10, blank=True, default="")
     verdict = models.TextField(blank=True, default="")
-    chart = models.JSONField(null=True)
+    chart: "Chart | None" = models.JSONField(null=True)
     words = models.TextField(blank=True, default="")
 
     class Meta:

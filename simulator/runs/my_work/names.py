@@ -1,9 +1,8 @@
 """The name of an item within its row, in the active language. The row already has the title."""
 
 from collections.abc import Mapping, Sequence
-from typing import cast
 
-from simulator.answers.experiments.results import settings_json
+from simulator.answers.experiments.results import axes_json
 from simulator.engine.system import find_system
 from simulator.engine.words import N_
 from simulator.presentation.told import said
@@ -56,5 +55,5 @@ def _experiment(row: Experiment) -> Phrase:
         return tasks.heading(row)
     if row.plan["kind"] == "sizing":
         return Phrase(N_("Sizing"))
-    axes = " × ".join(axis["title"] for axis in cast(list[dict[str, str]], settings_json(row, parse(row.document))["axes"]))
+    axes = " × ".join(str(axis["title"]) for axis in axes_json(parse(row.document), row.plan))
     return Phrase(N_("Experiment: {options}"), options=axes) if axes else Phrase(N_("Experiment"))

@@ -21,12 +21,13 @@ from django.utils.translation import gettext_noop as N_
 
 from simulator.presentation.series_colours import series_colours, strategy_of
 from simulator.presentation.told import in_language, told
+from simulator.reports.report_json import ReportJson
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who
 from simulator.runs.experiments import fix
 from simulator.runs.jobs.web_jobs import ClientGone
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Hunt, Recording, Run, Scenario, State
-from simulator.runs.my_work.chart import Chart, Json, experiment_chart, repeats_chart
+from simulator.runs.my_work.chart import Chart, ChartedExperiment, experiment_chart, repeats_chart
 from simulator.runs.my_work.grouping import items_of
 from simulator.runs.my_work.listing import loaded
 from simulator.runs.my_work.models import WorkItem
@@ -45,6 +46,8 @@ BATCH_SIZE = 20
 UNIT = re.compile(r"(?<=\d) (?=(?:%|ns|µs|ms|s|min|h)(?![a-z]))")
 PAGES = {"comparison": "compare"}
 CACHED = ("stamp", "verdict", "severity", "chart", "words")
+SHOW_BY_KIND = {"question": shown_question, "stress": show_stress_test, fix.KIND: show_search, "repeats": shown_repeats}
+"""The experiments that are neither a grid nor a sizing."""
 WORDED_BY = ("simulator.reports", "simulator.reports.stress", "simulator.reports.fix", "simulator.runs.my_work", __package__)
 
 
@@ -87,12 +90,12 @@ class Entry:
     @property
     def chart(self) -> Chart | None:
         """That of a finished experiment."""
-        return None if self.severity == "pending" else cast(Chart | None, self.item.chart)
+        return None if self.severity == "pending" else self.item.chart
 
     @property
     def touched(self) -> datetime:
         """When it was created or last opened."""
-        return cast(datetime, self.item.touched)
+        return self.item.touched
 
 
 class Entries:
@@ -188,22 +191,19 @@ class Entries:
         return service.redact(told(stopped.error), stopped, who) or _("Cancelled before there was a result."), "", None
 
 
-def _results(subject: Experiment | Hunt, who: Who) -> tuple[Json | None, Chart | None]:
+def _results(subject: Experiment | Hunt, who: Who) -> tuple[ReportJson | None, Chart | None]:
     """The report, and the chart of an experiment."""
     if isinstance(subject, Hunt):
         return service.redact(service.hunt_json(subject, who), subject, who)["report"], None
-    if subject.plan["kind"] == "question":
-        return cast(Json | None, shown_question(subject, who)["report"]), None
-    if subject.plan["kind"] == "stress":
-        return cast(Json | None, show_stress_test(subject, who)["report"]), None
-    if subject.plan["kind"] == fix.KIND:
-        return cast(Json | None, show_search(subject, who)["report"]), None
-    if subject.plan["kind"] == "repeats":
-        report = cast(Json | None, shown_repeats(subject, who)["report"])
+    kind = subject.plan["kind"]
+    if kind not in SHOW_BY_KIND:
+        found = cast(ChartedExperiment, service.experiment_json(subject, who))
+        return found["report"], experiment_chart(found)
+    report = cast(ReportJson | None, SHOW_BY_KIND[kind](subject, who)["report"])
+    if kind == "repeats" and report:
         strategies = [strategy_of(lane["document"]["config"]) for lane in subject.plan["lanes"]]
-        return report, repeats_chart(report, strategies) if report else None
-    found = service.experiment_json(subject, who)
-    return found["report"], experiment_chart(found)
+        return report, repeats_chart(report, strategies)
+    return report, None
 
 
 def _progress(parts: Sequence[Run | Experiment | Hunt]) -> str:
