@@ -8,7 +8,7 @@ from simulator.browser_engine.budget import max_events
 from simulator.browser_engine.calls import Call
 from simulator.browser_engine.computation import LinkedRun
 from simulator.browser_engine.links import link_to
-from simulator.browser_engine.run_routes import shown
+from simulator.browser_engine.run_routes import RunOrComparison, shown
 from simulator.reports.alternatives import list_lanes
 from simulator.reports.causes import Causes, find_worst_lane
 from simulator.reports.result import Result
@@ -29,7 +29,7 @@ def causes(call: Call) -> JsonObject | Generator[None, None, JsonObject]:
     return Causes().document() if lane is None else _search(runs[lane], results[lane], lane)
 
 
-def compare(call: Call) -> JsonObject:
+def compare(call: Call) -> RunOrComparison:
     """A comparison of the run with one of its alternatives."""
     key, run = call.read(ChosenAlternative).key, call.laboratory.finished(call.key)
     result = _read_result(run)

@@ -3,7 +3,7 @@
 from simulator.browser_engine.attempts import attempt_link
 from simulator.browser_engine.calls import Call, refuse_server_feature
 from simulator.browser_engine.computation import LinkedRun
-from simulator.browser_engine.run_routes import shown
+from simulator.browser_engine.run_routes import RunOrComparison, shown
 from simulator.challenges.presentation import verdict_json
 from simulator.challenges.types import VerdictJson
 from simulator.judges.consistency.history import of_rows
@@ -12,10 +12,9 @@ from simulator.scenarios.challenges.evidence import Evidence, Sample, sampled
 from simulator.scenarios.challenges.grading import OTHER_CHALLENGE, UNFINISHED, grade_run, require_listed_answer
 from simulator.scenarios.challenges.library import builtin_challenge
 from simulator.scenarios.mistake import Mistake
-from simulator.stage.data import JsonObject
 
 
-def start(call: Call) -> JsonObject:
+def start(call: Call) -> RunOrComparison:
     """A run of the challenge's setup with the player's options."""
     wanted = call.read(Begin)
     if wanted.assignment:

@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from time import monotonic
 from typing import TYPE_CHECKING
 
-from simulator.answers.advice.simulation_advice import advice_for
 from simulator.browser_engine.budget import Budget
 from simulator.browser_engine.links import Link
 from simulator.engine.runtime.garbage import rare_collections
@@ -18,9 +17,7 @@ from simulator.scenarios.action_effect import effect_steps
 from simulator.scenarios.mistake import Mistake
 from simulator.stage import codec
 from simulator.stage.data import JsonObject, RunData
-from simulator.stage.run_json import CHANGE
-from simulator.stage.run_reports import TIMELINE
-from simulator.stage.summary import has_history, stage_summary
+from simulator.stage.summary import has_history, partial_summary, stage_summary
 
 if TYPE_CHECKING:
     from simulator.reports.causes import Causes
@@ -88,7 +85,7 @@ def _samples(run: LinkedRun, first: int, need: int) -> Steps:
                     yield from _ahead(run, need)
                 gc.collect()  # earlier runs are cycles that hold large arrays; by now the page has something to show
         if playing.now_ns < data.duration_ns and (limit := budget.exceeded(playing.events)):
-            data.summary = playing.summary() | advice_for(run.inputs, playing).stored() | {TIMELINE: playing.timeline()}
+            data.summary = partial_summary(run.inputs, playing, playing.summary())
             data.state, data.error = "budget", kept(limit)
             return
     if data.state != "done":
@@ -113,5 +110,5 @@ def _conclude(run: LinkedRun, playing: play.Playing) -> Steps:
     run.history = playing.told if has_history(inputs.document) else None
     playing.close()
     if inputs.journal and (effect := (yield from effect_steps(inputs.document, data.seed, inputs.journal, inputs.recordings))):
-        summary[CHANGE] = effect
-    data.state, data.summary, data.digest = "done", summary, str(summary["digest"])
+        summary["change"] = effect
+    data.state, data.summary, data.digest = "done", summary, summary["digest"]

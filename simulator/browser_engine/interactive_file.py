@@ -6,7 +6,6 @@ It is the file of html_file.py, followed by the engine's files. static/distviz/s
 import json
 from base64 import b64encode
 from collections.abc import Iterator, Mapping
-from typing import cast
 
 from simulator.browser_engine.budget import check_budget, max_events
 from simulator.browser_engine.laboratory import linked_run
@@ -50,7 +49,8 @@ def refusal(sentence: str) -> Mistake:
 
 def assemble(run: RunData, block: bytes, analyses: html_file.Analyses, engine: Mapping[str, bytes], at_ns: int = 0) -> str:
     """The file of a finished run that passed `check`. engine: the files of a site's `engine/`, at least those of `needed_files`."""
-    events, most = cast(int, (run.summary or {})["events"]), max_events(str(run.document["system"]))
+    assert run.summary is not None, "the run has ended"
+    events, most = run.summary["events"], max_events(run.document["system"])
     if events > most:  # more than estimated
         sentence = N_("This run has {count:,} events, but the limit in the browser is {most:,}. Reduce the load or the duration.")
         raise refusal(Phrase(sentence, count=events, most=most))

@@ -20,7 +20,7 @@ from simulator.presentation.told import kept
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.program_replay import recording_of
-from simulator.stage.data import ComparisonData, RunData
+from simulator.stage.data import ComparisonData, RunData, as_json
 
 if TYPE_CHECKING:
     from simulator.browser_engine.stress.computation import LinkedStress
@@ -68,7 +68,7 @@ class Laboratory:
         link, lane = with_lane(link_id)
         if link.lanes is None or lane is not None:
             return [self.run(link_id)], None
-        document, parent = link.document().document(), link.parent()
+        document, parent = as_json(link.document()), link.parent()
         comparison = ComparisonData(link_id, document["title"], document)
         if parent:
             comparison.parent_id, comparison.branch_at_ns = parent.encoded(), link.actions[-1].at_ns

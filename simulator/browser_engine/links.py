@@ -7,7 +7,7 @@ import json
 import re
 import zlib
 from base64 import urlsafe_b64decode, urlsafe_b64encode
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from functools import cache, lru_cache
 from hashlib import sha256
 from typing import Literal, Self
@@ -175,9 +175,9 @@ def builtin(key: str) -> ScenarioDocument:
     return document
 
 
-def parsed(raw: JsonObject) -> ScenarioDocument:
+def parsed(raw: Mapping[str, object]) -> ScenarioDocument:
     """`parse`, cached, because every request about a run begins with its link."""
-    return _parsed(json.dumps(loaded(raw)))
+    return _parsed(json.dumps(loaded(dict(raw))))
 
 
 _parsed = lru_cache(maxsize=16)(parse)

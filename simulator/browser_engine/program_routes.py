@@ -75,11 +75,11 @@ def _recorded(call: Call) -> RecordedRun:
 def _violation(run: LinkedRun) -> JsonObject | None:
     """A checker reports at the end of the test, so the time is that of the operation which decided."""
     summary = run.data.summary or {}
-    check, breaches = deciding_check(summary), cast(list[JsonObject], summary["breaches"])
+    check, breaches = deciding_check(summary), summary["breaches"]
     if not (check and breaches):
         return None
     decisive = check.get("decisive")
     operations = (check["conflict"] or []) if decisive is None else [decisive]
     ends_ns = [cast(int | None, run.history[number]["completed_ns"]) for number in operations if run.history]
-    at_ns = max(filter(None, ends_ns), default=cast(int, breaches[0]["at_ns"]))
+    at_ns = max(filter(None, ends_ns), default=breaches[0]["at_ns"])
     return {"at_ns": at_ns, "event": breaches[0]["event"], "has_counterexample": bool(operations)}

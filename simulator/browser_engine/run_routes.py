@@ -1,7 +1,5 @@
 """Creates and shows runs, branches and comparisons. Creating one only makes its link; it is computed when a page watches it."""
 
-from typing import cast
-
 from simulator.answers.advice.changes import comparison_changes
 from simulator.answers.advice.warnings import scenario_notes
 from simulator.browser_engine.calls import Call
@@ -17,7 +15,10 @@ from simulator.scenarios.content import ScheduledAction
 from simulator.scenarios.document import with_config
 from simulator.scenarios.program_replay import refuse_program
 from simulator.stage.data import JsonObject
+from simulator.stage.json_types import ComparisonJson, PageData, RunJson
 from simulator.stage.run_setup import setup_of
+
+RunOrComparison = RunJson | ComparisonJson
 
 
 class _Origin(Request):
@@ -26,22 +27,22 @@ class _Origin(Request):
     based_on: Omittable[Key] = None
 
 
-def shown(laboratory: Laboratory, link_id: str) -> JsonObject:
+def shown(laboratory: Laboratory, link_id: str) -> RunOrComparison:
     """A RUN, or a COMPARISON with its runs."""
     lanes, comparison = laboratory.lanes(link_id)
     runs = [HOLDER.run(lane.data) for lane in lanes]
     if comparison is None:
         return runs[0]
-    summaries = [(str(run["lane_title"]), cast(JsonObject | None, run["summary"])) for run in runs]
+    summaries = [(run["lane_title"], run["summary"]) for run in runs]
     return HOLDER.comparison(comparison, runs) | {"runs": runs, "changes": comparison_changes(summaries)}
 
 
-def show(call: Call) -> JsonObject:
+def show(call: Call) -> RunOrComparison:
     """The run or comparison in the path."""
     return shown(call.laboratory, call.key)
 
 
-def stage(call: Call) -> JsonObject:
+def stage(call: Call) -> PageData:
     """The page data of its stage, and under "setup" what its Configure form begins with."""
     lanes, comparison = call.laboratory.lanes(call.key)
     has_form = not lanes[0].link.hides_bug() and not lanes[0].inputs.document.facts.replays_program
@@ -56,7 +57,7 @@ def check(call: Call) -> JsonObject:
     return {"document": document.document(), "needs": needs, "warnings": scenario_notes(document)["warnings"]}
 
 
-def create_run(call: Call) -> JsonObject:
+def create_run(call: Call) -> RunOrComparison:
     """A run of a built-in scenario or of a document."""
     wanted = call.read(NewRun)
     link = _link_scenario(call, wanted)
@@ -65,7 +66,7 @@ def create_run(call: Call) -> JsonObject:
     return shown(call.laboratory, link.but(actions=actions).encoded())
 
 
-def create_comparison(call: Call) -> JsonObject:
+def create_comparison(call: Call) -> RunOrComparison:
     """The same with two to four lanes."""
     wanted = call.read(NewComparison)
     link = _link_scenario(call, wanted)
@@ -73,7 +74,7 @@ def create_comparison(call: Call) -> JsonObject:
     return shown(call.laboratory, link.with_lanes(lanes).encoded())
 
 
-def change_lanes(call: Call) -> JsonObject:
+def change_lanes(call: Call) -> RunOrComparison:
     """A comparison with the same scenario, seed and actions, whose lanes are changed copies of this one's."""
     link, lanes = decoded(call.key), []
     titles = [lane.title for lane in link.lanes or ()]
@@ -84,7 +85,7 @@ def change_lanes(call: Call) -> JsonObject:
     return shown(call.laboratory, link.with_lanes(lanes).encoded())
 
 
-def branch(call: Call) -> JsonObject:
+def branch(call: Call) -> RunOrComparison:
     """The run or comparison with one more action. The branch of a single lane is a run of its own."""
     wanted = call.read(Branching)
     action = checked(ScheduledAction, {**wanted.action.model_dump(), "at_ns": wanted.at_ns}, "action")
@@ -100,7 +101,7 @@ def branch(call: Call) -> JsonObject:
     return shown(call.laboratory, link.but(actions=actions).encoded())
 
 
-def cancel(call: Call) -> JsonObject:
+def cancel(call: Call) -> RunJson:
     """The run, which is computed no further."""
     return HOLDER.run(call.laboratory.cancel(call.key).data)
 

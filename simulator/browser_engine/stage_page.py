@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import cast
 
 from simulator.browser_engine import site_files
 from simulator.browser_engine.budget import max_events
@@ -15,41 +14,42 @@ from simulator.reports.language import get_language
 from simulator.scenarios.content import ScheduledAction
 from simulator.stage.concept_links import with_concepts
 from simulator.stage.data import ComparisonData, JsonObject, RunData
-from simulator.stage.page_data import STRANGER, UNSEEN, Viewer, description, stage_data
+from simulator.stage.json_types import ComparisonJson, Ownership, PageData, RunJson
+from simulator.stage.page_data import STRANGER, Viewer, description, stage_data, without_unseen
 from simulator.stage.proposed_lanes import trial_lanes
 from simulator.stage.reworded import reworded_sentences
 from simulator.stage.run_json import system_json
 
 WHO = STRANGER | {"open_mode": True, "may_create": True}
-OWN = {"mine": True, "can_act": True, "visibility": "unlisted"}
+OWN: Ownership = {"mine": True, "can_act": True, "visibility": "unlisted"}
 
 
 class LinkHolder(Viewer):
     """Whoever has a link may do anything with its run, and sees all of it except a challenge's hidden bug."""
 
-    def run(self, run: RunData) -> JsonObject:
+    def run(self, run: RunData) -> RunJson:
         """See Viewer."""
-        shown = super().run(run) | OWN | {"url": site_files.run(str(run.id))}
+        shown: RunJson = {**super().run(run), **OWN, "url": site_files.run(str(run.id))}
         if isinstance(run, RunWithHiddenBug):
-            shown["config"] = cast(JsonObject, shown["config"]) | {"faulty": HIDDEN_BUG}
+            shown["config"] = shown["config"] | {"faulty": HIDDEN_BUG}
         return shown
 
-    def comparison(self, comparison: ComparisonData, runs: Sequence[JsonObject]) -> JsonObject:
+    def comparison(self, comparison: ComparisonData, runs: Sequence[RunJson]) -> ComparisonJson:
         """See Viewer."""
-        return super().comparison(comparison, runs) | OWN | {"url": site_files.run(str(comparison.id))}
+        return {**super().comparison(comparison, runs), **OWN, "url": site_files.run(str(comparison.id))}
 
 
 HOLDER = LinkHolder()
 
 
-def page_data(lanes: Sequence[LinkedRun], comparison: ComparisonData | None = None) -> JsonObject:
+def page_data(lanes: Sequence[LinkedRun], comparison: ComparisonData | None = None) -> PageData:
     """`editable` says whether the stage is a workbench, if its system has one."""
     first = lanes[0]
     link, document = first.link, first.inputs.document
     is_variable = comparison is None and not document.facts.replays_program and not link.hides_bug()
     system = _system(document.system)
     unchanged = None if link.changes or link.lanes else link.scenario
-    own = {
+    own: PageData = {
         "who": WHO,
         "link_notice": said(notice) if (notice := link.notice()) else None,
         "system": system,
@@ -65,28 +65,30 @@ def page_data(lanes: Sequence[LinkedRun], comparison: ComparisonData | None = No
     return with_concepts(first.data, stage_data([lane.data for lane in lanes], comparison, HOLDER) | own)
 
 
-def recorded_page_data(finished: RunData, scenario: str | None = None) -> JsonObject:
+def recorded_page_data(finished: RunData, scenario: str | None = None) -> PageData:
     """That of a run whose trace comes with the page, so that it plays and shows its results without the engine. scenario: see `link_to`."""
     actions = [ScheduledAction.model_validate(action) for action in finished.journal]
     run = linked_run(link_to(parsed(finished.document), finished.seed, scenario).but(actions=actions).encoded(), {})
     run.data = replace(finished, id=run.data.id, parent_id=run.data.parent_id, branch_at_ns=run.data.branch_at_ns)
     data = page_data([run])
-    system = {name: value for name, value in cast(JsonObject, data["system"]).items() if name not in UNSEEN}
+    system = without_unseen(_system(finished.document["system"]))
     return data | {"system": system, "editable": False, "reports": {str(run.data.id): HOLDER.report([run.data])}}
 
 
-def blank_page_data(system: str) -> JsonObject:
+def blank_page_data(system: str) -> PageData:
     """That of a workbench without a run."""
     return {"who": WHO, "system": _system(system), "runs": [], "comparison": None, "reworded": reworded_sentences(system), "t_ns": 0}
 
 
 def _system(key: str) -> JsonObject:
-    return cast(JsonObject, system_json(key)) | {"url": site_files.system(key), "max_events": max_events(key)}
+    system = system_json(key)
+    assert system is not None, "a valid scenario names a known system"
+    return system | {"url": site_files.system(key), "max_events": max_events(key)}
 
 
 def _description(run: LinkedRun) -> JsonObject:
     """A built-in scenario's texts say what happens in it, which need not happen after a change."""
-    texts = cast(JsonObject, description(run.data, HOLDER))
+    texts = description(run.data, HOLDER) or {}
     if run.link.scenario is None or not run.link.changes:
         return texts
     original = builtin(run.link.scenario).told(get_language())

@@ -9,17 +9,18 @@ from simulator.routes.workbench import LayoutChange
 from simulator.scenarios.layout import checked_layout
 from simulator.scenarios.size import expected_work
 from simulator.stage.data import JsonObject
+from simulator.stage.json_types import RunJson
 
 
 class _Renaming(Request):
     to: str
 
 
-def layout(call: Call) -> JsonObject:
+def layout(call: Call) -> RunJson:
     """The RUN with another title or other positions. They are part of its link, so it has another id; see `rename`."""
     run = linked_run(call.key, {})
     changes = checked_layout(call.read(LayoutChange).model_dump(exclude_unset=True))
-    link = link_to(parsed(run.data.document | changes), run.link.seed, run.link.scenario)
+    link = link_to(parsed({**run.data.document, **changes}), run.link.seed, run.link.scenario)
     return HOLDER.run(linked_run(link.but(actions=run.link.actions).encoded(), {}).data)
 
 

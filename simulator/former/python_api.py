@@ -59,7 +59,8 @@ def play_lane(scenario: Scenario, label: str = "", max_bytes: int = lanes.MAX_TR
     run, document, facts = lane.run, scenario.document, scenario.document.facts
     quorums = facts.quorums(document.options) if facts.quorums and lane.history is not None else None
     cut, programs = plan(document.duration_ns), lane.recordings if facts.replays_program else {}
-    return Lane(run.document, run.seed, run.journal, label, cut, lane.payloads, run.summary or {}, lane.history, quorums, programs)
+    summary = dict(run.summary or {})
+    return Lane(dict(run.document), run.seed, run.journal, label, cut, lane.payloads, summary, lane.history, quorums, programs)
 
 
 def value_label(axis: LabelledAxis, index: int) -> str:

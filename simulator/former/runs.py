@@ -37,13 +37,13 @@ def predicted(run: Run) -> JsonObject:
 
 def final_summary(run: Run, playing: Playing) -> JsonObject:
     """The summary of a finished run that is not a branch."""
-    return summary_for(run, stage_summary(_inputs(run), playing, playing.summary())) | predicted(run)
+    return summary_for(run, dict(stage_summary(_inputs(run), playing, playing.summary()))) | predicted(run)
 
 
 def flagged(run: Run, playing: Playing, summary: JsonObject | None = None) -> JsonObject:
     """{"flags", and "staleness" if theory predicts it}, or nothing for a run without a history."""
     whole = stage_summary(_inputs(run), playing, summary or playing.summary())
-    return {name: whole[name] for name in ("flags", "staleness") if name in whole}
+    return {name: value for name, value in whole.items() if name in ("flags", "staleness")}
 
 
 def is_question(row: Experiment) -> bool:

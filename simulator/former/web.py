@@ -37,7 +37,7 @@ def words(system: Mapping[str, object], action: hunt.Step) -> str:
 
 def story(run: Run) -> list[JsonObject]:
     """The BEATs of a run."""
-    return beats([run], None)
+    return [*map(dict, beats([run], None))]
 
 
 def told_by(run: Run, who: Who) -> JsonObject | None:

@@ -16,6 +16,7 @@ class Violation(TypedDict):
     at_ns: int
     template: str
     values: Values
+    event: NotRequired[int]  # the number of the event at which it was detected
 
 
 class Metric(TypedDict):
@@ -103,6 +104,14 @@ class ConnectionPool(TypedDict):
     timeouts: int  # attempts that got none
 
 
+class GuessValues(TypedDict, total=False):
+    """What a verdict rests on: `guesses`, an unknown `limit` with its lower `bound`, or both. Each is a text or a stored sentence."""
+
+    guesses: Values | str
+    limit: Values | str
+    bound: Values | str
+
+
 class RunSummary(TypedDict, total=False):
     """The fields that typed code reads. Each kernel has only some of them, and earlier releases stored fewer."""
 
@@ -147,4 +156,4 @@ class RunSummary(TypedDict, total=False):
     bottleneck_details: Bottleneck | None
     failure_origins: list[FailureOrigin]
     guess_note: str  # only if a verdict rests on guessed values or unknown limits
-    guess_note_values: Values  # has "guesses", "limit" or both
+    guess_note_values: GuessValues

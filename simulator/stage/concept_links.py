@@ -1,31 +1,16 @@
 """The concepts that a page links to: those of its scenario or challenge, and the terms in its texts."""
 
-from collections.abc import Iterable, Mapping
-from typing import TypedDict, cast
+from collections.abc import Iterable
 
 from simulator.reports.language import get_language
 from simulator.scenarios.concepts import concepts
 from simulator.scenarios.content import in_language
 from simulator.scenarios.course import library
-from simulator.scenarios.mentions import Piece, pieces
+from simulator.scenarios.mentions import pieces
 from simulator.stage.data import RunData
+from simulator.stage.json_types import Entry, PageData, StageConcepts
 
-__all__ = ["entry", "is_concept", "leading_to", "pieces", "with_concepts"]
-
-
-class Entry(TypedDict):
-    """A concept in the active language."""
-
-    title: str
-    definition: str
-
-
-class StageConcepts(TypedDict):
-    """`tags`: the keys of the scenario's concepts. `texts`: each text with a term, in pieces. `entries`: the concepts of both, by key."""
-
-    tags: list[str]
-    texts: list[list[Piece]]
-    entries: dict[str, Entry]
+__all__ = ["Entry", "StageConcepts", "entry", "is_concept", "leading_to", "pieces", "with_concepts"]
 
 
 def entry(key: str) -> Entry:
@@ -45,17 +30,17 @@ def leading_to(challenge: str) -> list[str]:
     return [key for key in dict.fromkeys((*order, *library.chapter_keys())) if library.page(key).challenge == challenge]
 
 
-def with_concepts(run: RunData, data: Mapping[str, object]) -> dict[str, object]:
+def with_concepts(run: RunData, data: PageData) -> PageData:
     """The page data of a stage with "concepts" added. During a challenge the scenario's concepts are left out: they may name the answer."""
-    tags = [] if data.get("challenge") else [tag for tag in cast(list[str], run.document.get("concepts") or []) if is_concept(tag)]
+    tags = [] if data.get("challenge") else [tag for tag in run.document.get("concepts") or [] if is_concept(tag)]
     split = (pieces(text, tags) for text in dict.fromkeys(_texts(data)))
     texts = [parts for parts in split if any(key for _text, key in parts)]
     keys = [*tags, *(key for parts in texts for _text, key in parts if key)]
     return {**data, "concepts": StageConcepts(tags=tags, texts=texts, entries={key: entry(key) for key in keys})}
 
 
-def _texts(data: Mapping[str, object]) -> Iterable[str]:
+def _texts(data: PageData) -> Iterable[str]:
     """The running text of a stage, which is already translated and redacted."""
-    for part in (*cast(list[object], data["beats"]), data["scenario"], data.get("challenge")):
+    for part in (*data["beats"], data["scenario"], data.get("challenge")):
         if isinstance(part, dict):
             yield from (part.get("text") or "", *part.get("watch_for", ()), *part.get("hints", ()))

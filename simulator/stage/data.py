@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from hashlib import sha256
-from typing import Self
+from typing import Self, cast
 from uuid import UUID
 
 from simulator.custom_systems.folder import engine_of
@@ -12,6 +12,8 @@ from simulator.engine.action import Action
 from simulator.engine.simulation import plan
 from simulator.scenarios import play
 from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.document_json import ScenarioJson
+from simulator.stage.json_types import StageSummary
 
 JsonObject = dict[str, object]
 
@@ -26,7 +28,7 @@ EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 class RunData:
     """A run. See the model Run for its fields."""
 
-    document: JsonObject
+    document: ScenarioJson
     seed: int
     journal: list[JsonObject]
     engine_version: str
@@ -37,7 +39,7 @@ class RunData:
     progress_ns: int
     state: str = "done"
     digest: str = ""
-    summary: JsonObject | None = None
+    summary: StageSummary | None = None
     error: JsonObject | str = ""
     older: JsonObject | None = None
     id: Id = field(default_factory=lambda: UUID(int=0))
@@ -51,7 +53,7 @@ class RunData:
     @classmethod
     def of(cls, document: ScenarioDocument, seed: int | None = None, journal: Iterable[Action] = ()) -> Self:
         """The run as it is once all its segments are there. It has no digest or summary yet."""
-        raw, cut = document.document(), plan(document.duration_ns)
+        raw, cut = as_json(document), plan(document.duration_ns)
         return cls(
             document=raw,
             seed=document.seed if seed is None else seed,
@@ -71,10 +73,15 @@ class ComparisonData:
 
     id: Id
     title: object
-    document: JsonObject
+    document: ScenarioJson
     created: datetime = EPOCH
     parent_id: Id | None = None
     branch_at_ns: int | None = None
+
+
+def as_json(document: ScenarioDocument) -> ScenarioJson:
+    """A scenario as a run stores it, with every default filled in."""
+    return cast(ScenarioJson, document.document())
 
 
 def fixed_id(*parts: object) -> UUID:
@@ -85,4 +92,4 @@ def fixed_id(*parts: object) -> UUID:
 def prepare(run: RunData, recordings: Mapping[str, object] | None = None) -> play.Playing:
     """An execution of `run` from its beginning. recordings: the logs or the program that it replays, by key."""
     journal = [Action(**action) for action in run.journal]  # type: ignore[arg-type]
-    return play.prepare(parse(run.document), run.seed, journal, recordings)
+    return play.prepare(parse(dict(run.document)), run.seed, journal, recordings)

@@ -11,7 +11,7 @@ from collections import defaultdict
 from collections.abc import Callable, Sequence
 from functools import cache, lru_cache
 from hashlib import sha256
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.histories.translation import translated_verdicts
@@ -24,6 +24,7 @@ from simulator.stage import systems
 from simulator.stage.browser_modules import bundle
 from simulator.stage.data import JsonObject
 from simulator.stage.explanation import in_words
+from simulator.stage.json_types import PageData
 from simulator.stage.system_modules import STAGES, system_entry, system_file
 
 Analyses = tuple[list[list[JsonObject]], list[JsonObject | None]]
@@ -87,7 +88,7 @@ PLAIN = Variant(ENTRY, POLICY)
 
 
 def assemble(
-    page_data: Callable[[], JsonObject], blocks: Sequence[bytes], analyses: Analyses, at_ns: int = 0, variant: Variant = PLAIN
+    page_data: Callable[[], PageData], blocks: Sequence[bytes], analyses: Analyses, at_ns: int = 0, variant: Variant = PLAIN
 ) -> str:
     """The file. It plays from the start, or opens paused at `at_ns`.
 
@@ -95,8 +96,8 @@ def assemble(
     """
     explanations, verdicts = analyses
     shown = page_data()
-    first = cast(list[JsonObject], shown["runs"])[0]
-    modules = _modules(str(first["system"]), variant.entry)
+    first = shown["runs"][0]
+    modules = _modules(first["system"], variant.entry)
     languages: dict[str, JsonObject] = {}
     for language in LANGUAGES:
         is_shown = language == get_language()
@@ -109,8 +110,8 @@ def assemble(
             }
     content = {"languages": languages, "made_in": get_language(), "modules": modules, **({"at_ns": at_ns} if at_ns else {})}
     packed = zlib.compress(json.dumps(content, ensure_ascii=False, separators=(",", ":")).encode(), 9)
-    title = str(cast(JsonObject, shown["comparison"] or first)["title"])
-    return _render(title, str(first["system"]), packed, blocks, variant.policy, appendix=variant.appendix)
+    title = (shown["comparison"] or first)["title"]
+    return _render(title, first["system"], packed, blocks, variant.policy, appendix=variant.appendix)
 
 
 def served_page(title: str, system: str, entry: str, style: str) -> str:

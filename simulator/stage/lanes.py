@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import cast
 
 from simulator.engine.causality import Causality
 from simulator.engine.system import system_named
@@ -16,6 +15,7 @@ from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.stage import codec, explanation, html_file
 from simulator.stage.bundle import bundle_payloads
 from simulator.stage.data import ComparisonData, JsonObject, RunData, fixed_id, prepare
+from simulator.stage.json_types import StageSummary
 from simulator.stage.page_data import beat_times_ns, read_only_data
 from simulator.stage.summary import has_history, stage_summary
 
@@ -46,7 +46,7 @@ class Lane:
     @property
     def events(self) -> int:
         """The number of events in the run."""
-        return cast(int, self.summary["events"])
+        return (self.run.summary or {})["events"]
 
     def verdicts(self) -> JsonObject | None:
         """What the checkers say about the history, or None if none applies."""
@@ -62,7 +62,7 @@ class Lane:
 
     def explanations(self, moments_ns: Iterable[int]) -> list[JsonObject]:
         """Those of the events that matter most. Empty if its events cannot be explained."""
-        if system_named(str(self.run.document["system"])).kernel != "actors" or self.events > explanation.STORY_EVENTS_AT_MOST:
+        if system_named(self.run.document["system"]).kernel != "actors" or self.events > explanation.STORY_EVENTS_AT_MOST:
             return []
         return explanation.explanations(self.run, self.causality(), moments_ns)
 
@@ -115,12 +115,12 @@ def stage_file(lanes: Sequence[Lane], at_ns: int = 0, engine: Mapping[str, bytes
 
 def _is_worth_explaining(lane: Lane) -> bool:
     is_violated = bool(lane.summary.get("breaches"))
-    if system_named(str(lane.run.document["system"])).replays_program:
+    if system_named(lane.run.document["system"]).replays_program:
         return lane.events <= MAX_PROGRAM_EVENTS[is_violated]
     return is_violated or lane.events <= MAX_EXPLAINED_EVENTS
 
 
-def _provenance(inputs: Inputs) -> JsonObject:
+def _provenance(inputs: Inputs) -> StageSummary:
     """How the replayed log was read, without the fields that quote its lines: the file may be shared."""
     for key in () if inputs.document.facts.replays_program else inputs.document.recordings():
         from simulator.importers import logs

@@ -1,18 +1,16 @@
 """The sentence with which the status line of an architecture qualifies a healthy state, if that rests on an unknown limit."""
 
 import json
-from collections.abc import Mapping
-from typing import cast
 
 from simulator.presentation.told import told
 from simulator.reports.language import gettext
+from simulator.scenarios.document_json import ScenarioJson, list_parts
+from simulator.scenarios.summary import RunSummary
 
-Json = Mapping[str, object]
 
-
-def limit_note(document: Json, summary: Json) -> str | None:
+def limit_note(document: ScenarioJson, summary: RunSummary) -> str | None:
     """A short form of the run's own note, or of the warning about an import that has no lower bounds."""
-    values = cast(Mapping[str, dict[str, object]], summary.get("guess_note_values", {}))
+    values = summary.get("guess_note_values", {})
     if "limit" in values:
         return gettext("An unknown limit may be exceeded: {limit} (at least {bound}).").format(
             limit=told(values["limit"]), bound=values["bound"]
@@ -20,11 +18,11 @@ def limit_note(document: Json, summary: Json) -> str | None:
     return gettext("Threads and connection pools are unknown, and treated as unlimited.") if _is_unrecorded(document) else None
 
 
-def _is_unrecorded(document: Json) -> bool:
+def _is_unrecorded(document: ScenarioJson) -> bool:
     if document["system"] != "architecture":
         return False
-    config, calibration = cast(Mapping[str, list[Json]], document["config"]), cast(Json, document.get("calibration") or {})
-    if not (calibration or any(part.get("guessed") for part in config["parts"])):
+    config, calibration = document["config"], document.get("calibration") or {}
+    if not (calibration or any(part.get("guessed") for part in list_parts(document))):
         return False  # saves validating the diagram
     from simulator.systems.architecture.config import Config  # the pages of other systems do not load it
     from simulator.systems.architecture.options.unknown_limits import has_unrecorded_limits

@@ -8,6 +8,7 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
 from simulator.stage.concept_links import with_concepts
 from simulator.stage.data import ComparisonData, JsonObject, RunData
+from simulator.stage.json_types import BeatJson, ComparisonJson, PageData, RunJson
 from simulator.stage.reworded import reworded_sentences
 from simulator.stage.run_json import comparison_json, run_json, system_json
 from simulator.stage.run_reports import report_of
@@ -26,11 +27,11 @@ SETUP = ("system", "seed", "duration_s", "config", "actions")
 class Viewer:
     """Sees everything, owns nothing and has no URLs. The server's subclass adds ownership, URLs and redaction."""
 
-    def run(self, run: RunData) -> JsonObject:
+    def run(self, run: RunData) -> RunJson:
         """A RUN."""
         return run_json(run) | {"url": None, "scenario": None}
 
-    def comparison(self, comparison: ComparisonData, runs: Sequence[JsonObject]) -> JsonObject:
+    def comparison(self, comparison: ComparisonData, runs: Sequence[RunJson]) -> ComparisonJson:
         """A COMPARISON, whose lanes are `runs`."""
         return comparison_json(comparison, runs) | {"url": None}
 
@@ -47,9 +48,9 @@ class Viewer:
 READER = Viewer()
 
 
-def stage_data(lanes: Sequence[RunData], comparison: ComparisonData | None, viewer: Viewer) -> JsonObject:
+def stage_data(lanes: Sequence[RunData], comparison: ComparisonData | None, viewer: Viewer) -> PageData:
     """What every stage has."""
-    runs, key = [viewer.run(lane) for lane in lanes], str(lanes[0].document["system"])
+    runs, key = [viewer.run(lane) for lane in lanes], lanes[0].document["system"]
     is_outdated = any(run["outdated"] for run in runs)
     return {
         "runs": runs,
@@ -59,15 +60,15 @@ def stage_data(lanes: Sequence[RunData], comparison: ComparisonData | None, view
     }
 
 
-def read_only_data(lanes: Sequence[RunData], comparison: ComparisonData | None = None, viewer: Viewer = READER) -> JsonObject:
+def read_only_data(lanes: Sequence[RunData], comparison: ComparisonData | None = None, viewer: Viewer = READER) -> PageData:
     """All page data of a stage on which nobody acts."""
-    system = system_json(str(lanes[0].document["system"]))
-    own = {
+    system = system_json(lanes[0].document["system"])
+    own: PageData = {
         "who": STRANGER,
         "read_only": True,
         "trial": None,
         "t_ns": None,
-        "system": system and {name: value for name, value in system.items() if name not in UNSEEN} | {"url": None},
+        "system": system and without_unseen(system) | {"url": None},
         "system_module": None,
         "scenario": description(lanes[0], viewer),
         "reports": {str(run.id): viewer.report([run]) for run in lanes}
@@ -76,16 +77,21 @@ def read_only_data(lanes: Sequence[RunData], comparison: ComparisonData | None =
     return with_concepts(lanes[0], stage_data(lanes, comparison, viewer) | own)
 
 
+def without_unseen(system: JsonObject) -> JsonObject:
+    """A SYSTEM for a stage that opens no form."""
+    return {name: value for name, value in system.items() if name not in UNSEEN}
+
+
 def description(run: RunData, viewer: Viewer) -> JsonObject | None:
     """{"text", "watch_for"} of the run's own document, because its scenario may have changed or be private."""
     try:
-        told = parse(run.document).told(get_language())
+        told = parse(dict(run.document)).told(get_language())
     except Mistake:  # stored by an older version
         return None
     return {name: viewer.redact(told[name], run) for name in ("text", "watch_for")}
 
 
-def beats(lanes: Sequence[RunData], comparison: ComparisonData | None) -> list[JsonObject]:
+def beats(lanes: Sequence[RunData], comparison: ComparisonData | None) -> list[BeatJson]:
     """The BEATs that are true of `lanes`.
 
     A story describes one setup and seed. A comparison has it if one of its lanes runs that setup, and each beat then has that "lane".
@@ -95,7 +101,7 @@ def beats(lanes: Sequence[RunData], comparison: ComparisonData | None) -> list[J
     if not described or not written.get("beats"):
         return []
     try:
-        story = parse(written).story(get_language())
+        story = cast(list[BeatJson], parse(dict(written)).story(get_language()))
     except Mistake:  # stored by an older version
         return []
     if comparison is None:
@@ -106,4 +112,4 @@ def beats(lanes: Sequence[RunData], comparison: ComparisonData | None) -> list[J
 
 def beat_times_ns(lanes: Sequence[RunData], comparison: ComparisonData | None = None) -> list[int]:
     """The times of those beats."""
-    return [cast(int, beat["at_ns"]) for beat in beats(lanes, comparison)]
+    return [beat["at_ns"] for beat in beats(lanes, comparison)]

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from functools import cached_property
-from typing import cast
 
 from simulator.engine.causality import MOST, Causality, Reason
 from simulator.engine.chronicle import Chronicle, Event, Message
@@ -13,7 +12,7 @@ from simulator.engine.tracing.narration import narrate
 from simulator.engine.words import N_
 from simulator.maelstrom.config import SERVER
 from simulator.maelstrom.values import Json, excerpt
-from simulator.reports.program import checks_of
+from simulator.reports.program import Check, checks_of
 
 Sentence = tuple[str, dict[str, object]]
 
@@ -41,7 +40,7 @@ def causality_of(story: Chronicle, facts: System, summary: Mapping[str, object] 
 class ProgramCausality(Causality):
     """Shows each message with its body, and explains a violation by the operations of its counterexample."""
 
-    def __init__(self, story: Chronicle, checks: Sequence[Mapping[str, object]]) -> None:
+    def __init__(self, story: Chronicle, checks: Sequence[Check]) -> None:
         super().__init__(story)
         self._checks = checks
 
@@ -70,7 +69,7 @@ class ProgramCausality(Causality):
     def _counterexample(self, breach: Mapping[str, object]) -> list[int]:
         """The events that completed its last operations."""
         conflict = next((check["conflict"] for check in self._checks if check["template"] == breach["template"]), None)
-        wanted = sorted(cast(list[int], conflict or ()))[-MAX_OPERATIONS:]
+        wanted = sorted(conflict or ())[-MAX_OPERATIONS:]
         rows = [row for row in self.story.operations if row["id"] in wanted] if wanted else []
         ends = (
             next((event for event in self._lines.get(row["client"], ()) if self.story.at_ns(event) == row["completed_ns"]), None)
@@ -108,7 +107,9 @@ class ProgramCausality(Causality):
             return (NO_SETUP_REPLY if self.story.nodes[event.node] == SERVER else TIMED_OUT), {"node": event.node}
         if event.what == "timer":
             return TIMER, {"timer": excerpt(event.body.get("about"), MAX_BODY), "node": event.node}
-        return cast(Sentence, narrate(event, self.story.action(event.id).get("target", ""), [], {}, ()) or self._dry(event, []))
+        target = self.story.action(event.id).get("target", "")
+        template, values = narrate(event, target, [], {}, ()) or self._dry(event, [])
+        return template, {**values}
 
 
 def _message(message: Event | Message) -> str:

@@ -2,7 +2,9 @@
 
 from collections.abc import Sequence
 from operator import itemgetter
-from typing import TypedDict, cast
+from typing import TypedDict
+
+from pydantic import JsonValue
 
 from simulator.stage.data import ComparisonData, JsonObject, RunData
 
@@ -23,17 +25,17 @@ def setup_of(lanes: Sequence[RunData], comparison: ComparisonData | None) -> Run
     if any(lane.document["actions"] != first.document["actions"] for lane in lanes):
         return setup_of([first], None)
     written = (comparison or first).document
-    configs = [cast(JsonObject, lane.document["config"]) for lane in lanes]
+    configs = [lane.document["config"] for lane in lanes]
     names = dict.fromkeys(name for config in configs for name in config)
     varied = [name for name in names if any(config.get(name) != configs[0].get(name) for config in configs)]
-    shared = configs[0] | _only(cast(JsonObject, written["config"]), varied)
-    actions = sorted([*cast(list[JsonObject], first.document["actions"]), *first.journal], key=itemgetter("at_ns"))
-    own = [{"title": lane.lane_title, "config": _only(config, varied)} for lane, config in zip(lanes, configs, strict=True)]
+    shared = configs[0] | _only(written["config"], varied)
+    actions = sorted([*first.document["actions"], *first.journal], key=itemgetter("at_ns"))
+    own: list[JsonObject] = [{"title": lane.lane_title, "config": _only(lane.document["config"], varied)} for lane in lanes]
     return {
-        "document": written | {"config": shared, "seed": first.seed, "actions": actions},
-        "lanes": cast(list[JsonObject], own) if comparison else [],
+        "document": {**written, "config": shared, "seed": first.seed, "actions": actions},
+        "lanes": own if comparison else [],
     }
 
 
-def _only(config: JsonObject, names: Sequence[str]) -> JsonObject:
+def _only(config: dict[str, JsonValue], names: Sequence[str]) -> dict[str, JsonValue]:
     return {name: config[name] for name in names if name in config}

@@ -1,5 +1,7 @@
 """The summary that a stage gets of a finished run, on a server and without one."""
 
+from typing import cast
+
 from simulator.answers.advice.simulation_advice import advice_for
 from simulator.inputs.simulation_inputs import Inputs
 from simulator.judges.consistency.flags import OPERATIONS_AT_MOST, flags
@@ -7,12 +9,18 @@ from simulator.judges.consistency.history import of_rows
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.play import Playing
 from simulator.stage.data import JsonObject
+from simulator.stage.json_types import StageSummary
 from simulator.stage.run_reports import TIMELINE
 
 
-def stage_summary(inputs: Inputs, playing: Playing, summary: JsonObject) -> JsonObject:
+def stage_summary(inputs: Inputs, playing: Playing, summary: JsonObject) -> StageSummary:
     """`summary`, which is that of `playing`, with the flags of the history, the timeline, and the advice in every language."""
-    return summary | _flagged(inputs.document, playing, summary) | {TIMELINE: playing.timeline()} | advice_for(inputs, playing).stored()
+    return partial_summary(inputs, playing, summary | _flagged(inputs.document, playing, summary))
+
+
+def partial_summary(inputs: Inputs, playing: Playing, summary: JsonObject) -> StageSummary:
+    """The same without the flags, for a run that was stopped before its end."""
+    return cast(StageSummary, summary | {TIMELINE: playing.timeline()} | advice_for(inputs, playing).stored())
 
 
 def has_history(document: ScenarioDocument) -> bool:

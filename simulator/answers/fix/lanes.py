@@ -7,7 +7,7 @@ from pydantic import JsonValue
 from simulator.engine.words import N_
 from simulator.presentation.told import said
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.stress.tasks import Watched
+from simulator.scenarios.stress.tasks import Watched, WatchedLane
 
 Json = dict[str, JsonValue]
 
@@ -20,7 +20,7 @@ def compare_runs(before: Watched, after: Watched, is_fix: bool) -> Watched:
     # A lane is merged into the scenario's options, so it could not reset one that its own JSON omits as a default.
     shared = {name: value for name, value in old.items() if value == new.get(name) or isinstance(value, list)}
     titles = N_("Your setup"), N_("With the fix") if is_fix else N_("Rejected")
-    lanes: list[Json] = [
+    lanes: list[WatchedLane] = [
         {"title": said(Phrase(title)), "config": {name: value for name, value in config.items() if value != shared.get(name)}}
         for title, config in zip(titles, (old, new), strict=True)
     ]

@@ -25,7 +25,7 @@ from simulator.scenarios.stress.strategies.pilots import BetterLoad, Setup, find
 from simulator.scenarios.stress.strategies.plan import StrategiesPlan, build_scenario, plan_strategies
 from simulator.scenarios.stress.strategies.rows import Strategy
 from simulator.scenarios.stress.strategies.server_fault import find_server_fault
-from simulator.scenarios.stress.tasks import Beat, Limits, Performed, Results, Task, Watched
+from simulator.scenarios.stress.tasks import Beat, Limits, Performed, Results, Task, Watched, WatchedLane
 
 
 def plan(document: ScenarioDocument, request: StressRequest, inputs: Inputs, limits: Limits) -> StrategiesPlan:
@@ -99,7 +99,7 @@ def list_log_warnings(document: ScenarioDocument, inputs: Inputs) -> list[JsonVa
     return [kept(warning) for log in logs for warning in reading_warnings(summarise_reading(log))]
 
 
-def _build_lane(grid: Grid, row: int) -> dict[str, JsonValue]:
+def _build_lane(grid: Grid, row: int) -> WatchedLane:
     title = Phrase(N_("{name} (your setup)"), name=name_row(grid, row)) if row == OWN_ROW else name_row(grid, row)
     return {"title": said(title), "config": {"strategy": grid.details["rows"][row]["strategy"]}}
 

@@ -74,7 +74,7 @@ def watch(call: Call) -> JsonObject:
     document = parsed({**watched.document})
     link = link_to(document)
     if watched.lanes:
-        lanes = [(str(lane["title"]), with_config(document, cast(JsonObject, lane["config"]), "config")) for lane in watched.lanes]
+        lanes = [(lane["title"], with_config(document, lane["config"], "config")) for lane in watched.lanes]
         link = link.with_lanes(lanes)
     call.laboratory.lanes(link.encoded())  # a run that is too large is refused here, and not on an empty stage
     return {"url": f"{site_files.RUN}?t={watched.at_ns / S:.9f}#run={link.encoded()}"}

@@ -1,9 +1,7 @@
 """The scenario that a request for a stress test names, as on a server (runs/experiments/stress_creation.py)."""
 
 from collections.abc import Callable, Mapping
-from typing import NamedTuple, cast
-
-from pydantic import JsonValue
+from typing import NamedTuple
 
 from simulator.answers.causes import IN_CHALLENGE
 from simulator.answers.stress.pool import PRODUCT_NAMES, Pool, describe_pool
@@ -15,6 +13,7 @@ from simulator.browser_engine.stress.proxy_defaults import OPTIONS
 from simulator.presentation.series_colours import strategy_of
 from simulator.routes.stress import StressSource
 from simulator.scenarios.checked import checked, loaded
+from simulator.scenarios.content import in_language
 from simulator.scenarios.mistake import Mistake
 from simulator.stage.data import JsonObject
 
@@ -62,10 +61,10 @@ def _read_stage(link_id: str) -> Source:
 
 def _read_pool(raw: JsonObject) -> Source:
     product = checked(Pool, loaded(raw, "pool"), "pool").proxy
-    document = describe_pool(raw | {"proxy": None})
+    plain = parsed(describe_pool(raw | {"proxy": None}))
     if product is None:
-        return Source(link_to(parsed({**document})), {})
-    titles = cast(dict[str, str], document["title"])
-    title = {"en": f"{PRODUCT_NAMES[product]}, {titles['en']}", "zh-hans": f"{PRODUCT_NAMES[product]}，{titles['zh-hans']}"}
-    config = cast(dict[str, JsonValue], document["config"]) | OPTIONS[product]
-    return Source(link_to(parsed({**document, "title": title, "config": config})), {"proxy": product})
+        return Source(link_to(plain), {})
+    name = PRODUCT_NAMES[product]
+    title = {"en": f"{name}, {in_language(plain.title, 'en')}", "zh-hans": f"{name}，{in_language(plain.title, 'zh-hans')}"}
+    config = plain.config | OPTIONS[product]
+    return Source(link_to(parsed(plain.document() | {"title": title, "config": config})), {"proxy": product})

@@ -91,7 +91,7 @@ class ShownTest:
             "branch_at_ns": began.journal[-1].at_ns if began.journal else None,
         }
         if began.journal:
-            shown["actions"] = [action for action in cast(list[JsonObject], run.document["actions"]) if action not in journal]
+            shown["actions"] = [action for action in run.document["actions"] if action not in journal]
         return data | {"judged": view != "live" and self._lane.history is not None}
 
     def checked_action(self, raw: Mapping[str, object]) -> Action:

@@ -53,5 +53,5 @@ def open_watched(watched: Watched, row: Experiment, who: Who) -> Opened:
     """Create the run or comparison that shows a cell of `row`."""
     scenario = known_scenario(row, who)
     if watched.lanes:
-        return Opened(create_comparison(dict(watched.document), watched.lanes, who, scenario), watched.at_ns)
+        return Opened(create_comparison(dict(watched.document), [*map(dict, watched.lanes)], who, scenario), watched.at_ns)
     return Opened(create_run(dict(watched.document), who, scenario=scenario), watched.at_ns)

@@ -5,12 +5,12 @@ object's page (`join`). The rest is grouped by its recording, its scenario or it
 Diagrams of the same title must also share half their components.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property, partial
-from typing import NamedTuple, cast
+from typing import NamedTuple
 from uuid import NAMESPACE_URL, UUID, uuid4, uuid5
 
 from django.db import DatabaseError, IntegrityError, transaction
@@ -23,6 +23,7 @@ from simulator.runs.my_work.models import Category, Role, WorkItem
 from simulator.runs.owners.owned import Owned
 from simulator.runs.privacy.private_sources import recording_keys
 from simulator.runs.write_turns import write_turn
+from simulator.scenarios.document_json import ScenarioJson, list_parts
 
 DIAGRAMS = "architecture"
 COMPARED_VERSIONS = 200
@@ -152,8 +153,8 @@ def _named(category: Category, *identity: object) -> Place:
     return Place(uuid5(NAMESPACE_URL, "distviz:" + "\n".join(map(str, identity))), category)
 
 
-def _version(document: Mapping[str, object]) -> Version:
-    parts = cast(dict[str, list[dict[str, str]]], document["config"]).get("parts", [])
+def _version(document: ScenarioJson) -> Version:
+    parts = list_parts(document)
     return Version(translations(document["title"])[0], frozenset(part["name"] for part in parts if part["kind"] != "clients"))
 
 

@@ -36,8 +36,12 @@ def stored(run: Run) -> dict[str, "ProgramRecording"]:
 
 def storable(value: Value) -> Value:
     """Text or JSON without NUL characters, which a program may write but PostgreSQL rejects."""
+    return cast(Value, _replace_nul(value))
+
+
+def _replace_nul(value: object) -> object:
     if isinstance(value, dict):
-        return cast(Value, {storable(name): storable(inner) for name, inner in value.items()})
+        return {_replace_nul(name): _replace_nul(inner) for name, inner in value.items()}
     if isinstance(value, list | tuple):
-        return cast(Value, [*map(storable, value)])
-    return cast(Value, value.replace("\0", "\ufffd")) if isinstance(value, str) else value
+        return [*map(_replace_nul, value)]
+    return value.replace("\0", "\ufffd") if isinstance(value, str) else value

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import cast
 from uuid import UUID
 
 from simulator.answers.causes import IN_CHALLENGE, NOT_ENDED, OTHER_ENGINE, find_causes, title_lanes
@@ -22,7 +21,7 @@ from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.runs import timelines
 from simulator.runs.runs.creation import compare_setups
 from simulator.scenarios.document import parse
-from simulator.stage.data import JsonObject, RunData
+from simulator.stage.data import JsonObject
 from simulator.stage.run_json import summary
 from simulator.stage.run_reports import result_of
 
@@ -60,7 +59,7 @@ def _read_result(run: Run) -> Result:
     if attempt_of(run):
         raise Mistake("run", IN_CHALLENGE, status=409)
     timelines.complete(run)
-    result = result_of(cast(RunData, run), summary(run))
+    result = result_of(run, summary(run))
     if result is None:
         raise Mistake("run", NOT_ENDED, status=404)
     return result

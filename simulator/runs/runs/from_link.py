@@ -5,13 +5,14 @@ links with a common past share their parents, and opening a link twice creates n
 """
 
 from dataclasses import dataclass
-from typing import Self, cast
+from typing import Self
 from uuid import UUID
 
 from django.db.models import QuerySet
 
 from simulator.browser_engine.links import Link, with_lane
 from simulator.custom_systems.folder import engine_of
+from simulator.engine.action import Action
 from simulator.engine.words import N_
 from simulator.inputs.documents import checked_journal
 from simulator.runs import Mistake
@@ -41,7 +42,7 @@ class CheckedLink:
     lane: int | None
     document: ScenarioDocument
     setups: list[tuple[str, ScenarioDocument]]
-    journal: list[JsonObject]
+    journal: list[Action]
 
     @classmethod
     def of(cls, text: str, title: str = "") -> Self:
@@ -53,7 +54,7 @@ class CheckedLink:
         refuse_program(document)
         setups = [(linked.title, link.document(number)) for number, linked in enumerate(link.lanes or ())] or [("", document)]
         journals = [checked_journal(setup, link.journal()) for _title, setup in setups]
-        return cls(link, lane, document, setups, [action.document() for action in journals[0]])
+        return cls(link, lane, document, setups, journals[0])
 
 
 def open_link(wanted: CheckedLink, who: Who, after: UUID | None = None) -> tuple[Subject, int]:
@@ -97,8 +98,8 @@ def _root(wanted: CheckedLink, who: Who) -> Subject:
     return creation.create_run(raw, who, link.seed, scenario)
 
 
-def _branch(parent: Subject, action: JsonObject, wanted: CheckedLink, who: Who) -> Subject:
-    at_ns = cast(int, action["at_ns"])
+def _branch(parent: Subject, step: Action, wanted: CheckedLink, who: Who) -> Subject:
+    at_ns, action = step.at_ns, step.document()
     similar = _owned(wanted, who).filter(parent=parent, branch_at_ns=at_ns, visibility=parent.visibility)
     if known := _reusable(similar, [(run.lane_title, run.document, run.seed, [*run.journal, action]) for run in _lanes(parent)]):
         return known

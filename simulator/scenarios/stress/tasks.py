@@ -69,12 +69,19 @@ class Limits(NamedTuple):
     cell_requests: float = 1_200_000
 
 
+class WatchedLane(TypedDict):
+    """A lane of a comparison. `config` overrides that of the document."""
+
+    title: str
+    config: dict[str, JsonValue]
+
+
 class Watched(NamedTuple):
     """One of a cell's own runs. document: a scenario, with the seed. at_ns: the moment to open.
 
-    lanes: {"title", "config"} of a comparison, where `config` overrides the document's. Without lanes it is a single run.
+    Without lanes it is a single run.
     """
 
     document: Mapping[str, object]
-    lanes: list[dict[str, JsonValue]]
+    lanes: list[WatchedLane]
     at_ns: int

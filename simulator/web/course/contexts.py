@@ -76,7 +76,8 @@ def concept(key: str, outline: Outline, links: ServerLinks) -> Context:
     home = page.term.chapter
     chapters = chapter_views(outline, links)
     runs = live.question_runs(key, shown.language())
-    data = display.with_urls(read_only_data(runs)) | {
+    data = {
+        **display.with_urls(read_only_data(runs)),
         "concept": key,
         "question": page.question,
         "traces": [links.trace(key, lane, live.trace_name(run)) for lane, run in enumerate(runs)],

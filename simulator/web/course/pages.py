@@ -85,7 +85,7 @@ def start(request: HttpRequest, key: str) -> HttpResponse:
     if len(lanes) > 1:
         return redirect(f"{reverse('compare', args=[service.create_comparison(row.document, lanes, who, row).pk])}?{query}")
     document = live.question_runs(key, shown.language())[0].document if lanes else row.document
-    return redirect(f"{reverse('run', args=[service.create_run(document, who, scenario=row).pk])}?{query}")
+    return redirect(f"{reverse('run', args=[service.create_run(dict(document), who, scenario=row).pk])}?{query}")
 
 
 def _known(key: str) -> str:

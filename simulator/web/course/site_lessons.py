@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from simulator.course import library
 from simulator.course.built import BuiltLesson
-from simulator.course.playground import playground_scenario
+from simulator.course.playground import playground_title
 from simulator.runs.course import lesson_cache, live
 from simulator.runs.course.nearest_scenario import find_nearest_builtin
 from simulator.runs.course.service import builtin_outline
@@ -41,7 +41,7 @@ class SiteLesson:
         recorded = self._recorded[scenario]
         name = f"traces/{self._chapter}-{live.trace_name(recorded.run)}.bin"
         self.files[name] = recorded.trace
-        run = replace(recorded.run, document={**recorded.run.document, "title": playground_scenario(built, index)["title"]})
+        run = replace(recorded.run, document={**recorded.run.document, "title": playground_title(built, index)})
         offers, nearest = {}, None
         if self._links.interactive:
             offers = {"": {"concept": site_stage.back_to_lesson(self._chapter, self._links)}}

@@ -52,8 +52,8 @@ def recorded_stage(recorded: Recorded, trace_url: str, page_data: Context, links
         data = display.with_urls(read_only_data([run])) | {"original": "server.html", "serverless": True}
     return {
         "title": in_language(run.document["title"]),
-        "page_data": data
-        | {
+        "page_data": {
+            **data,
             "trace": trace_url,
             "explanations": {why["event"]: service.in_words(why) for why in recorded.explanations},
             "verdicts": recorded.verdicts and told_verdicts(recorded.verdicts),

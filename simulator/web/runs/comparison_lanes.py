@@ -1,7 +1,5 @@
 """Which lanes a new Comparison is offered with."""
 
-from typing import cast
-
 from simulator.moved import forward
 from simulator.runs import service
 from simulator.runs.access import Who, can_see
@@ -15,7 +13,7 @@ forward(__name__, "simulator.stage.proposed_lanes")
 
 def proposed(document: JsonObject, system: JsonObject) -> list[JsonObject]:
     """The "lanes" of `trial_lanes`."""
-    return cast(list[JsonObject], trial_lanes(service.parsed(document), system)["lanes"])
+    return trial_lanes(service.parsed(document), system)["lanes"]
 
 
 def trial(run: Run, system: JsonObject, who: Who) -> JsonObject | None:

@@ -9,7 +9,7 @@ from simulator.presentation.words import in_language
 from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Run
-from simulator.stage.data import JsonObject
+from simulator.stage.json_types import PageData
 from simulator.stage.page_data import read_only_data
 from simulator.web import shown
 from simulator.web.system_modules import system_module
@@ -25,12 +25,12 @@ def lanes_of(item: Run | Comparison) -> list[Run]:
     return list(item.runs.select_related("scenario").order_by("lane")) if isinstance(item, Comparison) else [item]
 
 
-def data(item: Run | Comparison, lanes: Sequence[Run]) -> JsonObject:
+def data(item: Run | Comparison, lanes: Sequence[Run]) -> PageData:
     """`page_data` (see pages.py) of a read-only stage with `lanes` of `item`, in the active language."""
     return with_urls(read_only_data(lanes, item if isinstance(item, Comparison) else None, shown.Visitor(ANONYMOUS)))
 
 
-def with_urls(page_data: JsonObject) -> JsonObject:
+def with_urls(page_data: PageData) -> PageData:
     """`read_only_data` with the URLs of the system's page and of its browser module on this server."""
     system = page_data["system"]
     if not isinstance(system, dict):

@@ -54,7 +54,7 @@ class LinkPreview(_LinkView):
             "seed": wanted.link.seed,
             "duration_ns": wanted.document.duration_ns,
             "lanes": [title for title, _setup in wanted.setups if title],
-            "actions": [said(action_name(wanted.document.system, action)) for action in wanted.journal],
+            "actions": [said(action_name(wanted.document.system, action.document())) for action in wanted.journal],
         }
         return Response(preview | {"notice": _notice(wanted)})
 

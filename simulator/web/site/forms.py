@@ -4,7 +4,6 @@ The forms fetch their data (static/distviz/site/form_page.js), because a system'
 """
 
 from collections.abc import Iterator, Sequence
-from typing import cast
 
 from simulator.browser_engine import site_files
 from simulator.browser_engine.links import builtin
@@ -27,9 +26,10 @@ def pages(scenarios: Sequence[str]) -> Iterator[Page | DataFile]:
     """See contents.py."""
     offered = []
     for key, own in {"maelstrom": [], **content.scenario_keys()}.items():
-        system = cast(JsonObject, shown.system(key))
+        system = shown.system(key)
+        assert system is not None, "these are built-in systems"
         cards = [_card(scenario) for scenario in own if scenario in scenarios]
-        yield _description(system, cards)
+        yield _description(system, sheet.parameters(system["schema"]), cards)
         if cards:
             shared = {"who": WHO, "urls": URLS, "recordings": [], "lanes_at_most": LANES_AT_MOST, "system": system}
             yield json_file(f"system-{key}.json", shared)
@@ -45,10 +45,10 @@ def _card(key: str) -> JsonObject:
     return shown.whole_card(unsaved, Who()) | {"compare_url": site_files.comparison(key), "hunt_url": None, "experiment_url": None}
 
 
-def _description(system: JsonObject, cards: Sequence[JsonObject]) -> Page:
+def _description(system: JsonObject, parameters: Sequence[JsonObject], cards: Sequence[JsonObject]) -> Page:
     context = {
         "system": system,
-        "parameters": sheet.parameters(cast(JsonObject, system["schema"])),
+        "parameters": parameters,
         "actions": sheet.actions(system),
         "scenarios": cards,
         "page_data": {"scenarios": [_without(card, "document", "text", "watch_for") for card in cards]},
@@ -63,7 +63,7 @@ def _forms(system: JsonObject, card: JsonObject) -> Iterator[Page | DataFile]:
     context = {
         "scenario": card,
         "system": system,
-        "tags": cast(JsonObject, card["document"]).get("concepts", []),
+        "tags": builtin(key).concepts or [],
         "page_data": {"system": {"key": system["key"], "kernel": system["kernel"]}, "files": [f"system-{system['key']}.json", data.file]},
     }
     yield data
