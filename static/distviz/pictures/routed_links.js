@@ -21,23 +21,33 @@ export class RoutedLinks extends Wires {
   }
 }
 
-/** STEPS + 1 points at about equal distances, with every corner among them. */
+/** STEPS + 1 points at about equal distances, with every corner among them, as x, y, x, y, ... */
 function pointsAlong(corners) {
-  const lengths = corners
-    .slice(1)
-    .map(([x, y], leg) => Math.hypot(x - corners[leg][0], y - corners[leg][1]));
-  const total = lengths.reduce((sum, length) => sum + length, 0) || 1;
-  const steps = lengths.map(
-    (length) => 1 + Math.floor(((STEPS - lengths.length) * length) / total),
-  );
-  steps[lengths.indexOf(Math.max(...lengths))] +=
-    STEPS - steps.reduce((sum, count) => sum + count, 0);
-  const points = steps.flatMap((count, leg) => {
-    const [[x0, y0], [x1, y1]] = [corners[leg], corners[leg + 1]];
-    return Array.from({ length: count }, (_, step) => [
-      x0 + ((x1 - x0) * step) / count,
-      y0 + ((y1 - y0) * step) / count,
-    ]).flat();
+  const legs = corners.slice(1).map(([x1, y1], index) => {
+    const [x0, y0] = corners[index];
+    return { x0, y0, dx: x1 - x0, dy: y1 - y0 };
+  });
+  const steps = divideSteps(legs.map(({ dx, dy }) => Math.hypot(dx, dy)));
+  const points = [];
+  legs.forEach(({ x0, y0, dx, dy }, leg) => {
+    const count = steps[leg];
+    for (let step = 0; step < count; step += 1)
+      points.push(x0 + (dx * step) / count, y0 + (dy * step) / count);
   });
   return Float32Array.from([...points, ...corners.at(-1)]);
 }
+
+/**
+ * Divides STEPS among legs of these `lengths`: one for each, and the others in proportion to their
+ * lengths. The longest leg gets those that rounding leaves over.
+ */
+function divideSteps(lengths) {
+  const total = sum(lengths) || 1;
+  const spare = STEPS - lengths.length;
+  const steps = lengths.map((length) => 1 + Math.floor((spare * length) / total));
+  const longest = lengths.indexOf(Math.max(...lengths));
+  steps[longest] += STEPS - sum(steps);
+  return steps;
+}
+
+const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);

@@ -69,35 +69,39 @@ function longestQueue(sample, components) {
 
 /**
  * The saturated {component, resource, refused: rejection rate, queuedAt: where requests queue for
- * it, target: of a pool}, or null. Older engines did not record it; for them it is the last
- * component downstream of the queue whose cores were busy in all recent samples.
+ * it, target: of a pool}, or null.
  */
 function saturatedAt(store, t_ns, components, queue) {
   const { levels, row } = lastSample(store, t_ns) ?? {};
-  if (levels?.saturated) {
-    return levels.saturated[row]
-      ? {
-          component: components[levels.bottleneck[row]],
-          resource: RESOURCES[levels.bottleneck_resource[row]],
-          refused: levels.refused_share[row],
-          queuedAt: components[levels.queued_at[row]],
-          target: components[levels.bottleneck_target?.[row]],
-        }
-      : null;
-  }
-  const recent = Array.from({ length: 10 }, (_, back) =>
-    lastSample(store, t_ns - (back * windowOf(store)) / 20),
-  ).filter(Boolean);
-  const behind = new Set([queue.at]);
-  for (const { asks } of behind)
-    for (const component of components) if (asks.includes(component.name)) behind.add(component);
-  const component = [...behind].findLast(
-    (candidate) =>
-      candidate.cores > 0 &&
-      recent.length > 0 &&
-      recent.reduce((sum, sample) => sum + levelOf(sample, candidate, "busy"), 0) >=
-        BUSY * candidate.cores * recent.length,
-  );
+  if (!levels?.saturated) return inferSaturated(store, t_ns, components, queue);
+  if (!levels.saturated[row]) return null;
+  return {
+    component: components[levels.bottleneck[row]],
+    resource: RESOURCES[levels.bottleneck_resource[row]],
+    refused: levels.refused_share[row],
+    queuedAt: components[levels.queued_at[row]],
+    target: components[levels.bottleneck_target?.[row]],
+  };
+}
+
+/**
+ * The same for older engines, which did not record it: the last component downstream of the queue
+ * whose cores were busy over the last half window.
+ */
+function inferSaturated(store, t_ns, components, queue) {
+  const times = Array.from({ length: 10 }, (_, back) => t_ns - (back * windowOf(store)) / 20);
+  const samples = times.map((at_ns) => lastSample(store, at_ns)).filter(Boolean);
+  if (!samples.length) return null;
+  const isBusy = (component) => {
+    const busy = samples.reduce((sum, sample) => sum + levelOf(sample, component, "busy"), 0);
+    return component.cores > 0 && busy >= BUSY * component.cores * samples.length;
+  };
+  const downstream = new Set([queue.at]);
+  // The loop also visits what it adds to the set.
+  for (const { asks } of downstream)
+    for (const component of components)
+      if (asks.includes(component.name)) downstream.add(component);
+  const component = [...downstream].findLast(isBusy);
   return component ? { component, resource: "cores", refused: 0, queuedAt: queue.at } : null;
 }
 

@@ -71,38 +71,37 @@ export class Layouts {
     });
   }
 
-  /** The plainest layout that is readable in `room`. A denser one must be clearly larger to win. */
+  /**
+   * The plainest layout that is readable in `room`. A denser one must be clearly larger to win.
+   * Each round tries closer spacings, and then folds the diagram in the direction that overflows.
+   */
   best(room) {
-    const { parts, links } = this;
-    const down = this.direction === "TB";
+    const { parts } = this;
     let groups = parts.map(({ name }) => [name]);
     for (const gap of parts.length <= 6 ? WIDE_GAPS[this.direction] : []) {
       const wide = this.#layout(groups, { gap, roomy: true });
       if (zoomOf({ width: 1.1 * wide.width, height: wide.height }, room) === 1) return wide;
     }
+    const isLarge = parts.length > MOST_FOLDED;
+    const spacings = isLarge
+      ? [{ tight: true }]
+      : [{}, { tight: true }, { tight: true, align: "UL" }];
     let best = this.#layout(groups, { roomy: true });
-    for (
-      let round = 0;
-      groups && round < MOST_ROUNDS && zoomOf(best, room) < READABLE;
-      round += 1
-    ) {
-      const variants = (
-        parts.length <= MOST_FOLDED
-          ? [{}, { tight: true }, { tight: true, align: "UL" }]
-          : [{ tight: true }]
-      ).map((options) => this.#layout(groups, options));
+    for (let round = 0; round < MOST_ROUNDS && zoomOf(best, room) < READABLE; round += 1) {
+      const variants = spacings.map((options) => this.#layout(groups, options));
       for (const variant of variants)
         if (zoomOf(variant, room) > 1.05 * zoomOf(best, room)) best = variant;
-      const { width, height } = variants.at(-1);
-      const tooWide = (room.width - MARGIN.width) / width < (room.height - MARGIN.height) / height;
-      groups =
-        parts.length > MOST_FOLDED
-          ? null
-          : tooWide === down
-            ? thinned(groups, links)
-            : shortened(groups, links);
+      groups = isLarge ? null : this.#fold(groups, variants.at(-1), room);
+      if (!groups) break;
     }
     return best;
+  }
+
+  /** The groups for a layout that overflows `room` less than this one; see folding.js. */
+  #fold(groups, { width, height }, room) {
+    const isTooWide = (room.width - MARGIN.width) / width < (room.height - MARGIN.height) / height;
+    const isTooLong = this.direction === "TB" ? !isTooWide : isTooWide;
+    return isTooLong ? shortened(groups, this.links) : thinned(groups, this.links);
   }
 
   #layout(groups, options) {

@@ -211,24 +211,20 @@ function conditionOf({ reading, instances, bottleneck, threat, error, idle, kind
 }
 
 /** [[value, caption, colour]] for rate, p99 and errors. */
-export function figuresOf({ reading: { rate, p99_ms, errors }, bottleneck }) {
-  const plain = (value, colour = "ink") => (known(value) ? colour : "ink3");
+export function figuresOf({ reading, bottleneck }) {
+  const { rate, p99_ms, errors } = reading;
+  const ifKnown = (value, colour) => (known(value) ? colour : "ink3");
   return [
-    [rateText(rate), t("req/s"), plain(rate)],
-    [
-      durationText(p99_ms),
-      "p99",
-      plain(
-        p99_ms,
-        bottleneck || (p99_ms >= SLOW_MS && errors > 0.1)
-          ? "failed"
-          : p99_ms >= SLOW_MS
-            ? "unknown"
-            : "ink",
-      ),
-    ],
-    [shareText(errors), t("failed"), plain(errors, TONES[errorTone(errors)].text)],
+    [rateText(rate), t("req/s"), ifKnown(rate, "ink")],
+    [durationText(p99_ms), "p99", ifKnown(p99_ms, latencyInk(reading, bottleneck))],
+    [shareText(errors), t("failed"), ifKnown(errors, TONES[errorTone(errors)].text)],
   ];
+}
+
+function latencyInk({ p99_ms, errors }, isBottleneck) {
+  const isSlow = p99_ms >= SLOW_MS;
+  if (isBottleneck || (isSlow && errors > 0.1)) return "failed";
+  return isSlow ? "unknown" : "ink";
 }
 
 /**

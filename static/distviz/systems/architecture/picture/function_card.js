@@ -35,10 +35,13 @@ export function addEnvironments(card) {
     );
 }
 
-const money = (amount) =>
-  known(amount)
-    ? `$${amount >= 100 ? three(amount) : fixed(amount, amount >= 0.1 || amount === 0 ? 2 : amount >= 0.001 ? 3 : 5)}`
-    : "–";
+/** An amount in dollars. A smaller one gets more decimals. */
+function money(amount) {
+  if (!known(amount)) return "–";
+  if (amount >= 100) return `$${three(amount)}`;
+  if (amount >= 0.1 || amount === 0) return `$${fixed(amount, 2)}`;
+  return `$${fixed(amount, amount >= 0.001 ? 3 : 5)}`;
+}
 
 /** Returns the number of environments per cell. */
 function drawEnvironments(pen, box, grid, { busy, starting, idle, limit }) {

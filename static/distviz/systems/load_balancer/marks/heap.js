@@ -8,7 +8,7 @@
 export const LONG = 10;
 
 const [LARGEST, SMALLEST] = [14, 4]; // distance between dots
-const ROW = Math.sqrt(3) / 2;
+const ROW = Math.sqrt(3) / 2; // the height of a row of staggered dots, as a share of their distance
 
 /** The smallest of 1, 2, 5, 10, 20, ... for which `fits(unit)` holds. */
 export function smallestUnit(fits) {
@@ -26,36 +26,43 @@ export function smallestUnit(fits) {
  */
 export function heapOf(count, width, height, rival = 0) {
   const most = Math.max(count, rival);
+  const fit = (requests, unit, pitch) => shapeOf(Math.ceil(requests / unit), pitch, width, height);
+  const unit = smallestUnit((size) => fit(most, size, SMALLEST));
   const largest = Math.max(7, Math.min(LARGEST, width / 16));
-  const shape = (dots, pitch) => {
-    const rows = Math.max(1, Math.floor((height - pitch) / (pitch * ROW)) + 1);
-    const holds = (base, high = Math.min(rows, base)) => high * (base - (high - 1) / 2);
-    let base = Math.ceil((Math.sqrt(8 * dots + 1) - 1) / 2);
-    while (holds(base) < dots && base * pitch <= width) base += 1;
-    if (base * pitch > Math.max(width, pitch)) return null;
-    let used = Math.min(rows, base);
-    while (used > 1 && holds(base, used - 1) >= dots) used -= 1;
-    return { dots, base, pitch, height: pitch * (1 + (used - 1) * ROW) };
-  };
-  const unit = smallestUnit((size) => shape(Math.ceil(most / size), SMALLEST));
   let pitch = Math.floor(largest);
-  while (pitch > SMALLEST && !shape(Math.ceil(most / unit), pitch)) pitch -= 0.25;
-  return { ...shape(Math.ceil(count / unit), pitch), unit };
+  while (pitch > SMALLEST && !fit(most, unit, pitch)) pitch -= 0.25;
+  return { ...fit(count, unit, pitch), unit };
+}
+
+/**
+ * {dots, base, pitch, height} of the narrowest heap of `dots`, or null if it is wider than `width`.
+ * Each row has one dot fewer than the row below, so it is a triangle, which `height` may cut off.
+ */
+function shapeOf(dots, pitch, width, height) {
+  const mostRows = Math.max(1, Math.floor((height - pitch) / (pitch * ROW)) + 1);
+  const rowsOn = (base) => Math.min(mostRows, base);
+  const capacity = (base, rows) => rows * (base - (rows - 1) / 2);
+  // A whole triangle holds base * (base + 1) / 2 dots.
+  let base = Math.ceil((Math.sqrt(8 * dots + 1) - 1) / 2);
+  while (capacity(base, rowsOn(base)) < dots && base * pitch <= width) base += 1;
+  if (base * pitch > Math.max(width, pitch)) return null;
+  let rows = rowsOn(base);
+  while (rows > 1 && capacity(base, rows - 1) >= dots) rows -= 1;
+  return { dots, base, pitch, height: pitch * (1 + (rows - 1) * ROW) };
 }
 
 /** Draws a heap that is centred on x and stands on y. */
 export function drawHeap(context, { dots, base, pitch }, x, y, colour) {
   context.fillStyle = colour;
-  for (let row = 0, left = dots; left > 0 && row < base; left -= base - row, row += 1) {
-    const skipped = Math.floor(Math.max(0, base - row - left) / 2);
-    for (let place = skipped; place < skipped + Math.min(left, base - row); place += 1) {
-      queueDot(
-        context,
-        x + (place - (base - row - 1) / 2) * pitch,
-        y - pitch * (0.5 + row * ROW),
-        pitch,
-      );
-    }
+  let remaining = dots;
+  for (let row = 0; remaining > 0 && row < base; row += 1) {
+    const places = base - row;
+    const filled = Math.min(remaining, places);
+    const first = Math.floor((places - filled) / 2); // centres the top row
+    const rowY = y - pitch * (0.5 + row * ROW);
+    for (let place = first; place < first + filled; place += 1)
+      queueDot(context, x + (place - (places - 1) / 2) * pitch, rowY, pitch);
+    remaining -= filled;
   }
 }
 

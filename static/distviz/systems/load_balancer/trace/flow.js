@@ -8,6 +8,7 @@ import { LONG } from "../marks/heap.js";
 import { hangOf, hangingAt, unreachablePeriods, wasUnreachable } from "./hanging.js";
 
 export const RATE_WINDOWS = 3;
+const OK = 1; // the outcomes after it are failures
 const DRAIN_WINDOWS = 30;
 const FEW_DEPARTURES = 5;
 const MOST = 0.8; // the share of failures that makes one place their origin
@@ -194,28 +195,23 @@ function partsOf(store, from_ns, until_ns) {
  */
 function extract({ from_ns, until_ns, meta, tables: { requests, attempts } }, periods) {
   const [routed, departed, failed, failedAt, unrouted, extra] = [[], [], [], [], [], []];
-  const note = (lists, place, at_ns) =>
-    at_ns > from_ns && at_ns <= until_ns && (lists[place] ??= []).push(at_ns);
+  // The tables also hold requests that began or end in other windows.
+  const note = (lists, place, at_ns) => {
+    if (at_ns > from_ns && at_ns <= until_ns) (lists[place] ??= []).push(at_ns);
+  };
   for (const table of [requests, attempts].filter(Boolean)) {
     table.sent_ns.forEach((sent_ns, row) => {
-      const [hasFailed, done_ns] = [
-        table === requests && table.outcome[row] > 1,
-        sent_ns + table.done[row],
-      ];
-      if (table !== requests) note(extra, 0, sent_ns);
-      if (hasFailed) note(failed, table.outcome[row], done_ns);
-      if (table.server[row] === NO_SERVER) return void (hasFailed && note(unrouted, 0, done_ns));
-      if (hasFailed) note(failedAt, table.server[row], done_ns);
-      const chosen_ns = sent_ns + table.at_balancer[row];
-      const arrived_ns =
-        sent_ns + (Number.isNaN(table.at_server[row]) ? table.back[row] : table.at_server[row]);
-      note(
-        routed,
-        table.server[row],
-        wasUnreachable(periods, table.server[row], chosen_ns, chosen_ns) ? chosen_ns : arrived_ns,
-      );
-      if (!Number.isNaN(table.start[row]))
-        note(departed, table.server[row], sent_ns + table.depart[row]);
+      const server = table.server[row];
+      if (table === attempts) note(extra, 0, sent_ns);
+      else if (table.outcome[row] > OK) {
+        const done_ns = sent_ns + table.done[row];
+        note(failed, table.outcome[row], done_ns);
+        if (server === NO_SERVER) note(unrouted, 0, done_ns);
+        else note(failedAt, server, done_ns);
+      }
+      if (server === NO_SERVER) return;
+      note(routed, server, routedAt(table, row, periods));
+      if (!Number.isNaN(table.start[row])) note(departed, server, sent_ns + table.depart[row]);
     });
   }
   const sorted = (lists) => lists.map((times) => Float64Array.from(times).sort());
@@ -228,4 +224,16 @@ function extract({ from_ns, until_ns, meta, tables: { requests, attempts } }, pe
     unrouted: sorted(unrouted)[0],
     extra: sorted(extra)[0],
   };
+}
+
+/**
+ * When an attempt counts for its server: when it arrives, or else when it is back at the balancer.
+ * At an unreachable server it may do neither, so there it counts when the server is chosen.
+ */
+function routedAt(table, row, periods) {
+  const sent_ns = table.sent_ns[row];
+  const chosen_ns = sent_ns + table.at_balancer[row];
+  if (wasUnreachable(periods, table.server[row], chosen_ns, chosen_ns)) return chosen_ns;
+  const hasArrived = !Number.isNaN(table.at_server[row]);
+  return sent_ns + (hasArrived ? table.at_server[row] : table.back[row]);
 }

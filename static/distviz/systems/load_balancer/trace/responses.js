@@ -23,29 +23,30 @@ export function responsesUpTo(store, t_ns) {
   return lastResult.get(store).result;
 }
 
+/**
+ * The segments' latencies are never merged. Instead, `rank` counts the responses up to a latency in
+ * each of them, and a percentile is found by bisection on that count.
+ */
 function collect(store, t_ns) {
   const last = store.shownAt(t_ns);
   const parts = Array.from({ length: last + 1 }, (_, number) => partOf(store, number));
+  // The segment at the cursor can arrive before earlier ones, without which percentiles are wrong.
   if (parts.includes(null)) return null;
-  const { latency, done_ns, samples, stride } = parts[last];
-  parts[last] = {
-    stride,
-    latency: latency.filter((_, row) => done_ns[row] <= t_ns),
-    samples: samples.filter((sample) => sample.t_ns <= t_ns),
-  };
+  parts[last] = cutOff(parts[last], t_ns);
+
   const complete = parts.filter((part) => part.stride === 1);
   const sketches = parts.flatMap((part) => part.samples);
-  const rank = (ns) =>
-    sum(complete, (part) => upTo(part.latency, ns)) +
-    sum(sketches, (sketch) => sketch.count * shareUpTo(sketch, ns));
+  const rank = (ns) => {
+    const counted = sum(complete, (part) => upTo(part.latency, ns));
+    const estimated = sum(sketches, (sketch) => sketch.count * shareUpTo(sketch, ns));
+    return counted + estimated;
+  };
   const count = Math.round(rank(Infinity));
-  const ends = [
-    ...parts.flatMap((part) => (part.latency.length ? [part.latency[0], part.latency.at(-1)] : [])),
-    ...sketches.map(({ p99 }) => p99),
-  ];
-  const [least, most] = ends.length ? [Math.min(...ends), Math.max(...ends)] : [NaN, NaN];
-  const percentile = (percent) =>
-    count ? smallest((ns) => rank(ns) >= Math.ceil((count * percent) / 100), most) : NaN;
+  const [least, most] = rangeOf(parts, sketches);
+  const percentile = (percent) => {
+    const wanted = Math.ceil((count * percent) / 100);
+    return count ? smallest((ns) => rank(ns) >= wanted, most) : NaN;
+  };
   return {
     count,
     least,
@@ -55,6 +56,22 @@ function collect(store, t_ns) {
     exact: complete.length === parts.length,
     upTo: (ns) => sum(parts, (part) => part.stride * upTo(part.latency, ns)),
   };
+}
+
+/** A part without what happens after `t_ns`. */
+function cutOff({ stride, latency, done_ns, samples }, t_ns) {
+  return {
+    stride,
+    latency: latency.filter((_, row) => done_ns[row] <= t_ns),
+    samples: samples.filter((sample) => sample.t_ns <= t_ns),
+  };
+}
+
+/** [least, most] of the latencies. A sample may lack the slow ones, so recorded p99s count too. */
+function rangeOf(parts, sketches) {
+  const ends = sketches.map(({ p99 }) => p99);
+  for (const { latency } of parts) if (latency.length) ends.push(latency[0], latency.at(-1));
+  return ends.length ? [Math.min(...ends), Math.max(...ends)] : [NaN, NaN];
 }
 
 function sum(items, valueOf) {
