@@ -19,7 +19,7 @@ def connect(post: Callable[[str, bytes], None]) -> None:
 def receive(text: str) -> None:
     """Compile a list of [path, source, optimisation level], and post each path with its .pyc file."""
     for path, source, level in json.loads(text):
-        module = source if level else without_function_metadata(ast.parse(source, path))
+        module = source if level else without_function_metadata(_without_docstring(ast.parse(source, path)))
         code = compile(module, path, "exec", dont_inherit=True, optimize=level)
         _post[0](path, MAGIC_NUMBER + _UNCHECKED_HASH + marshal.dumps(code))
 
@@ -42,4 +42,11 @@ def without_function_metadata(module: ast.Module) -> ast.Module:
                     argument.annotation = None
             if len(node.body) > 1 and ast.get_docstring(node, clean=False):
                 del node.body[0]
+    return module
+
+
+def _without_docstring(module: ast.Module) -> ast.Module:
+    """No code reads the docstring of a module, so explaining one need not make the download larger."""
+    if ast.get_docstring(module, clean=False):
+        del module.body[0]
     return module
