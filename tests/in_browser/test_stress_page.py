@@ -11,8 +11,7 @@ from playwright.sync_api import expect
 import distviz
 from simulator.answers.stress.pool import describe_pool
 from simulator.browser_engine.links import decoded
-from simulator.browser_engine.stress.links import encode_id, locate_page
-from simulator.browser_engine.stress.sources import read_body
+from tests.in_browser.native import Worker
 from tests.in_browser.stage import linked_id
 
 pytestmark = pytest.mark.proof
@@ -66,7 +65,7 @@ def test_a_pool_has_the_installed_numbers_and_a_cell_opens_on_the_stage(reader):
 
 def test_the_link_of_a_diagram_has_the_installed_numbers(reader):
     request = {"tests": ["one_down"], "seeds": 2}
-    reader.goto(locate_page(encode_id(*read_body({"scenario": DIAGRAM, **request}))))
+    reader.goto(Worker().ask("POST", "stress-tests/", {"scenario": DIAGRAM, **request})["url"])
     assert_same_cells(download(reader, "CSV"), distviz.stress(DIAGRAM, **request, jobs=1))
 
 
