@@ -72,7 +72,7 @@ class StageConcepts(TypedDict):
     """`tags`: the keys of the scenario's concepts. `texts`: each text with a term, in pieces. `entries`: the concepts of both, by key."""
 
     tags: list[str]
-    texts: "list[list[Piece]]"
+    texts: list[list["Piece"]]
     entries: dict[str, Entry]
 
 
