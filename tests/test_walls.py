@@ -18,7 +18,7 @@ pytestmark = pytest.mark.lint
 ROOT = Path(__file__).resolve().parent.parent
 CONTRACTS = ROOT / "tests" / "walls.ini"
 FLOORS = ("former", "terminal", "programs", "python_api", "web", "runs", "browser_engine", "course", "challenges", "exports", "stage",
-          "routes", "answers", "histories", "inputs", "custom_systems", "presentation", "reports", "importers", "scenarios", "maelstrom",
+          "routes", "answers", "histories", "inputs", "custom_systems", "rendering", "reports", "importers", "scenarios", "maelstrom",
           "systems", "judges", "parts", "engine")
 PURE = ("engine", "parts", "judges", "systems", "maelstrom")
 

@@ -4,7 +4,7 @@ from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
 
 from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.words import N_
-from simulator.presentation.told import said
+from simulator.rendering.told import said
 from simulator.reports.alternatives import Alternative, list_other_changes, list_single_faults
 from simulator.reports.causes import Causes, Trial, causes_report, has_problem
 from simulator.reports.result import Result

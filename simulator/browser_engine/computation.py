@@ -11,7 +11,7 @@ from simulator.browser_engine.budget import Budget
 from simulator.browser_engine.links import Link
 from simulator.engine.runtime.garbage import rare_collections
 from simulator.inputs.simulation_inputs import Inputs
-from simulator.presentation.told import kept
+from simulator.rendering.told import kept
 from simulator.scenarios import play
 from simulator.scenarios.action_effect import effect_steps
 from simulator.scenarios.mistake import Mistake

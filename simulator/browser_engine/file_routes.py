@@ -12,7 +12,7 @@ from simulator.browser_engine import interactive_file
 from simulator.browser_engine.calls import Call, Download
 from simulator.browser_engine.computation import LinkedRun
 from simulator.engine.words import N_
-from simulator.presentation import static_files
+from simulator.rendering import static_files
 from simulator.reports.language import CATALOGUES
 from simulator.stage.lanes import play_lane, stage_file
 

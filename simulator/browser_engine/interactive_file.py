@@ -13,7 +13,7 @@ from simulator.browser_engine.links import link_to, parsed
 from simulator.browser_engine.stage_page import recorded_page_data
 from simulator.engine.words import N_
 from simulator.inputs.simulation_inputs import Inputs
-from simulator.presentation.markup import SafeString, format_html, format_html_join
+from simulator.rendering.markup import SafeString, format_html, format_html_join
 from simulator.scenarios.content import ScheduledAction
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase

@@ -16,7 +16,7 @@ from simulator.engine.simulation import plan
 from simulator.engine.words import N_
 from simulator.inputs.documents import checked_journal
 from simulator.inputs.simulation_inputs import Inputs
-from simulator.presentation.told import kept
+from simulator.rendering.told import kept
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.program_replay import recording_of

@@ -9,7 +9,7 @@ from simulator.browser_engine.computation import LinkedRun
 from simulator.browser_engine.laboratory import linked_run
 from simulator.browser_engine.links import builtin, link_to, parsed
 from simulator.challenges.hidden_bug import HIDDEN_BUG, RunWithHiddenBug
-from simulator.presentation.told import said
+from simulator.rendering.told import said
 from simulator.reports.language import get_language
 from simulator.scenarios.content import ScheduledAction
 from simulator.stage.concept_links import with_concepts

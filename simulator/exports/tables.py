@@ -8,7 +8,7 @@ from itertools import islice
 from pydantic_core import to_json
 
 from simulator.engine.tracing.fast_json import HAS_ORJSON
-from simulator.presentation.spreadsheet import cell
+from simulator.rendering.spreadsheet import cell
 
 if HAS_ORJSON:
     import orjson

@@ -8,7 +8,7 @@ from simulator.answers.experiments.data import ExperimentData
 from simulator.answers.experiments.results import Json, answer_of, grid_of
 from simulator.former import experiments
 from simulator.moved import forward
-from simulator.presentation.told import said
+from simulator.rendering.told import said
 from simulator.reports.experiment import headlines
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments.design import LATENCY, design_of

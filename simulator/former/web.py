@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 
 from simulator.answers.experiment_report import labels
 from simulator.engine.system import find_system
-from simulator.presentation.told import said
+from simulator.rendering.told import said
 from simulator.reports import hunt, units
 from simulator.reports.experiment_tables import MAX_PAIRS
 from simulator.runs.access import Who

@@ -133,7 +133,7 @@ class Experiment:
         file.write_text(write(), encoding="utf-8", newline="")
 
     def _csv(self) -> str:
-        from simulator.presentation.spreadsheet import cell
+        from simulator.rendering.spreadsheet import cell
 
         text = io.StringIO()
         csv.writer(text).writerows(map(cell, row) for row in [self.cells.columns, *(row.values() for row in self.cells)])

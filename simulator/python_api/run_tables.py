@@ -5,9 +5,9 @@ from math import isnan
 
 from simulator.engine.chronicle import Chronicle
 from simulator.engine.system import System
-from simulator.presentation.told import told
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.tables import Table
+from simulator.rendering.told import told
 from simulator.scenarios.play import Playing
 
 Reader = Callable[[Playing], Table]

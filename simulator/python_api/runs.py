@@ -11,13 +11,13 @@ from simulator.answers.advice.simulation_advice import advice_for
 from simulator.engine.measure import MeasureChange, compared
 from simulator.engine.metrics.timeline import Timeline
 from simulator.inputs.simulation_inputs import log_summary
-from simulator.presentation.told import told
 from simulator.python_api import display, run_tables
 from simulator.python_api.arguments import ActionLike, Options, check_progress, require_choice, require_type
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.outcome import Outcome
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
 from simulator.python_api.tables import Table, flattened
+from simulator.rendering.told import told
 from simulator.reports.model import Report, Severity
 from simulator.reports.result import Result
 from simulator.reports.run import corrected_sentences, run_report

@@ -4,7 +4,7 @@ import re
 from functools import cache
 from posixpath import dirname, join, normpath
 
-from simulator.presentation import static_files
+from simulator.rendering import static_files
 
 IMPORT = re.compile(
     r"""^[ \t]*(?:import|export)\b(?:[\s{*][^'"`;=()]*?\bfrom)?\s*(?P<quote>['"])(?P<target>[^'"\n]+)(?P=quote)[ \t]*(?P<end>;?)""",

@@ -11,7 +11,7 @@ from simulator.scenarios.play import Playing
 from simulator.custom_systems.folder import engine_of
 from simulator.stage.data import RunData
 from simulator.stage.program_causality import causality_of
-from simulator.presentation.told import told
+from simulator.rendering.told import told
 
 STORY_EVENTS_AT_MOST = 1_000_000
 """Events of a Run whose causes are held in memory together."""

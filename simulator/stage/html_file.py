@@ -15,8 +15,8 @@ from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.histories.translation import translated_verdicts
-from simulator.presentation import static_files
-from simulator.presentation.markup import SafeString, format_html, format_html_join, mark_safe
+from simulator.rendering import static_files
+from simulator.rendering.markup import SafeString, format_html, format_html_join, mark_safe
 from simulator.reports.language import LANGUAGES, catalogue, get_language, override
 from simulator.reports.language import gettext as _
 from simulator.scenarios.mistake import Mistake

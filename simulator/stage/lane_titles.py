@@ -3,7 +3,7 @@
 import re
 from collections.abc import Mapping
 
-from simulator.presentation.series_colours import strategy_of
+from simulator.rendering.series_colours import strategy_of
 from simulator.reports.language import LANGUAGES, catalogue, gettext
 from simulator.stage.systems import strategy_titles
 

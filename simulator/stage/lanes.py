@@ -8,7 +8,7 @@ from simulator.engine.system import system_named
 from simulator.engine.words import N_
 from simulator.histories.verdicts import verdicts_of
 from simulator.inputs.simulation_inputs import Inputs
-from simulator.presentation.told import kept
+from simulator.rendering.told import kept
 from simulator.scenarios import play
 from simulator.scenarios.kernels import compile_on_demand
 from simulator.scenarios.mistake import Mistake, Phrase

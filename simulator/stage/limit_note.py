@@ -2,7 +2,7 @@
 
 import json
 
-from simulator.presentation.told import told
+from simulator.rendering.told import told
 from simulator.reports.language import gettext
 from simulator.scenarios.document_json import ScenarioJson, list_parts
 from simulator.scenarios.summary import RunSummary

@@ -16,8 +16,8 @@ from simulator.stage.lane_titles import lane_title
 from simulator.stage.limit_note import limit_note
 from simulator.stage.run_reports import TIMELINE, corrections
 from simulator.stage.systems import chosen_of, nodes_of, system, with_validation
-from simulator.presentation.told import in_language, said, told, told_each, told_summary
-from simulator.presentation.words import translated
+from simulator.rendering.told import in_language, said, told, told_each, told_summary
+from simulator.rendering.words import translated
 
 NOBODYS = {"visibility": "private", "kept": False, "mine": False, "can_act": False}
 """The ownership of what no server stores."""

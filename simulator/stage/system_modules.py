@@ -10,7 +10,7 @@ A system's folder, `static/distviz/systems/<key>/`, may hold these entry points:
 The single file `static/distviz/systems/<key>.js` takes precedence over `<key>/<key>.js`.
 """
 
-from simulator.presentation import static_files
+from simulator.rendering import static_files
 
 STAGES = {"actors": "distviz/stage/stage_actors.js", "traffic": "distviz/systems/load_balancer/stage.js"}
 """The module that starts the stage of each kernel, as in main.js. The traffic kernel runs only the load balancer."""

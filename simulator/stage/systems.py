@@ -10,7 +10,7 @@ from simulator.engine.cost import NODES_AT_MOST
 from simulator.engine.custom.hot_reload import derived
 from simulator.engine.system import System, find_system, registered, system_named
 from simulator.engine.words import N_
-from simulator.presentation.told import said
+from simulator.rendering.told import said
 from simulator.scenarios import validation
 from simulator.scenarios.hunts.strategy import SETTINGS
 from simulator.scenarios.wants import schema_of

@@ -3,7 +3,7 @@
 from simulator.reports.hunt import Search, schedule_advice, unchecked_reason
 from simulator.scenarios.hunts.unchecked import unchecked_seeds
 from simulator.scenarios.mistake import counted
-from simulator.presentation.told import told
+from simulator.rendering.told import told
 
 
 def lines(found: dict, search: Search):

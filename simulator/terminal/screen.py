@@ -5,7 +5,7 @@ import shutil
 from dataclasses import dataclass
 from typing import TextIO
 
-from simulator.presentation.printable import printable
+from simulator.rendering.printable import printable
 
 UNLIMITED = 1_000_000
 _LEAST_WIDTH = 40

@@ -3,7 +3,7 @@
 from django.apps import AppConfig
 from django.contrib.staticfiles import finders
 
-from simulator.presentation import static_files
+from simulator.rendering import static_files
 
 
 class WebConfig(AppConfig):

@@ -108,7 +108,7 @@ from simulator.stage.system_modules import system_file
 from simulator.runs.models import Comparison, Recording, Scenario
 from simulator.runs.my_work.listing import mark_opened
 from simulator.stage.systems import strategy_titles
-from simulator.presentation.told import in_language, told_each
+from simulator.rendering.told import in_language, told_each
 from simulator.web import home, lookup, custom_systems, shown
 from simulator.web.catalogue import choices
 from simulator.web.challenges.presentation import attempt_json

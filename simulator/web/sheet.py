@@ -11,7 +11,7 @@ import json
 from django.utils.formats import number_format
 from django.utils.translation import gettext as _
 
-from simulator.presentation.words import after_number
+from simulator.rendering.words import after_number
 from simulator.stage.proposed_lanes import resolved
 
 DEPTH_AT_MOST = 8

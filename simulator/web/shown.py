@@ -10,7 +10,7 @@ from django.utils.translation import get_language
 
 from simulator.moved import forward
 from simulator.runs import Mistake, access, service
-from simulator.presentation import told
+from simulator.rendering import told
 from simulator.answers.advice.changes import comparison_changes
 from simulator.answers.advice.warnings import scenario_notes
 from simulator.runs.models import Comparison, Recording, Run, Scenario
@@ -20,7 +20,7 @@ from simulator.runs.runs import timelines
 from simulator.runs.runs.presentation import ownership
 from simulator.stage.page_data import Viewer
 from simulator.stage.run_json import comparison_json, system_json
-from simulator.presentation.words import translated
+from simulator.rendering.words import translated
 
 forward(__name__, "simulator.former.web")
 

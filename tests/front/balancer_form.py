@@ -1,6 +1,6 @@
 """The load balancer as the form receives it."""
 
-from simulator.presentation.words import translated
+from simulator.rendering.words import translated
 from simulator.stage.systems import systems, with_validation
 
 

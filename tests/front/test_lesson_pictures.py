@@ -15,7 +15,7 @@ from simulator.course.build import build_lesson
 from simulator.course.document import Tone
 from simulator.course.run_data import RunData
 from simulator.course.scenes import KINDS, Scene
-from simulator.presentation.series_colours import series_colours
+from simulator.rendering.series_colours import series_colours
 from tests.front.lesson_scenes import TIME, TURN_MS, node, scenes
 from tests.front.site import ROOT
 

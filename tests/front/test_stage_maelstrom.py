@@ -12,8 +12,8 @@ from simulator.inputs.simulation_inputs import Inputs
 from simulator.maelstrom.config import WORKLOADS
 from simulator.maelstrom.workloads import workload_class
 from simulator.maelstrom.workloads.topologies import neighbours
-from simulator.presentation.told import told_summary
 from simulator.programs.runner import run_test
+from simulator.rendering.told import told_summary
 from simulator.stage.lanes import play_lane
 from simulator.stage.systems import nodes_of, system
 from tests.front.fake_stage import FakeStage

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from simulator.engine.system import find_system
-from simulator.presentation.series_colours import printed_colours, series_colours
+from simulator.rendering.series_colours import printed_colours, series_colours
 from simulator.stage.systems import strategy_titles, system
 from simulator.systems.sharded_files import gfs, hashed, hdfs
 from tests.front.actor_picture import DESK, LONGEST_LEGEND, MOMENTS, Probe

@@ -9,8 +9,8 @@ from django.core.management import CommandError
 
 import distviz
 from simulator.engine.action import Action
-from simulator.presentation.told import ADVICE
 from simulator.python_api.scenarios import load_scenario
+from simulator.rendering.told import ADVICE
 from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.scenarios import play

@@ -29,13 +29,13 @@ def test_a_module_of_a_moved_package_is_not_loaded_twice():
 @pytest.mark.parametrize(
     ("former", "current"),
     [
-        ("told", "presentation.told"),
+        ("told", "rendering.told"),
         ("lessons.parser", "course.parser"),
         ("browser.links", "browser_engine.links"),
         ("browser_runtime.pins", "browser_engine.runtime.pins"),
         ("experiments.slots", "answers.experiments.slots"),
         ("stage.lanes", "stage.lanes"),
-        ("stage.static_files", "presentation.static_files"),
+        ("stage.static_files", "rendering.static_files"),
     ],
 )
 def test_the_modules_of_a_split_package_are_found(former, current):

@@ -8,7 +8,7 @@ from html.parser import HTMLParser
 import pytest
 
 from simulator.answers.stress.exports import as_csv, as_html
-from simulator.presentation import spreadsheet
+from simulator.rendering import spreadsheet
 from simulator.reports.stress.model import StressCell
 from tests.reports.stress_tables import build_result
 

@@ -11,7 +11,7 @@ from django.utils import timezone
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase, service
 from simulator.stage import codec
-from simulator.presentation import told
+from simulator.rendering import told
 from simulator.runs.scheduling import leased_work
 from simulator.runs.models import Run, Segment
 from simulator.runs.runs import worker as run_worker

@@ -12,7 +12,7 @@ from django.db import OperationalError, connection, transaction
 
 from distviz import environment
 from distviz.house import write_pids
-from simulator.presentation.told import told
+from simulator.rendering.told import told
 from simulator.runs import Mistake, service
 from simulator.runs.disk import failures, recent, reserve, space, upkeep
 from simulator.runs.disk.reserve import MB

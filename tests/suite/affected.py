@@ -11,7 +11,7 @@ from tests.suite.importers import Importers
 
 EVERYTHING = "*"
 CONSENSUS = "raft|paxos|multi_paxos"
-SHARED_BY_INTERFACES = "answers|challenges|custom_systems|exports|histories|inputs|presentation|stage"
+SHARED_BY_INTERFACES = "answers|challenges|custom_systems|exports|histories|inputs|rendering|stage"
 SYSTEM = r"systems/\1/ @\1"
 
 RULES = (

@@ -16,7 +16,7 @@ from simulator.engine import faults
 from simulator.engine.system import registered
 from simulator.parts.balancing import strategies as balancing
 from simulator.parts.options import ActorConfig
-from simulator.presentation.words import after_number
+from simulator.rendering.words import after_number
 from simulator.scenarios.concepts import concepts
 from simulator.stage.systems import systems
 from simulator.web import sheet

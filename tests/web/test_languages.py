@@ -8,7 +8,7 @@ import pytest
 from django.utils.translation import override
 
 from simulator.judges import stability
-from simulator.presentation import told
+from simulator.rendering import told
 from tests import builtin
 from tests.tools.texts_templates import SILENT, VISIBLE_ATTRIBUTES
 

@@ -9,7 +9,7 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from simulator.presentation.series_colours import series_colours
+from simulator.rendering.series_colours import series_colours
 from simulator.runs import service
 from simulator.runs.challenges import repository
 from simulator.runs.models import Challenge, Comparison, Experiment, Recording, Run, Scenario, WorkItem

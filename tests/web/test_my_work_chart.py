@@ -4,7 +4,7 @@ from html import unescape
 
 import pytest
 
-from simulator.presentation.series_colours import series_colours
+from simulator.rendering.series_colours import series_colours
 from simulator.runs import service
 from simulator.runs.my_work import chart
 from simulator.web.my_work import entries

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 
-from simulator.presentation.spreadsheet import cell, plain, unguarded
+from simulator.rendering.spreadsheet import cell, plain, unguarded
 
 
 @pytest.mark.parametrize(

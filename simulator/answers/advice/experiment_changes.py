@@ -6,7 +6,7 @@ from typing import cast
 from simulator.answers.advice.changes import Choice, applicable_first
 from simulator.answers.experiments.data import CellData, ExperimentData, latency_facts
 from simulator.importers.deferred import proxies
-from simulator.presentation.told import said
+from simulator.rendering.told import said
 from simulator.reports.language import gettext, ngettext
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import verdicts

@@ -1,7 +1,7 @@
 """The warnings about the guessed values and unknown limits of an imported diagram, in the reader's language."""
 
 from simulator.answers.what_if.limits import grouped, unrecorded_warning
-from simulator.presentation.told import said, told
+from simulator.rendering.told import said, told
 from simulator.reports.language import gettext
 from simulator.scenarios.document import ScenarioDocument
 from simulator.systems.architecture.config import Config

@@ -4,7 +4,7 @@ import json
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
-from simulator.presentation.told import said
+from simulator.rendering.told import said
 from simulator.scenarios.import_report import ImportEntry, stored_entries
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.trace_calibration import CalibrationJson, calibration_report

@@ -18,7 +18,7 @@ from simulator.answers.advice.warnings import (
 )
 from simulator.engine.words import N_
 from simulator.inputs.simulation_inputs import LOAD_BALANCER, Inputs
-from simulator.presentation.told import ADVICE, said
+from simulator.rendering.told import ADVICE, said
 from simulator.reports.language import LANGUAGES, override
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.trace_calibration import CalibrationJson, calibration_report

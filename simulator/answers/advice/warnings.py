@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NotRequired, TypedDict
 from simulator.answers.advice.imported import import_rows, import_warnings
 from simulator.engine.clock import S
 from simulator.engine.words import N_
-from simulator.presentation.told import said
+from simulator.rendering.told import said
 from simulator.reports.sentences import by_lanes
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.ignored_options import settings_of

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from typing import TypedDict
 
-from simulator.presentation.markup import SafeString, format_html, format_html_join, mark_safe
+from simulator.rendering.markup import SafeString, format_html, format_html_join, mark_safe
 from simulator.reports.language import gettext as _
 from simulator.scenarios.trace_calibration import EntryJson
 

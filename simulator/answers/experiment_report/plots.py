@@ -3,8 +3,8 @@
 from math import ceil, floor, log10
 
 from simulator.moved import forward
-from simulator.presentation.markup import SafeString, format_html, format_html_join, mark_safe
-from simulator.presentation.series_colours import printed_colours
+from simulator.rendering.markup import SafeString, format_html, format_html_join, mark_safe
+from simulator.rendering.series_colours import printed_colours
 
 forward(__name__, "simulator.former.experiment_kinds")
 

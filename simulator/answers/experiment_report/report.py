@@ -7,7 +7,7 @@ import json
 from functools import partial
 
 from simulator.scenarios.experiments.preparation import requested_fields
-from simulator.presentation.markup import SafeString, format_html, format_html_join, mark_safe
+from simulator.rendering.markup import SafeString, format_html, format_html_join, mark_safe
 from simulator.answers.experiments.data import ExperimentData
 from simulator.answers.experiments.results import whole_cell_json
 from simulator.reports.language import get_language, gettext as _
@@ -16,8 +16,8 @@ from simulator.answers.experiment_report.labels import amount, servers_title, sh
 from simulator.answers.experiment_report.calibration import trace_calibration
 from simulator.answers.experiment_report.plots import MARKS, plot
 from simulator.answers.experiment_report.traffic import traffic
-from simulator.presentation.series_colours import strategy_at
-from simulator.presentation.slo_text import format_slo
+from simulator.rendering.series_colours import strategy_at
+from simulator.rendering.slo_text import format_slo
 
 STYLE = """
 body{font:15px/1.45 system-ui,sans-serif;max-width:62rem;margin:2rem auto;padding:0 1rem;color:#1a1a1a;background:#fff}

@@ -4,7 +4,7 @@ from collections.abc import Collection
 from typing import Literal, TypedDict
 
 from simulator.answers.experiment_report.plots import plot
-from simulator.presentation.markup import SafeString, format_html, format_html_join, mark_safe
+from simulator.rendering.markup import SafeString, format_html, format_html_join, mark_safe
 from simulator.reports.language import gettext as _
 
 FIGURES: tuple[Literal["mean_ms", "p50_ms", "p90_ms", "p99_ms"], ...] = ("mean_ms", "p50_ms", "p90_ms", "p99_ms")

@@ -9,7 +9,7 @@ from simulator.answers.experiments.proxy_strategies import proxy_axis
 from simulator.engine.clock import MS, S
 from simulator.judges.objective import Objective
 from simulator.judges.tail import Tail, unpacked
-from simulator.presentation.told import told
+from simulator.rendering.told import told
 from simulator.reports.language import gettext
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import findings, replication, verdicts

@@ -12,7 +12,7 @@ from simulator.answers.experiments.slots import probes_among
 from simulator.engine.clock import MS, ns_from_s
 from simulator.judges.tail import unpacked
 from simulator.moved import forward
-from simulator.presentation.told import in_language, said, with_log_warnings
+from simulator.rendering.told import in_language, said, with_log_warnings
 from simulator.reports.experiment import experiment_report, headlines
 from simulator.reports.experiment_grid import Configuration, Grid
 from simulator.reports.experiment_sizing import size_sentence

@@ -14,7 +14,7 @@ from simulator.answers.stress.export_parts import (
     render_table,
     render_text,
 )
-from simulator.presentation.markup import SafeString, format_html, format_html_join
+from simulator.rendering.markup import SafeString, format_html, format_html_join
 from simulator.reports.fix.model import DiffLine, Fix, FixResult
 from simulator.reports.language import gettext
 from simulator.reports.model import Severity

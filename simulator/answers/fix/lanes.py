@@ -5,7 +5,7 @@ from typing import cast
 from pydantic import JsonValue
 
 from simulator.engine.words import N_
-from simulator.presentation.told import said
+from simulator.rendering.told import said
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.stress.tasks import Watched, WatchedLane
 

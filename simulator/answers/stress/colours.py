@@ -1,6 +1,6 @@
 """The colours of a stress test's rows on its page."""
 
-from simulator.presentation.series_colours import series_colours
+from simulator.rendering.series_colours import series_colours
 from simulator.reports.stress.model import StressResult
 
 

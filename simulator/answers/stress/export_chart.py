@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from itertools import groupby
 
 from simulator.answers.experiment_report.plots import Scale
-from simulator.presentation.markup import SafeString, format_html, format_html_join, mark_safe
+from simulator.rendering.markup import SafeString, format_html, format_html_join, mark_safe
 from simulator.reports.language import gettext
 from simulator.reports.model import as_json
 from simulator.reports.stress.model import CellChart

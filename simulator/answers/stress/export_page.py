@@ -15,8 +15,8 @@ from simulator.answers.stress.export_parts import (
     render_table,
     render_text,
 )
-from simulator.presentation.markup import SafeString, format_html, format_html_join, mark_safe
-from simulator.presentation.series_colours import series_colours
+from simulator.rendering.markup import SafeString, format_html, format_html_join, mark_safe
+from simulator.rendering.series_colours import series_colours
 from simulator.reports.language import gettext
 from simulator.reports.stress.model import StressCell, StressResult, StressRow, StressTest
 

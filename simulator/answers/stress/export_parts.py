@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from simulator.answers.stress.export_chart import translate
 from simulator.answers.stress.export_style import build_style
-from simulator.presentation.markup import SafeString, format_html, format_html_join, mark_safe
+from simulator.rendering.markup import SafeString, format_html, format_html_join, mark_safe
 from simulator.reports.language import get_language, gettext
 from simulator.reports.stress.model import Slo, StressTest
 

@@ -3,7 +3,7 @@
 import re
 from functools import cache
 
-from simulator.presentation import static_files
+from simulator.rendering import static_files
 
 _RULES = """
 *{box-sizing:border-box}h1,h2,h3,p,figure{margin:0}

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import cast
 
 from simulator.answers.stress.export_page import render_page
-from simulator.presentation import spreadsheet
+from simulator.rendering import spreadsheet
 from simulator.reports.language import gettext
 from simulator.reports.model import as_json
 from simulator.reports.stress.model import StressCell, StressResult, StressRow, StressTest, Value

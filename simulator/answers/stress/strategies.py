@@ -9,7 +9,7 @@ from simulator.answers.stress.subjects import Inputs
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
-from simulator.presentation.told import said
+from simulator.rendering.told import said
 from simulator.reports.stress.model import StressResult
 from simulator.reports.stress.strategies.cells import choose_other_row
 from simulator.reports.stress.strategies.grid import HIGHER_LOADS, LOWER_LOADS, OWN_ROW, Grid, Judged

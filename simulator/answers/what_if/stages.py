@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import TypeVar, cast
 
 from simulator.answers.what_if.results import get_setup
-from simulator.presentation.told import said
+from simulator.rendering.told import said
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase, kept
 from simulator.scenarios.questions import plan

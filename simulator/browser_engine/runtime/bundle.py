@@ -20,7 +20,7 @@ from simulator.browser_engine.runtime import (
 )
 from simulator.browser_engine.runtime.kernel_files import kernel_files
 from simulator.browser_engine.runtime.pins import PINS, PYTHON
-from simulator.presentation import static_files
+from simulator.rendering import static_files
 
 MANIFEST = "manifest.json"
 _FOLDER = f"{interpreter.SITE_PACKAGES}/simulator"

@@ -12,7 +12,7 @@ NUMPY_SYSTEMS = ("architecture", "federated_learning", "load_balancer")
 
 _is_included = matcher("""
     __init__ moved engine parts judges systems maelstrom scenarios reports programs web/locale/*/django.mo
-    presentation custom_systems inputs answers histories stage exports challenges routes browser_engine
+    rendering custom_systems inputs answers histories stage exports challenges routes browser_engine
     importers/__init__ importers/encoding importers/report python_api/__init__ python_api/cores python_api/forked_workers
 """)
 _is_excluded = matcher("""

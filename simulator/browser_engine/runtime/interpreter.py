@@ -7,7 +7,7 @@ from pathlib import Path
 from simulator.browser_engine.runtime import archives, downloads
 from simulator.browser_engine.runtime.cache import cached, key_of
 from simulator.browser_engine.runtime.pins import PYODIDE, PYTHON
-from simulator.presentation import static_files
+from simulator.rendering import static_files
 
 WORKER = "distviz/engine/worker.js"
 STANDARD_LIBRARY = f"/lib/python{PYTHON}"

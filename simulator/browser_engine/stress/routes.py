@@ -15,7 +15,7 @@ from simulator.browser_engine.stress.computation import LinkedStress, open_stres
 from simulator.browser_engine.stress.links import encode_id, locate_page
 from simulator.browser_engine.stress.sources import read_body
 from simulator.engine.clock import S
-from simulator.presentation.told import said
+from simulator.rendering.told import said
 from simulator.reports.stress.model import StressResult
 from simulator.routes.stress import StressPosition, StressSource
 from simulator.scenarios.document import with_config

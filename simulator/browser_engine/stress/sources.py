@@ -10,7 +10,7 @@ from simulator.browser_engine.laboratory import linked_run
 from simulator.browser_engine.links import Link, builtin, link_to, parsed, with_lane
 from simulator.browser_engine.stress.links import decode_id
 from simulator.browser_engine.stress.proxy_defaults import OPTIONS
-from simulator.presentation.series_colours import strategy_of
+from simulator.rendering.series_colours import strategy_of
 from simulator.routes.stress import StressSource
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.content import in_language

@@ -13,7 +13,6 @@ from shutil import copyfileobj
 from threading import Lock
 from urllib.parse import parse_qsl, unquote
 
-from simulator.presentation import static_files
 from simulator.programs.command import ProgramError
 from simulator.programs.live.http_server import HEADERS, HTML
 from simulator.programs.replay import replay
@@ -21,6 +20,7 @@ from simulator.programs.store import HISTORY_TEXT, JEPSEN_LOG, LOGS, PAGE, RUN, 
 from simulator.programs.store_browser.listing import FILES, file_within
 from simulator.programs.store_browser.page import ASSETS, list_page
 from simulator.python_api.errors import DistvizError
+from simulator.rendering import static_files
 from simulator.reports.language import ENGLISH, LANGUAGES, override
 from simulator.reports.language import gettext as _
 from simulator.scenarios.mistake import Mistake

@@ -6,9 +6,9 @@ from pathlib import Path
 from urllib.parse import quote
 
 from simulator.engine.words import N_
-from simulator.presentation.markup import SafeString, format_html, format_html_join, mark_safe
 from simulator.programs.store import HISTORY, LOGS, PAGE, RESULTS, RESULTS_EDN, RUN
 from simulator.programs.store_browser.listing import SavedTest, saved_folders, saved_test, started
+from simulator.rendering.markup import SafeString, format_html, format_html_join, mark_safe
 from simulator.reports.language import get_language
 from simulator.reports.language import gettext as _
 

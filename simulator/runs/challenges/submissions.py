@@ -8,7 +8,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from simulator.engine.words import N_
-from simulator.presentation.told import kept
+from simulator.rendering.told import kept
 from simulator.runs import Forbidden, Mistake, Phrase
 from simulator.runs.access import Who, mine, needs_change, needs_create
 from simulator.runs.challenges.attempts import attempt_count, record_verdict, verdict

@@ -27,7 +27,7 @@ from simulator.course.errors import LessonError
 from simulator.course.parser import split_name
 from simulator.course.run_data import RunData
 from simulator.custom_systems import folder
-from simulator.presentation.printable import printable
+from simulator.rendering.printable import printable
 from simulator.runs.jobs import web_jobs
 from simulator.runs.runs.identity import PROGRAM, program
 from simulator.scenarios.course.library import chapters

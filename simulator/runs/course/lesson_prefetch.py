@@ -15,7 +15,7 @@ from django.conf import settings
 from simulator.course import library
 from simulator.course.document import Lesson
 from simulator.course.errors import LessonError
-from simulator.presentation.printable import printable
+from simulator.rendering.printable import printable
 from simulator.runs import Mistake
 from simulator.runs.course import lesson_cache
 from simulator.runs.jobs import web_jobs

@@ -17,7 +17,7 @@ from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import traffic_of
 from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.answers.advice.imported import calibration_of, import_warnings
-from simulator.presentation.told import said, told, told_reading
+from simulator.rendering.told import said, told, told_reading
 from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments import sizing

@@ -14,7 +14,7 @@ from simulator.answers.what_if.question_json import SETUP_FIELDS as SETUP_FIELDS
 from simulator.answers.what_if.question_json import QuestionJson, describe_question, list_rows
 from simulator.answers.what_if.results import get_setup
 from simulator.engine.words import N_
-from simulator.presentation.told import said
+from simulator.rendering.told import said
 from simulator.runs import Mistake
 from simulator.runs.access import Who
 from simulator.runs.experiments.presentation import experiment_entry

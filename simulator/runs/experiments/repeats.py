@@ -12,7 +12,7 @@ from pydantic import JsonValue
 from simulator.engine.action import Action
 from simulator.engine.metrics.timeline import Timeline
 from simulator.engine.words import N_
-from simulator.presentation.told import ADVICE, in_language, said
+from simulator.rendering.told import ADVICE, in_language, said
 from simulator.reports.lanes import Lanes
 from simulator.reports.language import ENGLISH, LANGUAGES, get_language, override
 from simulator.reports.model import Column

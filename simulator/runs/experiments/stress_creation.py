@@ -6,7 +6,7 @@ from typing import cast
 from simulator.answers.stress.pool import describe_pool
 from simulator.answers.stress.subjects import plan_stress
 from simulator.engine.words import N_
-from simulator.presentation.series_colours import strategy_of
+from simulator.rendering.series_colours import strategy_of
 from simulator.runs.access import Who
 from simulator.runs.deduplication.idempotency import Attempt
 from simulator.runs.experiments import stress

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from django.db.models.fields.json import KT
 
-from simulator.presentation.told import in_language
+from simulator.rendering.told import in_language
 from simulator.runs.access import Who, visible
 from simulator.runs.models import Recording, Scenario
 from simulator.runs.owners.owned import Visibility

@@ -21,7 +21,7 @@ from simulator.runs.scheduling.leased_work import lease
 from simulator.runs.models import UNFINISHED, Hunt, Scenario, State
 from simulator.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.owners.owned import Visibility
-from simulator.presentation.told import in_language, said, told
+from simulator.rendering.told import in_language, said, told
 from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.hunts import search as hunting

@@ -11,7 +11,7 @@ from django.db.models import Count, Q, QuerySet
 from django.utils import timezone
 
 from simulator.engine.words import N_
-from simulator.presentation.told import said
+from simulator.rendering.told import said
 from simulator.runs import Phrase
 from simulator.runs.access import Who, mine, needs_create
 from simulator.runs.disk.failures import with_reserve

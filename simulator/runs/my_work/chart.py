@@ -5,8 +5,8 @@ from typing import NamedTuple, TypedDict, cast
 
 from django.utils.translation import gettext as _
 
-from simulator.presentation.series_colours import series_colours, strategy_at
-from simulator.presentation.told import said
+from simulator.rendering.series_colours import series_colours, strategy_at
+from simulator.rendering.told import said
 from simulator.reports.columns import P99
 from simulator.reports.experiment_tables import ERRORS, NUMBER, RESULT
 from simulator.reports.report_json import CellJson, ColumnJson, ReportJson, TableJson

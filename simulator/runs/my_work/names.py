@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from simulator.answers.experiments.results import axes_json
 from simulator.engine.system import find_system
 from simulator.engine.words import N_
-from simulator.presentation.told import said
+from simulator.rendering.told import said
 from simulator.reports.hunt import action_words
 from simulator.reports.units import number, time
 from simulator.runs import Phrase

@@ -7,7 +7,7 @@ from django.contrib.auth.base_user import AbstractBaseUser
 from django.utils.text import capfirst
 
 from simulator.engine.words import N_
-from simulator.presentation.told import in_language
+from simulator.rendering.told import in_language
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, can_see
 from simulator.runs.course.models import Answer, CourseClass, FinishedStory, Membership

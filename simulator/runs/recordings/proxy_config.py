@@ -11,7 +11,7 @@ from simulator.answers.advice.warnings import scenario_warnings
 from simulator.engine.words import N_
 from simulator.importers.deferred import logs, proxies
 from simulator.inputs.architectures import WRONG_ENDPOINT  # noqa: F401  a released name
-from simulator.presentation.told import said
+from simulator.rendering.told import said
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, needs_create
 from simulator.runs.jobs import web_jobs

@@ -21,7 +21,7 @@ from simulator.inputs.exported_columns import ENDPOINTS_AT_MOST, LONGEST_NAME, M
 from simulator.runs.recordings.fits import fits_of, row_with
 from simulator.runs.recordings.proxy_config import LogSetup, report_for
 from simulator.runs.shelf import save_scenario
-from simulator.presentation.told import kept
+from simulator.rendering.told import kept
 from simulator.importers.deferred import logs, proxies
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.recordings.recording import Recording as Requests  # a run needs no importer

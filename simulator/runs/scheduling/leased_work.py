@@ -24,7 +24,7 @@ from simulator.custom_systems import limits
 from simulator.custom_systems.folder import check_loadable, custom_error_message, engine_of, folder_of
 from simulator.engine.runtime.compiled import BackendError
 from simulator.engine.words import N_
-from simulator.presentation.told import kept
+from simulator.rendering.told import kept
 from simulator.runs import Mistake, Phrase
 from simulator.runs.announce import announce
 from simulator.runs.disk import failures, space

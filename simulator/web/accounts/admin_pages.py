@@ -25,7 +25,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as __
 from django.utils.translation import gettext_noop as N_
 
-from simulator.presentation.spreadsheet import plain
+from simulator.rendering.spreadsheet import plain
 from simulator.runs import Mistake, Phrase
 from simulator.web.accounts import class_list
 from simulator.web.accounts.links import link_for

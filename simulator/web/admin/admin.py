@@ -20,7 +20,7 @@ from simulator.runs.models import Comparison, Experiment, Hunt, Recording, Run, 
 from simulator.web.admin import accounts, challenges, courses, editor, home_page, story, version_history, work_actions  # noqa: F401  accounts register themselves
 from simulator.web.admin.admin_import import documents
 from simulator.web.admin.lists import ByMaker, BySystem, maker, system_of, titled
-from simulator.presentation.slo_text import format_slo
+from simulator.rendering.slo_text import format_slo
 from simulator.web.who import who_of
 
 admin.site.site_header = admin.site.site_title = "distviz"

@@ -6,7 +6,7 @@ from django.http import HttpRequest
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as __
 
-from simulator.presentation.told import in_language
+from simulator.rendering.told import in_language
 from simulator.runs import service
 from simulator.runs.models import Owned, Scenario
 

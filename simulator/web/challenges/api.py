@@ -11,7 +11,7 @@ from rest_framework.request import Request
 from rest_framework.response import Response
 from rest_framework.throttling import BaseThrottle
 
-from simulator.presentation.spreadsheet import cell
+from simulator.rendering.spreadsheet import cell
 from simulator.routes.challenges import Begin, Judging
 from simulator.runs import Mistake, access, service
 from simulator.runs.models import Assignment, Challenge

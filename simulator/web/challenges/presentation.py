@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from simulator.challenges.types import ChallengeJson
-from simulator.presentation import told
+from simulator.rendering import told
 from simulator.runs import Mistake, access, service
 from simulator.runs.access import Who
 from simulator.runs.models import Assignment, Challenge, HandIn, Run

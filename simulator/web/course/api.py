@@ -12,7 +12,7 @@ from rest_framework.request import Request
 from rest_framework.response import Response
 from rest_framework.throttling import BaseThrottle
 
-from simulator.presentation.spreadsheet import cell
+from simulator.rendering.spreadsheet import cell
 from simulator.runs.course import service
 from simulator.web.api.base import Api, checked
 from simulator.web.api.schema import operation

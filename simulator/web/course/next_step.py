@@ -10,7 +10,7 @@ from urllib.parse import urlencode
 from django.http import HttpRequest
 from django.urls import reverse
 
-from simulator.presentation import told
+from simulator.rendering import told
 from simulator.runs.access import Who
 from simulator.runs.course import content, service
 from simulator.runs.course.lesson_steps import lesson_steps

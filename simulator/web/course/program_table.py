@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from simulator.presentation.told import in_language
+from simulator.rendering.told import in_language
 from simulator.runs.access import Who
 from simulator.runs.course import service
 from simulator.runs.models import CourseClass, ProgramSubmission

@@ -1,7 +1,7 @@
 """A script that loads an Experiment from REST: for a notebook, or to go on from."""
 
 from simulator.runs.models import Experiment
-from simulator.presentation.spreadsheet import GUARD
+from simulator.rendering.spreadsheet import GUARD
 
 SCRIPT = '''"""Loads distviz experiment {id}: `cells` has one row per cell, `replications` one row per seed.
 

@@ -38,7 +38,7 @@ from simulator.runs.experiments.fix_results import show_suite
 from simulator.runs.models import Experiment, Recording, Run
 from simulator.runs.gallery.search import matching
 from simulator.runs.my_work.listing import mark_opened
-from simulator.presentation.series_colours import series_colours, strategy_of
+from simulator.rendering.series_colours import series_colours, strategy_of
 from simulator.web import lookup, shown
 from simulator.web.catalogue import choices
 from simulator.web.experiments import presentation as experiment_presentation

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from simulator.stage.systems import SETTINGS
 from simulator.web.sheet import bounds, resolved
-from simulator.presentation.words import after_number
+from simulator.rendering.words import after_number
 
 NUMBERS = ("rate_per_s", "mean_duration_ms", "until_share")
 STRATEGIES = ("guided", "uniform")

@@ -19,8 +19,8 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop as N_
 
-from simulator.presentation.series_colours import series_colours, strategy_of
-from simulator.presentation.told import in_language, told
+from simulator.rendering.series_colours import series_colours, strategy_of
+from simulator.rendering.told import in_language, told
 from simulator.reports.report_json import ReportJson
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from django.urls import reverse
 
 from simulator.moved import forward
-from simulator.presentation.words import in_language
+from simulator.rendering.words import in_language
 from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Run

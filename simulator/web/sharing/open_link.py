@@ -8,7 +8,7 @@ from rest_framework.request import Request
 from rest_framework.response import Response
 from rest_framework.throttling import BaseThrottle
 
-from simulator.presentation.told import in_language, said
+from simulator.rendering.told import in_language, said
 from simulator.runs import access
 from simulator.runs.models import Comparison
 from simulator.runs.my_work.names import action_name

@@ -6,7 +6,7 @@ from base64 import b64encode
 from collections.abc import Iterator, Sequence
 
 from simulator.browser_engine.runtime.licences import licence_files
-from simulator.presentation import static_files
+from simulator.rendering import static_files
 from simulator.reports.language import CATALOGUES, ENGLISH, get_language
 from simulator.web.site.page import DataFile
 

@@ -13,7 +13,7 @@ const BESIDE_STRATEGIES = [6, 7, 8, 5, 4, 3, 2, 1];
  * where there is no load balancer.
  * A strategy that occurs once has its own colour, unless a relative that is declared before it is
  * here too. All others borrow a colour that no strategy here has. Beyond eight, colours repeat.
- * simulator/presentation/series_colours.py does the same.
+ * simulator/rendering/series_colours.py does the same.
  */
 export function seriesColours(strategies) {
   const style = getComputedStyle(document.documentElement);

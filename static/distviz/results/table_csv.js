@@ -3,7 +3,7 @@
 
 import { t } from "../lib/text.js";
 
-// Text that a spreadsheet could evaluate, as in simulator/presentation/spreadsheet.py.
+// Text that a spreadsheet could evaluate, as in simulator/rendering/spreadsheet.py.
 const FORMULA =
   /^'*(?:[\t\r\n]|[\s\p{Cc}\u200b-\u200f\u2060]*[=+\-@\uff1d\uff0b\uff0d\uff20\ufe66\ufe62\ufe63\ufe6b])/u;
 const NEGATIVE_NUMBER = /^-(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?$/;

@@ -5,7 +5,7 @@ from argparse import ArgumentParser
 from django.contrib.auth import get_user_model
 from django.core.management.base import BaseCommand, CommandError
 
-from simulator.presentation.told import in_language
+from simulator.rendering.told import in_language
 from simulator.runs.access import Who, mine
 from simulator.runs.management.full_disk import reporting_full_disk
 from simulator.runs.models import Run

@@ -3,7 +3,7 @@
 import re
 import unicodedata
 
-from simulator.presentation.spreadsheet import unguarded
+from simulator.rendering.spreadsheet import unguarded
 
 TITLES = {
     "username": "username user login loginid loginname sisloginid netid userid accountname account uid userprincipalname upn "

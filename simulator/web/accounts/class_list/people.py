@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 from django.core.validators import validate_email
 from django.utils.translation import gettext_noop as N_
 
-from simulator.presentation.spreadsheet import unguarded
+from simulator.rendering.spreadsheet import unguarded
 from simulator.runs import Mistake, Phrase
 from simulator.web.accounts.class_list.addresses import mailbox
 from simulator.web.accounts.class_list.names import first_and_last

@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 
 from django.core.management.base import BaseCommand, CommandError
 
-from simulator.presentation.printable import printable
+from simulator.rendering.printable import printable
 
 
 class Command(BaseCommand):

@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import cast
 
-from simulator.presentation import static_files
+from simulator.rendering import static_files
 
 USUAL, BESIDE_STRATEGIES = (1, 2, 4, 5, 3, 6, 7, 8), (6, 7, 8, 5, 4, 3, 2, 1)
 """Series in the order in which they are lent. Beside strategies, the best-known ones' colours come last."""
