@@ -17,7 +17,7 @@ from simulator.web.course import pages as course_pages
 from simulator.web.experiments import pages as experiment_pages
 from simulator.web.histories import pages as history_pages
 from simulator.web.hunts import pages as hunt_pages
-from simulator.web.lessons import pages as lesson_pages
+from simulator.web.presentations import pages as lesson_pages
 from simulator.web.my_work.api import WorkRow
 from simulator.web.my_work.pages import my_work
 from simulator.web.sharing import embed, open_link

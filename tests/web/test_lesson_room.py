@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 from redis.exceptions import RedisError
 
-from simulator.web.lessons import room
+from simulator.web.presentations import room
 
 
 def test_an_outage_is_logged_once(monkeypatch):

@@ -9,8 +9,8 @@ from redis.exceptions import BusyLoadingError
 
 from distviz.house import wait_for_port
 from simulator.runs import announce
-from simulator.runs.lessons import storage
-from simulator.web.lessons import room
+from simulator.runs.presentations import storage
+from simulator.web.presentations import room
 from tests.runs.conftest import valkey  # noqa: F401  a fixture
 from tests.stack import wait_until
 from tests.web.browser import PATIENCE_S, Browser, opened

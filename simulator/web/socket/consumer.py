@@ -1,7 +1,7 @@
 """The socket /ws/: Segments to the browser, Actions from it. What a client may say is in messages.py.
 
 Server to client: {"is": "run", "run": RUN}, {"is": "branch", "tag", "runs": [RUN, ...], "comparison": id | null},
-{"is": "error", "error": sentence, "field", "tag"}, {"is": "pong"}; and binary frames (stage/codec.py). Of lessons: web/lessons/attendance.py.
+{"is": "error", "error": sentence, "field", "tag"}, {"is": "pong"}; and binary frames (stage/codec.py). Of lessons: web/presentations/attendance.py.
 """
 
 import asyncio
@@ -22,7 +22,7 @@ from django.utils.translation import gettext_noop as N_
 from simulator.runs import Forbidden, Mistake, Phrase, service
 from simulator.runs.reader import Pointer, Queue, subscribe
 from simulator.web.errors import SENTENCES, outage_status
-from simulator.web.lessons.attendance import Attendance
+from simulator.web.presentations.attendance import Attendance
 from simulator.web.socket import actions
 from simulator.web.socket.language import spoken
 from simulator.web.socket.messages import Message, read, tag_of

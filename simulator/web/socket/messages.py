@@ -6,7 +6,7 @@
 {"do": "need", "run", "number"}: send this one first, then what follows
 {"do": "unwatch", "run"}, {"do": "cancel", "run"}, {"do": "ping"}
 {"do": "act", "runs": [one run, or all lanes of one comparison], "at_ns", "action": {"kind", "target", "params"}, "tag"}
-{"do": "lead"}, {"do": "end"}, {"do": "follow"}, {"do": "leave"}: lessons, see web/lessons/attendance.py
+{"do": "lead"}, {"do": "end"}, {"do": "follow"}, {"do": "leave"}: lessons, see web/presentations/attendance.py
 """
 
 from dataclasses import dataclass

@@ -1,5 +1,5 @@
 // The stage state that a teacher publishes to followers.
-// simulator/runs/lessons/messages.py validates it.
+// simulator/runs/presentations/messages.py validates it.
 
 import { pageOf } from "../sharing/link.js";
 import { AUTO, MAX } from "../trace/clock.js";

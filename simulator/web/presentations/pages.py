@@ -12,7 +12,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from simulator.runs import Mistake
-from simulator.runs.lessons import storage
+from simulator.runs.presentations import storage
 from simulator.web.page import S, page
 from simulator.web.throttling import RateLimited, sender
 from simulator.web.who import who_of

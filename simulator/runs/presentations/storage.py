@@ -18,7 +18,7 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, needs_create
 from simulator.runs.announce import announce, connection, failed, silent
-from simulator.runs.lessons.messages import Lead, StoredStage
+from simulator.runs.presentations.messages import Lead, StoredStage
 
 LETTERS = "23456789BCDFGHJKMNPQRTVWXZ"
 """No vowels, so that codes do not spell words, and no easily confused characters."""

@@ -1,7 +1,7 @@
 """The lesson protocol of one websocket, which either leads or follows a lesson.
 
 From the browser:
-    {"do": "lead", "lesson": code or "" for a new one, "key", "window", "take", "number", "shown", "tag"}: see runs/lessons/messages.py
+    {"do": "lead", "lesson": code or "" for a new one, "key", "window", "take", "number", "shown", "tag"}: see runs/presentations/messages.py
     {"do": "end", "lesson", "key"}
     {"do": "follow", "lesson"}, {"do": "leave"}
 To the teacher: {"is": "led", "lesson": code, "key", "followers": count}, and finally {"is": "ended"}.
@@ -16,9 +16,9 @@ from django.utils.translation import gettext_noop as N_
 
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who
-from simulator.runs.lessons import storage
-from simulator.runs.lessons.messages import parse_lead
-from simulator.web.lessons.room import Seat, take_seat
+from simulator.runs.presentations import storage
+from simulator.runs.presentations.messages import parse_lead
+from simulator.web.presentations.room import Seat, take_seat
 from simulator.web.throttling import Sender
 
 Send = Callable[[dict[str, object]], Awaitable[None]]

@@ -9,8 +9,8 @@ from weakref import WeakKeyDictionary
 
 from redis.exceptions import RedisError
 
-from simulator.runs.lessons import storage
-from simulator.runs.lessons.storage import Lesson
+from simulator.runs.presentations import storage
+from simulator.runs.presentations.storage import Lesson
 from simulator.runs.reader import subscribe
 
 POLL_S = 5.0

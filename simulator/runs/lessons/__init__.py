@@ -1,1 +1,0 @@
-"""Live lessons: a teacher's stage is broadcast to everyone who has the lesson's code."""
