@@ -1,7 +1,7 @@
 """The lesson protocol of one websocket, which either leads or follows a lesson.
 
 From the browser:
-    {"do": "lead", "lesson": code or "" for a new one, "key", "window", "take", "number", "shown", "tag"}: see runs/presentations/messages.py
+    {"do": "lead", "lesson": code or "" for a new one, "key", "window", "take", "number", "shown", "tag"}: see `parse_lead`
     {"do": "end", "lesson", "key"}
     {"do": "follow", "lesson"}, {"do": "leave"}
 To the teacher: {"is": "led", "lesson": code, "key", "followers": count}, and finally {"is": "ended"}.

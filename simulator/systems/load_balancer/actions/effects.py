@@ -1,11 +1,12 @@
 """What the Actions do to a running load balancer: numpy over the kernel's arrays, for Actions are rare.
 
 An effect is a function of (run, server, params) registered for a kind; what it returns fills the
-spec's sentence. `run` is the LoadBalancer.
+spec's sentence. `run` is the LoadBalancer. Any other kind has a module of its name beside this one, with the effect `apply`.
 """
 
 import re
 from collections.abc import Callable
+from importlib import import_module
 
 import numpy as np
 
@@ -18,7 +19,6 @@ from simulator.parts.load import laws
 from simulator.parts.jit.records import rebuild
 from simulator.systems.load_balancer.actions import BY_KIND, DOWN, DRAINING, PAUSED, REMOVED, STARTING, STATES, UP, silent_faults
 from simulator.systems.load_balancer.actions.autoscaler import Seen
-from simulator.systems.load_balancer.actions.load_change import change_rate
 from simulator.systems.load_balancer.config import SERVERS_AT_MOST, SLOTS_AT_MOST
 from simulator.systems.load_balancer.kernel import balancer_arrays, initial_state as states
 from simulator.systems.load_balancer.kernel.balancers import BALANCER_FROM
@@ -40,11 +40,22 @@ def perform(run, action: Action) -> None:
     states_now = [[STATES[state] for state in array["state"].tolist()] for array in (run.state.nodes, run.state.fronts)]
     spec, server, params = check(action, *states_now)
     run.acted = True
-    values = {"target": action.target} | params | (_effects[action.kind](run, server, params) or {})
+    values = {"target": action.target} | params | apply(run, action.kind, server, params)
     values = {name: f"{value:g}" if isinstance(value, float) else value for name, value in values.items()}
     run.trace.row("actions", {"at_ns": run.now_ns, "kind": action.kind, "target": action.target, "params": params,
                               "said": sentence(spec.done, values), "values": values})
     run.kernel(run.now_ns)
+
+
+def apply(run, kind: str, server: int, params: dict) -> dict:
+    """The effect of an action, unchecked and without a row in the trace's actions. Returns the values for its sentence."""
+    effect = _effects.get(kind) or import_module(f"{__package__}.{kind}").apply
+    return effect(run, server, params) or {}
+
+
+def record_change(run, server: int) -> None:
+    """An effect calls this after it has changed a server's fields, so that the trace and the balancer's choice follow."""
+    _changed(run, server)
 
 
 def check(action: Action, server_states: list[str], balancer_states: list[str]) -> tuple[ActionSpec, int, dict]:
@@ -170,22 +181,6 @@ def _errors(run, server: int, params: dict) -> dict:
     return {"percent": 100 * params["share"], "target": silent_faults.ALL_SERVERS}
 
 
-@_effect("unreachable")
-def _unreachable(run, server: int, _params: dict) -> None:
-    _set_unreachable(run, server, True)
-
-
-@_effect("reachable")
-def _reachable(run, server: int, _params: dict) -> None:
-    _set_unreachable(run, server, False)
-
-
-def _set_unreachable(run, server: int, is_unreachable: bool) -> None:
-    silent_faults.set_unreachable(run, server, is_unreachable)
-    _changed(run, server)
-    run.notice_later(server, silent_faults.looks_down(run.state.nodes[server]))
-
-
 @_effect("slow")
 def _slow(run, server: int, params: dict) -> None:
     node = run.state.nodes[server]
@@ -288,9 +283,6 @@ def _add_server(run, _server: int, params: dict) -> dict:
     run.deed(BEGIN_LIFE, count)
     _changed(run, count)
     return {"target": f"server-{count}"}
-
-
-_effect("rate")(change_rate)
 
 
 def _changed(run, server: int) -> None:

@@ -24,7 +24,7 @@ class Run(Protocol):
     now_ns: int
 
 
-def change_rate(run: Run, _server: int, params: Mapping[str, float]) -> None:
+def apply(run: Run, _server: int, params: Mapping[str, float]) -> None:
     """From now on the nominal clock of the arrivals runs `factor` times as fast as simulated time."""
     cells, factor = run.cells, params["factor"]
     if run.state.rules["closed"][0]:
