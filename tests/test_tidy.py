@@ -241,7 +241,7 @@ def test_functions_stop_at_60_lines():
 
 def test_files_stop_at_400_lines():
     lengths = {name(file): len(file.read_text(encoding="utf-8").splitlines()) for file in set(ours(*OURS)) - set(checked_files())}
-    assert {file: length for file, length in lengths.items() if length > FILE_AT_MOST} == {}
+    assert {file: length for file, length in lengths.items() if length > FILE_AT_MOST} == {}, "move one of its jobs to a new file"
 
 
 def test_formatted_javascript_stops_at_100_lines_a_function_and_500_a_file():

@@ -226,7 +226,7 @@ def test_the_menu_is_walked_and_closed_by_key(stage):
     page.keyboard.press("Enter")
     expect(page.get_by_role("menuitem", name=re.compile("^Crash"))).to_be_focused()
     page.keyboard.press("ArrowUp")
-    expect(page.get_by_role("menuitem", name=re.compile("^Resize"))).to_be_focused()
+    expect(page.get_by_role("menuitem").last).to_be_focused()
     page.keyboard.press("Escape")
     expect(page.get_by_role("menu")).to_have_count(0)
     expect(page.locator(".lane-canvas")).to_be_focused()

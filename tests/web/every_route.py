@@ -5,10 +5,12 @@ import re
 import zlib
 from collections.abc import Iterator
 from html import unescape
+from urllib.parse import urlencode
 
 from django.test import Client
 from django.urls import URLPattern
 
+from simulator.routes.table import SHARED
 from simulator.web import urls
 from simulator.web.api.docs import document
 from tests.web.html_files import BLOCK, content_of, segments_of
@@ -19,7 +21,7 @@ QUERIES = ("run", "scenario", "experiment", "hunt", "recording", "assignment")
 
 COLLECTIONS = {"compare": "comparisons"}
 NO_OBJECTS = ("accounts", "follow", "learn", "new", "systems", "admin", "schema", "docs", "jsi18n")
-"""Routes that show no stored object. A lesson (`follow`) redirects to the page of a run."""
+"""Routes that show no stored object. A presentation (`follow`) redirects to the page of a run."""
 
 
 def addresses(objects: dict[str, list[str]], events: tuple[int, ...] = (0,)) -> list[str]:
@@ -42,7 +44,16 @@ def _filled(route: str, objects: dict[str, list[str]], events: tuple[int, ...]) 
         address = PARAMETER.sub(key, route.replace("{number}", "0"))
         if route.endswith("/fixes/{id}/scenario/"):
             address += "?key=settings"
-        yield from (f"{address}?event={event}" for event in events) if route.endswith("/why/") else [address]
+        if route.endswith("/why/"):
+            yield from (f"{address}?event={event}" for event in events)
+        else:
+            yield address + _example_query(route)
+
+
+def _example_query(route: str) -> str:
+    """Without its required parameters, a shared route would only be seen refusing."""
+    requests = [shared.load_request() for shared in SHARED if (shared.method, f"/api/{shared.path}") == ("GET", route)]
+    return "".join(f"?{urlencode(request.example)}" for request in requests if request)
 
 
 def read(client: Client, address: str) -> tuple[int, str]:
