@@ -195,9 +195,15 @@ def test_the_openapi_document_has_the_declared_fields_and_status(route):
     assert str(route.status) in operation["responses"]
 
 
-@pytest.mark.parametrize("declared", [route.load_request() for route in SHARED if route.request and route.method != "GET"])
+ONCE_SERIALIZERS = [
+    *(runs.DocumentOnly, runs.NewRun, runs.Branching, runs.NewComparison, runs.NewLanes, workbench.LayoutChange),
+    *(results.ChosenAlternative, challenges.Begin, challenges.Judging, stress.StressSource, stress.StressPosition),
+]
+"""Django REST framework validated these bodies before, and clients may rely on its conversions. A new request need not be listed."""
+
+
+@pytest.mark.parametrize("declared", ONCE_SERIALIZERS)
 def test_a_declaration_accepts_and_converts_what_rest_frameworks_fields_do(declared):
-    """Those validated the requests of earlier releases."""
     for case in derive_cases(declared):
         body = case.request
         if isinstance(body, dict) and str(body.get("run")).startswith("{"):
