@@ -6,7 +6,7 @@ from typing import NotRequired, TypedDict
 Values = dict[str, object]
 """The values of a sentence's placeholders."""
 Latencies = Mapping[str, float | None]
-"""In ms, by a name such as "mean" or "p99". None if no request succeeded."""
+"""In ms, by a name such as "mean" or "p99". None if no request succeeded, or if the run is unstable."""
 
 
 class Violation(TypedDict):
