@@ -7,6 +7,7 @@ To upgrade, change the version in that file and copy the hash from `npm view pre
 import argparse
 import json
 import os
+import shutil
 import subprocess
 import sys
 from functools import cache
@@ -65,11 +66,22 @@ def _run_prettier(*arguments: str | Path, source: str = "") -> str:
 
 def _run_deno(command: str, arguments: list[str | Path], lock: Path, folder: Path, source: str = "") -> subprocess.CompletedProcess[str]:
     # A company's registry may have a certificate that only the system trusts.
-    environment = {"DENO_TLS_CA_STORE": "mozilla,system", **os.environ}
+    environment = {"DENO_TLS_CA_STORE": "mozilla,system", **_ask_npm_for_registry(), **os.environ}
     environment |= {"DENO_DIR": str(folder), "DENO_NO_UPDATE_CHECK": "1", "NO_COLOR": "1"}
     options = ["--quiet", "--no-config", "--node-modules-dir=none", f"--lock={lock}", "--frozen"]
     line = [find_deno_bin(), command, *options, *arguments]
     return subprocess.run(line, cwd=ROOT, env=environment, input=source, capture_output=True, encoding="utf-8", check=False)
+
+
+@cache
+def _ask_npm_for_registry() -> dict[str, str]:
+    """Deno reads only some of npm's settings, and not its global file."""
+    npm = shutil.which("npm")
+    if npm is None:
+        return {}
+    done = subprocess.run([npm, "config", "get", "registry"], capture_output=True, encoding="utf-8", check=False)
+    registry = done.stdout.strip()
+    return {"NPM_CONFIG_REGISTRY": registry} if registry.startswith("http") else {}
 
 
 def main(arguments: list[str]) -> int:
