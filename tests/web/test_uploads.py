@@ -4,6 +4,7 @@ import gzip
 import io
 import random
 import zlib
+from collections import Counter
 from dataclasses import replace
 
 import pytest
@@ -57,16 +58,19 @@ def test_a_gzip_bomb_is_refused_before_it_is_unpacked(visitor, small_budget, mon
     packer = zlib.compressobj(9, zlib.DEFLATED, 31)
     bomb = b"".join([*(packer.compress((b"0.1" + b" " * 997 + b"\n") * 1000) for _ in range(40)), packer.flush()])
     assert len(bomb) < 100_000
-    unpacked, inflate = [], lines._inflate
+    unpacked, inflate = Counter(), lines._inflate
 
     def counted(member, chunk):
-        unpacked.append(inflate(member, chunk))
-        return unpacked[-1]
+        text = inflate(member, chunk)
+        unpacked[member] += len(text)
+        return text
 
     monkeypatch.setattr(lines, "_inflate", counted)
     answer = upload(visitor, bomb, "log.csv.gz")
     assert answer.status_code == 413, answer.content
-    assert 0 < sum(map(len, unpacked)) < 20_000_000, "of forty million"
+    *detections, reading = unpacked.values()
+    assert all(size <= lines.CHUNK for size in detections), "detecting a format needs only the start"
+    assert 0 < reading < 18_000_000, "of forty million"
 
 
 @pytest.mark.parametrize("mapping", ["{", "null", "[]", "3", '{"time": 3}', '{"nonsense": 1}', "[" * 9000, '{"a": NaN}', "x" * 20_000])
