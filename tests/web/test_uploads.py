@@ -69,6 +69,7 @@ def test_a_gzip_bomb_is_refused_before_it_is_unpacked(visitor, small_budget, mon
     answer = upload(visitor, bomb, "log.csv.gz")
     assert answer.status_code == 413, answer.content
     *detections, reading = unpacked.values()
+    assert len(detections) <= 3, "proxy configurations, other kinds of file, traces"
     assert all(size <= lines.CHUNK for size in detections), "detecting a format needs only the start"
     assert 0 < reading < 18_000_000, "of forty million"
 
