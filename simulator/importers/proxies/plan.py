@@ -73,6 +73,7 @@ class Plan:
 
     is_patch: a program applies the edits, so they must be complete, safe as they are, and as few as possible.
     is_incomplete: they need a block that the file lacks. file_text: that of the user's files, whose names new blocks must not take.
+    withheld: why no patch may be written, if so. It is a sentence that also says what would allow one.
     """
 
     def __init__(self, directives: Sequence[Directive], originals: Sequence[Original], key: Callable[[Words], str]) -> None:
@@ -80,6 +81,7 @@ class Plan:
         self.notes: list[Phrase] = []
         self.is_patch = self.is_incomplete = False
         self.file_text = ""
+        self.withheld: Phrase | None = None
         self._key = key
 
     def choose_name(self, name: str) -> str:

@@ -17,6 +17,7 @@ from simulator.importers.proxies.returning_clients import count_clients
 from simulator.importers.proxies.scenario import Clients, combine, config_of
 from simulator.importers.proxies.setup import ProxySetup
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.fix.withheld import Withheld
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import ProxyOrigin
 from simulator.systems.load_balancer.config import Config
@@ -60,7 +61,10 @@ def plan_patch(document: ScenarioDocument, config: Config, setup: ProxySetup | N
     plan.file_text = b"\n".join(setup.files.values()).decode("latin-1") if setup else ""
     goal, _in_file = make_goal(origin, config, match_by_position)
     product.write(plan, goal)
-    if any(edit.line is None for edit in product.edits(plan)) or plan.is_incomplete:
+    edits = product.edits(plan)
+    if plan.withheld:
+        raise Withheld(plan.withheld)
+    if any(edit.line is None for edit in edits) or plan.is_incomplete:
         raise Mistake("config", N_("These options belong in a part of the configuration that is not in the file."))
     return plan, goal
 

@@ -37,6 +37,7 @@ TRAFFIC = (
     "classes",
     "attacks",
     "non_idempotent_share",
+    "streamed_above_ms",
     "client_delay",
     "server_delay",
     "graceful_stop_s",
@@ -46,7 +47,7 @@ TRAFFIC = (
 )
 """Facts about the clients and the network. They are the conditions under which a configuration is simulated."""
 
-APPLICATION = ("server_cache", "health.answer_ms", "health.queued", "health.sees_errors")
+APPLICATION = ("server_cache", "health.answer_ms", "health.queued", "health.sees_errors", "health.path")
 MACHINE = ("speed", "slots", "zone", "stops", "slowness", "warm_up", "keep_alive_s", "close_delay_ms")
 """Facts about all servers, and about a group of them."""
 

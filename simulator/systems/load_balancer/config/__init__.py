@@ -193,6 +193,11 @@ class Config(Option, title=N_("Load balancer")):
         source=f"{NGINX_PROXY}, proxy_next_upstream, non_idempotent",
         about=N_("The fraction of requests, such as POSTs, that must not be repeated. They are never retried after a reset on a reused "
                  "connection; for other failures, see “Repeat only idempotent requests”."))
+    streamed_above_ms: float | None = quantity(
+        None, N_("Streamed responses"), "ms", when="retries.try_timeout_ms", ge=0, le=MAX_TIME_MS, omit_default=True,
+        source=f"{NGINX_PROXY}, proxy_read_timeout; {HAPROXY}, 4.2, timeout server",
+        about=N_("A request with a longer service time streams its response, like a download. Each part restarts the per-attempt "
+                 "timeout, so that only limits the time until the response begins. Empty: no response is streamed."))
     retries: Retries = quantity(Retries(), N_("Retries"))
     hedging: Hedging = quantity(Hedging(), N_("Hedging"))
     health: HealthChecks = quantity(HealthChecks(), N_("Health checks"))

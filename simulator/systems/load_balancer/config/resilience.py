@@ -65,6 +65,9 @@ class HealthChecks(Option, title=N_("Health checks")):
     sees_errors: bool = quantity(False, N_("Checks see errors"), when="on & !connect_only", omit_default=True, about=N_(
         "On: a check fails as often as the server's requests do, as when it tests the same dependency. Off: a server that returns "
         "errors passes it."))
+    path: str = quantity("", N_("Health check path"), pattern=r"^(/[A-Za-z0-9._~/-]*)?$", max_length=100, omit_default=True, about=N_(
+        "A path that every healthy server answers with 2xx, such as /healthz. It does not affect a run. Without it, a patch for your "
+        "proxy adds no HTTP health check."))
 
     def intervals_ms(self) -> dict[str, float]:
         """The intervals for servers that are failing, recovering or down, with the values that apply where they are empty."""
