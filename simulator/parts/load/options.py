@@ -318,6 +318,25 @@ class Attack(Option, title=N_("Attacks")):
         about=N_("Servers with a priority queue serve requests with a higher priority value first."),
         when="/servers.*.discipline=priority",
     )
+    stream_s: float | None = quantity(
+        None,
+        N_("Stream duration"),
+        "s",
+        ge=0.001,
+        le=LONGEST_S,
+        omit_default=True,
+        about=N_(
+            "Each request opens a stream, such as a WebSocket or a slow upload. It holds a connection for this long, but no worker, and "
+            "neither a timeout nor a crash ends it. Empty: ordinary requests."
+        ),
+    )
+    fails: bool = quantity(
+        False,
+        N_("Broken URL"),
+        omit_default=True,
+        when="!stream_s",
+        about=N_("On: every server answers these requests with HTTP 500 once it has processed them."),
+    )
 
 
 Arrivals = Annotated[Poisson | Deterministic | Bursty | RecordedArrivals | Curve | Closed, Field(discriminator="law")]

@@ -17,7 +17,7 @@ CELLS = _record(
     "in_system area on_the_way first_deadline timeout warm keep rows "
     "sojourn next_k latency_min latency_max last_deadline arrival_law service_law "
     "base base_nominal drawn stale refresh watched changed deed deed_of retrying attempts retries hedges over_budget others reached dispatching "
-    "repeated",
+    "repeated late unrepeatable unrepeatable_harmed",
     "factor carry base_expected",
 )
 """The single numbers that change. room: so many events may pass before it asks for more, or says what changed; on_the_way: size of the heap;
@@ -32,14 +32,14 @@ waiting for their time; attempts, retries, hedges, over_budget: how many there w
 the budget forbade; others: requests sent that are no arrivals of the law, but of attacks; reached: stops behind it
 in this call; dispatching: a DISPATCH event is scheduled; base_expected: how
 many arrivals were to be expected until `base`, where the rate follows a curve; repeated: how often a non-idempotent request
-reached a server once more."""
+reached a server once more; unrepeatable, unrepeatable_harmed: see count_unrepeatable in kernel/retry_rules.py; late: its limit, in ns."""
 
 RULES = _record(
     "timed ordered restless watchful pooled fronted observes watches guarded sheds cancels zoned cross serves truthful tables several balancers placement population "
     "tries retrier retry_on try_timeout backoff backoff_most concurrent_at_least hedges hedge_after "
     "curved closed think_law fan_out kinds classes routed lookup_ttl selects narrows reuses pool_size reuses_oldest "
     "faulty connect_timeout retry_statuses idempotent_only counts_repeats queues_checks sessions max_age caches",
-    "budget skew zipf_low zipf_high curve_repeat curve_each think non_idempotent session_mean miss_work",
+    "budget skew zipf_low zipf_high curve_repeat curve_each think non_idempotent session_mean miss_work streamed_above",
     "arrivals_key service_key strategy_key source_key placement_key backoff_key stop_key episode_key members_key "
     "cancel_key think_key class_key method_key error_key session_key",
 )
@@ -53,7 +53,8 @@ pooled: they have so many connections to each server;
 fronted: balancers do more than choose, or one has crashed;
 selects: the candidate servers depend on the request (kernel/selection.py); narrows: the strategy gets only those;
 reuses: balancers reuse connections that servers close when idle (kernel/keep_alive.py);
-faulty: an Action has made a server return errors or unreachable; retry_statuses: a bit for each status, from FIRST_STATUS;
+faulty: an Action has made a server return errors or unreachable, or an attack has streams or errors; streamed_above: in ns, or -1;
+retry_statuses: a bit for each status, from FIRST_STATUS;
 counts_repeats: non-idempotent requests may have several attempts; queues_checks: see kernel/queued_checks.py;
 sessions: they end (kernel/sessions.py); caches: servers have one (kernel/server_cache.py);
 several: a request may have more than one attempt, or an attempt a time limit;
@@ -125,9 +126,10 @@ GROUP = _record("discipline stop_law slowed episodes warm_every zone max_connect
 max_connections, max_fails: 0 for no limit; fail_timeout: in whole seconds; keep_alive: their idle timeout (-1: none); idle_lifetime: how
 long a balancer keeps an idle connection to one of them, until its own timeout or the server's FIN."""
 
-KIND = _record("priority group route sent latency_min latency_max", "until demand")
+KIND = _record("priority group route sent latency_min latency_max stream fails", "until demand")
 """A class of requests, or an attack. group: whose servers it is served by (-1: all); route: the number of that route (0: all servers); sent: requests that count; until:
-the share of requests that are of this class or one before it; demand: how many times the work it is."""
+the share of requests that are of this class or one before it; demand: how many times the work it is; stream: how long it holds a
+connection, in ns (0: it is no stream); fails: every server answers it with an error."""
 
 ATTACK = _record("start end sent sources", "gap", "key")
 """Requests on top of those of the arrival law: from start to end (ns), one every `gap` ns on average."""

@@ -53,8 +53,13 @@ def known_by_levels(state: State) -> bool:
     return not state.rules["pooled"][0] and state.cores.shape[1] == 0 and not can_queue(state)
 
 
-def count_older_than(state: State, now_ns: int, warm_ns: int, than_ns: int) -> int:
-    """The number of requests sent after the warm-up that have been in the system for longer than `than_ns`."""
-    in_flight = (state.pool["stage"] != NOWHERE) & (state.pool["attempt"] == 0) & (state.pool["outcome"] == IN_SYSTEM)
+def find_older_than(state: State, now_ns: int, warm_ns: int, than_ns: int) -> np.ndarray:
+    """The rows of the requests sent after the warm-up that have been in the system for longer than `than_ns`."""
+    in_flight = np.flatnonzero((state.pool["stage"] != NOWHERE) & (state.pool["attempt"] == 0) & (state.pool["outcome"] == IN_SYSTEM))
     sent = state.pool["sent"][in_flight]
-    return int(((sent >= warm_ns) & (sent < now_ns - than_ns)).sum())
+    return in_flight[(sent >= warm_ns) & (sent < now_ns - than_ns)]
+
+
+def count_older_than(state: State, now_ns: int, warm_ns: int, than_ns: int) -> int:
+    """The number of those requests."""
+    return len(find_older_than(state, now_ns, warm_ns, than_ns))

@@ -7,13 +7,15 @@ from dataclasses import dataclass
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.replication import Order
 from simulator.engine.simulation import Plan
+from simulator.judges import load
 from simulator.judges.tail import Tail
 from simulator.systems.load_balancer import graceful_stop
 from simulator.systems.load_balancer.config import Config
-from simulator.systems.load_balancer.judgement import Requests, unanswered, verdict
+from simulator.systems.load_balancer.judgement import verdict
 from simulator.systems.load_balancer.kernel.workspace import release
 from simulator.systems.load_balancer.recorder import sent
 from simulator.systems.load_balancer.simulation import LoadBalancer
+from simulator.systems.load_balancer.user_requests import Harmed, UserRequests, count_unrepeatable
 
 REQUESTS_PER_BEAT = 100_000
 """About a tenth of a second."""
@@ -21,7 +23,10 @@ REQUESTS_PER_BEAT = 100_000
 
 @dataclass(frozen=True, slots=True)
 class Totals:
-    """All counts are of the requests sent after the warm-up. overdue: open at the end, and already late. unanswered: failed or hanging."""
+    """All counts are of the requests sent after the warm-up. overdue: open at the end, and already late. unanswered: failed or hanging.
+
+    Apart from `sent`, they leave out open streams and requests to a broken URL. unrepeatable: see `count_unrepeatable`.
+    """
 
     sent: int
     failed: int
@@ -31,6 +36,7 @@ class Totals:
     is_stable: bool
     events: int
     attempts_per_request: float
+    unrepeatable: Harmed | None
 
 
 class ScriptedRun:
@@ -43,6 +49,7 @@ class ScriptedRun:
         self.sample_ns = -(-order.duration_ns // order.samples)
         plan = Plan(order.duration_ns, order.duration_ns, self.sample_ns)
         self.run = LoadBalancer(config, seed, plan, order.inputs, {"warm_up_ns": order.warm_ns}, False)
+        self.run.cells["late"] = order.late_ns
         self.has_skipped = False
         self._order, self._waiting = order, deque(order.actions)
         self._grace_ns, self.run.grace_ns = self.run.grace_ns, 0  # the stability is judged before the graceful stop
@@ -61,16 +68,17 @@ class ScriptedRun:
         is_stable = verdict(run, 0).stable
         if self._grace_ns:
             graceful_stop.finish_requests(run, self._grace_ns, self._order.beat)
-        requests, count = Requests(run), sent(run.state) - run.recorder.sent_before
+        requests, count = UserRequests(run), sent(run.state) - run.recorder.sent_before
         return Totals(
             sent=count,
             failed=requests.failed,
             overdue=requests.open_longer_than(late_ns),
-            unanswered=unanswered(run),
+            unanswered=load.unanswered(requests),
             latencies=requests.latencies(),
             is_stable=is_stable,
             events=run.events,
             attempts_per_request=int(run.state.nodes["sent"].sum()) / max(1, count),
+            unrepeatable=count_unrepeatable(run, late_ns),
         )
 
     def _try_action(self, action: Action) -> None:

@@ -10,6 +10,7 @@ from simulator.systems.load_balancer.kernel.counters import enter_system
 from simulator.systems.load_balancer.kernel.discovery import find_balancer
 from simulator.systems.load_balancer.kernel.scheduling import inline, later, plain, take_row, take_sequence, travel
 from simulator.systems.load_balancer.kernel.sessions import renew_session
+from simulator.systems.load_balancer.kernel.streams import is_stream
 from simulator.systems.load_balancer.layout import AHEAD, CLIENT, CLIENT_OUT, FIRST_ATTACK, IN_SYSTEM, LEG_END, STRIKE, THOUGHT, TO_BALANCER
 
 
@@ -140,7 +141,10 @@ def strike(s, index):
     attack.sent += 1
     c.others += 1
     strike_later(s, c, index, c.now)
-    watch_deadline(s, c, r)
+    if is_stream(s, s.pool[r]):
+        s.pool[r].earlier = s.pool[r].later = r  # a list of its own, so that it can be unlinked like the others
+    else:
+        watch_deadline(s, c, r)
     return r, travel(s, r, CLIENT_OUT, TO_BALANCER)
 
 

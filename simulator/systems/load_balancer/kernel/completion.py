@@ -8,7 +8,7 @@ from simulator.systems.load_balancer.kernel.counters import count_outcome
 from simulator.systems.load_balancer.kernel.health_checks import note_answer
 from simulator.systems.load_balancer.kernel.passive_checks import note_result
 from simulator.systems.load_balancer.kernel.proxy_queue import signal_free
-from simulator.systems.load_balancer.kernel.retry_rules import has_status, is_retried
+from simulator.systems.load_balancer.kernel.retry_rules import count_unrepeatable, has_status, is_retried
 from simulator.systems.load_balancer.kernel.scheduling import free_row, inline, later, plain, whole_of
 from simulator.systems.load_balancer.layout import BALANCER, CANCELLED, ERROR, FIRST_ATTACK, IN_SYSTEM, NOWHERE, OK, THOUGHT, TIMED_OUT, WAITING
 
@@ -64,6 +64,8 @@ def end_request(s, p, server, outcome):
     whole = s.pool[p]
     whole.done = s.cells[0].now
     count_outcome(s, p, server, outcome)
+    if s.rules[0].counts_repeats:
+        count_unrepeatable(s, whole, outcome)
     if s.cells[0].timeout >= 0:
         unlink_deadline(s, p)
     if s.rules[0].several:

@@ -31,6 +31,7 @@ from simulator.systems.load_balancer.kernel.server_errors import fail_after_work
 from simulator.systems.load_balancer.kernel.server_queues import free_slot, start, start_next
 from simulator.systems.load_balancer.kernel.server_truth import note_arrival, note_departure, note_passage
 from simulator.systems.load_balancer.kernel.servers import begin_chance, enqueue, join_sharing, leave_sharing
+from simulator.systems.load_balancer.kernel.streams import can_open_stream, open_stream
 from simulator.systems.load_balancer.kernel.timers import fire
 from simulator.systems.load_balancer.kernel.unreachable import begin_connecting, begin_resending, keep_connecting, keep_resending
 from simulator.systems.load_balancer.layout import (
@@ -263,6 +264,8 @@ def join(s, r):
         if s.rules[0].serves:
             s.served(request.server, 0, note_passage(s, r), request.answer, request.route)
         return LEAVING
+    if s.rules[0].faulty and can_open_stream(s, node, request):
+        return open_stream(s, r)
     idle = node.state != PAUSED and node.free > 0
     if not idle and node.limit >= 0 and node.queued >= node.limit:
         request.answer = REJECTED

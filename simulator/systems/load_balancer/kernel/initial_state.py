@@ -258,6 +258,7 @@ def _rules_of_retries(rules: np.ndarray, config) -> None:
     rules["retry_on"], rules["retry_statuses"] = sum(1 << outcome for outcome in sorted(outcomes)), status_bits(retries.statuses)
     rules["connect_timeout"] = -1 if retries.connect_timeout_ms is None else laws.whole(retries.connect_timeout_ms * MS)
     rules["non_idempotent"], rules["idempotent_only"] = config.non_idempotent_share, retries.idempotent_only
+    rules["streamed_above"] = -1.0 if config.streamed_above_ms is None else config.streamed_above_ms * MS
     rules["counts_repeats"] = config.non_idempotent_share > 0 and (retries.retries > 0 or config.hedging.after_ms is not None)
 
 
@@ -299,6 +300,7 @@ def _stops(config) -> np.ndarray:
 def _rules_of_work(rules: np.ndarray, config) -> None:
     rules["fan_out"], rules["kinds"] = config.fan_out, len(names(config))
     rules["classes"] = rules["kinds"] - len(config.attacks)
+    rules["faulty"] = any(one.stream_s or one.fails for one in config.attacks)
     rules["routed"] = len(own_groups(config)) > 0
     if config.fan_out > 1:
         rules["retrier"] = BALANCER
@@ -329,6 +331,7 @@ def _work(config) -> dict:
     kinds["until"][: len(shares)] = shares / shares[-1] if drawn(config.classes) else 0.0
     for kind, one in zip(kinds[len(kinds) - len(attacks) :], config.attacks, strict=True):
         kind["demand"], kind["priority"] = one.demand, one.priority
+        kind["stream"], kind["fails"] = laws.whole((one.stream_s or 0.0) * S), one.fails
     return {"curve": cumulated(config.arrivals)[0] if config.arrivals.law == "curve" else np.zeros((4, 1)), "kinds": kinds,
             "by_kind": np.zeros((len(kinds), OUTCOMES_AT_MOST), np.int64), "attacks": attacks,
             "kind_latency": np.zeros((len(kinds), BUCKETS, 2), np.int64)}

@@ -7,7 +7,7 @@ from simulator.parts.balancing.outcomes import UNSENT
 from simulator.systems.load_balancer.kernel.retry_targets import may_retry
 from simulator.systems.load_balancer.kernel.scheduling import plain
 from simulator.systems.load_balancer.kernel.state_types import Attempt, Kernel
-from simulator.systems.load_balancer.layout import ERROR, FIRST_STATUS, RESET
+from simulator.systems.load_balancer.layout import ERROR, FIRST_ATTACK, FIRST_STATUS, OK, RESET
 
 
 @plain
@@ -42,3 +42,14 @@ def count_delivery(s: Kernel, request: Attempt) -> None:
     if whole.delivered and whole.sent >= c.warm and not is_idempotent(s, whole):
         c.repeated += 1
     whole.delivered = 1
+
+
+@plain
+def count_unrepeatable(s: Kernel, whole: Attempt, outcome: int) -> None:
+    """A request is over. Count it if it is a user's and must not be repeated, and count it as harmed if it failed or was late."""
+    c = s.cells[0]
+    if whole.sent < c.warm or whole.k >> FIRST_ATTACK or is_idempotent(s, whole):
+        return
+    c.unrepeatable += 1
+    if outcome != OK or c.now - whole.sent > c.late:
+        c.unrepeatable_harmed += 1

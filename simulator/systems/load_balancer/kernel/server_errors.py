@@ -9,7 +9,7 @@ from simulator.engine.chance import uniform
 from simulator.systems.load_balancer.actions import PAUSED
 from simulator.systems.load_balancer.kernel.scheduling import draws, plain
 from simulator.systems.load_balancer.kernel.state_types import Attempt, Kernel, Node
-from simulator.systems.load_balancer.layout import ERROR, OK
+from simulator.systems.load_balancer.layout import ERROR, FIRST_STATUS, OK
 
 
 @plain
@@ -30,7 +30,11 @@ def fail_at_once(s: Kernel, node: Node, request: Attempt) -> bool:
 
 @plain
 def fail_after_work(s: Kernel, request: Attempt) -> None:
-    """Turn the response to a finished attempt into an error, if it is drawn."""
+    """Turn the response to a finished attempt into an error, if it is drawn or the URL is broken."""
     node = s.nodes[np.uint64(request.server)]
-    if node.after_work and request.answer == OK and draw_error(s, node, draws(request)):
+    if request.answer != OK:
+        return
+    if s.rules[0].kinds > 0 and s.kinds[np.uint64(request.kind)].fails:
+        request.answer, request.status = ERROR, FIRST_STATUS
+    elif node.after_work and draw_error(s, node, draws(request)):
         request.answer, request.status = ERROR, node.status

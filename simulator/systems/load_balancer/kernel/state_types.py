@@ -37,6 +37,9 @@ class Cells(Protocol):
     warm: int
     dispatching: int
     repeated: int
+    late: int
+    unrepeatable: int
+    unrepeatable_harmed: int
     in_system: int
     next_k: int
     others: int
@@ -67,7 +70,9 @@ class Rules(Protocol):
     connect_timeout: int
     max_age: int
     session_mean: float
+    kinds: int
     miss_work: float
+    streamed_above: float
     non_idempotent: float
     error_key: int
     session_key: int
@@ -123,6 +128,7 @@ class Attempt(Protocol):
     line: int
     queued_at: int
     queue_timer: int
+    start: int
     depart: int
     closes: int
     of: int
@@ -150,6 +156,7 @@ class Node(Protocol):
     queued: int
     head: int
     unreachable: int
+    speed: float
     errors: float
     status: int
     after_work: int
@@ -206,6 +213,8 @@ class Kind(Protocol):
 
     group: int
     route: int
+    stream: int
+    fails: int
 
 
 class Front(Protocol):

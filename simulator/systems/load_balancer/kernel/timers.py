@@ -9,10 +9,11 @@ from simulator.systems.load_balancer.kernel.completion import end_request, forge
 from simulator.systems.load_balancer.kernel.health_checks import watch_servers
 from simulator.systems.load_balancer.kernel.proxy_queue import dispatch, expire
 from simulator.systems.load_balancer.kernel.retry_targets import release_slot
-from simulator.systems.load_balancer.kernel.scheduling import plain
+from simulator.systems.load_balancer.kernel.scheduling import later, plain
 from simulator.systems.load_balancer.kernel.server_health import CHECK
 from simulator.systems.load_balancer.kernel.server_queues import cancel, shed_next
 from simulator.systems.load_balancer.kernel.servers import server_event
+from simulator.systems.load_balancer.kernel.streams import is_downloading
 from simulator.systems.load_balancer.layout import (
     BALANCER, CANCEL, DISPATCH, FAILOVER, HEDGE, IDLE, IN_SYSTEM, LOST, QUEUE_TIMEOUT, RETRY, SHEDDING, SLOT_RELEASE, STOP, STRIKE, THOUGHT,
     TIMED_OUT, TRY_TIMEOUT, WAITING,
@@ -64,6 +65,9 @@ def run_out(s, r, sequence):
     """Whoever tries waits for attempt r no longer."""
     request, rules = s.pool[r], s.rules[0]
     if request.try_timer != sequence:
+        return r, WAITING
+    if is_downloading(s, request):
+        request.try_timer = later(s, s.cells[0], s.cells[0].now + rules.try_timeout, TRY_TIMEOUT, r)
         return r, WAITING
     p = np.uint64(request.of)
     request.given_up = 1

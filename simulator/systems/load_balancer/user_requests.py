@@ -1,0 +1,66 @@
+"""The requests by which a stress test judges a setup, and those of them that must not be repeated."""
+
+from typing import NamedTuple
+
+import numpy as np
+
+from simulator.engine.chance import uniform
+from simulator.judges.tail import NOTHING, Tail, counted
+from simulator.systems.load_balancer import queues
+from simulator.systems.load_balancer.judgement import Judged
+from simulator.systems.load_balancer.layout import COUNTED, FIRST_ATTACK, OK
+
+
+class Harmed(NamedTuple):
+    """counted: requests with a known outcome. harmed: those of them that failed or were late."""
+
+    counted: int
+    harmed: int
+
+
+class UserRequests:
+    """A judges.load.Load without open streams and requests to a broken URL, which would be late or fail under any setup."""
+
+    def __init__(self, run: Judged) -> None:
+        kinds = run.state.kinds
+        self._run, self._left_out = run, np.flatnonzero(kinds["stream"] | kinds["fails"])
+        outcomes = (run.state.outcomes[COUNTED] - run.state.by_kind[self._left_out].sum(axis=0)).tolist()
+        self.ok: int = outcomes[OK]
+        self.failed: int = sum(outcomes) - self.ok
+
+    def longest_latency_ns(self) -> int:
+        """The highest latency of a successful request; 0 if there is none."""
+        state = self._run.state
+        if not len(self._left_out):
+            return int(state.cells["latency_max"][0])
+        return int(np.delete(state.kinds["latency_max"], self._left_out).max())
+
+    def latencies(self) -> Tail:
+        """The latency histogram of the successful requests."""
+        state = self._run.state
+        if not self.ok:
+            return Tail(NOTHING)
+        histogram = state.histogram - state.kind_latency[self._left_out].sum(axis=0) if len(self._left_out) else state.histogram
+        return counted(histogram, int(state.cells["latency_min"][0]), self.longest_latency_ns())
+
+    def open_longer_than(self, ns: int) -> int:
+        """The number of open requests that have waited for a response for longer than this."""
+        rows = _find_overdue(self._run, ns)
+        if not len(self._left_out):
+            return len(rows)
+        return int(np.isin(self._run.state.pool["kind"][rows], self._left_out, invert=True).sum())
+
+
+def count_unrepeatable(run: Judged, late_ns: int) -> Harmed | None:
+    """The non-idempotent requests. None if they fare like all others, because there are none or nothing is ever repeated."""
+    state = run.state
+    if not state.rules["counts_repeats"][0]:
+        return None
+    key, share = int(state.rules["method_key"][0]), float(state.rules["non_idempotent"][0])
+    numbers = state.pool["k"][_find_overdue(run, late_ns)].tolist()
+    overdue = sum(not number >> FIRST_ATTACK and uniform(key, number) < share for number in numbers)
+    return Harmed(int(state.cells["unrepeatable"][0]) + overdue, int(state.cells["unrepeatable_harmed"][0]) + overdue)
+
+
+def _find_overdue(run: Judged, ns: int) -> np.ndarray:
+    return queues.find_older_than(run.state, run.now_ns + run.overrun_ns, run.warm_ns, ns)
