@@ -123,7 +123,8 @@ class _Log:
             queued_ns=columns.get("queued"),
             hashed=columns.get("hashed"),
             failed=columns.get("failed"),
-            non_idempotent=columns.get("non_idempotent"),
+            method=columns.get("method"),
+            health=columns.get("health"),
         )
 
 

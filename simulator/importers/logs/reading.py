@@ -2,16 +2,20 @@
 
 from dataclasses import replace
 
+import numpy as np
+
 from simulator.importers.logs.doubts import doubts
+from simulator.importers.logs.health_paths import find_health_path
 from simulator.importers.logs.layout import cutter, first_rows
 from simulator.importers.logs.lines import Limits
 from simulator.importers.logs.log import read_requests
 from simulator.importers.logs.mapping import Mapping
-from simulator.importers.logs.methods import count_non_idempotent, method_finding
+from simulator.importers.logs.methods import count_methods, method_finding
 from simulator.importers.report.entries import with_finding
 from simulator.scenarios.recordings.columns import Columns
 from simulator.scenarios.recordings.current import CurrentSetup
 from simulator.scenarios.recordings.failed import beyond_status, failure_warning, mostly_failed
+from simulator.scenarios.recordings.methods import IDEMPOTENT, measure_unrepeated
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.recordings.requests import Requests
 from simulator.importers.logs.source import Source
@@ -37,9 +41,10 @@ def recorded(log: Requests, name: str, servers: int | None = None, current: Curr
              in_place: bool = False) -> Recording:
     """The Recording of `log`. servers, current: today's setup, which tells work from waiting. in_place: `log` may be reordered."""
     work, reading = work_of(log, servers, current), log.reading
-    non_idempotent = count_non_idempotent(log)
-    if non_idempotent is not None:
-        reading = replace(reading, import_report=with_finding(reading.import_report, method_finding(log, non_idempotent)))
+    methods, health_path = count_methods(log), find_health_path(log, current)
+    upgrades = 0 if log.status is None else int(np.count_nonzero(log.status == 101))
+    if methods:
+        reading = replace(reading, import_report=with_finding(reading.import_report, method_finding(log, methods)))
     first = [failure_warning(log, work.is_replaced, work.demand_ns is not None)] if mostly_failed(log) else []
     warnings = list(dict.fromkeys([*first, *reading.warnings, *doubts(log, work), *work.notes]))
     known = {"arrival_ns": log.start_ns, "demand_ns": work.demand_ns, "duration_ns": log.duration_ns, "endpoint": log.endpoint,
@@ -57,4 +62,4 @@ def recorded(log: Requests, name: str, servers: int | None = None, current: Curr
         warnings, duration_ns=columns.get("duration_ns"), endpoint=columns.get("endpoint"), endpoints=tuple(log.endpoints),
         status=columns.get("status"), asked=columns.get("asked"), reading=reading, work_is=work.source, calibration=work.calibration,
         hashed=columns.get("hashed"), fitted=work.fitted, failed=columns.get("failed"),
-        non_idempotent_share=(non_idempotent or 0) / len(log.start_ns))
+        non_idempotent_share=measure_unrepeated(methods, IDEMPOTENT), methods=methods, upgrades=upgrades, health_path=health_path)

@@ -13,10 +13,11 @@ from simulator.importers.logs.endpoints import Endpoints, keys
 from simulator.importers.logs.formats import Cutter, Rows
 from simulator.importers.logs.haproxy_detection import timer_doubt
 from simulator.importers.logs.hashes import hashes, source_role
+from simulator.importers.logs.health_paths import match_health_paths
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.layout import column_indices, first_rows
 from simulator.importers.logs.mapping import Mapping
-from simulator.importers.logs.methods import non_idempotent
+from simulator.importers.logs.methods import parse_methods
 from simulator.importers.logs.selection import Selection
 from simulator.importers.logs.servers import Servers, are_addresses, attempts_after_retries
 from simulator.importers.logs.survey import Survey
@@ -124,8 +125,10 @@ class Roles:
             found["status"] = self._codes.column(cells[self._at["status"][0]]).astype(np.int16)
         if "path" in self._at:
             found["endpoint"], found["key"] = self.endpoints.columns(self._requests(cells))
+            if "server" in self._at:
+                found["health"] = match_health_paths(found["key"])
         if indices := self._at.get("method") or self._at.get("path"):
-            found["non_idempotent"] = non_idempotent(cells[indices[0]], "method" in self._at)
+            found["method"] = parse_methods(cells[indices[0]], "method" in self._at)
         if "key" in self._at:
             found["key"] = keys(cells[self._at["key"][0]])
         found["failed"] = self.survey.read(cells, len(found["time"]))

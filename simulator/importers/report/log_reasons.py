@@ -21,7 +21,8 @@ LOG_REASONS: dict[str, Reason] = {
     "log_selection": Reason("used", N_("Selects the lines that are requests.")),
     "log_failed": Reason("used", N_("Marks failed requests: {count}.")),
     "log_non_idempotent": Reason(
-        "used", N_("Non-idempotent requests (POST, PATCH or LOCK): {count} of {total}. Their fraction sets non_idempotent_share.")
+        "used",
+        N_("Non-idempotent requests (POST, PATCH, LOCK or unknown): {count} of {total}. Their fraction sets non_idempotent_share."),
     ),
     "log_attempts": Reason("approximated", N_("The retry count. A retried request is replayed once.")),
     "log_rare": Reason("approximated", N_("Used as mapping.{role}, but only {count} of {total} requests have it."), True),

@@ -1,7 +1,7 @@
 """A Recording: when real requests arrived, how much work each was, and what else the log said of them."""
 
 import json
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from hashlib import sha256
@@ -28,6 +28,9 @@ SEAL = "sha256:"
 
 READ = ("format", "mapping", "time_is", "tick_ns", "duration_is")
 
+FACTS = ("non_idempotent_share", "methods", "upgrades", "health_path")
+"""What the log shows about the site. Each is stored unless it is empty, and none is part of the digest."""
+
 
 def sealed(endpoint: str) -> str:
     """An endpoint's name for people who may not see the log: it can be compared, not read."""
@@ -48,7 +51,9 @@ class Recording:
     which ask for the same thing. reading: how the log was read; work_is: where the work is known from (work.SOURCES).
     hashed: the proxy's own 32-bit hash of each request's key. fitted: the setup and uncertainty, if the work was estimated.
     failed: nonzero for failed requests; None also if they are those with a 5xx status. Use `failures`.
-    non_idempotent_share: the fraction of requests whose logged method is POST, PATCH or LOCK.
+    non_idempotent_share: the fraction of requests whose logged method is POST, PATCH, LOCK or unknown; 0 if none has one.
+    methods: the number of requests by method; empty if the log has none, or an earlier version stored it.
+    upgrades: the logged requests with status 101. health_path: a path that the pool's servers always answered with 2xx, or "".
     """
 
     name: str
@@ -70,6 +75,9 @@ class Recording:
     fitted: Fitted | None = None
     failed: NDArray[Any] | None = None
     non_idempotent_share: float = 0.0
+    methods: Mapping[str, int] = field(default_factory=dict)
+    upgrades: int = 0
+    health_path: str = ""
 
     def __post_init__(self) -> None:
         """Arrays become read-only: a Recording is shared between Runs."""
@@ -115,6 +123,16 @@ class Recording:
         return None if self.status is None else self.status >= SERVER_ERROR
 
     @property
+    def knows_methods(self) -> bool:
+        """Whether the log has HTTP methods. Earlier versions stored only a share, and a row in the import report."""
+        return bool(self.methods or self.non_idempotent_share or self.find_entry("log_non_idempotent"))
+
+    def find_entry(self, reason: str) -> ImportEntry | None:
+        """The first row of the import report with this reason."""
+        entries = self.reading.import_report if self.reading else ()
+        return next((entry for entry in entries if entry.reason == reason), None)
+
+    @property
     def span_ns(self) -> int:
         """From the first arrival to the last."""
         return int(self.arrival_ns[-1])
@@ -136,8 +154,7 @@ class Recording:
         about = {"name": self.name, "offset_ns": self.offset_ns, "refused": self.refused, "refused_total": self.refused_total,
                  "warnings": self.warnings, "endpoints": list(self.endpoints), "work_is": self.work_is,
                  "reading": self.reading and {name: getattr(self.reading, name) for name in READ}}
-        if self.non_idempotent_share:
-            about["non_idempotent_share"] = self.non_idempotent_share
+        about |= {name: getattr(self, name) for name in FACTS if getattr(self, name)}
         if self.fitted:
             about["fitted"] = self.fitted.model_dump(mode="json")
         if self.reading and self.reading.import_report:
@@ -162,5 +179,6 @@ class Recording:
             how, read = about.pop("packed", {}), about.pop("reading", None)
             columns = {name: unpacked(arrays[name], how[name]) if name in how else arrays[name] for name in COLUMNS if name in arrays.files}
         entries = [ImportEntry.model_validate(entry) for entry in about.pop("import_report", ())]
+        about.setdefault("upgrades", sum(int(entry.values["count"]) for entry in entries if entry.reason == "log_upgrades"))
         reading = read and Reading(**read, import_report=entries, **{name: about[name] for name in ("refused", "refused_total", "warnings")})
         return cls(**{"demand_ns": None, "reading": reading} | about | columns)

@@ -54,7 +54,8 @@ class Requests:
     queued_ns: int64[n], the time in the proxy's own queue. None also if no request was queued.
     hashed: int64[n], if the mapping names a hash: the proxy's 32-bit hash of the request, and the function's family in the bits above.
     failed: bool[n], by status code or failure flag.
-    non_idempotent: int8[n], 1 for a request whose method must not be repeated, and 0 for another method.
+    method: int8[n], indices into methods.METHODS.
+    health: int16[n], indices into the paths that could serve as a health check. Present with `server`.
     """
 
     start_ns: Column
@@ -74,7 +75,8 @@ class Requests:
     queued_ns: Column | None = None
     hashed: Column | None = None
     failed: Column | None = None
-    non_idempotent: Column | None = None
+    method: Column | None = None
+    health: Column | None = None
 
     @property
     def logged_ns(self) -> Column | None:

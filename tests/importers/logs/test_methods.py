@@ -1,5 +1,6 @@
 """The share of non-idempotent requests is read from the methods of a log."""
 
+from dataclasses import replace
 from io import BytesIO
 
 import pytest
@@ -28,7 +29,7 @@ def test_post_patch_and_lock_count():
     recording = imported("".join(lines))
     assert share(recording) == share(Recording.from_bytes(recording.to_bytes())) == 0.375
     assert notes(recording) == [
-        ("request", "Non-idempotent requests (POST, PATCH or LOCK): 3 of 8. Their fraction sets non_idempotent_share.")
+        ("request", "Non-idempotent requests (POST, PATCH, LOCK or unknown): 3 of 8. Their fraction sets non_idempotent_share.")
     ]
 
 
@@ -57,3 +58,19 @@ def test_every_format_with_a_method(kind):
     posts = sum(request.method == "POST" for request in requests)
     has_method = "POST" in (text if isinstance(text, str) else text.decode(errors="replace"))
     assert posts and share(imported(text)) == (pytest.approx(posts / 60, abs=1e-4) if has_method else None)
+
+
+def test_methods_are_counted_and_an_unknown_one_is_not_repeatable():
+    recording = imported("time,method\n0,GET\n1,PUT\n2,PURGE\n3,\n")
+    stored = Recording.from_bytes(recording.to_bytes())
+    assert (stored.methods, stored.knows_methods, share(stored)) == ({"other": 2, "GET": 1, "PUT": 1}, True, 0.5)
+
+
+def test_log_without_methods_does_not_know_them():
+    assert not imported("time,path\n0,/a\n1,/b\n").knows_methods
+
+
+def test_recording_of_an_earlier_version_knows_methods_by_its_import_report():
+    earlier = replace(imported("time,method\n0,GET\n1,GET\n"), methods={})
+    assert Recording.from_bytes(earlier.to_bytes()).knows_methods
+    assert not replace(earlier, reading=None).knows_methods
