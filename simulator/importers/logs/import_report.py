@@ -41,17 +41,16 @@ def findings(mapping: Mapping, parser: Cutter, head: list[str], roles: Roles, co
             yield Finding(name, survey.concerns[name])
         elif is_open and is_other_duration(name, values, chosen):
             yield Finding(name, "log_other_duration")
-        elif not is_harmless(name):
+        elif not is_harmless(name) and not (survey.streams.event_streams and name in survey.streams.content_types):
             yield Finding(name, "log_unused")
     for name in ("responseMessage", "rm") if mapping.format.startswith("jmeter") else ():
         if any(text.startswith(TRANSACTION) for text in survey.values.get(name, ())):
             yield Finding(name, "log_only_transactions")
     if mapping.format in AMBIGUOUS_STATUS_0 and "status" in columns and (zeros := int(np.count_nonzero(columns["status"] == 0))):
         yield Finding(str(mapping.status), "log_status_0", values={"count": zeros})
-    for status, reason in ((101, "log_upgrades"), (0, "log_traefik_0")) if "status" in columns else ():
-        is_upgrade = "duration" in columns if status else mapping.format.startswith("traefik")
-        if is_upgrade and (count := int(np.count_nonzero(columns["status"] == status))):
-            yield Finding(str(mapping.status), reason, values={"count": count})
+    if mapping.format.startswith("traefik") and "status" in columns and (zeros := int(np.count_nonzero(columns["status"] == 0))):
+        yield Finding(str(mapping.status), "log_traefik_0", values={"count": zeros})
+    yield from survey.streams.list_findings()
     if roles.selection.repeated:
         yield Finding("threadName", "log_repeated", values={"count": roles.selection.repeated})
     if roles.summed:

@@ -63,7 +63,9 @@ class _Log:
             if bad.any():
                 self._refused_total += int(bad.sum())
                 refused += [(rows.lines[at], roles.reason(rows.columns, at)) for at in np.flatnonzero(bad)[:REFUSED_SHOWN]]
-                columns = {name: column[~bad] for name, column in columns.items()}
+            dropped = bad | roles.survey.streams.leave_out(columns, partial(roles.survey.read_column, rows.columns))
+            if dropped.any():
+                columns = {name: column[~dropped] for name, column in columns.items()}
             self._columns.add(columns)
         self._refused = (self._refused + sorted(refused, key=itemgetter(0)))[:REFUSED_SHOWN]
         if self._columns.count + self._refused_total > self._limit:
@@ -73,6 +75,7 @@ class _Log:
         """All requests, sorted by start time and shifted so that the first starts at 0."""
         columns = self._columns
         if not columns.count:
+            roles.survey.streams.reject_alone()
             raise none_selected(roles.selection.excluded) if roles.selection.excluded else no_requests(self._refused, self._refused_total)
         columns.end()
         for times in slices(columns["time"]):

@@ -2,8 +2,6 @@
 
 from dataclasses import replace
 
-import numpy as np
-
 from simulator.importers.logs.doubts import doubts
 from simulator.importers.logs.health_paths import find_health_path
 from simulator.importers.logs.layout import cutter, first_rows
@@ -16,7 +14,7 @@ from simulator.scenarios.recordings.columns import Columns
 from simulator.scenarios.recordings.current import CurrentSetup
 from simulator.scenarios.recordings.failed import beyond_status, failure_warning, mostly_failed
 from simulator.scenarios.recordings.methods import IDEMPOTENT, measure_unrepeated
-from simulator.scenarios.recordings.recording import Recording
+from simulator.scenarios.recordings.recording import Recording, read_facts
 from simulator.scenarios.recordings.requests import Requests
 from simulator.importers.logs.source import Source
 from simulator.importers.logs.upstream_rows import without_own_responses
@@ -42,7 +40,6 @@ def recorded(log: Requests, name: str, servers: int | None = None, current: Curr
     """The Recording of `log`. servers, current: today's setup, which tells work from waiting. in_place: `log` may be reordered."""
     work, reading = work_of(log, servers, current), log.reading
     methods, health_path = count_methods(log), find_health_path(log, current)
-    upgrades = 0 if log.status is None else int(np.count_nonzero(log.status == 101))
     if methods:
         reading = replace(reading, import_report=with_finding(reading.import_report, method_finding(log, methods)))
     first = [failure_warning(log, work.is_replaced, work.demand_ns is not None)] if mostly_failed(log) else []
@@ -62,4 +59,5 @@ def recorded(log: Requests, name: str, servers: int | None = None, current: Curr
         warnings, duration_ns=columns.get("duration_ns"), endpoint=columns.get("endpoint"), endpoints=tuple(log.endpoints),
         status=columns.get("status"), asked=columns.get("asked"), reading=reading, work_is=work.source, calibration=work.calibration,
         hashed=columns.get("hashed"), fitted=work.fitted, failed=columns.get("failed"),
-        non_idempotent_share=measure_unrepeated(methods, IDEMPOTENT), methods=methods, upgrades=upgrades, health_path=health_path)
+        non_idempotent_share=measure_unrepeated(methods, IDEMPOTENT), methods=methods, health_path=health_path,
+        **read_facts(reading.import_report))

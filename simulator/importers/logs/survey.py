@@ -12,6 +12,7 @@ from simulator.importers.logs.failures import Flag, flag_of
 from simulator.importers.logs.formats import MAX_COLUMNS, RECORD, Cutter, as_texts, field_getter, field_names
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.messages import Record
+from simulator.importers.logs.open_streams import OpenStreams
 from simulator.importers.logs.selection import Cells
 from simulator.importers.logs.unused import Concern, concern_of
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -30,6 +31,7 @@ class Survey:
     values: the first cells of each column, including those that appeared later.
     flags: the failure flags by column.
     concerns: the reason why a column could change the result, for those in which such a value was seen.
+    streams: finds the WebSockets and event streams.
     has_records: lines name their own fields. is_full: further keys were not collected.
     """
 
@@ -43,35 +45,39 @@ class Survey:
         self._top_level: set[str] = set()
         for at, name in enumerate(parser.columns):
             self._add(name, first[at] if first else (), is_complete=True)
-        self._at = {name: extract(at) for at, name in enumerate(parser.columns) if name in self.flags or name in self._followed}
+        self.streams = OpenStreams(mapping, parser.columns)
+        wanted = {*self.flags, *self._followed, *self.streams.content_types}
+        self._at = {name: extract(at) for at, name in enumerate(parser.columns) if name in wanted}
         self._records = extract(RECORD) if self.has_records else None
         if not self.has_records and not set(mapping.failed or ()) <= set(parser.columns):
             self._reject()
 
     def read(self, cells: Cells, count: int) -> NDArray[np.bool_]:
         """Which of the `count` requests of a chunk are flagged as failed."""
-        records = [] if self._records is None else cast(Sequence[Record], cells[self._records])
-        if records:
+        if records := self._get_records(cells):
             self._collect_keys(records)
         self._rows += count
-
-        def column(name: str) -> Sequence[str]:
-            return cells[self._at[name]] if name in self._at else _cells(records, name)
-
         for name, (reason, test) in list(self._followed.items()):
-            if any(test(text[:200]) for text in set(column(name))):
+            if any(test(text[:200]) for text in set(self.read_column(cells, name))):
                 self.concerns[name] = reason
                 del self._followed[name]
         failed = np.zeros(count, np.bool_)
         for name, flag in self.flags.items():
-            if (marked := flag.read(column(name))) is not None:
+            if (marked := flag.read(self.read_column(cells, name))) is not None:
                 failed |= marked
         return failed
+
+    def read_column(self, cells: Cells, name: str) -> Sequence[str]:
+        """The cells of a chunk in a column that is followed, or under any key of its records."""
+        return cells[self._at[name]] if name in self._at else _cells(self._get_records(cells), name)
 
     def check(self) -> None:
         """Raise Mistake if no line had a column that `mapping.failed` names."""
         if not set(self._mapping.failed or ()) <= self.values.keys():
             self._reject()
+
+    def _get_records(self, cells: Cells) -> Sequence[Record]:
+        return [] if self._records is None else cast(Sequence[Record], cells[self._records])
 
     def _reject(self) -> None:
         sentence = N_("{field} must be one of the file's columns: {known}.")

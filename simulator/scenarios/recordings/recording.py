@@ -28,13 +28,23 @@ SEAL = "sha256:"
 
 READ = ("format", "mapping", "time_is", "tick_ns", "duration_is")
 
-FACTS = ("non_idempotent_share", "methods", "upgrades", "health_path")
+FACTS = ("non_idempotent_share", "methods", "upgrades", "event_streams", "health_path", "is_sampled")
 """What the log shows about the site. Each is stored unless it is empty, and none is part of the digest."""
 
 
 def sealed(endpoint: str) -> str:
     """An endpoint's name for people who may not see the log: it can be compared, not read."""
     return endpoint if endpoint.startswith(SEAL) else SEAL + sha256(endpoint.encode()).hexdigest()[:24]
+
+
+def read_facts(entries: Sequence[ImportEntry]) -> dict[str, Any]:
+    """Those of FACTS that an import report states, also that of an earlier version."""
+
+    def count(*reasons: str) -> int:
+        return sum(int(entry.values["count"]) for entry in entries if entry.reason in reasons)
+
+    is_sampled = any(entry.reason == "log_weight" for entry in entries)
+    return {"upgrades": count("log_websockets", "log_upgrades"), "event_streams": count("log_event_streams"), "is_sampled": is_sampled}
 
 
 @dataclass(frozen=True)
@@ -53,7 +63,9 @@ class Recording:
     failed: nonzero for failed requests; None also if they are those with a 5xx status. Use `failures`.
     non_idempotent_share: the fraction of requests whose logged method is POST, PATCH, LOCK or unknown; 0 if none has one.
     methods: the number of requests by method; empty if the log has none, or an earlier version stored it.
-    upgrades: the logged requests with status 101. health_path: a path that the pool's servers always answered with 2xx, or "".
+    upgrades, event_streams: the logged requests with status 101, and those for server-sent events. Neither are among the rows,
+    except in a recording of an earlier version. health_path: a path that the pool's servers always answered with 2xx, or "".
+    is_sampled: a column of the log suggests that a row stands for several requests.
     """
 
     name: str
@@ -77,7 +89,9 @@ class Recording:
     non_idempotent_share: float = 0.0
     methods: Mapping[str, int] = field(default_factory=dict)
     upgrades: int = 0
+    event_streams: int = 0
     health_path: str = ""
+    is_sampled: bool = False
 
     def __post_init__(self) -> None:
         """Arrays become read-only: a Recording is shared between Runs."""
@@ -125,12 +139,8 @@ class Recording:
     @property
     def knows_methods(self) -> bool:
         """Whether the log has HTTP methods. Earlier versions stored only a share, and a row in the import report."""
-        return bool(self.methods or self.non_idempotent_share or self.find_entry("log_non_idempotent"))
-
-    def find_entry(self, reason: str) -> ImportEntry | None:
-        """The first row of the import report with this reason."""
         entries = self.reading.import_report if self.reading else ()
-        return next((entry for entry in entries if entry.reason == reason), None)
+        return bool(self.methods or self.non_idempotent_share) or any(entry.reason == "log_non_idempotent" for entry in entries)
 
     @property
     def span_ns(self) -> int:
@@ -179,6 +189,5 @@ class Recording:
             how, read = about.pop("packed", {}), about.pop("reading", None)
             columns = {name: unpacked(arrays[name], how[name]) if name in how else arrays[name] for name in COLUMNS if name in arrays.files}
         entries = [ImportEntry.model_validate(entry) for entry in about.pop("import_report", ())]
-        about.setdefault("upgrades", sum(int(entry.values["count"]) for entry in entries if entry.reason == "log_upgrades"))
         reading = read and Reading(**read, import_report=entries, **{name: about[name] for name in ("refused", "refused_total", "warnings")})
-        return cls(**{"demand_ns": None, "reading": reading} | about | columns)
+        return cls(**{"demand_ns": None, "reading": reading} | read_facts(entries) | about | columns)
