@@ -10,6 +10,7 @@ from simulator.importers.proxies.comparison import Matcher, behaviour, fates, fl
 from simulator.importers.proxies.derivation import Derived, name_of, nested
 from simulator.importers.proxies.plan import Edit, Goal, Plan
 from simulator.importers.proxies.products import PRODUCTS
+from simulator.importers.proxies.releases import note_requirement
 from simulator.importers.proxies.report import Text
 from simulator.importers.proxies.responsibility import changed_facts, without_directive
 from simulator.importers.proxies.returning_clients import count_clients
@@ -119,7 +120,8 @@ def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], se
     except Mistake:  # the field was edited by hand
         invalid = N_("The scenario's record of the configuration is not valid. Read the file again.")
         return Changes(origin.product, (), (Phrase(invalid),), False)
-    notes = [*differences, *plan.notes, *_reminders(plan, goal, has_file), *_pairing(origin, document, goal)]
+    notes = [*differences, *plan.notes, *note_requirement(origin, plan, goal)]
+    notes += [*_reminders(plan, goal, has_file), *_pairing(origin, document, goal)]
     return Changes(origin.product, tuple(edits), tuple(dict.fromkeys(notes if notes or edits else [Phrase(NOTHING)])), not differences)
 
 

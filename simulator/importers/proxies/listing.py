@@ -1,6 +1,5 @@
 """What a patch changes, for display: from the stored directives, so documentation addresses stand for the servers."""
 
-import re
 from collections.abc import Iterator, Mapping
 from difflib import SequenceMatcher
 from itertools import groupby, pairwise
@@ -12,6 +11,7 @@ from simulator.engine.words import N_
 from simulator.importers.proxies.plan import Edit, Goal, Plan
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.read_back import origin_of, plan_patch
+from simulator.importers.proxies.releases import note_requirement
 from simulator.importers.proxies.scenario import config_of
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
@@ -19,16 +19,6 @@ from simulator.scenarios.proxy_origin import ProductKey, ProxyOrigin
 
 _INDENT = "    "
 _ALIKE_LISTED = 2
-_VERSIONS: dict[ProductKey, dict[str, str]] = {
-    "haproxy": {"2.0": r"retry-on|http-request disable-l7-retry"},
-    "caddy": {"2.8": r"health_passes|health_fails", "2.6": r"lb_retries"},
-    "traefik": {
-        "3.7": r"retry\.(?:timeout|retryNonIdempotentMethod)",
-        "3.6": r"passiveHealthCheck|strategy (?:leasttime|hrw)",
-        "3.4": r"strategy",
-    },
-}
-"""The newest first: the version that a new directive needs."""
 
 
 class Line(NamedTuple):
@@ -92,7 +82,7 @@ def list_notes(document: ScenarioDocument, config: Mapping[str, object]) -> list
     """What the user must know or edit before applying a patch towards `config`."""
     origin = origin_of(document)
     plan, goal = plan_patch(document, config_of(config))
-    notes = [*_note_servers(plan, goal), *plan.notes, *_note_version(origin, plan), *_note_reach(origin, plan)]
+    notes = [*_note_servers(plan, goal), *plan.notes, *note_requirement(origin, plan, goal), *_note_reach(origin, plan)]
     before, after = (config.retries.try_timeout_ms or inf for config in (goal.today, goal.wanted))
     if after < before and origin.product in ("nginx", "haproxy") and not plan.find("timeout tunnel"):
         notes.append(Phrase(N_("The shorter timeout also closes WebSockets and other connections that stay idle for that long.")))
@@ -109,19 +99,6 @@ def _note_servers(plan: Plan, goal: Goal) -> Iterator[Phrase]:
         yield Phrase(N_("A server template gets only as many servers as DNS returns."))
     else:
         yield Phrase(N_("Replace 192.0.2.x with the addresses of the new servers."))
-
-
-def _note_version(origin: ProxyOrigin, plan: Plan) -> Iterator[Phrase]:
-    """A writer's own note about a version is about a newer one than these."""
-    if any(note.endswith(" or later.") for note in plan.notes):
-        return
-    old, new = ("\n".join(" ".join(each.words) for each in directives) for directives in (origin.directives, plan.directives()))
-    for version, pattern in _VERSIONS.get(origin.product, {}).items():
-        if re.search(f"(?m)^(?:{pattern})", old):
-            return
-        if re.search(f"(?m)^(?:{pattern})", new):
-            yield Phrase(N_("These lines need {product} {version} or later."), product=PRODUCTS[origin.product].name, version=version)
-            return
 
 
 def _note_reach(origin: ProxyOrigin, plan: Plan) -> Iterator[Phrase]:

@@ -178,7 +178,6 @@ def _cookie_age(plan: Plan, age_s: float | None) -> None:
         plan.remove("max_age")
         return
     _set(plan, "max_age", f"{ceil(age_s)}s")
-    plan.notes.append(Phrase(N_("max_age needs Caddy 2.9 or later.")))
 
 
 def _servers(plan: Plan, goal: Goal, keeps_disabled: bool) -> None:
@@ -240,7 +239,6 @@ def _retry_match(plan: Plan, goal: Goal) -> None:
     rules = [retry_match.Rule(methods, (retry_match.TRANSPORT,))] if retried(wanted) & {"timeout", "crashed"} else []
     if wanted.statuses:
         rules.append(retry_match.Rule(methods, tuple(map(str, sorted(set(wanted.statuses))))))
-        plan.notes.append(Phrase(N_("Retries by status need Caddy 2.11.3 or later.")))
     written = plan.find(retry_match.NAME)
     understood = [step for step in written if retry_match.stored_rules(step.directive.words)]
     for step in understood:

@@ -5,7 +5,6 @@ from functools import partial
 from itertools import count
 from math import ceil
 
-from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Json, Server, retried
 from simulator.importers.proxies.go_proxies import ejection_ms, find_scheme
 from simulator.importers.proxies.plan import CHECK_PATH, Goal, Plan, time_text, with_assignments
@@ -15,6 +14,7 @@ from simulator.importers.proxies.traefik import vocabulary
 from simulator.importers.proxies.traefik.options import STATUSES
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.proxy_origin import Scope
+from simulator.systems.load_balancer.config import Retries
 
 
 def strategy_name(strategy: Json) -> str | None:
@@ -163,12 +163,18 @@ def _retries(plan: Plan, goal: Goal) -> None:
     if today.idempotent_only != wanted.idempotent_only:
         _set(plan, "retry.retryNonIdempotentMethod", str(not wanted.idempotent_only).lower())
     if retried(today) != retried(wanted) or not plan.find("retry"):
-        if codes := [code for code, meant in STATUSES.items() if (set(meant) - {"refused"}) & retried(wanted)]:
-            _set(plan, "retry.status", *codes)
-            plan.notes.append(Phrase(N_("Retries by status need Traefik 3.7 or later.")))
-        else:
-            _remove(plan, "retry.status")
-            _remove(plan, "retry.disableRetryOnNetworkError")
+        _retry_statuses(plan, wanted)
+
+
+def _retry_statuses(plan: Plan, wanted: Retries) -> None:
+    """A broken connection or a timeout is a status too, but a patch does not ask for Traefik 3.7 only to retry those."""
+    needs_list = bool(wanted.statuses or plan.find("retry.status")) or not plan.is_patch
+    codes = [code for code, meant in STATUSES.items() if (set(meant) - {"refused"}) & retried(wanted)]
+    if codes and needs_list:
+        _set(plan, "retry.status", *codes)
+    else:
+        _remove(plan, "retry.status")
+        _remove(plan, "retry.disableRetryOnNetworkError")
 
 
 def _limits(plan: Plan, goal: Goal) -> None:

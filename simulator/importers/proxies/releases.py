@@ -1,0 +1,79 @@
+"""Which release of a proxy the planned lines need.
+
+The common releases need no mention: NGINX 1.18, HAProxy 2.2, Caddy 2.6, Traefik 2.11 and 3.x, and any maintained Envoy.
+"""
+
+import re
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
+
+from simulator.engine.words import N_
+from simulator.importers.proxies.plan import Goal, Plan
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.proxy_origin import PRODUCT_NAMES, Directive, ProductKey, ProxyOrigin
+
+_PLAIN = N_("These lines need {product} {version} or later.")
+_LOST_BODY = N_(
+    "These lines need {product} {version} or later. Older releases lose a request's body when they retry it, so the retry fails "
+    "and counts against a healthy server."
+)
+_KEEPS_BODIES = "2.11.2"
+_INTRODUCED: dict[ProductKey, dict[str, str]] = {
+    "caddy": {
+        "2.7": r"(?:lb_policy|fallback) (?:weighted_round_robin|client_ip_hash|query)|fallback",
+        "2.8": r"health_passes|health_fails",
+        "2.9": r"max_age",
+        "2.11.3": r"lb_retry_match .*[:,]5[0-9][0-9]",
+    },
+    "traefik": {
+        "3.0": r"sticky\.cookie\.maxAge|server .*weight=",
+        "3.4": r"strategy",
+        "3.5": r"healthCheck\.unhealthyInterval",
+        "3.6": r"passiveHealthCheck|strategy (?:leasttime|hrw)|tcp (?s:.*)\nhealthCheck",
+        "3.7": r"retry\.(?:status|timeout|retryNonIdempotentMethod|disableRetryOnNetworkError|maxRequestBodyBytes)",
+    },
+}
+"""By release, the starts of the stored directives that it introduced."""
+
+
+class Requirement(NamedTuple):
+    """A release, and the sentence that names it."""
+
+    version: str
+    sentence: str = _PLAIN
+
+
+def find_requirement(origin: ProxyOrigin, plan: Plan, goal: Goal) -> Requirement | None:
+    """The newest release that the plan needs. None if the common ones will do, or if the file shows that the user has it."""
+    needed = list(_list_requirements(origin.product, plan.directives()))
+    if origin.product == "caddy" and _needs_kept_bodies(goal):
+        needed.append(Requirement(_KEEPS_BODIES, _LOST_BODY))
+    present = max(map(_rank, _list_requirements(origin.product, origin.directives)), default=())
+    return max((each for each in needed if _rank(each) > present), key=_rank, default=None)
+
+
+def note_requirement(origin: ProxyOrigin, plan: Plan, goal: Goal) -> list[Phrase]:
+    """The sentence that names that release, if there is one."""
+    needed = find_requirement(origin, plan, goal)
+    return [Phrase(needed.sentence, product=PRODUCT_NAMES[origin.product], version=needed.version)] if needed else []
+
+
+def _list_requirements(product: ProductKey, directives: Iterable[Directive]) -> Iterator[Requirement]:
+    text = "\n".join(" ".join(directive.words) for directive in directives)
+    for version, pattern in _INTRODUCED.get(product, {}).items():
+        if re.search(f"(?m)^(?:{pattern})", text):
+            yield Requirement(version)
+
+
+def _needs_kept_bodies(goal: Goal) -> bool:
+    """With passive checks, a few failed retries take the healthy servers out, so a log without bodies is not enough."""
+    today, wanted = goal.today, goal.wanted
+    if not wanted.retries.retries:
+        return False
+    if wanted.outliers.on:
+        return not (today.retries.retries and today.outliers.on)
+    return not today.retries.retries and wanted.non_idempotent_share > 0
+
+
+def _rank(requirement: Requirement) -> tuple[int, ...]:
+    return tuple(map(int, requirement.version.split(".")))
