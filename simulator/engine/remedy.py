@@ -6,8 +6,9 @@ from typing import Literal
 from simulator.engine.clock import MS, text_s
 from simulator.engine.suspect import Suspect
 
-Permission = Literal["unsafe_retries", "no_affinity"]
-"""What a fix may do only if the user allows it: repeat requests that are not idempotent, or drop client affinity."""
+Permission = Literal["unsafe_retries", "no_affinity", "short_timeouts", "recent_version"]
+"""What a fix may do only if the user allows it: repeat requests that are not idempotent, drop client affinity, shorten the response
+timeout of a real site, or use directives that common releases of the proxy lack."""
 
 AFFINITY_FAMILY = "Client affinity"
 """That of the strategies which only "no_affinity" may replace."""

@@ -27,7 +27,8 @@ FRAME_PX, FIX_PX = 480, 420
 class FixSearch:
     """A search for a fix that has finished or was stopped. In Jupyter it displays the page that `html` returns.
 
-    `fixes` has at most two, with the keys "settings" and "servers". Where a method takes a `key`, the default is the recommended fix.
+    `fixes` has at most two, with the keys "settings" and "servers". They make nothing worse. `alternative` is None, or a change with the
+    key "alternative" that helps more but does harm. Where a method takes a `key`, the default is the recommended fix.
     `passed` is whether the scenario's own setup passes every test, and None without a verdict. `summary` is a server's results.json.
     `url` is the search's page if a server computed it.
     """
@@ -35,6 +36,7 @@ class FixSearch:
     def __init__(self, scenario: Scenario, searched: Searched) -> None:
         self.scenario, self.result, self.url = scenario, searched.result, searched.url
         self.fixes, self.report, self.passed = self.result.fixes, self.result.report, self.result.passed
+        self.alternative = self.result.alternative
         self.summary = self.result.document()
         self._documents = searched.documents
 
@@ -69,9 +71,9 @@ class FixSearch:
         return tabulate_numbers(self.result.tests, self.result.rows, self.result.measure.key)
 
     def choose(self, key: str | None = None) -> Fix:
-        """One of `fixes`, with its `changes`, `warnings`, `costs`, `assumptions` and `config`."""
-        by_key = {fix.key: fix for fix in self.fixes}
-        if not by_key:
+        """One of `fixes` or the `alternative`, with its `changes`, `warnings`, `costs`, `assumptions` and `config`."""
+        by_key = {fix.key: fix for fix in self.result.list_choices()}
+        if not (self.fixes if key is None else by_key):
             raise DistvizError(f"There is no fix to apply. {self.verdict}", "key")
         if key is not None:
             require_choice("key", key, list(by_key))
@@ -124,13 +126,14 @@ class FixSearch:
         if result.tests:
             parts.append(f"{result.measure.heading} ({result.slo.text}):" if result.slo else result.measure.heading)
             parts.append(tabulate_texts(result.tests, result.rows, result.measure.key))
-        parts += [line for fix in self.fixes for line in _list_lines(fix)]
+        parts += [line for fix in result.list_choices() for line in _list_lines(fix)]
+        parts += [f"Withheld: {sentence}" for sentence in result.withheld]
         parts += [f"Rejected: {rejected.text}" for rejected in result.rejected]
         parts += [f"Warning: {warning}" for warning in self.warnings]
         return display.as_text(self.verdict, filter(None, parts))
 
     def _repr_html_(self) -> str:
-        return display.as_frame(self.verdict, self.html(), FRAME_PX + FIX_PX * len(self.fixes))
+        return display.as_frame(self.verdict, self.html(), FRAME_PX + FIX_PX * len(self.result.list_choices()))
 
 
 def locate_patched(inputs: Inputs) -> Path | None:

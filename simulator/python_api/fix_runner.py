@@ -65,7 +65,7 @@ def search_locally(document: ScenarioDocument, plan: Plan, inputs: Inputs, jobs:
             if watchers.interim and stage.progress > earlier.progress:  # only then can the best fix have changed, and the workers wait
                 watchers.interim(steps.describe_fix(document, plan, results))
     result = steps.describe_fix(document, plan, results)
-    return Searched(result, {fix.key: steps.apply_fix(document, plan, results, fix.key) for fix in result.fixes})
+    return Searched(result, {fix.key: steps.apply_fix(document, plan, results, fix.key) for fix in result.list_choices()})
 
 
 def _perform(path: Path, task: Task, setup: Setup | None, runs: float) -> TaskResult:

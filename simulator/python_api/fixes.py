@@ -39,7 +39,8 @@ def fix(
 
     tests: those to pass, by default the whole suite. They, params, options, objective, actions, load and fault_s are as in `stress`.
     locks: what must stay as it is: kinds of change such as "timeouts", or options by their dotted path.
-    allow: "unsafe_retries" (of requests that are not idempotent) and "no_affinity". Either can break an application.
+    allow: "unsafe_retries" (of requests that are not idempotent), "no_affinity", "short_timeouts" (for responses) and "recent_version"
+    (of your proxy). Each can break a site.
     seeds: how many runs confirm a fix. The search uses other seeds.
     jobs: the number of processes, by default one per core. server, token: use that server's workers instead. Results are identical.
     interim: is called with the unconfirmed result while the search runs.

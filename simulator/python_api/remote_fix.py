@@ -43,7 +43,7 @@ def search_remotely(
         result = suite.read_result(latest["fix"], _RESULT, FORMAT)
         if result.report:
             result = replace(result, report=add_log_warnings(result.report, inputs))
-        documents = {fix.key: _fetch_scenario(client, suite, latest, fix.key) for fix in result.fixes}
+        documents = {fix.key: _fetch_scenario(client, suite, latest, fix.key) for fix in result.list_choices()}
         return Searched(result, {key: found for key, found in documents.items() if found}, SEARCH.locate_page(client, latest))
 
 

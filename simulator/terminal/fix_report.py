@@ -15,18 +15,22 @@ _STYLES = {"+": "green", "-": "red", "@": "dim", "#": "dim"}
 
 
 def write_search(page: Page, found: FixSearch) -> None:
-    """The result, also of a search that was stopped. A sentence that holds for both fixes appears with the first."""
+    """The result, also of a search that was stopped. A sentence that holds for several fixes appears with the first."""
     result, report = found.result, found.report
     page.verdict(TONES[report.severity] if report else Tone.WARNING, result.headline)
     for line in filter(None, (result.caveat, report.conditions if report else "")):
         page.prose(line, indent=2)
     _write_table(page, result)
-    if result.fixes and result.check_rows:
-        page.section("Further checks, which the search did not optimise")
+    choices = result.list_choices()
+    if choices and result.check_rows:
+        page.section("Further checks, which a fix must not make worse")
         write_turned_cells(page, result.checks, result.check_rows, result.measure)
-    for index, fix in enumerate(result.fixes):
+    for index, fix in enumerate(choices):
         _write_fix(page, found, fix)
-        _write_assumptions(page, fix, result.fixes[:index])
+        _write_assumptions(page, fix, choices[:index])
+    page.section("Withheld")
+    for sentence in result.withheld:
+        page.item(Tone.NOTE, sentence)
     page.section("Tried and rejected")
     for rejected in result.rejected:
         page.item(Tone.NOTE, rejected.text)

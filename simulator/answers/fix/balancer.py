@@ -1,6 +1,6 @@
 """The search for a fix in a load balancer: the functions of subjects.Subject."""
 
-from functools import partial
+from collections.abc import Mapping
 
 from simulator.answers.fix import balancer_texts
 from simulator.answers.fix.subjects import Inputs
@@ -8,17 +8,21 @@ from simulator.answers.stress import strategies
 from simulator.engine.clock import S
 from simulator.reports.fix.subject_texts import CandidateTexts, SetupTexts
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.fix.balancer.candidates import Applied, Candidates, ReadBack
+from simulator.scenarios.fix.balancer.candidates import Applied, Candidates
+from simulator.scenarios.fix.balancer.offers import sort_remedies
 from simulator.scenarios.fix.balancer.plan import BalancerPlan, build_scenario, plan_search
 from simulator.scenarios.fix.balancer.runs import BalancerSetup, build_setup, measure_test, read_scale
+from simulator.scenarios.fix.balancer.withholding import examine_site
 from simulator.scenarios.fix.fixed import with_options
 from simulator.scenarios.fix.request import FixRequest, read_request
 from simulator.scenarios.fix.tasks import Candidate, Task
+from simulator.scenarios.mistake import kept
 from simulator.scenarios.stress.strategies.cells import Runner
 from simulator.scenarios.stress.strategies.pilots import run_setup
 from simulator.scenarios.stress.strategies.timing import STEPS
 from simulator.scenarios.stress.suite import read_actions
 from simulator.scenarios.stress.tasks import Beat, Limits, Performed, Watched
+from simulator.systems.load_balancer.config import Config
 
 FEW_STEPS = 12
 """Samples cost a quarter of a small run. The search needs them only to see that a queue keeps growing."""
@@ -26,7 +30,10 @@ FEW_STEPS = 12
 
 def plan(document: ScenarioDocument, request: FixRequest, inputs: Inputs, limits: Limits) -> BalancerPlan:
     """See Subject."""
-    return plan_search(document, request, strategies.plan(document, request.as_stress(), inputs, limits), limits)
+    stress = request.as_stress()
+    tested = strategies.plan(document, stress, inputs, limits)
+    suite = strategies.plan(document, stress.model_copy(update={"tests": None}), inputs, limits) if stress.tests else tested
+    return plan_search(document, request, tested, suite, limits)
 
 
 def set_up(document: ScenarioDocument, plan: BalancerPlan, inputs: Inputs, beat: Beat) -> Performed:
@@ -37,9 +44,11 @@ def set_up(document: ScenarioDocument, plan: BalancerPlan, inputs: Inputs, beat:
     pilot["warnings"] = strategies.list_log_warnings(document, inputs)
     setup = build_setup(document, details, pilot, inputs)
     if not (pilot["log"] and pilot["log"]["withheld"]):
-        candidates = _build_candidates(document, plan, setup)
-        setup["menu"] = candidates.build_menu()
-        setup["details"]["permissions"] = sorted(candidates.list_permissions())
+        site = examine_site(document, [inputs[key] for key in document.recordings()])
+        offers = sort_remedies(_build_candidates(document, plan, setup), site)
+        setup["menu"] = offers.menu
+        setup["details"]["permissions"] = sorted(offers.permissions)
+        setup["details"]["withheld"] = [kept(sentence) for sentence in offers.withheld]
     return Performed(setup, runner.events, runner.requests)
 
 
@@ -63,32 +72,39 @@ def describe_setup(document: ScenarioDocument, plan: BalancerPlan, setup: Balanc
 
 def describe_candidate(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate) -> CandidateTexts:
     """See Subject."""
-    return balancer_texts.describe_candidate(document, setup, _apply(document, plan, setup, candidate))
+    return balancer_texts.describe_candidate(document, setup, _restore(document, plan, setup, candidate))
 
 
 def watch(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate, test: int) -> Watched:
     """It opens in the middle of the fault."""
-    own, changed = setup["details"], with_options(document, _apply(document, plan, setup, candidate).config.model_dump(mode="json"))
+    own, changed = setup["details"], with_options(document, _restore(document, plan, setup, candidate).config.model_dump(mode="json"))
     scenario = build_scenario(changed, plan["details"], "confirm", own["tests"][test], own["pilot"]["victims"])
     times_ns = [action.at_ns for action in read_actions(scenario["actions"])] or [0]
     until_ns = max(times_ns) if max(times_ns) > min(times_ns) else round(scenario["duration_s"] * S)
     return Watched(scenario, [], (min(times_ns) + until_ns) // 2)
 
 
-def _apply(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate) -> Applied:
-    applied = _build_candidates(document, plan, setup).apply(candidate)
-    assert applied is not None, "it has been measured"
-    return applied
+def _restore(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate) -> Applied:
+    return _build_candidates(document, plan, setup).restore(candidate)
 
 
 def _build_candidates(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup) -> Candidates:
-    rows = plan["details"]["stress"]["rows"]
-    return Candidates(document, read_request(plan["request"]), read_scale(setup), rows, _find_read_back(document))
+    rows, file = plan["details"]["stress"]["rows"], _ImportedFile(document) if document.proxy else None
+    return Candidates(document, read_request(plan["request"]), read_scale(setup), rows, file)
 
 
-def _find_read_back(document: ScenarioDocument) -> ReadBack | None:
-    if document.proxy is None:
-        return None
-    from simulator.importers.proxies.read_back import read_back  # only an imported scenario needs the importers
+class _ImportedFile:
+    """A candidates.ProxyFile. Its imports are local, because only an imported scenario needs the importers."""
 
-    return partial(read_back, document)
+    def __init__(self, document: ScenarioDocument) -> None:
+        self._document = document
+
+    def read_back(self, wanted: Mapping[str, object]) -> Mapping[str, object]:
+        from simulator.importers.proxies.read_back import read_back
+
+        return read_back(self._document, wanted)
+
+    def find_needed_version(self, config: Config) -> str:
+        from simulator.importers.proxies.versions import find_needed_version
+
+        return find_needed_version(self._document, config)

@@ -1,6 +1,6 @@
 """What the result of a search says about a load balancer's tests and candidates."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from simulator.answers.stress.strategies import list_input_warnings
 from simulator.engine.words import N_
@@ -18,11 +18,12 @@ from simulator.reports.stress.tables import describe_test
 from simulator.reports.units import duration, number, percent
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.balancer.candidates import Applied
-from simulator.scenarios.fix.balancer.checks import ALL_ERRORS, CHECKS
+from simulator.scenarios.fix.balancer.checks import BROKEN_BURST, BROKEN_URL, CHECKS, is_check
 from simulator.scenarios.fix.balancer.plan import BalancerPlan
 from simulator.scenarios.fix.balancer.runs import BalancerSetup, SetupDetails, read_scale
+from simulator.scenarios.fix.balancer.withholding import CONNECTION_LIMITS
 from simulator.scenarios.fix.request import read_request
-from simulator.scenarios.mistake import Phrase, restored
+from simulator.scenarios.mistake import Mistake, Phrase, restored
 from simulator.scenarios.recordings.fit_notes import OTHER_COUNT, SERVER_ERRORS
 from simulator.scenarios.stress.strategies.options import get_balancer
 from simulator.scenarios.stress.strategies.rows import misses_cookie, misses_weights
@@ -33,7 +34,12 @@ from simulator.systems.load_balancer.remedies.base import KINDS, Scale
 from simulator.systems.load_balancer.remedies.retries import repeats_more
 from simulator.systems.load_balancer.remedies.routing import has_affinity
 
-PERMISSIONS = {"unsafe_retries": N_("Retry requests that are not idempotent"), "no_affinity": N_("Drop client affinity")}
+PERMISSIONS = {
+    "unsafe_retries": N_("Retry requests that are not idempotent"),
+    "no_affinity": N_("Drop client affinity"),
+    "short_timeouts": N_("Shorten response timeouts"),
+    "recent_version": N_("Use directives that need a recent release"),
+}
 MORE_SERVERS = (N_("{count} more server"), N_("{count} more servers"))
 UNKNOWN_WORKERS = N_(
     "No limits were tried, because the log does not show for certain how many requests a server processes at once. "
@@ -44,13 +50,16 @@ CUT_OFF = N_(
     "Logged requests that failed at your timeout of {timeout}: {count}. They are not simulated, because the log cannot show "
     "how long they needed. If no server hung, raise that timeout."
 )
+EARLIER_SEARCH = N_(
+    "An earlier release found this fix, without checking it under open streams, bursts or a broken URL. Search again before you apply it."
+)
 IGNORED_COOKIE = N_("Your sticky sessions stay in the file, but were not simulated, so the numbers may be too good.")
 
 
 def describe_setup(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup) -> SetupTexts:
     """The stress test's own sentences, and the names of the checks."""
     own, details, allowed = setup["details"], plan["details"]["stress"], read_request(plan["request"]).allow
-    suite = [test for test in own["tests"] if not _is_check(test)]
+    suite = [test for test in own["tests"] if not is_check(test)]
     grid = Grid(document, details, {SETUP: own["pilot"]})
     columns, _unused = describe_tests(Grid(document, details | {"tests": suite}, grid.results))
     log = own["pilot"]["log"]
@@ -58,7 +67,7 @@ def describe_setup(document: ScenarioDocument, plan: BalancerPlan, setup: Balanc
     # `_list_warnings` has its own sentence on the log's failures.
     of_inputs = [text for text in list_input_warnings(document, own["pilot"]) if not _is_sentence(text, SERVER_ERRORS)]
     return SetupTexts(
-        (*columns, *(_describe_check(test) for test in own["tests"] if _is_check(test))),
+        (*columns, *(_describe_check(test) for test in own["tests"] if is_check(test))),
         describe_slo(grid.objective, details["has_default_slo"]),
         {kind: Phrase(title) for kind, title in KINDS.items()},
         tuple(Choice(key, Phrase(title), key in allowed) for key, title in PERMISSIONS.items() if key in (*own["permissions"], *allowed)),
@@ -68,6 +77,7 @@ def describe_setup(document: ScenarioDocument, plan: BalancerPlan, setup: Balanc
         joined(*reasons),
         grid.product_name,
         tuple(_list_doubts(grid.config, own, of_inputs)),
+        tuple(restored(stored) for stored in own.get("withheld", ()) if isinstance(stored, dict)),
     )
 
 
@@ -79,7 +89,8 @@ def describe_candidate(document: ScenarioDocument, setup: BalancerSetup, applied
         return CandidateTexts(config, (), (), size)
     changes = tuple(Change(item.key, item.kind, Phrase(item.title or item.phrase, **item.values)) for item in applied.remedies)
     lines, warnings = _describe_patch(document, applied) if document.proxy else (list_option_lines(document.options, applied.config), ())
-    warnings = (*warnings, *_warn_of_side_effects(applied))
+    earlier = () if "adds_by_hand" in setup else (Phrase(EARLIER_SEARCH),)
+    warnings = (*earlier, *warnings, *_warn_of_side_effects(applied))
     costs = tuple(_list_costs(get_balancer(document), applied))
     assumptions = tuple(_list_assumptions(document, setup, applied))
     return CandidateTexts(config, changes, lines, size, counted(added, MORE_SERVERS) if added else "", warnings, costs, assumptions)
@@ -96,14 +107,26 @@ def _is_sentence(text: str, template: str) -> bool:
     return isinstance(text, Phrase) and text.template == template
 
 
-def _is_check(test: PlannedTest) -> bool:
-    return test["key"] in CHECKS and not test["actions"]
-
-
 def _describe_check(test: PlannedTest) -> StressTest:
-    params = test["params"]
-    detail = percent(params["share"], 0) if test["key"] == ALL_ERRORS else Phrase(N_("{factor}×"), factor=number(params["factor"]))
-    return describe_test(CHECKS[test["key"]], {}, detail)
+    return describe_test(CHECKS[test["key"]], {}, _describe_size(test["params"]))
+
+
+def _describe_size(params: Mapping[str, float]) -> str:
+    """A few characters below the title of a check."""
+    match params:
+        case {"factor": factor, "seconds": seconds}:
+            return Phrase(N_("{factor}× for {time}"), factor=number(factor), time=duration(1000 * seconds))
+        case {"factor": factor}:
+            return Phrase(N_("{factor}×"), factor=number(factor))
+        case {"seconds": seconds}:
+            return duration(1000 * seconds)
+        case {"share": share}:
+            return percent(share, 0)
+        case {"rate": rate}:
+            return Phrase(N_("{rate}/s"), rate=number(rate))
+        case {"servers": servers}:
+            return counted(servers, SERVERS)
+    return number(params["count"])
 
 
 def _list_warnings(grid: Grid, scale: Scale) -> Iterator[str]:
@@ -132,24 +155,20 @@ def _describe_patch(document: ScenarioDocument, applied: Applied) -> tuple[tuple
         IGNORED_COOKIE: misses_cookie(document),
         IGNORED_WEIGHTS: misses_weights(document),
     }
-    warnings = (*(Phrase(text) for text, holds in doubts.items() if holds), *list_notes(document, config))
-    return tuple(DiffLine(line.kind, line.text) for line in list_lines(document, config)), warnings
+    try:
+        lines, notes = list_lines(document, config), list_notes(document, config)
+    except Mistake as refusal:  # the fix is from an earlier release
+        return list_option_lines(document.options, applied.config), (refusal.sentence,)
+    warnings = (*(Phrase(text) for text, holds in doubts.items() if holds), *notes)
+    return tuple(DiffLine(line.kind, line.text) for line in lines), warnings
 
 
 def _warn_of_side_effects(applied: Applied) -> Iterator[str]:
     """What no test shows."""
     config, keys = applied.config, {remedy.key for remedy in applied.remedies}
-    counts_failures = config.passive.on and any(
-        config.passive.max_fails if group.max_fails is None else group.max_fails for group in config.servers
-    )
-    can_eject_all = config.outliers.on and config.outliers.statuses and config.outliers.max_ejection_share >= 1
-    if (counts_failures and "retry_statuses" in keys) or (can_eject_all and keys & {"ejection", "brief_ejection"}):
-        yield Phrase(
-            N_("A 5xx response now counts against its server, so requests to one broken URL can take every server out of rotation.")
-        )
     if has_affinity(config) and config.retries.target != "same" and keys & {"retry_statuses", "retry_timeouts", "retry_elsewhere"}:
         yield Phrase(N_("A retry can move a client to another server although its own is up. Its session may be missing there."))
-    if keys & {"slot_connections", "double_connections", "queue_connections", "breaker"}:
+    if keys.intersection(CONNECTION_LIMITS):
         template = N_("The limit assumes a concurrency of {count} per server. If yours can process more at once, it lowers their capacity.")
         yield Phrase(template, count=_list_workers(applied.config))
 
@@ -177,12 +196,30 @@ def _list_assumptions(document: ScenarioDocument, setup: BalancerSetup, applied:
         modelled = N_("No request needs more than {timeout}: all but one in a thousand take up to {time} on an idle server.")
         values = {"timeout": duration(config.retries.try_timeout_ms), "time": duration(read_scale(setup).slowest_ms, 2)}
         yield Phrase(logged if document.recordings() else modelled, **values)
-    if "health_checks" in kinds and not config.health.queued:
-        yield Phrase(N_("An overloaded server still answers its health check in time."))
+    if "health_checks" in keys and config.health.path:
+        yield Phrase(N_("Every healthy server answers GET {path} with 2xx."), path=config.health.path)
+    if "health_checks" in kinds and not config.health.queued and not config.health.connect_only:
+        yield Phrase(N_("Under a lasting overload, a server still answers its health check in time."))
+    if _can_eject_all(config) and ("ejection" in kinds or "retry_statuses" in keys):
+        yield from _describe_broken_url(setup["details"]["tests"])
     if document.recordings():
         yield Phrase(N_("Concurrent requests that a server can process: {count}."), count=_list_workers(config))
     if any(remedy.added for remedy in applied.remedies):
         yield Phrase(N_("New servers are like your usual ones, and what they depend on can take the load."))
+
+
+def _can_eject_all(config: Config) -> bool:
+    """Whether 5xx responses can take every server out of rotation."""
+    thresholds = [config.passive.max_fails if group.max_fails is None else group.max_fails for group in config.servers]
+    is_skipped = config.passive.on and any(thresholds) and bool(config.retries.statuses)
+    return is_skipped or (config.outliers.on and bool(config.outliers.statuses) and config.outliers.max_ejection_share >= 1)
+
+
+def _describe_broken_url(tests: Sequence[PlannedTest]) -> Iterator[Phrase]:
+    params = {test["key"]: test["params"] for test in tests if is_check(test)}
+    if BROKEN_URL in params and BROKEN_BURST in params:
+        template = N_("A broken URL gets at most {rate} requests/s, or {count} at once. Many more could briefly eject every server.")
+        yield Phrase(template, rate=number(params[BROKEN_URL]["rate"]), count=number(params[BROKEN_BURST]["count"]))
 
 
 def _describe_repeats(document: ScenarioDocument, config: Config) -> Phrase:

@@ -33,7 +33,7 @@ main{grid-template-columns:minmax(0,3fr) minmax(0,2fr)}.best th{color:var(--acce
 
 def as_html(result: FixResult) -> str:
     """One page that loads nothing and runs no script. The result may be incomplete."""
-    sections = [_render_verdict(result), _render_tables(result), *map(_render_fix, result.fixes), _render_notes(result)]
+    sections = [_render_verdict(result), _render_tables(result), *map(_render_fix, result.list_choices()), _render_notes(result)]
     return render_document(result.title, result.slo, _RULES, join(sections))
 
 
@@ -63,7 +63,7 @@ def _render_tables(result: FixResult) -> SafeString:
     checks = NOTHING
     if result.checks and result.check_rows:
         table = _render_table(result, result.checks, result.check_rows)
-        checks = format_html("<details><summary>{}</summary>{}</details>", gettext("Checks that the search did not optimise"), table)
+        checks = format_html("<details><summary>{}</summary>{}</details>", gettext("Checks that a fix must not make worse"), table)
     return format_html(
         '<section class="card wide">{}{}{}{}{}</section>\n',
         render_text("h3", result.measure.heading),
@@ -120,6 +120,7 @@ def _render_sentences(sentences: Sequence[str]) -> list[SafeString]:
 
 def _render_notes(result: FixResult) -> SafeString:
     lists = {
+        gettext("Withheld"): _render_sentences(result.withheld),
         gettext("Tried and rejected"): _render_sentences([rejected.text for rejected in result.rejected]),
         gettext("Warnings"): _render_sentences(result.report.warnings if result.report else ()),
         gettext("Tests"): [render_item(test.title, test.reason) for test in (*result.tests, *result.checks)],

@@ -16,7 +16,7 @@ from pydantic import JsonValue
 from simulator.answers.fix.lanes import compare_runs
 from simulator.answers.fix.subjects import SUBJECTS, Inputs, load_subject
 from simulator.engine.words import N_
-from simulator.reports.fix.model import SERVERS, SETTINGS, FixResult
+from simulator.reports.fix.model import ALTERNATIVE, SERVERS, SETTINGS, FixResult
 from simulator.reports.fix.result import describe_search, describe_start, list_rows
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.conclusion import read_outcome
@@ -29,6 +29,7 @@ from simulator.scenarios.stress.tasks import Beat, Limits, Performed, Watched
 
 DEFAULT_LIMITS = Limits()
 KERNELS = 6
+CHOICES = (SETTINGS, SERVERS, ALTERNATIVE)
 
 
 class Stage(NamedTuple):
@@ -91,14 +92,14 @@ def watch_cell(document: ScenarioDocument, plan: Plan, results: Results, row: st
     seed = plan["seeds"]["confirm"][sorted(range(len(shares)), key=shares.__getitem__)[len(shares) // 2]]
     watch = partial(load_subject(plan["subject"]).watch, document, plan, evidence.setup)
     before, after = watch(ORIGINAL, column), watch(rows[row], column)
-    watched = compare_runs(before, after, is_fix=row in (SETTINGS, SERVERS)) if rows[row] else before
+    watched = compare_runs(before, after, is_fix=row in CHOICES) if rows[row] else before
     return watched._replace(document={**watched.document, "seed": seed})
 
 
 def apply_fix(document: ScenarioDocument, plan: Plan, results: Results, key: str) -> dict[str, JsonValue]:
     """The scenario with the fix of this key: with its own load and actions, and the SLO that was asked for. Raises Mistake."""
     rows = list_rows(read_outcome(results)) if SETUP in results else {}
-    if key not in (SETTINGS, SERVERS) or key not in rows:
+    if key not in CHOICES or key not in rows:
         raise Mistake("key", Phrase(N_("The search has found no fix “{key}”."), key=key[:100]), status=404)
     texts = load_subject(plan["subject"]).describe_candidate(document, plan, get_setup(results), rows[key])
     fixed, objective = with_options(document, texts.config), read_request(plan["request"]).objective

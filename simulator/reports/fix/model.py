@@ -11,8 +11,8 @@ from simulator.reports.model import Report, as_json
 from simulator.reports.stress.model import Measure, Slo, StressRow, StressTest
 
 FORMAT = "distviz-fix/1"
-OWN, SETTINGS, SERVERS = "own", "settings", "servers"
-"""The keys of the rows: the user's setup, the fix with settings only, and the one with more servers."""
+OWN, SETTINGS, SERVERS, ALTERNATIVE = "own", "settings", "servers", "alternative"
+"""The keys of the rows: the user's setup, the fix with settings only, the one with more servers, and the one that does harm."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +55,7 @@ class Fix:
 
 @dataclass(frozen=True, slots=True)
 class Rejected:
-    """A candidate that looked as good as a fix but does harm. key, test: open the run that shows it, like those of a cell."""
+    """Only in a search of release 0.5.0: a candidate that does harm. key, test: open the run that shows it, like those of a cell."""
 
     key: str
     test: str
@@ -76,7 +76,8 @@ class FixResult:
     """headline, caveat: the verdict and the line below it, or what has been found so far. report: None until all tasks are done.
 
     tests, rows: the table; without tests until the setup is done. checks, check_rows: the same rows in what the search did not optimise.
-    fixes: at most two; until `report` is there, they are not confirmed. best: the key of the one to show first, if there is one.
+    fixes: at most two, which make nothing worse; until `report` is there, they are not confirmed. best: the key of the one to show first.
+    alternative: it helps more, but its warnings say what it makes worse. withheld: a sentence on each kind of change that was not tried.
     passed: whether the user's setup passes every test. is_solved: whether it or a fix does. Both are None without a verdict.
     product: the name of the proxy whose file can be patched, if any. progress: from 0 to 1; it never falls.
     """
@@ -93,6 +94,8 @@ class FixResult:
     check_rows: tuple[StressRow, ...] = ()
     fixes: tuple[Fix, ...] = ()
     best: str = ""
+    alternative: Fix | None = None
+    withheld: tuple[str, ...] = ()
     rejected: tuple[Rejected, ...] = ()
     slo: Slo | None = None
     legend: Mapping[str, str] = field(default_factory=dict)
@@ -106,6 +109,10 @@ class FixResult:
     candidates: int = 0
     seeds: int = 0
     progress: float = 0.0
+
+    def list_choices(self) -> tuple[Fix, ...]:
+        """The fixes, and then the alternative."""
+        return (*self.fixes, self.alternative) if self.alternative else self.fixes
 
     def document(self, translate: Callable[[str], str] = gettext) -> dict[str, JsonValue]:
         """The result as JSON, by default in the active language."""

@@ -6,7 +6,7 @@ from dataclasses import replace
 from simulator.engine.words import N_
 from simulator.reports.fix import verdict
 from simulator.reports.fix.fixes import describe_fix, describe_rejected
-from simulator.reports.fix.model import OWN, SERVERS, SETTINGS, Choice, FixResult
+from simulator.reports.fix.model import ALTERNATIVE, OWN, SERVERS, SETTINGS, Choice, FixResult
 from simulator.reports.fix.subject_texts import CandidateTexts, SetupTexts
 from simulator.reports.fix.table import Entry, Sheet, build_row
 from simulator.reports.headline import headline
@@ -29,7 +29,7 @@ CHANGES = (N_("{count} change"), N_("{count} changes"))
 OTHER_CHANGES = (N_("{count} other change"), N_("{count} other changes"))
 BASIS = N_("Each cell pools {count} runs; all rows get the same requests.")
 FEW_RUNS = N_("Your setup has {count} runs in each cell. A fix has fewer, and other requests, until it is confirmed.")
-TITLES = {SETTINGS: N_("{letter}. Settings only"), SERVERS: N_("{letter}. With more servers")}
+TITLES = {SETTINGS: N_("{letter}. Settings only"), SERVERS: N_("{letter}. With more servers"), ALTERNATIVE: N_("Alternative")}
 
 
 def describe_start(document: ScenarioDocument, plan: Plan) -> FixResult:
@@ -42,7 +42,8 @@ def describe_start(document: ScenarioDocument, plan: Plan) -> FixResult:
 
 def list_rows(outcome: Outcome) -> dict[str, Candidate]:
     """The candidates by the key of their row, with the rejected ones."""
-    fixes = {key: found.candidate for key, found in ((SETTINGS, outcome.settings), (SERVERS, outcome.servers)) if found}
+    choices = {SETTINGS: outcome.settings, SERVERS: outcome.servers, ALTERNATIVE: outcome.alternative}
+    fixes = {key: found.candidate for key, found in choices.items() if found}
     return {OWN: ORIGINAL, **fixes, **{f"rejected-{index + 1}": rival for index, (rival, _test) in enumerate(outcome.rejected)}}
 
 
@@ -52,19 +53,23 @@ def describe_search(start: FixResult, outcome: Outcome, texts: SetupTexts, descr
     evidence, locks = sheet.evidence, read_request(start.request).locks
     found = [(key, fix) for key, fix in ((SETTINGS, outcome.settings), (SERVERS, outcome.servers)) if fix]
     fixes = [Entry(key, letter, fix.candidate, describe(fix.candidate), fix.needs) for letter, (key, fix) in zip("AB", found, strict=False)]
+    other = outcome.alternative
+    alternative = Entry(ALTERNATIVE, "", other.candidate, describe(other.candidate), other.needs) if other else None
+    entries = [own, *fixes, alternative] if alternative else [own, *fixes]
     best = verdict.recommend_fix(sheet, fixes).fix
     heading, caveat = verdict.describe_progress(sheet, fixes)
-    checks = evidence.checks if fixes else []
+    checks = evidence.checks if entries[1:] else []
     result = replace(
         start,
         headline=heading,
         caveat=caveat,
         tests=tuple(texts.tests[test] for test in evidence.goals),
-        rows=_build_rows(sheet, [own, *fixes], evidence.goals, best),
+        rows=_build_rows(sheet, entries, evidence.goals, best),
         checks=tuple(texts.tests[test] for test in checks),
-        check_rows=_build_rows(sheet, [own, *fixes], checks, best) if checks else (),
+        check_rows=_build_rows(sheet, entries, checks, best) if checks else (),
         fixes=tuple(describe_fix(sheet, entry) for entry in fixes),
         best=best.key if best else "",
+        alternative=describe_fix(sheet, alternative) if alternative else None,
         slo=texts.slo,
         legend=LEGEND,
         basis=Phrase(FEW_RUNS if any(entry.needs is None for entry in fixes) else BASIS, count=number(start.seeds)),
@@ -79,9 +84,11 @@ def describe_search(start: FixResult, outcome: Outcome, texts: SetupTexts, descr
     )
     if outcome.tasks:
         return result
-    rivals = zip([*list_rows(outcome)][1 + len(fixes) :], outcome.rejected, strict=True)
+    rivals = zip([*list_rows(outcome)][len(entries) :], outcome.rejected, strict=True)
     rejected = tuple(describe_rejected(sheet, key, rival, describe(rival), test) for key, (rival, test) in rivals)
-    return _refuse(result, texts) if texts.refusal else _add_verdict(replace(result, rejected=rejected), sheet, own, fixes)
+    if texts.refusal:
+        return _refuse(result, texts)
+    return _add_verdict(replace(result, rejected=rejected), sheet, own, fixes, alternative)
 
 
 def _build_rows(sheet: Sheet, entries: Sequence[Entry], tests: Sequence[int], best: Entry | None) -> tuple[StressRow, ...]:
@@ -95,7 +102,7 @@ def _name_row(entry: Entry) -> Phrase:
 def _annotate_row(entry: Entry) -> str:
     """It counts servers as the headline does."""
     settings, added = sum(change.kind != SERVERS for change in entry.texts.changes), entry.texts.added
-    if entry.key == SETTINGS:
+    if entry.key in (SETTINGS, ALTERNATIVE):
         return counted(settings, CHANGES)
     if entry.key == OWN or not added:
         return entry.texts.size
@@ -109,7 +116,7 @@ def _refuse(result: FixResult, texts: SetupTexts) -> FixResult:
     return replace(result, headline=heading, caveat=texts.refusal, report=report)
 
 
-def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[Entry]) -> FixResult:
+def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[Entry], alternative: Entry | None) -> FixResult:
     texts, counts = sheet.texts, [len(sheet.list_passed(entry)) for entry in (own, *fixes)]
     passed, is_solved = counts[0] == len(result.tests), len(result.tests) in counts
     findings = [
@@ -118,7 +125,7 @@ def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[En
     report = Report(
         "fix",
         Severity.OK if passed else Severity.WARNING if fixes else Severity.FAILURE,
-        headline(texts.marks, verdict.list_claims(sheet, own, fixes)),
+        headline(texts.marks, verdict.list_claims(sheet, own, fixes, alternative)),
         result.basis,
         tuple(capitalised(text) for text in (*texts.marks, *texts.assumptions)),
         tuple(findings),
@@ -128,5 +135,7 @@ def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[En
         late_ms=sheet.evidence.objective.below_ms,
     )
     doubts = verdict.list_doubts(sheet, own, fixes)
-    caveat = joined(*doubts, verdict.write_caveat(sheet, own, fixes, result.seeds), verdict.name_restrictions(result))
-    return replace(result, headline=report.headline, caveat=caveat, report=report, passed=passed, is_solved=is_solved)
+    reach = verdict.write_caveat(sheet, own, fixes, result.seeds)
+    caveat = joined(*doubts, reach, verdict.introduce_alternative(sheet, alternative), verdict.name_restrictions(result))
+    withheld = () if passed else texts.withheld
+    return replace(result, headline=report.headline, caveat=caveat, withheld=withheld, report=report, passed=passed, is_solved=is_solved)

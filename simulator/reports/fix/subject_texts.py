@@ -15,7 +15,7 @@ class SetupTexts:
 
     marks: what the headline itself must admit, such as "with example traffic". assumptions: fragments, as in a Report.
     refusal: a sentence on why there can be no verdict, such as a log that the model does not reproduce. Nothing is searched then.
-    doubts: sentences on inputs that may not belong together, which stand beside the headline.
+    doubts: sentences on inputs that may not belong together, which stand beside the headline. withheld: as in a FixResult.
     """
 
     tests: tuple[StressTest, ...]
@@ -28,6 +28,7 @@ class SetupTexts:
     refusal: str = ""
     product: str = ""
     doubts: tuple[str, ...] = ()
+    withheld: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

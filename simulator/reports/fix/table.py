@@ -6,12 +6,13 @@ from dataclasses import dataclass
 from simulator.engine.words import N_
 from simulator.judges.statistics import mean_interval
 from simulator.reports.fix.subject_texts import CandidateTexts, SetupTexts
-from simulator.reports.sentences import quoted
+from simulator.reports.sentences import quoted, sentence
 from simulator.reports.stress.measures import FAILED_OR_LATE, P99, choose_state, format_estimate, format_share
 from simulator.reports.stress.model import StressCell, StressRow, Value
 from simulator.reports.stress.tables import count_passes
 from simulator.reports.units import duration, number
 from simulator.scenarios.fix.evidence import ORIGINAL, Evidence, Score
+from simulator.scenarios.fix.harm import Harm, HarmKind, find_harm
 from simulator.scenarios.fix.necessity import Need
 from simulator.scenarios.fix.tasks import Candidate, Flaw, Phase
 from simulator.scenarios.mistake import Phrase
@@ -23,6 +24,12 @@ FLAWS: dict[Flaw, str] = {
     "single_point": N_("single point of failure"),
     "messages": N_("unprocessed messages"),
     "hanging": N_("hanging users"),
+}
+HARMS: dict[HarmKind, str] = {
+    "failed_or_late": N_("in “{test}”, {after} of the requests fail or are late instead of {before}"),
+    "unrepeatable": N_("in “{test}”, {after} of the requests that cannot be retried, such as POSTs, fail or are late instead of {before}"),
+    "failed": N_("in “{test}”, {after} of the requests fail with an error instead of {before}"),
+    "verdict": N_("“{test}” no longer passes, with {after} failed or late instead of {before}"),
 }
 
 
@@ -78,12 +85,20 @@ class Sheet:
         """The goals that it is known to pass."""
         return [test for test in self.evidence.goals if (score := self.find(entry, test)) and score.passes]
 
-    def is_worse(self, entry: Entry, test: int) -> bool:
-        """Whether a confirmed fix is clearly worse than the user's setup, or fails where that passes."""
-        after, before = (self.evidence.find("confirm", candidate, test) for candidate in (entry.candidate, ORIGINAL))
-        if entry.needs is None or after is None or before is None:
-            return False
-        return after.is_worse_than(before) or (before.passes and not after.passes)
+    def find_harm(self, entry: Entry, test: int) -> Harm | None:
+        """None also until it has been confirmed."""
+        is_measured = all(self.evidence.find("confirm", candidate, test) for candidate in (entry.candidate, ORIGINAL))
+        return find_harm(self.evidence, "confirm", entry.candidate, test) if entry.needs is not None and is_measured else None
+
+    def list_harm(self, entry: Entry) -> list[Harm]:
+        """In the goals and checks, the largest rise first."""
+        harms = [harm for test in self.evidence.tests if (harm := self.find_harm(entry, test))]
+        return sorted(harms, key=lambda harm: harm.before - harm.after)
+
+    def describe_harm(self, harm: Harm) -> Phrase:
+        """A clause with both numbers."""
+        before, after = (format_share(share, self.evidence.objective.error_budget) for share in (harm.before, harm.after))
+        return Phrase(HARMS[harm.kind], test=self.name(harm.test), before=before, after=after)
 
 
 def build_row(sheet: Sheet, entry: Entry, title: str, note: str, tests: Sequence[int], is_best: bool) -> StressRow:
@@ -97,16 +112,16 @@ def _describe_cell(sheet: Sheet, entry: Entry, test: int) -> StressCell:
     score = sheet.find(entry, test)
     if score is None:
         return StressCell("pending")
-    is_worse = sheet.is_worse(entry, test)
+    harm = sheet.find_harm(entry, test)
     p99_ms = score.measured["p99_ms"]
     values = {FAILED_OR_LATE: Value(score.share, sheet.format(score), _find_half(score)), P99: Value(p99_ms, duration(p99_ms, 2))}
     watch = N_("Watch before and after") if entry.candidate else N_("Watch this run")
     return StressCell(
         choose_state(score.passes, score.share),
         values,
-        Phrase(N_("worse")) if is_worse else sheet.name_flaw(score),
-        is_worse,
-        comparison=_compare(sheet, entry, test, score),
+        Phrase(N_("worse")) if harm else sheet.name_flaw(score),
+        harm is not None,
+        comparison=sentence(sheet.describe_harm(harm)) if harm else _compare(sheet, entry, test, score),
         watch=Phrase(watch),
     )
 

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from simulator.engine.words import N_
-from simulator.reports.fix.fixes import find_most_improved, list_worse
-from simulator.reports.fix.model import SERVERS, SETTINGS, FixResult
+from simulator.reports.fix.fixes import find_most_improved
+from simulator.reports.fix.model import ALTERNATIVE, SERVERS, SETTINGS, FixResult
 from simulator.reports.fix.table import Entry, Sheet
 from simulator.reports.sentences import counted, enumerated, joined, listed
 from simulator.reports.units import number, percent
@@ -35,21 +35,18 @@ class Recommendation(NamedTuple):
 
 
 def recommend_fix(sheet: Sheet, fixes: Sequence[Entry]) -> Recommendation:
-    """Settings are free. More servers come first only if the usual load or the user's own faults need them, or the settings do harm."""
+    """Settings are free. More servers come first only if the usual load or the user's own faults need them."""
     if len(fixes) < 2:
         return Recommendation(fixes[0] if fixes else None)
     settings, servers = fixes
     with_settings, with_servers = _list_first_passed(sheet, settings), _list_first_passed(sheet, servers)
-    avoids_harm = _does_harm(sheet, settings) and not _does_harm(sheet, servers)
-    needs_servers = len(with_servers) > len(with_settings) or (len(with_servers) == len(with_settings) and avoids_harm)
-    if not needs_servers:
+    if len(with_servers) <= len(with_settings):
         return Recommendation(settings, Phrase(N_("Fix A comes first, because it needs no more servers.")))
-    if gained := [sheet.quote(test) for test in with_servers if test not in with_settings]:
-        return Recommendation(servers, Phrase(N_("Fix B comes first, because only it passes {tests}."), tests=listed(gained)))
-    return Recommendation(servers, Phrase(N_("Fix B comes first, because Fix A makes a test worse.")))
+    gained = [sheet.quote(test) for test in with_servers if test not in with_settings]
+    return Recommendation(servers, Phrase(N_("Fix B comes first, because only it passes {tests}."), tests=listed(gained)))
 
 
-def list_claims(sheet: Sheet, own: Entry, fixes: Sequence[Entry]) -> list[str]:
+def list_claims(sheet: Sheet, own: Entry, fixes: Sequence[Entry], alternative: Entry | None) -> list[str]:
     """Clauses for the headline, the fullest first."""
     by_key, total = {entry.key: entry for entry in fixes}, len(sheet.evidence.goals)
     now = Phrase(N_("your setup passes {passed} of {all}"), passed=number(len(sheet.list_passed(own))), all=number(total))
@@ -58,13 +55,15 @@ def list_claims(sheet: Sheet, own: Entry, fixes: Sequence[Entry]) -> list[str]:
     load = sheet.evidence.setup["load"]
     overload = Phrase(N_("the load reaches {load} of the capacity"), load=percent(load, 0)) if load >= 1 else None
     if not fixes:
-        return [Phrase(BOTH, first=Phrase(N_("no fix was found")), second=overload or now)]
+        missing = N_("no fix was found that makes nothing worse") if alternative else N_("no fix was found")
+        return [Phrase(BOTH, first=Phrase(missing), second=overload or now)]
     settings = _claim_settings(sheet, own, by_key[SETTINGS]) if SETTINGS in by_key else None
     if SERVERS not in by_key:
         assert settings is not None
         return [Phrase(BOTH, first=settings, second=overload or now), settings]
     servers = _claim_servers(sheet, by_key[SERVERS])
-    firsts = [overload, settings, Phrase(N_("settings help") if settings else N_("no setting is enough"))]
+    no_settings = N_("no harmless setting is enough") if alternative else N_("no setting is enough")
+    firsts = [overload, settings, Phrase(N_("settings help") if settings else no_settings)]
     return [Phrase(BOTH, first=first, second=servers) for first in firsts if first]
 
 
@@ -75,14 +74,24 @@ def write_caveat(sheet: Sheet, own: Entry, fixes: Sequence[Entry], seeds: int) -
         is_passed = sheet.list_passed(own) == sheet.evidence.goals
         passed = N_("Each test had {seeds} runs. Another fault, or a larger one, may still break it.")
         searched = N_("None of {candidates} candidates was better than your setup without doing harm elsewhere.")
-        template = passed if is_passed else searched if sheet.evidence.setup["menu"] else N_("No remedy applies that is not locked.")
+        template = (
+            passed if is_passed else searched if sheet.evidence.setup["menu"] else N_("No remedy applies that is not locked or withheld.")
+        )
         return Phrase(template, **values)
-    harm = [
-        Phrase(N_("Fix {letter} is worse than your setup in {tests}."), letter=entry.letter, tests=_list_rises(sheet, entry, worse))
-        for entry in fixes
-        if (worse := list_worse(sheet, entry))
-    ]
-    return joined(counted(len(fixes), SMALLEST, **values), *harm, recommend_fix(sheet, fixes).reason)
+    template = N_("Fix {letter} is worse than your setup: {harm}.")
+    # Only a search of an earlier release has such a fix.
+    warnings = [Phrase(template, letter=fix.letter, harm=sheet.describe_harm(harm)) for fix in fixes for harm in sheet.list_harm(fix)[:1]]
+    return joined(counted(len(fixes), SMALLEST, **values), *warnings, recommend_fix(sheet, fixes).reason)
+
+
+def introduce_alternative(sheet: Sheet, alternative: Entry | None) -> str:
+    """Its gain and its worst harm."""
+    harms = sheet.list_harm(alternative) if alternative else []
+    if alternative is None or not harms:
+        return ""
+    template = N_("An alternative passes {passed} of {all} tests, but does harm: {harm}.")
+    passed, total = len(sheet.list_passed(alternative)), len(sheet.evidence.goals)
+    return Phrase(template, passed=number(passed), all=number(total), harm=sheet.describe_harm(harms[0]))
 
 
 def list_doubts(sheet: Sheet, own: Entry, fixes: Sequence[Entry]) -> list[str]:
@@ -96,7 +105,7 @@ def list_doubts(sheet: Sheet, own: Entry, fixes: Sequence[Entry]) -> list[str]:
 def name_restrictions(result: FixResult) -> str:
     """What the search was not allowed to change. A permission is mentioned only while the settings leave a test failing."""
     locks = [lock.title for lock in result.locks if lock.is_chosen]
-    is_open = all(row.passed < len(result.tests) for row in result.rows if row.key != SERVERS)
+    is_open = all(row.passed < len(result.tests) for row in result.rows if row.key not in (SERVERS, ALTERNATIVE))
     withheld = [permission.title for permission in result.permissions if is_open and not permission.is_chosen]
     return joined(
         Phrase(N_("Locked: {items}."), items=enumerated(locks)) if locks else "",
@@ -114,24 +123,9 @@ def describe_progress(sheet: Sheet, fixes: Sequence[Entry]) -> tuple[Phrase, Phr
     return Phrase(template, passed=number(len(sheet.list_passed(best))), all=number(len(sheet.evidence.goals))), caveat
 
 
-def _list_rises(sheet: Sheet, entry: Entry, tests: Sequence[int]) -> str:
-    def describe(test: int) -> Phrase:
-        after, before = (sheet.evidence.get("confirm", row, test) for row in (entry.candidate, ORIGINAL))
-        if flaw := sheet.name_flaw(after):
-            return Phrase(N_("{test} ({share})"), test=sheet.quote(test), share=flaw)
-        values = {"test": sheet.quote(test), "after": sheet.format(after), "before": sheet.format(before)}
-        return Phrase(N_("{test} ({after} instead of {before})"), **values)
-
-    return listed(map(describe, tests))
-
-
 def _list_first_passed(sheet: Sheet, entry: Entry) -> list[int]:
     """Those of its passed tests that have the usual load or the user's own faults."""
     return [test for test in sheet.list_passed(entry) if sheet.evidence.is_first(test)]
-
-
-def _does_harm(sheet: Sheet, entry: Entry) -> bool:
-    return any(sheet.is_worse(entry, test) for test in sheet.evidence.goals)
 
 
 def _claim_settings(sheet: Sheet, own: Entry, entry: Entry) -> Phrase:

@@ -95,7 +95,7 @@ def _write_patch(document: ScenarioDocument, plan: Plan, results: Results, key: 
 def _find_confirmed(result: FixResult, key: str) -> Fix:
     if result.report is None:
         raise Mistake("key", N_("Only a confirmed fix has a patch, and this search has not finished."), status=409)
-    for fix in result.fixes:
+    for fix in result.list_choices():
         if fix.key == key:
             return fix
     raise Mistake("key", N_("The search has no fix with this key."), status=404)

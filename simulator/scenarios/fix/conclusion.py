@@ -4,7 +4,7 @@ A later release may take another course, and would then ask for measurements tha
 a search still opens with the fixes that it found.
 """
 
-from typing import TypedDict, cast
+from typing import NotRequired, TypedDict, cast
 
 from simulator.scenarios.fix.evidence import Evidence, Losses
 from simulator.scenarios.fix.necessity import Need, NeedKind
@@ -24,19 +24,24 @@ class _StoredRival(TypedDict):
 
 
 class Conclusion(TypedDict):
-    """A fix is the list of its changes in their order, which a database would not keep for the keys of an object. Empty: no such fix."""
+    """A fix is the list of its changes in their order, which a database would not keep for the keys of an object. Empty: no such fix.
+
+    rejected: the harmful candidates that release 0.5.0 showed in place of an alternative.
+    """
 
     settings: list[_StoredNeed]
     servers: list[_StoredNeed]
-    rejected: list[_StoredRival]
+    alternative: NotRequired[list[_StoredNeed]]
+    rejected: NotRequired[list[_StoredRival]]
 
 
 def conclude(results: Results) -> Conclusion:
     """The result of CONCLUSION. results: those of a finished search."""
     outcome = search(results)
     assert not outcome.tasks, "the search has finished"
-    rejected = [_StoredRival(candidate=[*candidate], test=test) for candidate, test in outcome.rejected]
-    return Conclusion(settings=_write_fix(outcome.settings), servers=_write_fix(outcome.servers), rejected=rejected)
+    return Conclusion(
+        settings=_write_fix(outcome.settings), servers=_write_fix(outcome.servers), alternative=_write_fix(outcome.alternative)
+    )
 
 
 def read_outcome(results: Results, losses: Losses | None = None) -> Outcome:
@@ -44,8 +49,9 @@ def read_outcome(results: Results, losses: Losses | None = None) -> Outcome:
     if CONCLUSION not in results:
         return search(results, losses)
     stored = cast(Conclusion, results[CONCLUSION])
-    rejected = [(tuple(rival["candidate"]), rival["test"]) for rival in stored["rejected"]]
-    return Outcome(Evidence(results), _read_fix(stored["settings"]), _read_fix(stored["servers"]), rejected, progress=1.0)
+    rejected = [(tuple(rival["candidate"]), rival["test"]) for rival in stored.get("rejected", ())]
+    settings, servers, alternative = map(_read_fix, (stored["settings"], stored["servers"], stored.get("alternative", [])))
+    return Outcome(Evidence(results), settings, servers, alternative, rejected, progress=1.0)
 
 
 def _write_fix(found: Found | None) -> list[_StoredNeed]:

@@ -1,20 +1,22 @@
 """The measurements that the search has so far. Asking for another one interrupts it, and it starts over once that is there."""
 
 from collections.abc import Iterable, Sequence
+from copy import copy
 from dataclasses import dataclass
 from functools import cached_property
-from typing import cast
+from typing import NamedTuple, cast
 
 from simulator.judges.objective import Objective
 from simulator.judges.ordering import Verdict
 from simulator.judges.shares import relate_shares
-from simulator.scenarios.fix.tasks import Candidate, Measured, Phase, Results, Task, get_setup
+from simulator.scenarios.fix.tasks import Candidate, Measured, Phase, Results, Role, Task, get_setup
 
 ORIGINAL: Candidate = ()
 TASKS = 16
 """A stage is cut into about so many tasks, or one for each candidate. Fewer would leave cores idle, and each has to build its options."""
 
-Losses = dict[tuple[Phase, Candidate, int], float]
+Losses = dict[tuple[Phase, Candidate, int, bool], float]
+"""By phase, candidate, test and whether that is a goal."""
 
 
 class Pending(Exception):
@@ -23,6 +25,13 @@ class Pending(Exception):
     def __init__(self, tasks: list[Task]) -> None:
         super().__init__()
         self.tasks = tasks
+
+
+class Part(NamedTuple):
+    """Some of a test's requests, and the share of them that failed or were late."""
+
+    counted: int
+    share: float
 
 
 @dataclass(frozen=True)
@@ -51,9 +60,17 @@ class Score:
         """Of the requests that failed, for which an SLO may have a smaller budget."""
         return self.measured["failed"] / max(1, self.counted)
 
-    @property
+    @cached_property
+    def unrepeatable(self) -> Part:
+        """The requests that must not be repeated."""
+        if "unrepeatable" not in self.measured:
+            return Part(self.counted, self.share)
+        counted, harmed = self.measured["unrepeatable"]
+        return Part(counted, harmed / max(1, counted))
+
+    @cached_property
     def shares(self) -> list[float]:
-        """The same for each seed."""
+        """The share of the requests that failed or were late, for each seed."""
         return [harmed / max(1, counted) for harmed, counted in zip(self.measured["harmed"], self.measured["counted"], strict=True)]
 
     def is_worse_than(self, other: "Score") -> bool:
@@ -82,6 +99,13 @@ class Evidence:
             for test, measured in zip(task.tests, cast(list[Measured], result), strict=True)
         }
 
+    def widen(self) -> "Evidence":
+        """The same measurements, with the goals that the search has if the user selects no tests."""
+        whole = copy(self)
+        whole.goals = [test for test in self.tests if self.is_in_suite(test)]
+        whole.checks = [test for test in self.tests if not self.is_in_suite(test)]
+        return whole
+
     def require(self, phase: Phase, candidates: Iterable[Candidate], tests: Sequence[int]) -> list[Candidate]:
         """Those of `candidates` whose remedies go together. Raises Pending until all have been measured in `tests`."""
         return self.require_each(phase, [(candidate, tests) for candidate in candidates])
@@ -104,7 +128,16 @@ class Evidence:
 
     def is_first(self, test: int) -> bool:
         """Whether it has the usual load or the scenario's own faults."""
-        return self.setup["tests"][test]["role"] == "first"
+        return self._find_suite_role(test) == "first"
+
+    def is_in_suite(self, test: int) -> bool:
+        """Whether it is a goal, or would be one if the user had not left it out."""
+        return self._find_suite_role(test) != "check"
+
+    def list_states(self, candidate: Candidate) -> list[Candidate]:
+        """What the user can end up with: the candidate, and if its servers are added by hand, its settings alone."""
+        added = {item["key"] for item in self.setup["menu"] if item["added"] and self.setup.get("adds_by_hand")}
+        return [candidate, tuple(key for key in candidate if key not in added)]
 
     def list_passed(self, phase: Phase, candidate: Candidate) -> list[int]:
         """The goals that it passes."""
@@ -113,6 +146,10 @@ class Evidence:
     def count_candidates(self) -> int:
         """Those that have been simulated, without the user's setup."""
         return len({candidate for _phase, candidate, _test in self._scores} - {ORIGINAL})
+
+    def _find_suite_role(self, test: int) -> Role:
+        planned = self.setup["tests"][test]
+        return planned.get("suite_role", planned["role"])
 
 
 def _divide(phase: Phase, cells: Sequence[tuple[Candidate, int]]) -> list[Task]:

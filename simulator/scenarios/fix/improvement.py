@@ -1,15 +1,16 @@
 """The local search over settings: screen all neighbours in the tests that go badly, and measure the most promising in all tests."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from simulator.scenarios.fix.evidence import ORIGINAL, Evidence
-from simulator.scenarios.fix.loss import CHANGE_COST, measure_harm, measure_loss, measure_test
+from simulator.scenarios.fix.harm import does_harm, require_harm
+from simulator.scenarios.fix.loss import CHANGE_COST, measure_benefit, measure_loss, measure_test
 from simulator.scenarios.fix.menu import Menu, remove
 from simulator.scenarios.fix.tasks import Candidate
 
 SCREENED_TESTS, SINGLES, MERGES = 5, 2, 3
 """In one round: the tests in which neighbours are screened, and the finalists that are neighbours or combine several."""
-RESCREENED = 10
+RESCREENED, HARMED_TESTS = 10, 4
 NOTICEABLE = 2 * CHANGE_COST
 """A test with a smaller loss is not worth screening, and a round with a smaller gain is the last."""
 NOISE = CHANGE_COST / 3
@@ -19,23 +20,29 @@ Gains = dict[str, float]
 
 
 def improve(evidence: Evidence, menu: Menu, start: Candidate, rounds: int, finalists: list[Candidate]) -> Iterator[Candidate]:
-    """The best candidate after each round. start: measured in all tests. finalists: gets all that have been measured in the goals."""
-    best, harmed, gains = start, list[int](), Gains()
+    """The best harmless candidate after each round. start: measured in all tests. finalists: gets all that were measured in the goals."""
+    best = centre = start
+    harmed, gains = list[int](), Gains()
     for _round in range(rounds):
-        tests = _choose_tests(evidence, best, harmed)
-        screened = _screen(evidence, menu, best, tests, gains) if tests else []
-        contenders = evidence.require("search", _choose_contenders(evidence, menu, best, tests, screened, finalists), evidence.goals)
-        if not contenders:
-            return
+        tests = _choose_tests(evidence, centre, harmed)
+        screened = _screen(evidence, menu, centre, tests, gains) if tests else []
+        contenders = evidence.require("search", _choose_contenders(evidence, menu, centre, tests, screened, finalists), evidence.goals)
         finalists += contenders
-        winner, checked = _choose_winner(evidence, best, contenders)
-        gain = measure_loss(evidence, "search", best, evidence.tests) - measure_loss(evidence, "search", winner, evidence.tests)
-        # If the best screened candidates failed elsewhere, the next round looks there too.
-        harmed = _list_harmed(evidence, contenders, checked) if winner == best else []
-        best = winner
+        winner, harmful = _choose_winner(evidence, best, contenders)
+        gain = measure_benefit(evidence, "search", winner) - measure_benefit(evidence, "search", best)
+        # Later rounds also screen where these did harm, so that their like do not become the contenders again.
+        harmed = [*dict.fromkeys([*harmful.values(), *harmed])][:HARMED_TESTS]
+        was_repair, best = centre != best, winner
         yield best
-        if gain < NOTICEABLE and not harmed:
+        if gain < NOTICEABLE and not harmful and not was_repair:
             return
+        centre = best if was_repair else _choose_centre(evidence, best, harmful)
+
+
+def _choose_centre(evidence: Evidence, best: Candidate, harmful: Iterable[Candidate]) -> Candidate:
+    """The candidate whose neighbours come next. It is a harmful one if that is good enough to look for a change that removes its harm."""
+    rivals = evidence.require("search", [best, *harmful], evidence.tests)
+    return min(rivals, key=lambda rival: measure_loss(evidence, "search", rival, evidence.tests))
 
 
 def _choose_tests(evidence: Evidence, best: Candidate, harmed: Sequence[int]) -> list[int]:
@@ -97,29 +104,20 @@ def _merge(evidence: Evidence, menu: Menu, best: Candidate, ranked: Sequence[Can
         yield merged
 
 
-def _choose_winner(evidence: Evidence, best: Candidate, contenders: Sequence[Candidate]) -> tuple[Candidate, list[Candidate]]:
-    """The winner, and those that were measured in the checks. Checks only add to a loss, so most contenders need none."""
-    checked: list[Candidate] = []
-    for contender in sorted(contenders, key=lambda other: _blur(measure_loss(evidence, "search", other, evidence.goals))):
-        least = measure_loss(evidence, "search", best, evidence.tests) - NOISE
-        if measure_loss(evidence, "search", contender, evidence.goals) >= least:
+def _choose_winner(evidence: Evidence, best: Candidate, contenders: Sequence[Candidate]) -> tuple[Candidate, dict[Candidate, int]]:
+    """The best harmless candidate, and the better ones with the test that each harms most. Worse contenders need no checks."""
+    harmful = {}
+    least = measure_benefit(evidence, "search", best) + NOISE
+    for contender in sorted(contenders, key=lambda other: -_blur(measure_benefit(evidence, "search", other))):
+        if measure_benefit(evidence, "search", contender) <= least:
             continue
-        checked += evidence.require("search", [contender], evidence.checks)
-        if measure_loss(evidence, "search", contender, evidence.tests) < least:
-            best = contender
-    return best, checked
+        if not does_harm(evidence, "search", contender):
+            return contender, harmful
+        harms = require_harm(evidence, "search", contender, evidence.tests)
+        harmful[contender] = max(harms, key=lambda harm: harm.after - harm.before).test
+    return best, harmful
 
 
 def _blur(loss: float) -> int:
     """A sort key that lets the order of the menu decide between candidates that differ only by noise."""
     return round(loss / CHANGE_COST)
-
-
-def _list_harmed(evidence: Evidence, contenders: Sequence[Candidate], checked: Sequence[Candidate]) -> list[int]:
-    """For each contender, the test that it harms most."""
-    harmed = []
-    for contender in contenders:
-        tests = evidence.tests if contender in checked else evidence.goals
-        harm, test = max((measure_harm(evidence, "search", contender, test), test) for test in tests)
-        harmed += [test] if harm > NOTICEABLE else []
-    return harmed

@@ -1,15 +1,15 @@
-"""How bad a candidate is, as one number. Its unit is one failed test."""
+"""How bad a candidate is, as one number whose unit is a failed test. It only ranks candidates: harm.py decides which may be a fix."""
 
 from collections.abc import Iterable
 from math import log10
 
 from simulator.scenarios.fix.evidence import ORIGINAL, Evidence, Score
+from simulator.scenarios.fix.harm import find_harm
 from simulator.scenarios.fix.tasks import Candidate, Phase
 
 FIRST_WEIGHT = 3
 """The usual load and the scenario's own faults are certain to happen."""
-HARM_WEIGHT = 3
-"""Making a test worse counts more than making one better by as much."""
+LEAST_PENALTY, PENALTY_WEIGHT = 0.5, 3
 CHANGE_COST = 0.15
 """About what it is worth to halve the failed or late requests of a test."""
 SAFE, MISSED = 0.6, 1.2
@@ -26,33 +26,40 @@ def measure_risk(evidence: Evidence, score: Score) -> float:
     return min(1.0, max(0.0, (spent - SAFE) / (MISSED - SAFE)))
 
 
-def measure_size(evidence: Evidence, score: Score) -> float:
-    """It ranks failures by their timely responses. The logarithm tells small shares apart, and the share itself large ones."""
+def measure_size(evidence: Evidence, share: float) -> float:
+    """Of a share of failed or late requests. The logarithm tells small shares apart, and the share itself large ones."""
     floor = max(SAFE * evidence.objective.error_budget, TINY)
-    return log10(max(score.share, floor) / floor) / 2 + score.share
+    return log10(max(share, floor) / floor) / 2 + share
 
 
-def measure_harm(evidence: Evidence, phase: Phase, candidate: Candidate, test: int) -> float:
-    """By how much it is worse than the user's setup."""
-    after, before = (measure_size(evidence, evidence.get(phase, row, test)) for row in (candidate, ORIGINAL))
-    return HARM_WEIGHT * max(0.0, after - before)
+def measure_penalty(evidence: Evidence, phase: Phase, candidate: Candidate, test: int) -> float:
+    """How far it is from doing no harm in this test. It leads the search towards changes that remove the harm."""
+    harm = find_harm(evidence, phase, candidate, test)
+    if harm is None:
+        return 0.0
+    return LEAST_PENALTY + PENALTY_WEIGHT * max(0.0, measure_size(evidence, harm.after) - measure_size(evidence, harm.before))
 
 
 def measure_test(evidence: Evidence, phase: Phase, candidate: Candidate, test: int) -> float:
-    """The loss in one test. A check counts only by its harm."""
-    if (phase, candidate, test) not in evidence.losses:
-        evidence.losses[phase, candidate, test] = _compute_loss(evidence, phase, candidate, test)
-    return evidence.losses[phase, candidate, test]
-
-
-def _compute_loss(evidence: Evidence, phase: Phase, candidate: Candidate, test: int) -> float:
-    harm = measure_harm(evidence, phase, candidate, test)
-    if test in evidence.checks:
-        return harm
-    score, weight = evidence.get(phase, candidate, test), FIRST_WEIGHT if evidence.is_first(test) else 1
-    return weight * (measure_risk(evidence, score) + measure_size(evidence, score) + harm)
+    """The loss in one test. A check counts only by its penalty."""
+    key = phase, candidate, test, test in evidence.goals
+    if key not in evidence.losses:
+        shortfall = _measure_shortfall(evidence, phase, candidate, test) if test in evidence.goals else 0.0
+        evidence.losses[key] = shortfall + measure_penalty(evidence, phase, candidate, test)
+    return evidence.losses[key]
 
 
 def measure_loss(evidence: Evidence, phase: Phase, candidate: Candidate, tests: Iterable[int]) -> float:
     """The loss in `tests`, and the cost of its changes."""
     return sum(measure_test(evidence, phase, candidate, test) for test in tests) + CHANGE_COST * len(candidate)
+
+
+def measure_benefit(evidence: Evidence, phase: Phase, candidate: Candidate) -> float:
+    """By how much it does better in the goals than the user's setup, less the cost of its changes. Its harm is not counted."""
+    before, after = (sum(_measure_shortfall(evidence, phase, row, test) for test in evidence.goals) for row in (ORIGINAL, candidate))
+    return before - after - CHANGE_COST * len(candidate)
+
+
+def _measure_shortfall(evidence: Evidence, phase: Phase, candidate: Candidate, test: int) -> float:
+    score, weight = evidence.get(phase, candidate, test), FIRST_WEIGHT if evidence.is_first(test) else 1
+    return weight * (measure_risk(evidence, score) + measure_size(evidence, score.share))

@@ -13,12 +13,15 @@ class Menu:
         self._places = {key: place for place, key in enumerate(self._items)}
 
     def combine(self, candidate: Candidate, keys: Iterable[str]) -> Candidate:
-        """`candidate` with these remedies, each in place of the one that it had for the same setting."""
+        """`candidate` with these remedies, each in place of the one that it had for the same setting, and with what they require."""
         by_setting = {self._items[key]["setting"]: key for key in (*candidate, *keys)}
+        for key in list(by_setting.values()):
+            if required := self._items[key].get("requires"):
+                by_setting.setdefault(self._items[required]["setting"], required)
         return tuple(sorted(by_setting.values(), key=self._places.__getitem__))
 
     def list_neighbours(self, candidate: Candidate) -> Iterator[tuple[str, Candidate]]:
-        """Each remedy's key, and `candidate` with that remedy: with what it requires, and with all companions.
+        """Each remedy's key, and `candidate` with that remedy: alone, and with all its companions.
 
         The number of servers stays.
         """
@@ -27,7 +30,7 @@ class Menu:
             if item["added"] or key in candidate:
                 continue
             companions = [other for other in item["companions"] if other in self._items and self._items[other]["setting"] not in taken]
-            yield key, self.combine(candidate, [*(other for other in companions if other == item.get("requires")), key])
+            yield key, self.combine(candidate, [key])
             yield key, self.combine(candidate, [*companions, key])
 
     def list_ladders(self) -> list[list[str]]:

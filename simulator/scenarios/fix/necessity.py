@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import Literal, NamedTuple
 
 from simulator.scenarios.fix.evidence import ORIGINAL, Evidence
+from simulator.scenarios.fix.harm import require_harm
 from simulator.scenarios.fix.loss import CHANGE_COST, FIRST_WEIGHT, measure_loss, measure_risk, measure_size, measure_test
 from simulator.scenarios.fix.menu import remove
 from simulator.scenarios.fix.tasks import Candidate, Phase
@@ -85,13 +86,11 @@ def _find_need(evidence: Evidence, phase: Phase, candidate: Candidate, other: Ca
     goals = [test for test in tests if test in evidence.goals]
     if failing := [test for test in goals if _fails_without(evidence, phase, candidate, other, test)]:
         return Need("fails", tuple(failing))
-    worse = [test for test in tests if _is_much_worse(evidence, phase, other, candidate, test)]
-    # A change that only eases a failure must ease one that is certain to happen, unless the fix has nothing better to offer.
-    has_gained = bool(set(evidence.list_passed(phase, candidate)) - set(evidence.list_passed(phase, ORIGINAL)))
-    if eased := [test for test in worse if test in goals and (evidence.is_first(test) or not has_gained)]:
-        return Need("worse", tuple(eased))
-    harmed = [test for test in worse if _is_much_worse(evidence, phase, other, ORIGINAL, test)]
-    return Need("harm", tuple(harmed)) if harmed else None
+    known = {harm.test for harm in require_harm(evidence, phase, candidate, tests)}
+    if harmed := [harm.test for harm in require_harm(evidence, phase, other, tests) if harm.test not in known]:
+        return Need("harm", tuple(dict.fromkeys(harmed)))
+    eased = [test for test in goals if _is_much_worse(evidence, phase, other, candidate, test)]
+    return Need("worse", tuple(eased)) if eased else None
 
 
 def _fails_without(evidence: Evidence, phase: Phase, candidate: Candidate, other: Candidate, test: int) -> bool:
@@ -110,5 +109,5 @@ def _is_much_worse(evidence: Evidence, phase: Phase, first: Candidate, second: C
     """Whether `first` misses the SLO, and `second` is better by more than a change costs."""
     worse, better = evidence.get(phase, first, test), evidence.get(phase, second, test)
     weight = FIRST_WEIGHT if evidence.is_first(test) else 1
-    is_much = weight * (measure_size(evidence, worse) - measure_size(evidence, better)) > CHANGE_COST
+    is_much = weight * (measure_size(evidence, worse.share) - measure_size(evidence, better.share)) > CHANGE_COST
     return not worse.passes and is_much and (phase != "confirm" or worse.is_worse_than(better))

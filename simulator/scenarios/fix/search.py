@@ -1,22 +1,26 @@
-"""The course of the search: the user's setup, the best fix with settings only, and the smallest with more servers.
+"""The course of the search: the user's setup, the best fix with settings only, the smallest with more servers, and an alternative.
 
 It is a function of the results so far. Each call starts over, and runs until it needs a measurement that is not there yet.
 """
 
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from itertools import islice
 
 from simulator.scenarios.fix import capacity
+from simulator.scenarios.fix.alternative import choose_rival, helps_more
 from simulator.scenarios.fix.evidence import ORIGINAL, Evidence, Losses, Pending
+from simulator.scenarios.fix.harm import does_harm
 from simulator.scenarios.fix.improvement import improve
-from simulator.scenarios.fix.loss import measure_harm, measure_loss
+from simulator.scenarios.fix.loss import measure_benefit
 from simulator.scenarios.fix.menu import Menu
-from simulator.scenarios.fix.necessity import Need, confirm, prune
-from simulator.scenarios.fix.tasks import Candidate, Phase, Results, Task
+from simulator.scenarios.fix.necessity import Need, Suspects, confirm, prune
+from simulator.scenarios.fix.tasks import Candidate, Results, Task
 
-ROUNDS, FEW_ROUNDS = 4, 2
+ROUNDS, FEW_ROUNDS = 5, 2
 """Of the search over settings. It gets fewer where little is left to find: beyond the capacity, or after an earlier search."""
-REJECTED, MUCH_HARM = 2, 0.5
-"""How many rejected candidates are shown, and the harm that makes one worth showing."""
+ATTEMPTS = 3
+"""If the fresh seeds show harm that the search's seeds missed, the next best candidate is confirmed, up to so many."""
 
 
 @dataclass
@@ -29,11 +33,15 @@ class Found:
 
 @dataclass
 class Outcome:
-    """rejected: harmful candidates, each with the test that shows it. tasks: the next stage; none at the end."""
+    """settings, servers: the fixes, which make nothing worse. tasks: the next stage; none at the end.
+
+    rejected: only in a stored conclusion; harmful candidates, each with the test that shows it.
+    """
 
     evidence: Evidence
     settings: Found | None = None
     servers: Found | None = None
+    alternative: Found | None = None
     rejected: list[tuple[Candidate, int]] = field(default_factory=list)
     tasks: list[Task] = field(default_factory=list)
     progress: float = 0.02
@@ -65,32 +73,61 @@ class _Search:
         self._finalists: list[Candidate] = []
 
     def run(self) -> None:
-        evidence, outcome = self._evidence, self._outcome
+        evidence = self._evidence
         evidence.require("confirm", [ORIGINAL], evidence.goals)
         if self._passes_all(ORIGINAL) or not evidence.setup["menu"]:
             return
+        self._find_fixes()
+        if not self._passes_all(self._cheapest) and evidence.widen().goals != evidence.goals:
+            self._adopt_fixes_of_suite()
+        if not self._passes_all(self._cheapest):
+            self._find_alternative()
+        self._drop_needless_servers()
+
+    def _find_fixes(self) -> None:
+        evidence = self._evidence
+        evidence.require("confirm", [ORIGINAL], evidence.goals)
         evidence.require("search", [ORIGINAL], evidence.tests)
-        if outcome.is_overloaded:
+        if self._outcome.is_overloaded:
             self._find_servers(ORIGINAL, ROUNDS)
             self._find_settings(FEW_ROUNDS)
-        else:
-            unpruned = self._find_settings(ROUNDS)
-            if not (outcome.settings and self._passes_all(outcome.settings.candidate)):
-                self._find_servers(unpruned, FEW_ROUNDS)
-        if outcome.servers and not self._is_worth_servers(outcome.servers.candidate):
-            outcome.servers = None
-        self._list_rejected()
+            return
+        settings = self._find_settings(ROUNDS)
+        if not self._passes_all(self._cheapest):
+            self._find_servers(settings, FEW_ROUNDS)
 
     def _find_settings(self, rounds: int) -> Candidate:
-        """Returns the best candidate before pruning: a change that only eases a failure may save servers."""
+        """Returns the fix before pruning: a change that it does not need may save servers."""
         evidence, outcome, best = self._evidence, self._outcome, ORIGINAL
+        earlier = outcome.settings
         for best in improve(evidence, self._menu, ORIGINAL, rounds, self._finalists):
-            outcome.settings = Found(best) if best else None
+            outcome.settings = Found(best) if best else earlier
             self._advance()
-        candidate, needs = confirm(evidence, *prune(evidence, best))
-        outcome.settings = Found(candidate, needs) if self._is_better(candidate, ORIGINAL) else None
-        self._advance(2)
-        return best
+        for candidate in islice(self._rank_harmless(best), ATTEMPTS):
+            pruned, suspects = prune(evidence, candidate)
+            # The search's seeds may have missed the harm that a pruned change prevents.
+            if found := self._confirm_first_harmless([pruned, candidate], suspects):
+                outcome.settings = earlier
+                self._offer(found)
+                self._advance(2)
+                return candidate
+        outcome.settings = earlier
+        return ORIGINAL
+
+    def _rank_harmless(self, best: Candidate) -> Iterator[Candidate]:
+        """The candidates with settings only that help and did no harm in the search, from `best` on."""
+        evidence = self._evidence
+        benefits = {rival: measure_benefit(evidence, "search", rival) for rival in self._list_settings_finalists() if rival != best}
+        rivals = sorted((rival for rival, benefit in benefits.items() if benefit > 0), key=lambda rival: -benefits[rival])
+        if best:
+            yield best
+            yield from (rival for rival in rivals if not does_harm(evidence, "search", rival))
+
+    def _confirm_first_harmless(self, candidates: Iterable[Candidate], suspects: Suspects) -> Found | None:
+        for candidate in candidates:
+            if not does_harm(self._evidence, "confirm", candidate):
+                return Found(*confirm(self._evidence, candidate, suspects))
+        return None
 
     def _find_servers(self, settings: Candidate, rounds: int) -> None:
         evidence, outcome, menu = self._evidence, self._outcome, self._menu
@@ -100,15 +137,15 @@ class _Search:
         for improved in improve(evidence, menu, ample, rounds, self._finalists):
             ample = improved
             self._advance()
-        smallest, suspects = prune(evidence, self._shrink(ample))
+        unpruned = self._shrink(ample)
+        smallest, suspects = prune(evidence, unpruned)
         self._advance()
         outcome.servers = Found(smallest) if menu.count_added(smallest) else None
-        candidate, needs = confirm(evidence, capacity.top_up(evidence, menu, smallest, ample), suspects)
-        has_servers = bool(menu.count_added(candidate))
-        outcome.servers = Found(candidate, needs) if has_servers else None
-        # Ample servers can lead to settings that do without them.
-        if not has_servers and self._is_better(candidate, self._cheapest):
-            outcome.settings = Found(candidate, needs)
+        topped = (capacity.top_up(evidence, menu, candidate, ample) for candidate in (smallest, unpruned))
+        found = self._confirm_first_harmless(topped, suspects)
+        outcome.servers = None
+        if found:  # ample servers can also lead to settings that do without them
+            self._offer(found)
         self._advance(2)
 
     def _shrink(self, ample: Candidate) -> Candidate:
@@ -121,48 +158,59 @@ class _Search:
         improved = next(improve(evidence, menu, smallest, 1, self._finalists), smallest)
         return capacity.shrink(evidence, menu, ample, lost) if capacity.list_lost(evidence, improved, ample) else improved
 
-    def _list_rejected(self) -> None:
-        """Those with settings only that pass as many tests as the fix, but do harm where it does not."""
-        evidence, fix = self._evidence, self._cheapest
-        evidence.require("search", [fix], evidence.tests)
-        least = max(len(evidence.list_passed("search", fix)), len(evidence.list_passed("search", ORIGINAL)) + 1)
-        rivals = [
-            rival for rival in self._finalists if not self._menu.count_added(rival) and len(evidence.list_passed("search", rival)) >= least
-        ]
-        rivals = sorted(rivals, key=lambda rival: (-len(evidence.list_passed("search", rival)), len(rival)))[: 2 * REJECTED]
-        evidence.require("search", rivals, evidence.tests)
-        by_test: dict[int, Candidate] = {}
-        # One that beats the fix here was not dropped for its harm: the fresh seeds took away some of its passes.
-        for rival in (rival for rival in rivals if self._is_better(fix, rival, "search")):
-            harm, test = max(
-                (measure_harm(evidence, "search", rival, test) - measure_harm(evidence, "search", fix, test), test)
-                for test in evidence.tests
-            )
-            if harm > MUCH_HARM and len(by_test) < REJECTED:
-                by_test.setdefault(test, rival)
-        evidence.require_each("confirm", [(row, [test]) for test, rival in by_test.items() for row in (rival, ORIGINAL)])
-        for test, rival in by_test.items():
-            if evidence.get("confirm", rival, test).is_worse_than(evidence.get("confirm", ORIGINAL, test)):
-                self._outcome.rejected.append((rival, test))
+    def _adopt_fixes_of_suite(self) -> None:
+        """A local search can miss a fix that other goals lead it to. With this, selecting fewer tests never loses one."""
+        whole = Outcome(self._evidence.widen())
+        _Search(whole)._find_fixes()
+        for found in filter(None, (whole.settings, whole.servers)):
+            self._offer(Found(*confirm(self._evidence, found.candidate, Suspects())))
+        self._advance(2)
+
+    def _find_alternative(self) -> None:
+        evidence = self._evidence
+        rival = choose_rival(evidence, self._list_settings_finalists(), self._cheapest)
+        if rival is None or not helps_more(evidence, "confirm", rival, self._cheapest):
+            return
+        found = Found(*confirm(evidence, *prune(evidence, rival)))
+        if not does_harm(evidence, "confirm", found.candidate):
+            self._offer(found)
+        elif helps_more(evidence, "confirm", found.candidate, self._cheapest):
+            self._outcome.alternative = found
+
+    def _offer(self, found: Found) -> None:
+        """A confirmed, harmless candidate becomes the fix of its kind, unless that is better already."""
+        outcome = self._outcome
+        if self._menu.count_added(found.candidate):
+            if outcome.servers is None or self._is_better(found.candidate, outcome.servers.candidate):
+                outcome.servers = found
+        elif self._is_better(found.candidate, self._cheapest):
+            outcome.settings = found
+
+    def _drop_needless_servers(self) -> None:
+        """Servers cost money, so they have to pass more tests, or one that is certain to happen."""
+        evidence, outcome = self._evidence, self._outcome
+        if outcome.servers is None:
+            return
+        with_them, without = (evidence.list_passed("confirm", row) for row in (outcome.servers.candidate, self._cheapest))
+        if len(with_them) <= len(without) and not any(evidence.is_first(test) for test in with_them if test not in without):
+            outcome.servers = None
+
+    def _list_settings_finalists(self) -> list[Candidate]:
+        return [finalist for finalist in self._finalists if not self._menu.count_added(finalist)]
 
     @property
     def _cheapest(self) -> Candidate:
         """The best candidate without more servers."""
         return self._outcome.settings.candidate if self._outcome.settings else ORIGINAL
 
-    def _is_worth_servers(self, candidate: Candidate) -> bool:
-        """Servers cost money, so they have to pass more tests, or one that is certain to happen."""
-        with_them, without = (self._evidence.list_passed("confirm", row) for row in (candidate, self._cheapest))
-        has_gain = len(with_them) > len(without) or any(self._evidence.is_first(test) for test in with_them if test not in without)
-        return has_gain and self._is_better(candidate, self._cheapest)
-
     def _passes_all(self, candidate: Candidate) -> bool:
         return self._evidence.list_passed("confirm", candidate) == self._evidence.goals
 
-    def _is_better(self, candidate: Candidate, other: Candidate, phase: Phase = "confirm") -> bool:
-        """With its harm counted."""
-        evidence = self._evidence
-        return measure_loss(evidence, phase, candidate, evidence.tests) < measure_loss(evidence, phase, other, evidence.tests)
+    def _is_better(self, candidate: Candidate, other: Candidate) -> bool:
+        def rate(which: Candidate) -> tuple[int, float]:
+            return len(self._evidence.list_passed("confirm", which)), measure_benefit(self._evidence, "confirm", which)
+
+        return rate(candidate) > rate(other)
 
     def _advance(self, steps: int = 1) -> None:
         """The number of steps is not known in advance, so each covers a part of what remains."""

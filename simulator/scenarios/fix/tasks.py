@@ -73,22 +73,25 @@ class Item(TypedDict):
 
 
 class SetupTest(TypedDict):
-    """A test as the search knows it."""
+    """A test as the search knows it. suite_role: of a check that is a test of the suite, which the user did not select."""
 
     key: str
     role: Role
+    suite_role: NotRequired[Role]
 
 
 class SetupOf(TypedDict, Generic[DetailsT]):
     """menu: the remedies that apply and are allowed; of equally good ones, the earlier is taken. objective: the SLO.
 
     load: without a fault, as a share of the bottleneck's capacity. details: the subject's own, such as the measured service times.
+    adds_by_hand: a patch has new servers only as comments, so its other changes must be harmless without them.
     """
 
     menu: list[Item]
     tests: list[SetupTest]
     objective: dict[str, JsonValue]
     load: float
+    adds_by_hand: NotRequired[bool]
     details: DetailsT
 
 
@@ -100,6 +103,7 @@ class Measured(TypedDict):
     """A candidate in one test. For each seed: the requests with a known outcome, and those of them that failed or were late.
 
     passes: by the rule of the stress test, for all seeds together. attempts: the calls to servers for each request, retries included.
+    unrepeatable: [counted, harmed] of the requests that must not be repeated, over all seeds. Missing if they fare like the others.
     """
 
     counted: list[int]
@@ -109,6 +113,7 @@ class Measured(TypedDict):
     attempts: float
     p99_ms: float | None
     flaw: NotRequired[Flaw]
+    unrepeatable: NotRequired[list[int]]
 
 
 def read_task(stored: StoredTask) -> Task:

@@ -14,7 +14,7 @@ from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.remedies import list_remedies
 from simulator.systems.load_balancer.remedies.base import Scale, edit_groups
 from simulator.systems.load_balancer.remedies.capacity import add_servers
-from simulator.systems.load_balancer.remedies.health import EJECTION_SHARE
+from simulator.systems.load_balancer.remedies.ejection import EJECTION_SHARE
 from simulator.systems.load_balancer.remedies.retries import STATUSES
 from simulator.systems.load_balancer.remedies.routing import has_affinity
 

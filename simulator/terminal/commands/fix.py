@@ -31,8 +31,8 @@ if TYPE_CHECKING:
     from simulator.python_api.fix_results import FixSearch
     from simulator.reports.fix.model import Fix, FixResult
 
-FIXES = {"settings": "with settings only", "servers": "with more servers"}
-PERMISSIONS = ("unsafe-retries", "no-affinity")
+FIXES = {"settings": "with settings only", "servers": "with more servers", "alternative": "that trades one harm for another"}
+PERMISSIONS = ("unsafe-retries", "no-affinity", "short-timeouts", "recent-version")
 
 
 class Command(TerminalCommand):
@@ -124,13 +124,13 @@ exit codes:
     def _choose_fix(self, found: "FixSearch") -> "Fix | None":
         """The confirmed fix that --fix names, or else the recommended one."""
         key = self.options["fix"] or (found.fixes and found.choose().key)
-        return next((fix for fix in found.fixes if fix.key == key and found.is_confirmed), None)
+        return next((fix for fix in found.result.list_choices() if fix.key == key and found.is_confirmed), None)
 
     def _choose_exit_code(self, found: "FixSearch") -> int:
         if not found.is_confirmed:
             return INTERRUPTED
         is_one_meant = any(self.options[name] for name in ("fix", "patch", "save_scenario"))
-        if found.ok and is_one_meant and not found.passed:
+        if is_one_meant and not found.passed:
             fix = self._choose_fix(found)
             return 0 if fix and not fix.remaining else NOT_PASSED
         return 0 if found.ok else NOT_PASSED
@@ -161,7 +161,7 @@ exit codes:
         elif found.passed:
             reason = "There is nothing to change"
         else:
-            reason = f"There is no fix {FIXES[str(self.options['fix'])]}" if found.fixes else "There is no fix"
+            reason = f"There is no fix {FIXES[str(self.options['fix'])]}" if self.options["fix"] else "There is no fix"
         unwritten = ["patch"] * bool(targets.patch or targets.prints_patch) + ["scenario"] * bool(targets.scenario)
         self.say(f"{reason}, so no {' or '.join(unwritten)} was written.")
         for path in (targets.patch, targets.scenario):
@@ -204,5 +204,9 @@ exit codes:
             else:
                 saving = ["--fix", fix.key, "--save-scenario", f"fix-{fix.key}.json"]
                 yield f"{verb} the scenario with {name_fix(found, fix)}:", command_line([*same, *saving])
+        if found.alternative and found.alternative is not chosen:
+            has_file = bool(format_apply_command(found.scenario.inputs, Path()))
+            saving = ["--patch", "alternative.patch"] if has_file else ["--save-scenario", "alternative.json"]
+            yield "Only if you accept its harm, save the alternative:", command_line([*same, "--fix", "alternative", *saving])
         if self.screen.is_terminal and not self.options["open"]:
             yield "See this report with all checks in the browser:", command_line([*same, "--open"])

@@ -18,7 +18,9 @@ class NewSearch(SharedChoices):
         child=s.CharField(), required=False, help_text=N_("What must not change: kinds of change such as timeouts, or paths of options.")
     )
     allow = s.ListField(
-        child=s.CharField(), required=False, help_text=N_("Changes that can break an application: unsafe_retries, no_affinity.")
+        child=s.CharField(),
+        required=False,
+        help_text=N_("Changes that can break a site: unsafe_retries, no_affinity, short_timeouts, recent_version."),
     )
 
 
@@ -40,4 +42,4 @@ class SearchShape(TaskExperiment):
 class ChosenFix(s.Serializer):
     """One of the fixes of a search."""
 
-    key = s.CharField(max_length=100, help_text=N_("The key of a fix: settings or servers."))
+    key = s.CharField(max_length=100, help_text=N_("The key of a fix: settings, servers or alternative."))

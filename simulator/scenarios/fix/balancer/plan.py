@@ -5,17 +5,17 @@ from math import ceil, floor
 from typing import TypedDict
 
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.fix.balancer.checks import CHECKS, list_check_actions
+from simulator.scenarios.fix.balancer.checks import build_condition, choose_frame, is_check
 from simulator.scenarios.fix.locks import check_locks
 from simulator.scenarios.fix.request import FixRequest, list_seeds
 from simulator.scenarios.fix.tasks import Phase, PlanOf
-from simulator.scenarios.stress import tasks as stress
 from simulator.scenarios.stress.strategies import plan as stress_plan
 from simulator.scenarios.stress.strategies.options import get_balancer
-from simulator.scenarios.stress.strategies.plan import CALM, CellScenario
+from simulator.scenarios.stress.strategies.plan import CALM, CellScenario, StrategiesPlan
 from simulator.scenarios.stress.strategies.rows import get_strategy
 from simulator.scenarios.stress.strategies.timing import MIN_SEEDS, follows_schedule, shorten
 from simulator.scenarios.stress.suite import PlannedTest
+from simulator.scenarios.stress.tasks import Limits
 from simulator.systems.load_balancer.remedies.base import KINDS
 
 RUNS, CONFIRMED_CELLS = {"screen": 300, "search": 400}, 45
@@ -37,10 +37,12 @@ class Details(TypedDict):
 BalancerPlan = PlanOf[Details]
 
 
-def plan_search(document: ScenarioDocument, request: FixRequest, tested: stress_plan.StrategiesPlan, limits: stress.Limits) -> BalancerPlan:
-    """tested: the plan of the stress test for the same request. Raises Mistake."""
+def plan_search(
+    document: ScenarioDocument, request: FixRequest, tested: StrategiesPlan, suite: StrategiesPlan, limits: Limits
+) -> BalancerPlan:
+    """tested: the plan of the stress test for the same request. suite: that for all tests, which sizes the runs. Raises Mistake."""
     check_locks(request.locks, KINDS, document.options)
-    details, run_requests = tested["details"], max(1.0, tested["requests"] / tested["runs"])
+    details, run_requests = tested["details"], max(1.0, suite["requests"] / suite["runs"])
     fault_s, affordable = details["fault_s"], {phase: share * limits.cell_requests / run_requests for phase, share in SHARES.items()}
     seeds = request.seeds or min(details["seeds"], max(MIN_CONFIRM_SEEDS, floor(affordable["confirm"])))
     faults_s = {phase: _shorten(document, details, affordable[phase], least) for phase, least in LATE_LIMITS.items()}
@@ -53,7 +55,7 @@ def plan_search(document: ScenarioDocument, request: FixRequest, tested: stress_
         subject="balancer",
         request=request.model_dump(mode="json", exclude_unset=True),
         runs=CONFIRMED_CELLS * seeds + sum(RUNS.values()),
-        requests=full_runs * run_requests,
+        requests=full_runs * max(run_requests, tested["requests"] / tested["runs"]),
         seeds=list_seeds(request, seeds, searching),
         details=planned,
     )
@@ -61,14 +63,16 @@ def plan_search(document: ScenarioDocument, request: FixRequest, tested: stress_
 
 def build_scenario(document: ScenarioDocument, details: Details, phase: Phase, test: PlannedTest, victims: Sequence[int]) -> CellScenario:
     """The scenario of a test, without a seed. document: with the candidate's options."""
-    timed = details["stress"] | {"fault_s": details["fault_s"][phase if not test["actions"] else "confirm"]}
-    is_check, strategy = test["key"] in CHECKS and not test["actions"], get_strategy(document)
-    scenario = stress_plan.build_scenario(document, timed, strategy, CALM if is_check else test, victims)
-    if not is_check:
-        return scenario
-    window = stress_plan.find_window(document, timed["fault_s"])
-    actions = list_check_actions(test["key"], test["params"], get_balancer(document), window)
-    return scenario | {"actions": [action.document() for action in actions]}
+    stress, strategy = details["stress"], get_strategy(document)
+    fault_s = details["fault_s"][phase if not test["actions"] else "confirm"]
+    if not is_check(test):
+        return stress_plan.build_scenario(document, stress | {"fault_s": fault_s}, strategy, test, victims)
+    frame = choose_frame(test, fault_s, stress["late_ms"], phase == "confirm")
+    framed = stress | {"fault_s": frame.fault_s, "load": stress["load"] * frame.load}
+    scenario = stress_plan.build_scenario(document, framed, strategy, CALM, victims)
+    condition = build_condition(test, get_balancer(document), victims, stress_plan.find_window(document, frame.fault_s))
+    actions = [action.document() for action in condition.actions]
+    return scenario | {"actions": actions, "config": scenario["config"] | dict(condition.options)}
 
 
 def _shorten(document: ScenarioDocument, details: stress_plan.Details, factor: float, late_limits: int) -> float:

@@ -1,6 +1,6 @@
 """Performs the tasks of the search in a load balancer: the setup, which measures what the remedies' values depend on, and the tests."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from typing import NotRequired, TypedDict
 
@@ -15,6 +15,7 @@ from simulator.scenarios.document import ScenarioDocument, configured
 from simulator.scenarios.experiments.cell import is_stable
 from simulator.scenarios.fix.balancer.checks import plan_checks
 from simulator.scenarios.fix.balancer.plan import Details, build_scenario
+from simulator.scenarios.fix.balancer.withholding import find_health_path
 from simulator.scenarios.fix.tasks import Measured, Phase, Role, SetupOf, SetupTest
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.stress.request import read_request
@@ -38,6 +39,7 @@ class SetupDetails(TypedDict):
     """pilot: the stress test's setup. tests: the goals, and then the checks. scale: the fields of a Scale.
 
     permissions: those that some remedy needs. cut_off: the logged requests that failed at the time of the setup's own timeout.
+    withheld: stored sentences on the remedies that are not tried.
     """
 
     pilot: pilots.Setup
@@ -45,6 +47,7 @@ class SetupDetails(TypedDict):
     scale: dict[str, JsonValue]
     permissions: list[Permission]
     cut_off: NotRequired[int]
+    withheld: NotRequired[list[JsonValue]]
 
 
 BalancerSetup = SetupOf[SetupDetails]
@@ -57,47 +60,38 @@ def read_scale(setup: BalancerSetup) -> Scale:
 
 def build_setup(document: ScenarioDocument, details: Details, pilot: pilots.Setup, inputs: Mapping[str, Recording]) -> BalancerSetup:
     """The setup without its menu. The tests of the suite that the user left out become checks."""
-    config, goals = get_balancer(document), details["stress"]["tests"]
-    suite = select_tests(list_suite(document, config), read_request({}))
-    others = [test for test in suite if all(test["key"] != goal["key"] for goal in goals)]
+    config, stress = get_balancer(document), details["stress"]
+    goals = stress["tests"]
+    taken = {goal["key"] for goal in goals}
+    others = [test for test in select_tests(list_suite(document, config), read_request({})) if test["key"] not in taken]
+    scale = _measure_scale(document, details, pilot, [*goals, *others], inputs)
     spike = next((test["params"]["factor"] for test in (*goals, *others) if test["key"] == SPIKE), 1)
-    checks = [check for check in plan_checks(config, pilot["load"], spike) if all(check["key"] != goal["key"] for goal in goals)]
-    peak = max(_find_peak(document, test) for test in goals)
-    is_example = bool(document.proxy and document.proxy.reports("example_traffic"))
-    scale = Scale(
-        late_ms=details["stress"]["late_ms"],
-        service_ms=max(service_time_ms(config, inputs), 0.001),
-        slowest_ms=max(
-            [find_slowest_ms(config, inputs, SLOWEST), *(_find_slowest_logged_ms(inputs[key]) for key in document.recordings())]
-        ),
-        rate_per_s=peak * pilot["rate_per_s"],
-        load=peak * pilot["load"],
-        product=details["stress"]["product"],
-        knows_times=not is_example,
-        knows_workers=not is_example and all(_shows_workers(inputs[key]) for key in document.recordings()),
-    )
-    roles = [_choose_role(goal) for goal in goals]
-    roles += ["check" for _test in (*others, *checks)]
+    checks = [check for check in plan_checks(config, scale, pilot["load"], spike, stress["fault_s"]) if check["key"] not in taken]
     cut_off = sum(_count_cut_off(inputs[key], config.retries.try_timeout_ms) for key in document.recordings())
-    own = SetupDetails(pilot=pilot, tests=[*goals, *others, *checks], scale=asdict(scale), permissions=[], cut_off=cut_off)
     return BalancerSetup(
         menu=[],
-        tests=[SetupTest(key=test["key"], role=role) for test, role in zip(own["tests"], roles, strict=True)],
-        objective=details["stress"]["objective"],
+        tests=[
+            *(SetupTest(key=test["key"], role=_choose_role(test)) for test in goals),
+            *(SetupTest(key=test["key"], role="check", suite_role=_choose_role(test)) for test in others),
+            *(SetupTest(key=test["key"], role="check") for test in checks),
+        ],
+        objective=stress["objective"],
         load=pilot["load"] if config.scaling.maximum is None else 0.0,
-        details=own,
+        adds_by_hand=document.proxy is not None,
+        details=SetupDetails(pilot=pilot, tests=[*goals, *others, *checks], scale=asdict(scale), permissions=[], cut_off=cut_off),
     )
 
 
 def measure_test(
     document: ScenarioDocument, details: Details, setup: BalancerSetup, phase: Phase, test: int, seeds: list[int], runner: Runner
 ) -> Measured:
-    """document: with the candidate's options. Until a fix is confirmed, a check is only to reveal large harm, which one seed does."""
-    own, is_rough = setup["details"], phase != "confirm" and setup["tests"][test]["role"] == "check"
+    """document: with the candidate's options."""
+    own = setup["details"]
     scenario = build_scenario(document, details, phase, own["tests"][test], own["pilot"]["victims"])
     is_custom = bool(own["tests"][test]["actions"])  # the user's actions may lack their defaults
-    cell = runner.total(scenario if is_custom else _adopt(document, scenario), seeds[:1] if is_rough else seeds)
-    return Measured(
+    runs = runner.count(scenario if is_custom else _adopt(document, scenario), seeds)
+    cell = runner.add_up(runs)
+    measured = Measured(
         counted=cell["counted"],
         harmed=cell["harmed"],
         failed=cell["unanswered"],
@@ -105,6 +99,30 @@ def measure_test(
         attempts=cell["attempts_per_request"],
         p99_ms=cell["p99_ms"],
         flaw="" if is_stable(cell["unstable"], len(cell["counted"])) else "unstable",
+    )
+    if parts := [run.unrepeatable for run in runs if run.unrepeatable]:
+        measured["unrepeatable"] = [sum(part.counted for part in parts), sum(part.harmed for part in parts)]
+    return measured
+
+
+def _measure_scale(
+    document: ScenarioDocument, details: Details, pilot: pilots.Setup, tests: Sequence[PlannedTest], inputs: Mapping[str, Recording]
+) -> Scale:
+    config, logs = get_balancer(document), [inputs[key] for key in document.recordings()]
+    peak = max(_find_peak(document, test) for test in tests)
+    is_example = bool(document.proxy and document.proxy.reports("example_traffic"))
+    return Scale(
+        late_ms=details["stress"]["late_ms"],
+        service_ms=max(service_time_ms(config, inputs), 0.001),
+        slowest_ms=max([find_slowest_ms(config, inputs, SLOWEST), *map(_find_slowest_logged_ms, logs)]),
+        rate_per_s=peak * pilot["rate_per_s"],
+        load=peak * pilot["load"],
+        product=details["stress"]["product"],
+        knows_times=not is_example,
+        knows_workers=not is_example and all(map(_shows_workers, logs)),
+        is_site=bool(document.proxy or logs),
+        usual_rate_per_s=pilot["rate_per_s"],
+        health_path=find_health_path(document, logs),
     )
 
 

@@ -76,12 +76,12 @@ class Runner:
         self._count_cost([run.totals for run in runs])
         return runs
 
-    def total(self, scenario: CellScenario | ScenarioDocument, seeds: Sequence[int]) -> CellTotals:
-        """The part of `measure` that decides whether a cell passes. It is faster, because it does not locate the late requests."""
+    def count(self, scenario: CellScenario | ScenarioDocument, seeds: Sequence[int]) -> list[Totals]:
+        """The totals of one run for each seed. It is faster than `observe`, because it does not locate the late requests."""
         document = _read(scenario)
         runs = [count_totals(get_balancer(document), seed, self._build_order(document, seed)) for seed in seeds]
         self._count_cost(runs)
-        return self._add_up(runs)
+        return runs
 
     def measure(self, scenario: CellScenario | ScenarioDocument, seeds: Sequence[int], watched: Sequence[int] = ()) -> CellResult:
         """The result of a cell. watched: the servers that its fault hits."""
@@ -91,7 +91,7 @@ class Runner:
         step_s, from_s, until_s = document.duration_s / _count_steps(document, self._steps), min(times_s), max(times_s)
         means = np.mean([run.samples for run in runs], axis=0).round(2)
         return CellResult(
-            **self._add_up([run.totals for run in runs]),
+            **self.add_up([run.totals for run in runs]),
             recovery_s=[_find_recovery_s(run.samples, step_s, from_s, until_s) for run in runs],
             failures=dict(sum((Counter(run.failures) for run in runs), Counter[str]())),
             late=_locate_late(runs, watched),
@@ -102,16 +102,8 @@ class Runner:
             has_skipped=any(run.has_skipped for run in runs),
         )
 
-    def _build_order(self, document: ScenarioDocument, seed: int) -> Order:
-        actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
-        inputs, steps = replayed(document, self._inputs, seed, actions), _count_steps(document, self._steps)
-        return Order(document.duration_ns, document.warm_up_ns, steps, actions, inputs, self._beat, late_ns=self._late_ns)
-
-    def _count_cost(self, runs: Sequence[Totals]) -> None:
-        self.events += sum(run.events for run in runs)
-        self.requests += sum(run.sent for run in runs)
-
-    def _add_up(self, runs: Sequence[Totals]) -> CellTotals:
+    def add_up(self, runs: Sequence[Totals]) -> CellTotals:
+        """What decides whether a cell passes."""
         counted = [run.latencies.count + run.failed + run.overdue for run in runs]
         p99_ns = together(run.latencies for run in runs if run.is_stable).quantile(0.99)
         return CellTotals(
@@ -123,6 +115,15 @@ class Runner:
             unstable=sum(not run.is_stable for run in runs),
             p99_ms=None if p99_ns is None else p99_ns / MS,
         )
+
+    def _build_order(self, document: ScenarioDocument, seed: int) -> Order:
+        actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
+        inputs, steps = replayed(document, self._inputs, seed, actions), _count_steps(document, self._steps)
+        return Order(document.duration_ns, document.warm_up_ns, steps, actions, inputs, self._beat, late_ns=self._late_ns)
+
+    def _count_cost(self, runs: Sequence[Totals]) -> None:
+        self.events += sum(run.events for run in runs)
+        self.requests += sum(run.sent for run in runs)
 
 
 def judge_cell(result: CellTotals, objective: Objective) -> SloResult:

@@ -30,6 +30,8 @@ class Scale:
     late_ms: when a request is late. service_ms: the mean. slowest_ms: the longest that a request takes without a fault.
     rate_per_s, load: at the highest peak of any test; the load as a share of the capacity. product: the key of the user's proxy, or "".
     knows_times, knows_workers: whether those are facts. A timeout or a limit from a made-up value could cripple a real service.
+    is_site: the scenario comes from a configuration or a log, so the real traffic has more than it shows. usual_rate_per_s: without a peak.
+    health_path: what a new HTTP health check requests.
     """
 
     late_ms: float = 1000
@@ -40,13 +42,20 @@ class Scale:
     product: str = ""
     knows_times: bool = True
     knows_workers: bool = True
+    is_site: bool = False
+    usual_rate_per_s: float = 0
+    health_path: str = ""
 
 
 @dataclass(frozen=True, slots=True)
 class BalancerRemedy(Remedy):
-    """option: the dotted path of what its title names. A proxy that cannot set this option lacks the remedy."""
+    """option: the dotted path of what its title names. A proxy that cannot set this option lacks the remedy.
+
+    requires: the key of a remedy that has to be applied first.
+    """
 
     option: str = ""
+    requires: str = ""
 
 
 def sees_requests(config: Config) -> bool:

@@ -16,7 +16,8 @@ UNSENT = {"refused", "no_server", "overflow", "limited"}
 MAX_RETRIES = 3
 """With more, a request that fails everywhere would visit much of the pool once error responses are retried."""
 TOKENS, TOKENS_AT_MOST, BUDGET = 0.1, 20, 0.2
-MIN_CONNECT_MS, MAX_CONNECT_MS = 100, 1000
+MIN_CONNECT_MS, MIN_SITE_CONNECT_MS, MAX_CONNECT_MS = 100, 500, 1000
+"""No file shows how far away a real site's servers are, or how long their TLS handshake takes."""
 SLOWER = 1.2
 """A timeout leaves room for service times that are this much longer."""
 GENEROUS = 3
@@ -39,6 +40,11 @@ def repeats_more(before: Config, after: Config) -> bool:
     old, new = _list_repeated(before), _list_repeated(after)
     is_sooner = "timeout" in new and (after.retries.try_timeout_ms or inf) < (before.retries.try_timeout_ms or inf)
     return bool(new - old) or is_sooner or (bool(new) and after.retries.retries > before.retries.retries)
+
+
+def has_long_connect_timeout(config: Config, scale: Scale) -> bool:
+    """Whether a request that tries a dead host waits for longer than it has to."""
+    return (config.retries.connect_timeout_ms or inf) > _choose_connect_timeout(scale)
 
 
 def _list_repeated(config: Config) -> set[object]:
@@ -111,7 +117,7 @@ def _list_budgets(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
 
 def _list_timeouts(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     retries, connect_ms = config.retries, _choose_connect_timeout(scale)
-    if (retries.connect_timeout_ms or inf) > connect_ms:
+    if has_long_connect_timeout(config, scale):
         yield BalancerRemedy(
             "connect_timeout",
             N_("With a connect timeout of {time}"),
@@ -124,7 +130,8 @@ def _list_timeouts(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
         )
     for key, factor in (("attempt_timeout", SLOWER), ("generous_timeout", GENEROUS * SLOWER)):
         timeout_ms = round_up(factor * scale.slowest_ms)
-        if timeout_ms > (retries.try_timeout_ms or inf) or (scale.knows_times and timeout_ms != retries.try_timeout_ms):
+        is_longer = timeout_ms > (retries.try_timeout_ms or inf)
+        if is_longer or (scale.knows_times and timeout_ms != retries.try_timeout_ms):
             yield BalancerRemedy(
                 key,
                 N_("Per-attempt timeout of {time}"),
@@ -133,6 +140,7 @@ def _list_timeouts(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
                 kind="timeouts",
                 setting="attempt_timeout",
                 companions=("one_retry", "ejection"),
+                needs="short_timeouts" if scale.is_site and not is_longer else None,  # a log need not show the rare export
                 option="retries.try_timeout_ms",
             )
     closing_s = min((group.keep_alive_s for group in config.servers if group.keep_alive_s), default=inf)
@@ -144,7 +152,8 @@ def _list_timeouts(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
 
 def _choose_connect_timeout(scale: Scale) -> float:
     """A quarter of the late limit leaves a retry the time to succeed."""
-    return min(max(round_up(scale.late_ms) / 4, MIN_CONNECT_MS), MAX_CONNECT_MS) // 50 * 50
+    least_ms = MIN_SITE_CONNECT_MS if scale.is_site else MIN_CONNECT_MS
+    return min(max(round_up(scale.late_ms) / 4, least_ms), MAX_CONNECT_MS) // 50 * 50
 
 
 def _list_hedging(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:

@@ -1,0 +1,28 @@
+"""The alternative: settings that help more than any harmless fix, but make something else worse. Only the user can choose it."""
+
+from collections.abc import Iterable
+
+from simulator.scenarios.fix.evidence import Evidence
+from simulator.scenarios.fix.loss import measure_benefit, measure_size
+from simulator.scenarios.fix.tasks import Candidate, Phase
+
+HALF = 0.15
+"""The difference of two sizes (see `measure_size`) of which one has about half of the other's failed or late requests."""
+
+
+def choose_rival(evidence: Evidence, finalists: Iterable[Candidate], fix: Candidate) -> Candidate | None:
+    """The best of those that help more than `fix`, whatever their harm."""
+    rivals = [rival for rival in finalists if helps_more(evidence, "search", rival, fix)]
+    return max(rivals, key=lambda rival: measure_benefit(evidence, "search", rival), default=None)
+
+
+def helps_more(evidence: Evidence, phase: Phase, rival: Candidate, fix: Candidate) -> bool:
+    """Whether it passes more tests, or as many and halves the harm in one that is certain to happen."""
+    evidence.require(phase, [rival, fix], evidence.goals)
+    gained = len(evidence.list_passed(phase, rival)) - len(evidence.list_passed(phase, fix))
+
+    def is_eased(test: int) -> bool:
+        with_fix, with_rival = (measure_size(evidence, evidence.get(phase, row, test).share) for row in (fix, rival))
+        return evidence.is_first(test) and with_fix - with_rival > HALF
+
+    return gained > 0 or (gained == 0 and any(map(is_eased, evidence.goals)))
