@@ -3,11 +3,8 @@
 from collections.abc import Iterable
 
 from simulator.scenarios.fix.evidence import Evidence
-from simulator.scenarios.fix.loss import measure_benefit, measure_size
+from simulator.scenarios.fix.loss import measure_benefit
 from simulator.scenarios.fix.tasks import Candidate, Phase
-
-HALF = 0.15
-"""The difference of two sizes (see `measure_size`) of which one has about half of the other's failed or late requests."""
 
 
 def choose_rival(evidence: Evidence, finalists: Iterable[Candidate], fix: Candidate) -> Candidate | None:
@@ -17,12 +14,12 @@ def choose_rival(evidence: Evidence, finalists: Iterable[Candidate], fix: Candid
 
 
 def helps_more(evidence: Evidence, phase: Phase, rival: Candidate, fix: Candidate) -> bool:
-    """Whether it passes more tests, or as many and halves the harm in one that is certain to happen."""
+    """Whether it passes more tests, or as many and halves the failed or late requests of one that is certain to happen."""
     evidence.require(phase, [rival, fix], evidence.goals)
     gained = len(evidence.list_passed(phase, rival)) - len(evidence.list_passed(phase, fix))
 
     def is_eased(test: int) -> bool:
-        with_fix, with_rival = (measure_size(evidence, evidence.get(phase, row, test).share) for row in (fix, rival))
-        return evidence.is_first(test) and with_fix - with_rival > HALF
+        with_fix, with_rival = (evidence.get(phase, row, test) for row in (fix, rival))
+        return evidence.is_first(test) and not with_fix.passes and with_rival.share < with_fix.share / 2
 
     return gained > 0 or (gained == 0 and any(map(is_eased, evidence.goals)))

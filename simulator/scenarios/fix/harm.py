@@ -53,9 +53,9 @@ def require_harm(evidence: Evidence, phase: Phase, candidate: Candidate, tests: 
     return [harm for harm in found if harm]
 
 
-def does_harm(evidence: Evidence, phase: Phase, candidate: Candidate) -> bool:
-    """In any test or check. The checks are not run if a test already shows it."""
-    return any(require_harm(evidence, phase, candidate, tests) for tests in (evidence.goals, evidence.checks))
+def require_any_harm(evidence: Evidence, phase: Phase, candidate: Candidate) -> list[Harm]:
+    """Empty if it makes nothing worse. The checks are not run if a goal already shows harm."""
+    return require_harm(evidence, phase, candidate, evidence.goals) or require_harm(evidence, phase, candidate, evidence.checks)
 
 
 def _list_shares(evidence: Evidence, before: Score, after: Score) -> Iterator[tuple[HarmKind, float, float, int, float]]:

@@ -1,9 +1,9 @@
 """The local search over settings: screen all neighbours in the tests that go badly, and measure the most promising in all tests."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from simulator.scenarios.fix.evidence import ORIGINAL, Evidence
-from simulator.scenarios.fix.harm import does_harm, require_harm
+from simulator.scenarios.fix.harm import require_any_harm
 from simulator.scenarios.fix.loss import CHANGE_COST, measure_benefit, measure_loss, measure_test
 from simulator.scenarios.fix.menu import Menu, remove
 from simulator.scenarios.fix.tasks import Candidate
@@ -36,17 +36,13 @@ def improve(evidence: Evidence, menu: Menu, start: Candidate, rounds: int, final
         yield best
         if gain < NOTICEABLE and not harmful and not was_repair:
             return
-        centre = best if was_repair else _choose_centre(evidence, best, harmful)
+        # Every other round can look for a change that removes the harm of the most helpful contender.
+        centre = best if was_repair else next(iter(harmful), best)
 
 
-def _choose_centre(evidence: Evidence, best: Candidate, harmful: Iterable[Candidate]) -> Candidate:
-    """The candidate whose neighbours come next. It is a harmful one if that is good enough to look for a change that removes its harm."""
-    rivals = evidence.require("search", [best, *harmful], evidence.tests)
-    return min(rivals, key=lambda rival: measure_loss(evidence, "search", rival, evidence.tests))
-
-
-def _choose_tests(evidence: Evidence, best: Candidate, harmed: Sequence[int]) -> list[int]:
-    losses = {test: measure_test(evidence, "search", best, test) for test in evidence.tests}
+def _choose_tests(evidence: Evidence, centre: Candidate, harmed: Sequence[int]) -> list[int]:
+    evidence.require("search", [centre], evidence.tests)
+    losses = {test: measure_test(evidence, "search", centre, test) for test in evidence.tests}
     bad = sorted((test for test in evidence.tests if losses[test] > NOTICEABLE), key=lambda test: -losses[test])
     return sorted({*bad[:SCREENED_TESTS], *harmed}) if bad else []
 
@@ -111,9 +107,9 @@ def _choose_winner(evidence: Evidence, best: Candidate, contenders: Sequence[Can
     for contender in sorted(contenders, key=lambda other: -_blur(measure_benefit(evidence, "search", other))):
         if measure_benefit(evidence, "search", contender) <= least:
             continue
-        if not does_harm(evidence, "search", contender):
+        harms = require_any_harm(evidence, "search", contender)
+        if not harms:
             return contender, harmful
-        harms = require_harm(evidence, "search", contender, evidence.tests)
         harmful[contender] = max(harms, key=lambda harm: harm.after - harm.before).test
     return best, harmful
 

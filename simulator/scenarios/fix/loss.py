@@ -1,7 +1,7 @@
 """How bad a candidate is, as one number whose unit is a failed test. It only ranks candidates: harm.py decides which may be a fix."""
 
 from collections.abc import Iterable
-from math import log10
+from math import log10, sqrt
 
 from simulator.scenarios.fix.evidence import ORIGINAL, Evidence, Score
 from simulator.scenarios.fix.harm import find_harm
@@ -9,11 +9,13 @@ from simulator.scenarios.fix.tasks import Candidate, Phase
 
 FIRST_WEIGHT = 3
 """The usual load and the scenario's own faults are certain to happen."""
-LEAST_PENALTY, PENALTY_WEIGHT = 0.5, 3
+LEAST_PENALTY = 0.5
 CHANGE_COST = 0.15
-"""About what it is worth to halve the failed or late requests of a test."""
+"""About what it is worth to lower a test from 1.2 % to 1.05 %."""
 SAFE, MISSED = 0.6, 1.2
 """Between these parts of the error budget, a test counts more and more as failed, because other seeds may decide either way."""
+SHARE_WEIGHT = 15
+"""Passing one more test narrowly is worth less than halving another in which a tenth of the requests fail."""
 TINY = 1e-6
 
 
@@ -27,9 +29,10 @@ def measure_risk(evidence: Evidence, score: Score) -> float:
 
 
 def measure_size(evidence: Evidence, share: float) -> float:
-    """Of a share of failed or late requests. The logarithm tells small shares apart, and the share itself large ones."""
+    """Of a share of failed or late requests. The logarithm tells small shares apart, and the square root large ones."""
     floor = max(SAFE * evidence.objective.error_budget, TINY)
-    return log10(max(share, floor) / floor) / 2 + share
+    counted = max(share, floor)
+    return log10(counted / floor) / 2 + SHARE_WEIGHT * (sqrt(counted) - sqrt(floor))
 
 
 def measure_penalty(evidence: Evidence, phase: Phase, candidate: Candidate, test: int) -> float:
@@ -37,7 +40,7 @@ def measure_penalty(evidence: Evidence, phase: Phase, candidate: Candidate, test
     harm = find_harm(evidence, phase, candidate, test)
     if harm is None:
         return 0.0
-    return LEAST_PENALTY + PENALTY_WEIGHT * max(0.0, measure_size(evidence, harm.after) - measure_size(evidence, harm.before))
+    return LEAST_PENALTY + max(0.0, measure_size(evidence, harm.after) - measure_size(evidence, harm.before))
 
 
 def measure_test(evidence: Evidence, phase: Phase, candidate: Candidate, test: int) -> float:

@@ -5,7 +5,7 @@ from typing import Literal, NamedTuple
 
 from simulator.scenarios.fix.evidence import ORIGINAL, Evidence
 from simulator.scenarios.fix.harm import require_harm
-from simulator.scenarios.fix.loss import CHANGE_COST, FIRST_WEIGHT, measure_loss, measure_risk, measure_size, measure_test
+from simulator.scenarios.fix.loss import CHANGE_COST, measure_loss, measure_risk, measure_test
 from simulator.scenarios.fix.menu import remove
 from simulator.scenarios.fix.tasks import Candidate, Phase
 
@@ -13,6 +13,8 @@ MORE_RISK = 0.25
 """A smaller difference in the risk of failing is taken for noise."""
 CONFIRMED_TESTS = 2
 """That many tests are reason enough for a change."""
+EASED, FIRST_EASED = 0.67, 0.85
+"""A change that only eases a failure has to leave less than this part of it. The second is for a test that is certain to happen."""
 
 NeedKind = Literal["fails", "worse", "harm", "invalid"]
 Suspects = dict[str, list[int]]
@@ -106,8 +108,7 @@ def _measure_rise(evidence: Evidence, phase: Phase, candidate: Candidate, other:
 
 
 def _is_much_worse(evidence: Evidence, phase: Phase, first: Candidate, second: Candidate, test: int) -> bool:
-    """Whether `first` misses the SLO, and `second` is better by more than a change costs."""
+    """Whether `first` misses the SLO, and `second` has notably fewer failed or late requests."""
     worse, better = evidence.get(phase, first, test), evidence.get(phase, second, test)
-    weight = FIRST_WEIGHT if evidence.is_first(test) else 1
-    is_much = weight * (measure_size(evidence, worse.share) - measure_size(evidence, better.share)) > CHANGE_COST
+    is_much = better.share < (FIRST_EASED if evidence.is_first(test) else EASED) * worse.share
     return not worse.passes and is_much and (phase != "confirm" or worse.is_worse_than(better))

@@ -10,14 +10,14 @@ from itertools import islice
 from simulator.scenarios.fix import capacity
 from simulator.scenarios.fix.alternative import choose_rival, helps_more
 from simulator.scenarios.fix.evidence import ORIGINAL, Evidence, Losses, Pending
-from simulator.scenarios.fix.harm import does_harm
+from simulator.scenarios.fix.harm import require_any_harm
 from simulator.scenarios.fix.improvement import improve
 from simulator.scenarios.fix.loss import measure_benefit
 from simulator.scenarios.fix.menu import Menu
 from simulator.scenarios.fix.necessity import Need, Suspects, confirm, prune
 from simulator.scenarios.fix.tasks import Candidate, Results, Task
 
-ROUNDS, FEW_ROUNDS = 5, 2
+ROUNDS, FEW_ROUNDS = 6, 2
 """Of the search over settings. It gets fewer where little is left to find: beyond the capacity, or after an earlier search."""
 ATTEMPTS = 3
 """If the fresh seeds show harm that the search's seeds missed, the next best candidate is confirmed, up to so many."""
@@ -121,11 +121,11 @@ class _Search:
         rivals = sorted((rival for rival, benefit in benefits.items() if benefit > 0), key=lambda rival: -benefits[rival])
         if best:
             yield best
-            yield from (rival for rival in rivals if not does_harm(evidence, "search", rival))
+            yield from (rival for rival in rivals if not require_any_harm(evidence, "search", rival))
 
     def _confirm_first_harmless(self, candidates: Iterable[Candidate], suspects: Suspects) -> Found | None:
         for candidate in candidates:
-            if not does_harm(self._evidence, "confirm", candidate):
+            if not require_any_harm(self._evidence, "confirm", candidate):
                 return Found(*confirm(self._evidence, candidate, suspects))
         return None
 
@@ -172,7 +172,7 @@ class _Search:
         if rival is None or not helps_more(evidence, "confirm", rival, self._cheapest):
             return
         found = Found(*confirm(evidence, *prune(evidence, rival)))
-        if not does_harm(evidence, "confirm", found.candidate):
+        if not require_any_harm(evidence, "confirm", found.candidate):
             self._offer(found)
         elif helps_more(evidence, "confirm", found.candidate, self._cheapest):
             self._outcome.alternative = found
@@ -207,8 +207,8 @@ class _Search:
         return self._evidence.list_passed("confirm", candidate) == self._evidence.goals
 
     def _is_better(self, candidate: Candidate, other: Candidate) -> bool:
-        def rate(which: Candidate) -> tuple[int, float]:
-            return len(self._evidence.list_passed("confirm", which)), measure_benefit(self._evidence, "confirm", which)
+        def rate(which: Candidate) -> tuple[bool, float]:
+            return self._passes_all(which), measure_benefit(self._evidence, "confirm", which)
 
         return rate(candidate) > rate(other)
 

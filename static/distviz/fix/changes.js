@@ -15,12 +15,13 @@ const LOCK = html`
 const LINE_TAGS = { add: "ins", remove: "del" };
 
 export function ChangesCard({ search, fix, actions }) {
-  const { report, locks, product } = search.fix;
+  const { report, locks, product, alternative } = search.fix;
   const refusal = actions.refusalAt("changes");
   return html`<section class="stress-card fix-changes" aria-labelledby="fix-changes">
     <div class="row">
       <h2 id="fix-changes">${t("{fix}: what to change", { fix: fix.title })}</h2>
       ${!report && html`<span class="tag unknown">${t("not confirmed")}</span>`}
+      ${fix.key === alternative?.key && html`<span class="tag failed">${t("does harm")}</span>`}
     </div>
     <ul class="fix-list">
       ${fix.changes.map(

@@ -1,4 +1,4 @@
-// Beside a fix: what it costs, what it assumes, and the candidates that were rejected.
+// Beside a fix: what it costs, what it assumes, and the changes that were withheld.
 
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
@@ -10,7 +10,7 @@ const MAX_COLUMNS = 4;
 
 /** fix: the one that is shown, if any. */
 export function ConsequencesCard({ result, fix, view, changeView, actions }) {
-  const { rejected, report, checks, check_rows, measure } = result;
+  const { rejected, withheld, report, checks, check_rows, measure } = result;
   const costs = fix?.costs ?? [];
   const assumptions = [
     ...(fix?.assumptions ?? []),
@@ -18,8 +18,8 @@ export function ConsequencesCard({ result, fix, view, changeView, actions }) {
   ];
   const warnings = report?.warnings ?? [];
   const hasChecks = Boolean(fix && report) && checks.length > 0;
-  if (!costs.length && !assumptions.length && !warnings.length && !rejected.length && !hasChecks)
-    return null;
+  const lists = [costs, assumptions, warnings, withheld, rejected];
+  if (!hasChecks && lists.every((list) => !list.length)) return null;
   const refusal = actions.refusalAt("rejected");
   return html`<section
     class="stress-card fix-consequences"
@@ -32,7 +32,7 @@ export function ConsequencesCard({ result, fix, view, changeView, actions }) {
     ${
       hasChecks &&
       html`<details class="stress-results fix-checks">
-        <summary id="fix-checks">${t("Checks that the search did not optimise")}</summary>
+        <summary id="fix-checks">${t("Checks that a fix must not make worse")}</summary>
         ${splitColumns(checks, check_rows).map(
           (part) =>
             html`<${Cells}
@@ -48,6 +48,10 @@ export function ConsequencesCard({ result, fix, view, changeView, actions }) {
       html`<${List} title=${t("What it assumes")} items=${assumptions.map(keepUnits)} />`
     }
     ${warnings.length > 0 && html`<${Warnings} texts=${warnings} />`}
+    ${
+      withheld.length > 0 &&
+      html`<${List} title=${t("Withheld")} items=${withheld.map(keepUnits)} />`
+    }
     ${
       rejected.length > 0 &&
       html`<${List}

@@ -13,7 +13,7 @@ import { useView } from "../stress/view.js";
 import { ChangesCard } from "./changes.js";
 import { ConsequencesCard } from "./consequences.js";
 import { PatchDialog } from "./patch_dialog.js";
-import { TableCard } from "./table.js";
+import { listChoices, TableCard } from "./table.js";
 import { server } from "./transport.js";
 import { Verdict } from "./verdict.js";
 
@@ -101,11 +101,12 @@ function Page({ first, suite, mayCreate }) {
 }
 
 /** The fix of the selected row. Selecting a cell of the user's setup does not change it. */
-function useChosenFix({ fixes, best }, row) {
+function useChosenFix(result, row) {
   const chosen = useRef("");
+  const fixes = listChoices(result);
   const find = (wanted) => fixes.find(({ key }) => key === wanted);
   if (find(row)) chosen.current = row;
-  return find(chosen.current) ?? find(best) ?? fixes[0];
+  return find(chosen.current) ?? find(result.best) ?? fixes[0];
 }
 
 /** The fields of a request that a stress test has too. */

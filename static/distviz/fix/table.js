@@ -7,11 +7,16 @@ import { Basis, Table } from "../stress/table.js";
 import { emphasizeValue, keepUnits } from "../stress/text.js";
 import { findCell, isComputed } from "../stress/view.js";
 
+/** The fixes, and then the alternative. */
+export function listChoices({ fixes, alternative }) {
+  return alternative ? [...fixes, alternative] : fixes;
+}
+
 /** fix: the one that is shown below, if any. */
 export function TableCard({ result, fix, view, changeView, actions, isRunning }) {
-  const { tests, rows, measure, fixes } = result;
+  const { tests, rows, measure } = result;
   const renderTitle = (row) =>
-    fixes.some(({ key }) => key === row.key)
+    listChoices(result).some(({ key }) => key === row.key)
       ? html`<button
           type="button"
           class="fix-row"

@@ -50,6 +50,7 @@ BROKEN_SHARE, MIN_BROKEN_PER_S, BROKEN_BURST_S, BROKEN_WORK = 0.05, 2, 0.25, 0.2
 """The broken URL gets this share of the usual rate, and needs this part of a usual request's work."""
 DEAD_S, DEAD_FAULTS = 300, 10
 """A host is dead for five minutes, unless the load is so high that faults had to be shortened to less than a tenth of that."""
+BRIEF = (STREAMS, BURST, BROKEN_BURST, BRIEF_ERRORS)
 BRIEF_S, BRIEF_LIMITS = 15, 5
 """A long run would dilute a brief event, so it gets a fault window of only so many seconds, or late limits."""
 POST_SHARE, LIGHT_LOAD = 0.2, 0.5
@@ -99,7 +100,7 @@ def is_check(test: PlannedTest) -> bool:
 def choose_frame(test: PlannedTest, fault_s: float, late_ms: float, is_confirming: bool) -> Frame:
     """fault_s: that of the other tests in this phase."""
     key = test["key"]
-    if key in (STREAMS, BURST, BROKEN_BURST, BRIEF_ERRORS):
+    if key in BRIEF:
         return Frame(min(fault_s, max(BRIEF_S, BRIEF_LIMITS * late_ms / 1000)))
     if key == DEAD_HOST:
         whole_s = test["params"]["seconds"] / 2

@@ -13,7 +13,7 @@ from simulator.judges.objective import Objective
 from simulator.scenarios.content import ScheduledAction
 from simulator.scenarios.document import ScenarioDocument, configured
 from simulator.scenarios.experiments.cell import is_stable
-from simulator.scenarios.fix.balancer.checks import plan_checks
+from simulator.scenarios.fix.balancer.checks import BRIEF, is_check, plan_checks
 from simulator.scenarios.fix.balancer.plan import Details, build_scenario
 from simulator.scenarios.fix.balancer.withholding import find_health_path
 from simulator.scenarios.fix.tasks import Measured, Phase, Role, SetupOf, SetupTest
@@ -85,11 +85,12 @@ def build_setup(document: ScenarioDocument, details: Details, pilot: pilots.Setu
 def measure_test(
     document: ScenarioDocument, details: Details, setup: BalancerSetup, phase: Phase, test: int, seeds: list[int], runner: Runner
 ) -> Measured:
-    """document: with the candidate's options."""
-    own = setup["details"]
-    scenario = build_scenario(document, details, phase, own["tests"][test], own["pilot"]["victims"])
-    is_custom = bool(own["tests"][test]["actions"])  # the user's actions may lack their defaults
-    runs = runner.count(scenario if is_custom else _adopt(document, scenario), seeds)
+    """document: with the candidate's options. Until a fix is confirmed, a long check is only to reveal large harm, which one seed does."""
+    planned = setup["details"]["tests"][test]
+    is_rough = phase != "confirm" and is_check(planned) and planned["key"] not in BRIEF
+    scenario = build_scenario(document, details, phase, planned, setup["details"]["pilot"]["victims"])
+    is_custom = bool(planned["actions"])  # the user's actions may lack their defaults
+    runs = runner.count(scenario if is_custom else _adopt(document, scenario), seeds[:1] if is_rough else seeds)
     cell = runner.add_up(runs)
     measured = Measured(
         counted=cell["counted"],

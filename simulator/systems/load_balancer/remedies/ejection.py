@@ -5,6 +5,7 @@ to tell that from a server that fails everything.
 """
 
 from collections.abc import Iterator
+from math import ceil
 
 from simulator.engine.remedy import name_time
 from simulator.engine.round_numbers import round_count, round_up
@@ -42,13 +43,18 @@ def list_remedies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
 
 def count_broken_burst(scale: Scale) -> int:
     """The requests to a broken URL that a pool has to survive at once: a second's worth of its traffic."""
-    return round_count(max(MIN_BROKEN_BURST, scale.usual_rate_per_s))
+    return _round(max(MIN_BROKEN_BURST, scale.usual_rate_per_s))
 
 
 def _choose_threshold(config: Config, scale: Scale) -> int:
     """A number of errors that one server does not get from such a burst."""
     servers = max(1, sum(config.active_counts().values()))
-    return round_count(max(MAX_FAILS, BURST_MARGIN * count_broken_burst(scale) / servers))
+    return _round(max(MAX_FAILS, BURST_MARGIN * count_broken_burst(scale) / servers))
+
+
+def _round(count: float) -> int:
+    """In finer steps than `round_count`, because each error that a threshold lets pass is a failed request."""
+    return ceil(round_up(count, (1, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10)))
 
 
 def _list_passive_checks(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:

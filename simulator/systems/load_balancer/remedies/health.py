@@ -56,22 +56,24 @@ def _list_new_checks(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
 
 def _list_frequent_checks(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     health = config.health
-    interval_ms = least_timeout_ms = round_up(max(health.interval_ms / MORE_OFTEN, 1))
+    intervals_ms = {"health_interval": round_up(max(health.interval_ms / MORE_OFTEN, 1))}
     if scale.is_site:
-        interval_ms = max(interval_ms, SITE_INTERVAL_MS if health.after_result else SITE_TIMEOUT_MS)
-        least_timeout_ms = max(interval_ms, SITE_TIMEOUT_MS)
-    if interval_ms > health.interval_ms:
-        return
-    yield BalancerRemedy(
-        "health_interval",
-        N_("With a health check every {time}"),
-        {"health": {"interval_ms": interval_ms, "timeout_ms": min(health.timeout_ms, least_timeout_ms)}},
-        name_time(interval_ms),
-        kind="health_checks",
-        setting="health_checks",
-        title=N_("A health check every {time}"),
-        option="health.interval_ms",
-    )
+        least_ms = SITE_INTERVAL_MS if health.after_result else SITE_TIMEOUT_MS  # otherwise the timeout cannot exceed the interval
+        intervals_ms = {"shortest_health_interval": least_ms} | {key: ms for key, ms in intervals_ms.items() if ms > least_ms}
+    for key, interval_ms in reversed(intervals_ms.items()):
+        if interval_ms > health.interval_ms:
+            continue
+        timeout_ms = min(health.timeout_ms, max(interval_ms, SITE_TIMEOUT_MS if scale.is_site else 0))
+        yield BalancerRemedy(
+            key,
+            N_("With a health check every {time}"),
+            {"health": {"interval_ms": interval_ms, "timeout_ms": timeout_ms}},
+            name_time(interval_ms),
+            kind="health_checks",
+            setting="health_checks",
+            title=N_("A health check every {time}"),
+            option="health.interval_ms",
+        )
 
 
 def _list_check_details(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
