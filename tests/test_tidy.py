@@ -281,8 +281,8 @@ def test_only_tests_look_at_the_shared_data():
 
 
 def test_lines_are_tidy():
-    makefiles = {"Makefile"}
-    assert every([file for file in tracked() if file.suffix in TEXTS - {".po", ".svg"}], untidy_lines, makefiles) == {}
+    with_tabs = {name(file) for file in tracked() if file.name in ("Makefile", "Caddyfile")}
+    assert every([file for file in tracked() if file.suffix in TEXTS - {".po", ".svg"}], untidy_lines, with_tabs) == {}
 
 
 def test_templates_keep_the_content_security_policy():

@@ -23,6 +23,7 @@ RULES = (
     (r"simulator/scenarios/course/", "course", "web browser/test_course"),
     (r"simulator/scenarios/exercises/", "maelstrom", "course browser/test_course"),
     (r"simulator/scenarios/stress/", "scenarios validation/stress", "runs web python_api terminal released"),
+    (r"simulator/scenarios/fix/", "scenarios validation/patches", "runs web python_api terminal released"),
     (r"simulator/scenarios/", "scenarios", "runs web python_api terminal released"),
     (r"simulator/engine/", "engine systems/test_ released", "scenarios in_browser/test_parity"),
     (r"simulator/parts/", "parts samplers", "systems/test_ in_browser/test_wasm"),

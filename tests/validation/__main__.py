@@ -9,6 +9,9 @@ from tests.validation.cases import SETUPS
 from tests.validation.fix.cases import SETUPS as FIX_SETUPS
 from tests.validation.keep_alive import store as keep_alive
 from tests.validation.measure import OTHER_PROGRAMS, measure
+from tests.validation.patches import steps as patch_steps
+from tests.validation.patches.cases import CASES as PATCH_CASES
+from tests.validation.patches.setups import list_names, read_setup
 from tests.validation.rig.programs import RigError
 from tests.validation.selection import selected, set_up_django
 from tests.validation.services import systems
@@ -38,7 +41,8 @@ def main() -> None:
     arguments = parser.parse_args()
     if not arguments.recorded:
         longest_first = [*OTHER_PROGRAMS, *sorted(SETUPS, key=lambda name: -SETUPS[name].runs * SETUPS[name].seconds)]
-        names = selected([*longest_first, *keep_alive.CASES, *systems.CASES, *TABLES, *FIX_SETUPS], arguments.cases)
+        patch_setups = {f"patch-{name}": name for name in list_names()}
+        names = selected([*longest_first, *keep_alive.CASES, *systems.CASES, *patch_setups, *TABLES, *FIX_SETUPS], arguments.cases)
         try:
             if programs := [name for name in names if name in longest_first]:
                 measure(programs, arguments.parallel, arguments.raw)
@@ -46,6 +50,7 @@ def main() -> None:
             slots.measure(
                 slots.jobs_of(systems.CASES[name] for name in names if name in systems.CASES), min(arguments.parallel, slots.SLOTS)
             )
+            _measure_patches([patch_setups[name] for name in names if name in patch_setups], arguments.parallel)
             _measure_stress_tables([name for name in names if name in TABLES], arguments.parallel)
             _measure_fixes([name for name in names if name in FIX_SETUPS], arguments.parallel)
         except RigError as error:
@@ -54,6 +59,7 @@ def main() -> None:
     from tests.validation import compare, report
     from tests.validation.applications import report as applications
     from tests.validation.fix import report as fixes
+    from tests.validation.patches import report as patches
     from tests.validation.services import report as services
     from tests.validation.stress import report as stress
     from tests.validation.stress.compare import compare_tables
@@ -65,9 +71,15 @@ def main() -> None:
     except (compare.ObsoleteMeasurementError, ObsoleteRunError) as error:
         raise SystemExit(str(error)) from None
     of_traces = applications.format_section(applications.evaluate_all()) + services.section(what_ifs)
-    report.write(results, stress.write_section(tables, stress_runs) + fixes.write_section() + of_traces)
+    report.write(results, stress.write_section(tables, stress_runs) + patches.write_section() + fixes.write_section() + of_traces)
     scores = [stress.format_score(table, stress_runs) for table in tables]
     print(*report.target_rows(results), *scores, services.score_table(what_ifs), f"Wrote {report.PAGE}.", sep="\n")
+
+
+def _measure_patches(names: list[str], parallel: int) -> None:
+    setups = [read_setup(name) for name in names]
+    patch_steps.predict(setups)
+    patch_steps.measure(setups, list(PATCH_CASES), parallel)
 
 
 def _measure_stress_tables(names: list[str], parallel: int) -> None:
