@@ -6,7 +6,6 @@ from pathlib import Path
 
 from tests.validation import store
 from tests.validation.cases import SETUPS
-from tests.validation.fix.cases import SETUPS as FIX_SETUPS
 from tests.validation.keep_alive import store as keep_alive
 from tests.validation.measure import OTHER_PROGRAMS, measure
 from tests.validation.patches import steps as patch_steps
@@ -42,7 +41,7 @@ def main() -> None:
     if not arguments.recorded:
         longest_first = [*OTHER_PROGRAMS, *sorted(SETUPS, key=lambda name: -SETUPS[name].runs * SETUPS[name].seconds)]
         patch_setups = {f"patch-{name}": name for name in list_names()}
-        names = selected([*longest_first, *keep_alive.CASES, *systems.CASES, *patch_setups, *TABLES, *FIX_SETUPS], arguments.cases)
+        names = selected([*longest_first, *keep_alive.CASES, *systems.CASES, *patch_setups, *TABLES], arguments.cases)
         try:
             if programs := [name for name in names if name in longest_first]:
                 measure(programs, arguments.parallel, arguments.raw)
@@ -52,13 +51,11 @@ def main() -> None:
             )
             _measure_patches([patch_setups[name] for name in names if name in patch_setups], arguments.parallel)
             _measure_stress_tables([name for name in names if name in TABLES], arguments.parallel)
-            _measure_fixes([name for name in names if name in FIX_SETUPS], arguments.parallel)
         except RigError as error:
             raise SystemExit(str(error)) from None
     set_up_django()  # only now, so that the measuring processes are forked from a small one
     from tests.validation import compare, report
     from tests.validation.applications import report as applications
-    from tests.validation.fix import report as fixes
     from tests.validation.patches import report as patches
     from tests.validation.services import report as services
     from tests.validation.stress import report as stress
@@ -71,7 +68,7 @@ def main() -> None:
     except (compare.ObsoleteMeasurementError, ObsoleteRunError) as error:
         raise SystemExit(str(error)) from None
     of_traces = applications.format_section(applications.evaluate_all()) + services.section(what_ifs)
-    report.write(results, stress.write_section(tables, stress_runs) + patches.write_section() + fixes.write_section() + of_traces)
+    report.write(results, stress.write_section(tables, stress_runs) + patches.write_section() + of_traces)
     scores = [stress.format_score(table, stress_runs) for table in tables]
     print(*report.target_rows(results), *scores, services.score_table(what_ifs), f"Wrote {report.PAGE}.", sep="\n")
 
@@ -89,14 +86,6 @@ def _measure_stress_tables(names: list[str], parallel: int) -> None:
 
     for name in names:
         measure_table(TABLES[name], simulate_table(TABLES[name]).trials, parallel)
-
-
-def _measure_fixes(names: list[str], parallel: int) -> None:
-    from tests.validation.fix import steps
-
-    if names:
-        steps.predict(names)
-        steps.measure(names, parallel)
 
 
 if __name__ == "__main__":

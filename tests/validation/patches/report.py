@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from statistics import median
 from string import Template
 
-from tests.validation.fix.report import HEADING as NEXT_HEADING
+from tests.validation.applications.report import HEADING as NEXT_HEADING
 from tests.validation.patches import store
 from tests.validation.patches.cases import REPEATS
 from tests.validation.patches.criteria import MEASURES, Change, average_faults, compare, list_harms, meets_criteria
