@@ -112,6 +112,7 @@ def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], se
     product, config = PRODUCTS[origin.product], config_of(wanted)
     has_file = setup is not None and setup.product == origin.product and setup.selection.directives == origin.directives
     plan = Plan(origin.directives, setup.selection.originals if setup and has_file else list_examples(origin), product.key)
+    plan.learn(origin.report, setup.selection if setup and has_file else None)
     try:
         goal, in_file = make_goal(origin, config)
         has_strategy = product.write(plan, goal)

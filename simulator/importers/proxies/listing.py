@@ -84,7 +84,7 @@ def list_notes(document: ScenarioDocument, config: Mapping[str, object]) -> list
     plan, goal = plan_patch(document, config_of(config))
     notes = [*_note_servers(plan, goal), *plan.notes, *note_requirement(origin, plan, goal), *_note_reach(origin, plan)]
     before, after = (config.retries.try_timeout_ms or inf for config in (goal.today, goal.wanted))
-    if after < before and origin.product in ("nginx", "haproxy") and not plan.find("timeout tunnel"):
+    if after < before and origin.product == "nginx":
         notes.append(Phrase(N_("The shorter timeout also closes WebSockets and other connections that stay idle for that long.")))
     return list(dict.fromkeys(notes))
 
@@ -108,7 +108,9 @@ def _note_reach(origin: ProxyOrigin, plan: Plan) -> Iterator[Phrase]:
     scopes = {"route" if origin.product == "caddy" else step.directive.scope for step in plan.steps if step.is_changed}
     if "pool" in scopes:
         yield Phrase(N_("Other routes use the same upstream, so changes to it, such as its strategy or limits, also apply to them."))
-    if scopes & {"route", "inherited"}:
+    if scopes & {"route", "inherited"} and origin.product != "nginx":
+        yield Phrase(N_("The patch makes the same changes to the other routes to these servers."))
+    elif scopes & {"route", "inherited"}:
         yield Phrase(
             N_(
                 "Lines in one route, such as retries and timeouts, do not reach the other routes to these servers, although the "

@@ -7,9 +7,10 @@ from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Server
-from simulator.importers.proxies.selection import Original, Words
+from simulator.importers.proxies.redaction import OMITTED
+from simulator.importers.proxies.selection import Original, Selection, Words
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.proxy_origin import Directive, Scope
+from simulator.scenarios.proxy_origin import Directive, Finding, Scope
 from simulator.systems.load_balancer.config import Config
 
 CHECK_PATH = N_("The health check requests the path /. Enter that of your health endpoint: a wrong one takes every server out of rotation.")
@@ -74,6 +75,7 @@ class Plan:
     is_patch: a program applies the edits, so they must be complete, safe as they are, and as few as possible.
     is_incomplete: they need a block that the file lacks. file_text: that of the user's files, whose names new blocks must not take.
     withheld: why no patch may be written, if so. It is a sentence that also says what would allow one.
+    findings: the report on the file. host, is_https and siblings are as in a Selection.
     """
 
     def __init__(self, directives: Sequence[Directive], originals: Sequence[Original], key: Callable[[Words], str]) -> None:
@@ -82,7 +84,24 @@ class Plan:
         self.is_patch = self.is_incomplete = False
         self.file_text = ""
         self.withheld: Phrase | None = None
+        self.findings: list[Finding] = []
+        self.host, self.is_https = "", False
+        self.siblings: list[Plan] = []
         self._key = key
+
+    def learn(self, report: Sequence[Finding], selection: Selection | None) -> None:
+        """Take in what the directives do not show. Host names and the lines of other routes are only in the user's file."""
+        if selection is None:
+            self.findings = list(report)
+            self.host = OMITTED if any(found.reason == "names_host" for found in report) else ""
+            return
+        self.findings = [*report, *selection.findings]
+        self.host, self.is_https = selection.host, selection.is_https
+        for other in selection.siblings if self.is_patch else ():
+            sibling = Plan(other.directives, other.originals, self._key)
+            sibling.is_patch, sibling.file_text = True, self.file_text
+            sibling.learn((), other)
+            self.siblings.append(sibling)
 
     def choose_name(self, name: str) -> str:
         """`name` for a new block, with a number if the file has it already."""

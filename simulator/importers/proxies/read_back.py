@@ -59,6 +59,7 @@ def plan_patch(document: ScenarioDocument, config: Config, setup: ProxySetup | N
         plan = Plan(origin.directives, list_examples(origin), product.key)
     plan.is_patch = True
     plan.file_text = b"\n".join(setup.files.values()).decode("latin-1") if setup else ""
+    plan.learn(origin.report, setup.selection if setup else None)
     goal, _in_file = make_goal(origin, config, match_by_position)
     product.write(plan, goal)
     edits = product.edits(plan)

@@ -18,6 +18,7 @@ REASONS = {
     "off": Reason("used", N_("This feature is off.")),
     "chain": Reason("used", N_("The middlewares of the chain apply.")),
     "same_service": Reason("used", N_("The same as in the simulated service of line {line}.")),
+    "names_host": Reason("used", N_("The file names the Host of these requests, so a new health check sends it too.")),
     "variable_default": Reason("approximated", N_("The environment is not known, so the variable's default is used."), True),
     "variable_address": Reason("approximated", N_("The address is a variable; it counts as one server."), True),
     "other_hash": Reason(
@@ -62,7 +63,14 @@ REASONS = {
         N_("Checks are assumed to bypass the server's queue and not to see its errors, unless health.queued or health.sees_errors is set."),
     ),
     "retried_methods": Reason(
-        "approximated", N_("Sets retries.idempotent_only. Envoy does not retry other methods even if it could not connect.")
+        "approximated",
+        N_("Sets retries.idempotent_only. Envoy does not retry other methods even if it could not connect, but the simulation does."),
+        True,
+    ),
+    "running_total": Reason(
+        "approximated",
+        N_("Simulated as consecutive checks. Caddy keeps a running total, so isolated failures add up and take a healthy server out."),
+        True,
     ),
     "mixed_methods": Reason(
         "approximated", N_("POSTs are retried after only some of these failures. The simulation retries them after all or none."), True
@@ -207,6 +215,15 @@ REASONS = {
     ),
     "direct_route": Reason("ignored", N_("Sends requests directly to some of these servers. Those requests are not simulated."), True),
     "same_route": Reason("ignored", N_("Also uses these servers, with the same settings as line {line}.")),
+    "side_route": Reason("ignored", N_("Also uses these servers, but not for ordinary requests. A patch leaves it as it is.")),
+    "other_middleware": Reason("ignored", N_("Another router to these servers may differ in this middleware, so a patch leaves it alone.")),
+    "partial_guard": Reason(
+        "ignored", N_("Does not cover every POST and PATCH to these servers, so the simulation retries all methods alike."), True
+    ),
+    "rewrites_path": Reason("ignored", N_("Changes the path or adds credentials, so a path from the log may not suit a health check.")),
+    "upgrades": Reason("ignored", N_("Connections such as WebSockets and streams may stay open. They count against connection limits.")),
+    "unknown_check": Reason("ignored", N_("A plain health check would not reach these servers as requests do, so a patch adds none.")),
+    "static_transport": Reason("ignored", N_("The static configuration's transport applies, with its TLS settings. A patch keeps it.")),
     "redirecting_route": Reason("ignored", N_("Redirects plain HTTP to HTTPS, so those requests reach no server.")),
     "only_redirects": Reason(
         "approximated", N_("This router redirects to HTTPS, so the servers may get no requests at all. All are sent to them."), True

@@ -47,6 +47,8 @@ class Selection:
 
     originals: one for each directive. addresses: one for each server, as written. logged_as: the same, as the access log has them.
     log_formats: the format strings of the whole file. others_logged_as: NGINX's servers of other upstreams.
+    host: the Host header of the requests, if the file names one. is_https: whether the file shows that clients use HTTPS.
+    siblings: the other routes to these servers, which a patch changes in the same way.
     """
 
     name: str
@@ -58,6 +60,9 @@ class Selection:
     logged_as: list[str] = field(default_factory=list)
     log_formats: list[str] = field(default_factory=list)
     others_logged_as: list[str] = field(default_factory=list)
+    host: str = ""
+    is_https: bool = False
+    siblings: "list[Selection]" = field(default_factory=list)
 
     def add(self, scope: Scope, words: Words, place: tuple[str, int], original: Original) -> None:
         """Append a directive. `words` must be redacted already; `place` is the file's label and the line."""

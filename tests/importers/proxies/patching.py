@@ -16,7 +16,7 @@ from tests.importers.proxies.reading import read, scenario
 
 FAILURES = ["timeout", "crashed", "refused"]
 SAFE = {"idempotent_only": True}
-CHECKS = {"on": True, "connect_only": False, "interval_ms": 1000, "timeout_ms": 1000, "fall": 2}
+CHECKS = {"on": True, "connect_only": False, "interval_ms": 1000, "timeout_ms": 1000, "fall": 2, "path": "/healthz"}
 EJECTION = {"on": True, "consecutive": 3, "base_ejection_ms": 5000, "max_ejection_share": 0.5, "statuses": [500, 502, 503, 504]}
 
 

@@ -47,7 +47,7 @@ CASES = [
     (haproxy("timeout connect 5s"), retries(connect_timeout_ms=2000)),
     (haproxy(), retries(connect_timeout_ms=200, wait_ms=200) | {"queue.timeout_ms": 900}),
     (haproxy(), retries(statuses=[500, 501], idempotent_only=True)),
-    (haproxy("retry-on 500\n  http-request disable-l7-retry if METH_POST"), retries(idempotent_only=False)),
+    (haproxy("retry-on 500\n  http-request disable-l7-retry unless METH_GET"), retries(idempotent_only=False)),
     (haproxy("retry-on conn-failure 500\n  http-request disable-l7-retry"), retries(statuses=[502])),
     (haproxy("default-server check"), OBSERVED | {"outliers.consecutive": 3}),
     (haproxy("default-server check"), OBSERVED | {"outliers.statuses": []}),

@@ -28,13 +28,20 @@ CASES = [
     (haproxy(L7), {STATUSES: [], RETRY_ON: ["refused"]}),
     *(
         (haproxy(f"{L7} {condition}"), {SPARES_POSTS: True, STATUSES: [500, 502, 503, 504]})
-        for condition in ("if METH_POST", "if METH_PUT || METH_POST", "if !METH_GET", "unless METH_GET", "if ! { method GET HEAD }")
+        for condition in ("if { method POST PATCH }", "if !METH_GET", "unless METH_GET", "if ! { method GET HEAD }")
     ),
     *(
         (haproxy(f"{L7} {condition}"), {SPARES_POSTS: False})
-        for condition in ("if METH_GET", "unless METH_POST", "if METH_POST { path /pay }", "if is_write")
+        for condition in (
+            "if METH_POST",
+            "if METH_PUT || METH_POST",
+            "if METH_GET",
+            "unless METH_POST",
+            "if METH_POST { path /pay }",
+            "if is_write",
+        )
     ),
-    (f"frontend f\n  http-request disable-l7-retry if METH_POST\n  default_backend pool\n{haproxy()}", {SPARES_POSTS: True}),
+    (f"frontend f\n  http-request disable-l7-retry unless METH_GET\n  default_backend pool\n{haproxy()}", {SPARES_POSTS: True}),
     (
         haproxy("default-server check rise 3 observe layer7 error-limit 4 on-error mark-down"),
         {"outliers.consecutive": 4, "outliers.statuses": [500, 502, 503, 504], "outliers.base_ejection_ms": 4000},

@@ -14,6 +14,7 @@ import yaml
 from simulator.importers import proxies
 from simulator.importers.proxies.listing import list_lines
 from simulator.importers.proxies.read_back import read_back
+from simulator.scenarios.fix.withheld import Withheld
 from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies import go_samples
 from tests.importers.proxies.patching import REMEDIES, fix_config, import_file, import_patched, patch_file
@@ -76,6 +77,8 @@ def test_a_patched_file_reads_back_as_simulated_and_keeps_its_other_lines(name, 
         assert read_back(document, document.config) == document.config
         try:
             config = fix_config(document, *rng.sample(list(REMEDIES), rng.randint(1, 8)))
+        except Withheld:
+            continue
         except Mistake as error:
             assert "not in the file" in str(error)
             continue

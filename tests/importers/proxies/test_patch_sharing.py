@@ -40,7 +40,7 @@ SHARED = {
     ),
     "envoy, a virtual host and an alias": """
         virtual_hosts:
-        - retry_policy: {retry_on: 5xx, num_retries: 5}
+        - retry_policy: {retry_on: 5xx, num_retries: 5, retriable_request_headers: [{name: ":method", exact_match: GET}]}
           routes:
           - route: {cluster: blog}
           - route: {cluster: shop}

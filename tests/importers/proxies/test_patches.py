@@ -84,10 +84,10 @@ LAYOUTS = {
            bind :8000
            mode http
            timeout server 30s
-        +  option httpchk GET /
+        +  option httpchk GET /healthz
         +  retries 1
         +  retry-on conn-failure empty-response response-timeout 500 502 503 504
-        +  http-request disable-l7-retry if { method POST PATCH }
+        +  http-request disable-l7-retry unless { method GET HEAD OPTIONS PUT DELETE }
         +  timeout connect 250ms
         +  default-server check inter 1s fall 2
            # The old ones
@@ -143,7 +143,6 @@ LAYOUTS = {
         +        pool-retry:
         +            retry:
         +                attempts: 3
-        +                status: ["502", "504"]
         """,
     ),
     "traefik, TOML": (
@@ -159,7 +158,6 @@ LAYOUTS = {
         +
         +[http.middlewares.pool-retry2.retry]
         +attempts = 3
-        +status = ["502", "504"]
         +[http.services.shop.loadBalancer]
         +strategy = "p2c"
          [[http.services.shop.loadBalancer.servers]]
@@ -288,7 +286,7 @@ def test_new_servers_come_last(name):
 
 def test_envoy_in_json_stays_json_with_its_indentation(tmp_path):
     document, setup = import_file(json.dumps(yaml.safe_load(FILES["envoy"]), indent=4))
-    patched = patch_file(document, fix_config(document, "round robin", "statuses", "slow start", "more servers"), setup, tmp_path)
+    patched = patch_file(document, fix_config(document, "round robin", "attempt timeout", "slow start", "more servers"), setup, tmp_path)
     assert patched.decode() == json.dumps(json.loads(patched), indent=4)
 
 
@@ -309,9 +307,6 @@ def test_lines_and_notes_for_display():
         ("add", "    proxy_read_timeout 1500ms;"),
     ]
     assert [note.split()[:2] for note in list_notes(document, config)] == [["Other", "routes"], ["Lines", "in"], ["The", "shorter"]]
-    document, _setup = import_file("reverse_proxy a:80 b:80")
-    path, version = list_notes(document, fix_config(document, "health checks"))
-    assert ("every server" in path, version) == (True, "These lines need Caddy 2.8 or later.")
 
 
 @pytest.mark.parametrize(

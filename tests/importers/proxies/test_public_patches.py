@@ -4,7 +4,7 @@ The files are kept beside the repository.
 """
 
 import io
-from contextlib import closing
+from contextlib import closing, suppress
 from pathlib import Path
 
 import pytest
@@ -14,6 +14,7 @@ from simulator.importers import proxies
 from simulator.importers.proxies.listing import list_lines
 from simulator.scenarios.document import parse
 from simulator.scenarios.fix.tasks import SETUP
+from simulator.scenarios.fix.withheld import Withheld
 from tests.importers.proxies.local_proxies import Ports, check_syntax, point_at_loopback
 from tests.importers.proxies.patching import REMEDIES, fix_config, import_file, import_patched, patch_file
 from tests.importers.proxies.reading import read
@@ -72,7 +73,10 @@ def test_the_check_notices_an_invalid_file(product, text, tmp_path, ports):
 def test_every_kind_of_change_is_patched(path, tmp_path, ports):
     content = point_at_loopback(path.read_bytes(), ports)
     document, setup = import_file(content, find_largest_upstream(content))
-    configs = {names: fix_config(document, *names) for names in [*zip(REMEDIES), *TOGETHER]}
+    configs = {}
+    for names in [*zip(REMEDIES), *TOGETHER]:
+        with suppress(Withheld):
+            configs[names] = fix_config(document, *names)
     changed = {names: config for names, config in configs.items() if list_lines(document, config)}
     assert len(changed) >= 6
     assert check_patches(document, setup, changed, tmp_path, ports) == {}

@@ -211,12 +211,13 @@ def _active_checks(reader: Reader) -> None:
     for name, default in (("health_interval", "30s"), ("health_timeout", "5s")):
         if not reader.all(name):
             reader.assume(f"{name} {default}")
+    is_summed = any(directive.words[-1] not in ("0", "1") for directive in reader.all("health_fails")[-1:])
     reader.set(
         active_checks(
             reader.setting("health_interval", DURATIONS, "health.interval_ms"),
             reader.setting("health_timeout", DURATIONS, "health.timeout_ms"),
             reader.setting("health_passes", counts(0, 1000), "health.rise"),
-            reader.setting("health_fails", counts(0, 1000), "health.fall"),
+            reader.setting("health_fails", counts(0, 1000), "health.fall", "running_total" if is_summed else "sets"),
         )
     )
 

@@ -3,11 +3,11 @@
 import re
 from collections.abc import Iterator
 from pathlib import Path
-from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.caddy import retry_match, vocabulary
 from simulator.importers.proxies.caddy.imports import Imports
+from simulator.importers.proxies.caddy.routes import Route, describe_requests, find_check_host, find_matcher, list_routes, serves_https
 from simulator.importers.proxies.caddy.syntax import Node, Token, parse
 from simulator.importers.proxies.caddy.vocabulary import CONTAINERS, HANDLERS, OPEN
 from simulator.importers.proxies.go_proxies import add_address
@@ -19,24 +19,6 @@ from simulator.scenarios.proxy_origin import Finding
 
 MAX_HANDLERS, MAX_ADDRESSES = 5000, 50_000
 _PORT_RANGE = re.compile(r"(.*:)([0-9]{1,5})-([0-9]{1,5})")
-_FALLBACKS = ("handle_errors", "handle_response")
-
-
-class Route(NamedTuple):
-    """A reverse_proxy or php_fastcgi, and the blocks around it from the site inwards."""
-
-    node: Node
-    blocks: tuple[Node, ...]
-
-    @property
-    def is_fallback(self) -> bool:
-        """Whether it gets only requests that have failed elsewhere."""
-        return any(block.name in _FALLBACKS for block in self.blocks)
-
-    @property
-    def is_conditional(self) -> bool:
-        """Whether it gets only some of its site's requests."""
-        return self.is_fallback or any(_matcher(node) not in ("", "*", "/*") for node in (*self.blocks[1:], self.node))
 
 
 class Configuration:
@@ -50,7 +32,7 @@ class Configuration:
         self._sites = _sites([node for node in top if node.text != OPEN])
         by_addresses: dict[tuple[str, ...], list[Route]] = {}
         total = 0
-        for count, route in enumerate(route for site in self._sites for route in _routes(site.block or [], (site,))):
+        for count, route in enumerate(route for site in self._sites for route in list_routes(site)):
             addresses = _identity(route.node)
             total += len(addresses)
             if count == MAX_HANDLERS or total > MAX_ADDRESSES:
@@ -70,19 +52,22 @@ class Configuration:
 
     def select(self, wanted: str | None) -> Selection:
         """What applies to one upstream. The only one with several servers need not be named."""
-        balanced = [name for name, routes in self._routes.items() if len(_identity(routes[0].node)) > 1]
-        name = choose(self.names(), wanted, balanced or [name for name, routes in self._routes.items() if not routes[0].is_fallback])
-        route = min(self._routes[name], key=lambda route: (route.is_fallback, route.is_conditional))
-        selection = Selection(name, NAME, findings=list(self._imports.findings.values()))
-        _add_handler(selection, route.node)
+        busy = [name for name, routes in self._routes.items() if not all(route.is_side for route in routes)] or list(self._routes)
+        balanced = [name for name in busy if len(_identity(self._routes[name][0].node)) > 1]
+        name = choose(self.names(), wanted, balanced or [name for name in busy if not self._routes[name][0].is_fallback])
+        route = min(self._routes[name], key=lambda route: (route.is_fallback, route.is_side, route.is_conditional))
+        selection = _select_handler(name, route)
+        selection.findings += self._imports.findings.values()
         selection.findings += [_row(node, "not_imported") for node in self._unresolved]
         selection.findings += [found for block in self._global for found in _global_rows(block)]
         selection.findings += self._site_rows(route)
-        settings = _settings(route.node)
-        for other_name, routes in self._routes.items():
-            for other in (other.node for other in routes if other is not route):
-                reason = "other_upstream" if other_name != name else "same_route" if _settings(other) == settings else "other_route"
-                selection.findings.append(finding(f"{other.name} {OMITTED}", reason, *other.place, line=route.node.line))
+        selection.findings += describe_requests(self._routes[name])
+        _add_other_routes(selection, route, self._routes[name])
+        servers = set(_identity(route.node))
+        for other in (other for other_name, routes in self._routes.items() if other_name != name for other in routes):
+            is_reordered = set(_identity(other.node)) == servers and not other.is_side
+            reason = "other_route" if is_reordered else "other_upstream"
+            selection.findings.append(finding(f"{other.node.name} {OMITTED}", reason, *other.node.place, line=route.node.line))
         return selection
 
     def _site_rows(self, route: Route) -> Iterator[Finding]:
@@ -92,8 +77,31 @@ class Configuration:
             blocks += [block for site in self._sites for block in _invoking(site, named[1])]
         for node in (node for block in blocks for node in block.block or () if node.name not in HANDLERS):
             name = vocabulary.name_of(node.name)
-            is_failover = name == "handle_errors" and any(_routes(node.block or [], ()))
+            is_failover = name == "handle_errors" and any(list_routes(node))
             yield _row(node, "not_modelled" if is_failover else vocabulary.IN_SITE.get(name, "unknown"))
+
+
+def _select_handler(name: str, route: Route) -> Selection:
+    selection = Selection(name, NAME, is_https=serves_https(route))
+    _add_handler(selection, route.node)
+    selection.host = find_check_host(route, selection.addresses)
+    if vocabulary.is_fastcgi(selection.directives):  # a check would ask for a script of that name
+        selection.findings.append(_row(route.node, "unknown_check"))
+    elif selection.host:
+        selection.findings.append(finding("Host", "names_host"))
+    return selection
+
+
+def _add_other_routes(selection: Selection, route: Route, routes: list[Route]) -> None:
+    """A snippet's handler occurs once for each import, but is edited only once."""
+    settings, places = _settings(route.node), {route.node.place}
+    for other in (other for other in routes if other is not route):
+        is_same = _settings(other.node) == settings
+        reason = "same_route" if is_same else "side_route" if other.is_side else "other_route"
+        selection.findings.append(finding(f"{other.node.name} {OMITTED}", reason, *other.node.place, line=route.node.line))
+        if is_same and other.node.place not in places:
+            places.add(other.node.place)
+            selection.siblings.append(_select_handler(selection.name, other))
 
 
 def _sites(top: list[Node]) -> list[Node]:
@@ -105,7 +113,7 @@ def _sites(top: list[Node]) -> list[Node]:
     body = [node for node in top if not node.name.startswith("&(")]
     # What precedes the first block or directive is the site's address.
     start = next(index for index, node in enumerate(body) if node.block is not None or _has_directive_name(node))
-    site = Node((Token("site", ""),), "", 1, "", "", body[start:])
+    site = Node(tuple(token for node in body[:start] for token in node.tokens), "", 1, "", "", body[start:])
     return [*named_routes, site]
 
 
@@ -121,13 +129,6 @@ def _has_directive_name(node: Node) -> bool:
     return vocabulary.name_of(node.name) in (*HANDLERS, *vocabulary.IN_SITE)
 
 
-def _routes(nodes: list[Node], blocks: tuple[Node, ...]) -> Iterator[Route]:
-    for node in nodes:
-        if node.name in HANDLERS:
-            yield Route(node, blocks)
-        yield from _routes(node.block or [], (*blocks, node))
-
-
 def _invoking(node: Node, name: str) -> list[Node]:
     """`node` and the blocks in it that contain an `invoke` of the named route."""
     inner = [block for child in node.block or () if child.block for block in _invoking(child, name)]
@@ -135,15 +136,10 @@ def _invoking(node: Node, name: str) -> list[Node]:
     return [node, *inner] if inner or invokes else []
 
 
-def _matcher(node: Node) -> str:
-    first = "".join(node.arguments[:1])
-    return first if first == "*" or first.startswith(("/", "@")) else ""
-
-
 def _addresses(node: Node) -> list[Token]:
     """Those on the line of a handler or of a `to`. A port range is one server for each port."""
     found: list[Token] = []
-    for token in node.tokens[1 + bool(node.name != "to" and _matcher(node)) :]:
+    for token in node.tokens[1 + bool(node.name != "to" and find_matcher(node)) :]:
         if ports := _PORT_RANGE.fullmatch(token.value[:500]):
             check_server_count(len(found) + int(ports[3]) - int(ports[2]) + 1)
             found += [Token(f"{ports[1]}{port}", f"{ports[1]}{port}", token.is_default) for port in range(int(ports[2]), int(ports[3]) + 1)]
@@ -187,7 +183,7 @@ def _subdirectives(handler: Node) -> Iterator[Node]:
 
 
 def _add_handler(selection: Selection, handler: Node) -> None:
-    has_matcher = bool(_matcher(handler))
+    has_matcher = bool(find_matcher(handler))
     _add(selection, handler, [handler.name, *[OMITTED] * has_matcher], [token.raw for token in handler.tokens[: 1 + has_matcher]])
     is_dynamic = any(node.name == "dynamic" for node in handler.block or ())
     for node in (handler, *_subdirectives(handler)):

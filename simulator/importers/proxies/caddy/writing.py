@@ -11,14 +11,16 @@ from simulator.importers.proxies.caddy.vocabulary import OPEN
 from simulator.importers.proxies.derivation import DAY_MS, MAX_RETRIES, Json, Server, retried
 from simulator.importers.proxies.go_proxies import ejection_ms, find_scheme
 from simulator.importers.proxies.methods import METHODS
-from simulator.importers.proxies.plan import CHECK_PATH, Edit, Goal, Plan, Step, time_text
+from simulator.importers.proxies.plan import Edit, Goal, Plan, Step, time_text
 from simulator.importers.proxies.redaction import OMITTED, UNREADABLE, example_address
 from simulator.importers.proxies.selection import Original, Words
+from simulator.importers.proxies.withholding import choose_check_path, require_definitions, require_equal_routes, require_listed_servers
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.proxy_origin import Directive
 from simulator.systems.load_balancer.config.resilience import STATUSES, Status
 
 _FIRST_CHOICES = {"round_robin": "round_robin", "random": "random", "least_connections": "least_conn"}
+_CHECK_HEADERS = "health_headers"
 _IN_POLICY = ("fallback", "max_age")
 _IN_TRANSPORT = (
     "dial_timeout",
@@ -53,6 +55,18 @@ def policy_of(strategy: Json, weights: list[int]) -> Words | None:
 
 def write(plan: Plan, goal: Goal) -> bool:
     """Plan the changes. False if Caddy has nothing like the wanted strategy."""
+    has_strategy = _write_handler(plan, goal)
+    for sibling in plan.siblings:
+        _write_handler(sibling, goal)
+        plan.withheld = plan.withheld or sibling.withheld
+    require_definitions(plan, "not_imported")
+    require_listed_servers(plan, goal)
+    if any(step.is_changed for step in plan.steps):
+        require_equal_routes(plan)
+    return has_strategy
+
+
+def _write_handler(plan: Plan, goal: Goal) -> bool:
     servers = [server for fate in goal.fates for server in fate]
     strategy = goal.wanted.strategy.model_dump()
     policy = policy_of(strategy, [0 if server.disabled else round(server.weight) for server in servers])
@@ -80,6 +94,11 @@ def example(words: Words, index: int) -> Original:
 
 
 def edits(plan: Plan) -> list[Edit]:
+    """Those of all handlers. A line of a snippet that several of them import is edited once."""
+    return list(dict.fromkeys(edit for each in (plan, *plan.siblings) for edit in _edit_handler(each)))
+
+
+def _edit_handler(plan: Plan) -> list[Edit]:
     """A handler or a transport gets a block as soon as it has something to put there."""
     handlers = plan.find("handler")
     if not handlers:
@@ -113,9 +132,12 @@ def _additions(plan: Plan, handler: Step) -> tuple[list[str], list[Edit]]:
     is_php = handler.directive.words[0] == "php_fastcgi"
     policy = [" ".join(words) for words in added if words[0] in _IN_POLICY]
     transport = [" ".join(words) for words in added if words[0] in _IN_TRANSPORT and not is_php]
+    headers = [" ".join(words[1:]) for words in added if words[0] == _CHECK_HEADERS]
+    added = [words for words in added if words[0] != _CHECK_HEADERS]
     lines: list[str] = []
     for text in (" ".join(words) for words in added if " ".join(words) not in (*policy, *transport)):
         lines += _block(text, policy) if text.startswith("lb_policy") and policy else [text]
+    lines += _block(_CHECK_HEADERS, headers) if headers else []
     found: list[Edit] = []
     for name, inner in (("transport", transport), ("lb_policy", policy)):
         existing = next((step for step in plan.find(name) if step.result), None)
@@ -265,13 +287,25 @@ def _checks(plan: Plan, goal: Goal) -> None:
         plan.remove(*vocabulary.CHECK_SWITCHES, *vocabulary.CHECK_TIMING)
     elif wanted.on and not plan.find("dynamic"):
         if not today.on:
-            _set(plan, "health_uri", "/")
-            plan.notes.append(Phrase(CHECK_PATH))
+            _set(plan, "health_uri", choose_check_path(plan, goal))
+            _check_headers(plan)
         _duration(plan, "health_interval", today.interval_ms if today.on else None, wanted.interval_ms)
         _duration(plan, "health_timeout", today.timeout_ms if today.on else None, wanted.timeout_ms)
-        for name, before, after in (("health_passes", today.rise, wanted.rise), ("health_fails", today.fall, wanted.fall)):
-            if (not today.on or before != after) and not _is_default(plan, name, after):
-                _set(plan, name, after)
+        # Caddy's thresholds are running totals: with health_fails, isolated failures would add up and take healthy servers out.
+        if not plan.is_patch and (not today.on or today.rise != wanted.rise):
+            _set(plan, "health_passes", wanted.rise)
+        if wanted.fall == 1 != today.fall:
+            plan.remove("health_fails")
+
+
+def _check_headers(plan: Plan) -> None:
+    """An application that redirects plain HTTP would fail the check, since only 2xx passes."""
+    if plan.find(_CHECK_HEADERS):
+        return
+    if plan.host:
+        plan.add("pool", [_CHECK_HEADERS, "Host", plan.host])
+    if plan.is_https:
+        plan.add("pool", [_CHECK_HEADERS, "X-Forwarded-Proto", "https"])
 
 
 def _is_default(plan: Plan, name: str, threshold: int) -> bool:

@@ -27,7 +27,6 @@ _LITERALS: dict[str, JsonValue] = {
     "false": False,
     "{}": {},
     "previous_hosts": _PREVIOUS_HOSTS,
-    "/": {"path": "/"},
     "source_ip": {"connection_properties": {"source_ip": True}},
 }
 

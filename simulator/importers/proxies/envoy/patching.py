@@ -10,30 +10,41 @@ from simulator.importers.proxies.envoy.document import snake_case
 from simulator.importers.proxies.envoy.edits import make_endpoint, make_value
 from simulator.importers.proxies.plan import Plan, Step
 from simulator.importers.proxies.selection import DataPath, Words
+from simulator.scenarios.proxy_origin import Scope
 
 _HEADERS = ("cluster", "route", "tcp_proxy", "virtual_host", "stateful_session")
 
 
 def change_data(documents: list[JsonValue], plan: Plan) -> None:
     """Make the plan's changes in `documents`."""
-    headers = {step.directive.scope: step.original.path for step in plan.find(*_HEADERS)}
-    blocks = {scope: _as_mapping(_follow(documents, path)) for scope, path in headers.items()}
-    if "process" in blocks:
-        blocks["process"] = _enter(blocks["process"], "typed_config")
     changed = [step for step in plan.steps if step.is_changed]
     fields = [step for step in changed if step.directive.words[0] not in ("endpoint", "stateful_session")]
+    written = {words[0] for step in plan.steps for words in step.result if words}
+    blocks = _find_blocks(documents, plan)
+    _change_fields(blocks, fields, written)
+    for sibling in plan.siblings:
+        _change_fields(_find_blocks(documents, sibling), [step for step in fields if step.directive.scope != "pool"], written)
+    for step in reversed([step for step in changed if step not in fields]):
+        _change_entry(documents, step, blocks["pool"])
+
+
+def _find_blocks(documents: list[JsonValue], plan: Plan) -> dict[Scope, Json]:
+    blocks = {step.directive.scope: _as_mapping(_follow(documents, step.original.path)) for step in plan.find(*_HEADERS)}
+    if "process" in blocks:
+        blocks["process"] = _enter(blocks["process"], "typed_config")
+    return blocks
+
+
+def _change_fields(blocks: dict[Scope, Json], fields: list[Step], written: set[str]) -> None:
     if any(step.directive.scope == "inherited" for step in fields) and _has_other_routes(blocks["inherited"]):
         blocks["route"]["retry_policy"] = deepcopy(_enter(blocks["inherited"], "retry_policy"))  # it replaces the virtual host's
         blocks["inherited"] = blocks["route"]
-    written = {words[0] for step in plan.steps for words in step.result if words}
     for step in fields:
         if not step.is_added and step.directive.words[0] not in written:
             _remove(blocks[step.directive.scope], step.directive.words[0], written)
     for step in fields:
         for words in step.result:
             _set(blocks[step.directive.scope], words)
-    for step in reversed([step for step in changed if step not in fields]):
-        _change_entry(documents, step, blocks["pool"])
 
 
 def _has_other_routes(host: Json) -> bool:

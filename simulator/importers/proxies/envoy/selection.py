@@ -4,12 +4,12 @@ import ipaddress
 import re
 from collections.abc import Iterator
 from pathlib import Path
-from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.importers.proxies import redaction
 from simulator.importers.proxies.envoy import vocabulary
 from simulator.importers.proxies.envoy.document import Value, is_json, load
+from simulator.importers.proxies.envoy.routes import Route, describe_requests, find_check_host
 from simulator.importers.proxies.envoy.unread import filter_name, unread, unread_filters
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS, OMITTED, UNREADABLE
@@ -41,17 +41,6 @@ _PROTOCOL_GROUPS = {
     "use_downstream_protocol_config",
     "auto_config",
 }
-
-
-class Route(NamedTuple):
-    """`action` names the cluster: a route action or a TCP proxy. The others are the mappings around it, or empty."""
-
-    action: Value
-    entry: Value
-    host: Value
-    manager: Value
-    is_tcp: bool = False
-    table: Value = Value()
 
 
 class Configuration:
@@ -89,7 +78,7 @@ class Configuration:
         return list(self._clusters)
 
     def select(self, wanted: str | None) -> Selection:
-        """The fields of one cluster and of the route to it: the one for the prefix / if there is one, else the first."""
+        """The fields of one cluster and of the route to it: the one for the prefix / if there is one, else the first busy one."""
         name = choose(self.names(), wanted, self._routes)
         cluster, selection, routes = self._clusters[name], Selection(name), self._routes.get(name, [])
         assignment = cluster.fields.get("load_assignment") or self._assignments.get(
@@ -102,16 +91,10 @@ class Configuration:
         _add_cluster(selection, cluster)
         selection.findings += find_role_checks(list(_check_settings(cluster, assignment)), selection.addresses)
         if routes:
-            route = next((route for route in routes if route.entry.at("match", "prefix").text == "/"), routes[0])
-            for scope, words, line in _route_fields(route):
-                _add(selection, scope, words, line, _find_block(route, words[0]).path)
-            selection.findings += [*_unread_route(route), *self._unread_listener(route)]
-            own = [words for _, words, _ in _route_fields(route)]
-            for position, other in enumerate(other for other in routes if other is not route):
-                is_same = position < _ROUTES_COMPARED and [words for _, words, _ in _route_fields(other)] == own
-                selection.findings.append(
-                    finding("route", "same_route" if is_same else "other_route", "", other.action.line, line=route.action.line)
-                )
+            route = min(routes, key=lambda route: (route.is_side, route.entry.at("match", "prefix").text != "/"))
+            _add_route(selection, route)
+            selection.findings += [*_unread_route(route), *self._unread_listener(route), *describe_requests(routes)]
+            _add_other_routes(selection, route, [other for other in routes if other is not route])
         else:
             selection.findings.append(finding("route", "no_route"))
         for bootstrap in (value for value in self._mappings if value.fields.keys() & _RESOURCES):
@@ -144,6 +127,26 @@ class Configuration:
 
 def _add(selection: Selection, scope: Scope, words: Words, line: int, path: DataPath = ()) -> None:
     selection.add(scope, words, ("", line), Original(words, " ".join(words), path=path))
+
+
+def _add_route(selection: Selection, route: Route) -> None:
+    for scope, words, line in _route_fields(route):
+        _add(selection, scope, words, line, _find_block(route, words[0]).path)
+
+
+def _add_other_routes(selection: Selection, route: Route, others: list[Route]) -> None:
+    """Those with the same settings become siblings. Any of them may name the host."""
+    own = [words for _, words, _ in _route_fields(route)]
+    for position, other in enumerate(others):
+        is_same = position < _ROUTES_COMPARED and [words for _, words, _ in _route_fields(other)] == own
+        reason = "same_route" if is_same else "side_route" if other.is_side else "other_route"
+        selection.findings.append(finding("route", reason, "", other.action.line, line=route.action.line))
+        if is_same:
+            selection.siblings.append(Selection(selection.name))
+            _add_route(selection.siblings[-1], other)
+    selection.host = find_check_host([route, *others])
+    if selection.host:
+        selection.findings.append(finding("Host", "names_host"))
 
 
 def _find_block(route: Route, header: str) -> Value:
@@ -182,6 +185,7 @@ def _add_cluster(selection: Selection, cluster: Value) -> None:
                 _add(selection, "pool", words, line)
     if http2 := next(filter(None, (value.fields.get("http2_protocol_options") for value in cluster.walk())), None):
         _add(selection, "pool", ["http2"], http2.line)
+        selection.findings.append(finding("http2_protocol_options", "unknown_check", "", http2.line))  # a check speaks HTTP/1.1
 
 
 def _add_protocol(selection: Selection, holder: Value) -> None:

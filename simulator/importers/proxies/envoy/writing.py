@@ -3,6 +3,7 @@
 from functools import partial, reduce
 from itertools import count
 
+from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Server, retried
 from simulator.importers.proxies.envoy import vocabulary
 from simulator.importers.proxies.envoy.edits import edits as edits  # a released name
@@ -10,10 +11,10 @@ from simulator.importers.proxies.envoy.edits import example as example  # a rele
 from simulator.importers.proxies.envoy.failures import CODES, GATEWAY_STATUSES, MEANINGS, METHODS
 from simulator.importers.proxies.envoy.options import PLAIN_FIELDS, THRESHOLDS, plain_fields
 from simulator.importers.proxies.methods import IDEMPOTENT
-from simulator.importers.proxies.plan import CHECK_PATH, Goal, Plan, with_assignments
+from simulator.importers.proxies.plan import Goal, Plan, with_assignments
 from simulator.importers.proxies.redaction import UNREADABLE, example_address
 from simulator.importers.proxies.selection import Words
-from simulator.scenarios.mistake import Phrase
+from simulator.importers.proxies.withholding import choose_check_path, require_equal_routes, require_listed_servers, withhold
 from simulator.scenarios.proxy_origin import Scope
 from simulator.systems.load_balancer.config import Config, Retries
 
@@ -31,6 +32,10 @@ _POLICIES = {
     ),
     "RING_HASH": ("ring_hash", "bounded_ring_hash", "source_hash", "rendezvous", "nginx_hash", "haproxy_hash"),
 }
+_POSTS_LOSE = N_(
+    "Requests that reached a server get no new retries, because sparing POSTs would also keep Envoy from retrying their failed "
+    "connections. If POSTs may be repeated, use --allow unsafe-retries."
+)
 _GROUPS = {"health": "health_checks", "outliers": "outlier_detection"}
 _BALANCE_FACTOR = "common_lb_config.consistent_hashing_lb_config.hash_balance_factor"
 
@@ -50,6 +55,9 @@ def write(plan: Plan, goal: Goal) -> bool:
     if goal.wanted.queue != goal.today.queue and goal.wanted.queue.max_in_flight and not plan.find("tcp_proxy"):
         plan.set("pool", f"{THRESHOLDS}.max_connections", goal.wanted.queue.max_in_flight)
         plan.set("pool", f"{THRESHOLDS}.max_pending_requests", 10**9 if goal.wanted.queue.limit is None else goal.wanted.queue.limit)
+    require_listed_servers(plan, goal)
+    if any(step.is_changed and step.directive.scope in ("route", "inherited") for step in plan.steps):
+        require_equal_routes(plan)
     return has_strategy
 
 
@@ -167,8 +175,12 @@ def _checks(plan: Plan, goal: Goal) -> None:
     if wanted.health.on and (not today.health.on or wanted.health.connect_only != today.health.connect_only):
         _remove_below(plan, *(f"health_checks.{kind}_health_check" for kind in ("http", "tcp", "grpc", "custom")))
         is_tcp = wanted.health.connect_only or (plan.is_patch and bool(plan.find("tcp_proxy")))  # a database would fail every HTTP check
-        plan.add("pool", ["health_checks.tcp_health_check", "{}"] if is_tcp else ["health_checks.http_health_check", "/"])
-        plan.notes += [] if is_tcp else [Phrase(CHECK_PATH)]
+        if is_tcp:
+            plan.add("pool", ["health_checks.tcp_health_check", "{}"])
+            return
+        plan.add("pool", ["health_checks.http_health_check.path", choose_check_path(plan, goal)])
+        if plan.host:  # by default it is the cluster's name
+            plan.add("pool", ["health_checks.http_health_check.host", plan.host])
 
 
 def _outliers(plan: Plan, goal: Goal) -> None:
@@ -215,6 +227,8 @@ def _retries(plan: Plan, goal: Goal) -> None:
         if wanted.retries != today.retries:
             plan.set("route", "max_connect_attempts", wanted.retries + 1)
         return
+    if plan.is_patch and wanted.retries and wanted.idempotent_only and not today.idempotent_only:
+        wanted = _spare_posts(plan, goal)
     if wanted.retries and (retried(wanted) != retried(today) or not plan.find("retry_policy.retry_on")):
         _conditions(plan, wanted, scope)
     if wanted.retries and wanted.idempotent_only and not today.idempotent_only:
@@ -226,6 +240,22 @@ def _retries(plan: Plan, goal: Goal) -> None:
         plan.set(scope, "retry_policy.host_selection_retry_max_attempts", 5)
     elif wanted.target != today.target:
         plan.remove("retry_policy.retry_host_predicate", "retry_policy.host_selection_retry_max_attempts")
+
+
+def _spare_posts(plan: Plan, goal: Goal) -> Retries:
+    """The retries to write. With a list of methods, Envoy does not retry the others even if it could not connect.
+
+    So the list must not restrict existing retries, and is not what was simulated if there are POSTs. Failed connections need none.
+    """
+    wanted, has_retries = goal.wanted.retries, bool(plan.find("retry_policy.retry_on"))
+    unsent = wanted.model_copy(update={"retry_on": ["refused"], "statuses": [], "idempotent_only": False})
+    if retried(wanted) <= {"refused"}:
+        return unsent
+    if not has_retries and not goal.wanted.non_idempotent_share:
+        return wanted
+    if has_retries or wanted.statuses:
+        withhold(plan, _POSTS_LOSE)
+    return unsent
 
 
 def _conditions(plan: Plan, wanted: Retries, scope: Scope) -> None:

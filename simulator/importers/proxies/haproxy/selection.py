@@ -7,6 +7,7 @@ from pathlib import Path
 from simulator.engine.words import N_
 from simulator.importers.proxies import redaction
 from simulator.importers.proxies.haproxy import versions, vocabulary
+from simulator.importers.proxies.haproxy.routes import describe_requests
 from simulator.importers.proxies.haproxy.syntax import Line, Section, parse
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import NAME, OMITTED
@@ -54,7 +55,7 @@ class Configuration:
             _add(selection, "process", line, [versions.KEY, keyword, version])
         for frontend in frontends[:1]:
             _add(selection, "route", frontend.header, [frontend.kind, NAME])
-            for section in _with_defaults(frontend):
+            for section in frontend.with_defaults():
                 _add_lines(selection, "route" if section is frontend else "inherited", section, vocabulary.FRONTEND)
                 is_own = section.kind == "frontend"  # defaults and listen sections also hold the settings of backends
                 _add_unread(selection, section, {*vocabulary.FRONTEND, *(("mode", "stick-table") if is_own else vocabulary.BACKEND)})
@@ -63,13 +64,13 @@ class Configuration:
         _count_servers(selection, backend)
         selection.label = redaction.identifier(backend.name, selection.addresses)
         _add(selection, "pool", backend.header, [backend.kind, selection.label])
-        for section in _with_defaults(backend):
+        for section in backend.with_defaults():
             keys = vocabulary.BACKEND.keys() - (
                 {"rule", "redirect", vocabulary.NO_L7_RETRY} if backend.kind == "listen" else set()
             )  # reported with its frontend half
             _add_lines(selection, "pool" if section is backend else "inherited", section, keys)
             _add_unread(selection, section, {*vocabulary.BACKEND, *(() if section.kind == "backend" else vocabulary.FRONTEND)})
-        concerned = {id(section) for section in (None, *globals_, *frontends[:1], *_with_defaults(backend))}
+        concerned = {id(section) for section in (None, *globals_, *frontends[:1], *backend.with_defaults())}
         selection.findings += [
             found for section, found in self._conditions if id(section) in concerned or found.lines[0] < backend.header.number
         ]
@@ -78,6 +79,8 @@ class Configuration:
             for other in self._backends.values()
             if other is not backend
         ]
+        _drop_guards(selection, _list_partial_guards(backend, frontends))
+        describe_requests(selection, backend, frontends)
         return selection
 
     def _frontends(self, backend: Section) -> list[Section]:
@@ -102,11 +105,34 @@ def _key(line: Line) -> str:
     return vocabulary.key(vocabulary.normalized(line.words))
 
 
-def _with_defaults(section: Section) -> list[Section]:
-    chain = [section]
-    while chain[-1].defaults:
-        chain.append(chain[-1].defaults)
-    return chain[::-1]
+def _list_partial_guards(backend: Section, frontends: list[Section]) -> list[Line]:
+    """The rules against retries that some of the backend's requests do not pass."""
+    own, skipped = _split_guards(backend.with_defaults())
+    if not frontends:
+        return skipped
+    first, skipped_in_front = _split_guards(frontends[0].with_defaults())
+    others = (_split_guards([frontend])[0] for frontend in frontends[1:])
+    if all(any(vocabulary.guards_writes(line.words) for line in guards) for guards in others):
+        return [*skipped, *skipped_in_front]
+    numbers = {line.number for line in own}
+    return [*skipped, *skipped_in_front, *(line for line in first if line.number not in numbers)]
+
+
+def _split_guards(sections: list[Section]) -> tuple[list[Line], list[Line]]:
+    """The rules against retries before and after the first `allow`, which skips the remaining rules."""
+    lines = [line for section in sections for line in section.lines]
+    end = next((index for index, line in enumerate(lines) if line.words[:2] == ["http-request", "allow"]), len(lines))
+    before, after = ([line for line in part if _key(line) == vocabulary.NO_L7_RETRY] for part in (lines[:end], lines[end:]))
+    return before, after
+
+
+def _drop_guards(selection: Selection, guards: list[Line]) -> None:
+    """They become findings, so that they do not count as complete."""
+    numbers = {line.number for line in guards}
+    for index, directive in reversed(list(enumerate(selection.directives))):
+        if directive.line in numbers:
+            selection.findings.append(finding(" ".join(directive.words), "partial_guard", "", directive.line))
+            del selection.directives[index], selection.originals[index]
 
 
 def _add(selection: Selection, scope: Scope, line: Line, words: Words) -> None:

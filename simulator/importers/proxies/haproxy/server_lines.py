@@ -1,6 +1,5 @@
 """Changes the parameters of server lines."""
 
-import re
 from functools import partial
 
 from simulator.importers.proxies.haproxy import vocabulary
@@ -28,9 +27,9 @@ def with_parameters(words: Words, changes: Parameters) -> Words:
 def shorten_servers(plan: Plan) -> None:
     """Leave out new parameters that repeat HAProxy's defaults, and move those that all servers get to one `default-server` line."""
     servers, defaults = plan.find("server"), plan.find("default-server")
-    written = {name for step in servers for name in _list_parameters(step.directive.words)}
-    inherited = {name for step in defaults for name in _list_parameters(step.directive.words)}
-    lines = [_list_parameters(words) for step in servers if step.change for words in step.change(step.directive.words)]
+    written = {name for step in servers for name in list_parameters(step.directive.words)}
+    inherited = {name for step in defaults for name in list_parameters(step.directive.words)}
+    lines = [list_parameters(words) for step in servers if step.change for words in step.change(step.directive.words)]
     common = {name: text for name, text in (lines[0] if lines else {}).items() if all(line.get(name) == text for line in lines)}
     common = {name: text for name, text in common.items() if name in _SHARED and name not in written}
     dropped = [name for name, text in common.items() if text in _DEFAULTS and name not in inherited]
@@ -40,23 +39,11 @@ def shorten_servers(plan: Plan) -> None:
         dropped += shared
         _set_defaults(plan, shared, own, servers[0])
     for step in servers:
-        step.change = step.change and partial(_adjust, dict.fromkeys(dropped, ""), step.change)
+        step.change = step.change and partial(adjust, dict.fromkeys(dropped, ""), step.change)
 
 
-def add_check_ports(plan: Plan) -> None:
-    """A server without a port is reached at the port that the client connected to, but its check needs one of its own."""
-    frontend = plan.header("route", "frontend", "listen")
-    below = plan.file_text.split("\n", frontend.directive.line)[-1] if frontend else ""
-    bound = re.search(r"^[ \t]*bind[ \t]+\S*:([0-9]+)", below, re.M)
-    if not bound or any("port" in _list_parameters(step.original.words) for step in plan.find("server", "default-server")):
-        return
-    for step in plan.find("server"):
-        address = step.original.words[vocabulary.head_length(step.original.words) - 1]
-        if step.change and re.fullmatch(r"[\w.-]+", address):
-            step.change = partial(_adjust, {"port": f"port {bound[1]}"}, step.change)
-
-
-def _list_parameters(words: Words) -> Parameters:
+def list_parameters(words: Words) -> Parameters:
+    """Those of a server line."""
     return {_SAME_PARAMETER.get(name, name): " ".join(taken) for name, taken in vocabulary.parameters(words)}
 
 
@@ -68,5 +55,6 @@ def _set_defaults(plan: Plan, shared: Parameters, own: list[Step], first_server:
     plan.steps.insert(plan.steps.index(first_server), Step(Directive(scope="pool", words=words), Original(words, ""), is_added=True))
 
 
-def _adjust(changes: Parameters, change: Change, words: Words) -> list[Words]:
+def adjust(changes: Parameters, change: Change, words: Words) -> list[Words]:
+    """The lines that `change` gives, with these parameters."""
     return [with_parameters(line, changes) for line in change(words)]

@@ -58,6 +58,13 @@ class Section:
     defaults: "Section | None" = None
     lines: list[Line] = field(default_factory=list)
 
+    def with_defaults(self) -> "list[Section]":
+        """The sections that it inherits from, the outermost first, and itself."""
+        chain = [self]
+        while chain[-1].defaults:
+            chain.append(chain[-1].defaults)
+        return chain[::-1]
+
 
 def parse(text: str) -> tuple[list[Section], list[tuple[Section | None, Finding]]]:
     """The sections, and the conditional blocks with the section that each begins in. The process's environment is never read."""

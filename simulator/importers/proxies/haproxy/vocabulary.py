@@ -126,6 +126,7 @@ BACKEND = {
         "reuse",
     ),
     **dict.fromkeys(("timeout tunnel", "timeout server-fin", "fullconn", "option http-buffer-request", "option checkcache"), "minor"),
+    "timeout tarpit": "minor",
     "option abortonclose": "no_effect",
     "redirect": "routing",
     **dict.fromkeys(("http-check", "tcp-check", "external-check"), "check_content"),
@@ -264,7 +265,7 @@ def key(words: Words) -> str:
         return "option check" if rest[0] in CHECKS else f"{first} {rest[0]}"
     if first in ("http-request", "tcp-request", "http-response", "tcp-response"):
         action = _action(words)
-        if action == NO_L7_RETRY and (not words[2:] or _selects_posts(words[2:])):
+        if action == NO_L7_RETRY and (not words[2:] or _select_methods(words[2:]) & {"GET", "POST"} == {"POST"}):
             return NO_L7_RETRY
         known = {"cache-use": "cache-use", "redirect": "redirect", "return": "redirect"}
         return known.get(action, first if _HARMLESS_ACTION.fullmatch(action) else "rule")
@@ -340,14 +341,19 @@ def _action(words: Words) -> str:
     return next((word for word in words[1:3] if word not in ("connection", "session", "content")), "")
 
 
-def _selects_posts(condition: Words) -> bool:
-    """Whether a condition tests only the method, and holds for POST but not for GET."""
+def guards_writes(words: Words) -> bool:
+    """Whether a rule with the key NO_L7_RETRY holds for both POST and PATCH."""
+    return not words[2:] or {"POST", "PATCH"} <= _select_methods(words[2:])
+
+
+def _select_methods(condition: Words) -> set[str]:
+    """The methods for which a condition holds; none if it tests anything else."""
     found = _METHOD_CONDITION.fullmatch(" ".join(condition))
     if found is None:
-        return False
+        return set()
     named = set(re.findall(_METHOD, found["methods"]))
     is_negated = (found["keyword"] == "unless") != bool(found["negation"])
-    return named & {"GET", "POST"} == {"GET" if is_negated else "POST"}
+    return set(METHODS) - named if is_negated else named
 
 
 def _cookie(arguments: Words) -> list[str]:

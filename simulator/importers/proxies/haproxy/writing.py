@@ -7,10 +7,13 @@ from itertools import count, groupby
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import MAX_COUNT, Json, Server, retried
 from simulator.importers.proxies.haproxy import vocabulary
+from simulator.importers.proxies.haproxy.checks import write_checks
 from simulator.importers.proxies.haproxy.options import server_count
-from simulator.importers.proxies.haproxy.retries import ALL_ERRORS, MEANINGS, TURN_AROUND_MS
-from simulator.importers.proxies.haproxy.server_lines import Parameters, add_check_ports, shorten_servers, with_parameters
-from simulator.importers.proxies.plan import CHECK_PATH, Edit, Goal, Plan, line_edits, time_text
+from simulator.importers.proxies.haproxy.retries import ALL_ERRORS, MEANINGS
+from simulator.importers.proxies.haproxy.server_lines import Parameters, shorten_servers, with_parameters
+from simulator.importers.proxies.haproxy.timeouts import write_timeouts
+from simulator.importers.proxies.methods import IDEMPOTENT
+from simulator.importers.proxies.plan import Edit, Goal, Plan, line_edits, time_text
 from simulator.importers.proxies.redaction import ADDRESS, NAME, OMITTED, UNREADABLE, example_address
 from simulator.importers.proxies.selection import Original, Words
 from simulator.scenarios.mistake import Phrase
@@ -47,8 +50,9 @@ def write(plan: Plan, goal: Goal) -> bool:
     has_strategy = _strategy(plan, goal)
     _cookie(plan, goal)
     _servers(plan, goal)
-    _checks(plan, goal)
+    write_checks(plan, goal, _is_http(plan))
     _retries(plan, goal)
+    write_timeouts(plan, goal, _is_http(plan))
     _limits(plan, goal)
     return has_strategy
 
@@ -197,8 +201,6 @@ def _servers(plan: Plan, goal: Goal) -> None:
         position += size
     if plan.is_patch:
         shorten_servers(plan)
-    if goal.wanted.health.on and (not goal.today.health.on or any(server.unchecked for server in goal.servers)):
-        add_check_ports(plan)
     if goal.wanted.first_backup_only != goal.today.first_backup_only:
         plan.set("pool", *(["no"] if goal.wanted.first_backup_only else []), "option", "allbackups")
 
@@ -228,25 +230,6 @@ def _template_lines(changes: list[Parameters], words: Words) -> list[Words]:
     return lines
 
 
-def _checks(plan: Plan, goal: Goal) -> None:
-    today, wanted = goal.today.health, goal.wanted.health
-    if not wanted.on:
-        return
-    if wanted.connect_only != today.connect_only or not today.on:
-        kinds = plan.find("option check")
-        may_be_http = _is_http(plan) or not plan.is_patch  # a database would fail every HTTP check
-        if not wanted.connect_only and (today.on or not kinds) and may_be_http:
-            plan.remove("tcp-check")
-            plan.set("pool", "option", "httpchk", "GET", "/")
-            plan.notes.append(Phrase(CHECK_PATH))
-        elif wanted.connect_only and kinds:
-            plan.remove("http-check", "tcp-check")
-            plan.set("pool", "option", "tcp-check")
-    follows_interval = not plan.find("timeout check")
-    if wanted.timeout_ms != (wanted.interval_ms if follows_interval else today.timeout_ms if today.on else None):
-        plan.set("pool", "timeout", "check", time_text(wanted.timeout_ms))
-
-
 def _retries(plan: Plan, goal: Goal) -> None:
     today, wanted = goal.today.retries, goal.wanted.retries
     if wanted.retries != today.retries:
@@ -258,8 +241,6 @@ def _retries(plan: Plan, goal: Goal) -> None:
     elif wanted.target != "same" and (wanted.target, wanted.redispatch_every) != (today.target, today.redispatch_every):
         every = wanted.redispatch_every if wanted.target == "redispatch" else 1
         plan.set("pool", "option", "redispatch", *([] if every == -1 else [every]))
-    if wanted.try_timeout_ms != today.try_timeout_ms:
-        plan.set("pool", "timeout", "server", time_text(wanted.try_timeout_ms or 0))
 
 
 def _conditions(plan: Plan, goal: Goal) -> None:
@@ -269,36 +250,29 @@ def _conditions(plan: Plan, goal: Goal) -> None:
         written = [word for step in plan.find("retry-on")[-1:] for word in step.directive.words[1:]]
         kept = [word for word in written if word not in (*MEANINGS, "none", UNREADABLE)]
         plan.set("pool", "retry-on", *([*conditions, *kept] or ["none"]))
-    rules = plan.find(vocabulary.NO_L7_RETRY)
-    blocks_all = any(not step.directive.words[2:] for step in rules) and retried(wanted) != retried(today)
-    if wanted.idempotent_only != today.idempotent_only or blocks_all:
-        plan.remove(vocabulary.NO_L7_RETRY)
-        if wanted.idempotent_only:
-            plan.add("pool", ["http-request", vocabulary.NO_L7_RETRY, "if", "{", "method", "POST", "PATCH", "}"])
+    _guard(plan, goal)
 
 
-def _connect_timeout(plan: Plan, goal: Goal) -> bool:
-    """Whether it changes. It is also the wait before a retry, up to a second."""
+def _guard(plan: Plan, goal: Goal) -> None:
+    """Keep POSTs from being repeated. Only a rule in the backend itself also covers frontends in other files."""
     today, wanted = goal.today.retries, goal.wanted.retries
-    if wanted.connect_timeout_ms != today.connect_timeout_ms:
-        plan.set("pool", "timeout", "connect", time_text(wanted.connect_timeout_ms or 0))
-    elif wanted.wait_ms and wanted.wait_ms <= TURN_AROUND_MS and wanted.wait_ms != today.wait_ms:
-        plan.set("pool", "timeout", "connect", time_text(wanted.wait_ms))
-    else:
-        return False
-    return True
+    lifts_guard = today.idempotent_only and not wanted.idempotent_only
+    for step in plan.find(vocabulary.NO_L7_RETRY):
+        blocks_wanted = not step.directive.words[2:] and retried(wanted) != retried(today)
+        if lifts_guard or blocks_wanted:
+            step.change = lambda _: []
+    kept = [step.directive for step in plan.find(vocabulary.NO_L7_RETRY) if step.result]
+    own_scopes = ("pool", "route") if plan.header("pool", "listen") else ("pool",)
+    if lifts_guard or any(rule.scope in own_scopes and vocabulary.guards_writes(rule.words) for rule in kept):
+        return
+    has_partial = any(found.reason == "partial_guard" for found in plan.findings)
+    adds_repeats = bool(retried(wanted) - retried(today) - {"refused"})
+    if (wanted.idempotent_only and not (today.idempotent_only and kept)) or (adds_repeats and (wanted.idempotent_only or has_partial)):
+        plan.add("pool", ["http-request", vocabulary.NO_L7_RETRY, "unless", "{", "method", *IDEMPOTENT, "}"])
 
 
 def _limits(plan: Plan, goal: Goal) -> None:
     today, wanted = goal.today.queue, goal.wanted.queue
-    changes_default = _connect_timeout(plan, goal)
-    has_limits = any(server.max_connections for fate in goal.fates for server in fate)
-    if plan.is_patch and plan.find("timeout queue"):
-        changes_default = False
-    elif plan.is_patch and (not has_limits or wanted.timeout_ms == goal.wanted.retries.connect_timeout_ms):
-        wanted = wanted.model_copy(update={"timeout_ms": None})  # nothing is queued, or the default is right
-    if wanted.timeout_ms and (wanted.timeout_ms != today.timeout_ms or changes_default):  # by default it follows `timeout connect`
-        plan.set("pool", "timeout", "queue", time_text(wanted.timeout_ms))
     routes = [step.directive.words[-1] for step in plan.find("use_backend", "default_backend")]
     is_shared = wanted.max_in_flight is None or any(target != NAME for target in routes)  # the global limit, or that of other backends
     if wanted.max_in_flight == today.max_in_flight or (plan.is_patch and is_shared):

@@ -78,7 +78,8 @@ def _copy_definitions(plan: Plan, files: Files) -> Iterator[Files]:
             if definition := named(section.at(kind), name):
                 new = plan.choose_name(f"{name}-copy")
                 splices += _repeat(source.text, definition.line, definition.source, name, new)
-                splices += _rename(source.text, reference, name, new)
+                for user in (reference, *(step for sibling in plan.siblings for step in sibling.find(key))):
+                    splices += _rename(source.text, user, name, new)
     yield {MAIN: source.apply(splices)}
 
 

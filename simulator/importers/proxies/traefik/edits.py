@@ -43,7 +43,7 @@ def edits(plan: Plan) -> list[Edit]:
     found = [edit for edit in found if edit.line is not None]
     for path, keys in _additions(plan, existing).items():
         found.append(syntax.added(existing[path], keys))
-    found += _references(plan, existing, syntax)
+    found += dict.fromkeys(_references(plan, existing, syntax))  # routers can share a YAML anchor
     if any(step.is_changed and step.directive.scope == "inherited" and owner_of(step) in existing for step in steps):
         everywhere = N_("A changed middleware or serversTransport also applies to everything else that uses it.")
         elsewhere = N_("A changed middleware or serversTransport also applies to its users outside this file, such as Docker labels.")
@@ -108,10 +108,16 @@ def _references(plan: Plan, existing: dict[str, Step], syntax: "_Syntax") -> Ite
         plan.is_incomplete = True
     elif "transport" in owners and plan.is_patch:
         plan.notes.append(
-            Phrase(N_("The new serversTransport replaces that of the static configuration. Copy any TLS settings from there."))
+            Phrase(N_("The new serversTransport replaces that of the static configuration. Copy any forwardingTimeouts from there."))
         )
     new = [plan.choose_name(NEW_MIDDLEWARES[owner]) for owner in owners if owner in NEW_MIDDLEWARES]
     gone = [step.original.words[-1] for kind in NEW_MIDDLEWARES if (step := existing.get(kind)) and not step.result]
+    for router in (existing, *({step.directive.words[0]: step for step in sibling.steps} for sibling in plan.siblings)):
+        yield from _list_middlewares(plan, router, syntax, new, gone)
+
+
+def _list_middlewares(plan: Plan, existing: dict[str, Step], syntax: "_Syntax", new: list[str], gone: list[str]) -> Iterator[Edit]:
+    """The edit of one router."""
     listed = existing.get("router.middlewares")
     names = list(listed.original.words[1:]) if listed else []
     if gone and not set(gone) <= set(names):

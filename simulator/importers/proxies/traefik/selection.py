@@ -1,6 +1,7 @@
 """Finds Traefik's services, and selects what applies to one: its servers, its transport, and the middlewares of its router."""
 
 from collections.abc import Iterator
+from itertools import product
 from pathlib import Path
 
 from simulator.engine.words import N_
@@ -11,12 +12,14 @@ from simulator.importers.proxies.redaction import ADDRESS, OMITTED
 from simulator.importers.proxies.selection import Original, Selection, Words, choose
 from simulator.importers.proxies.source import syntax_error
 from simulator.importers.proxies.traefik import document, vocabulary
+from simulator.importers.proxies.traefik.routes import Middleware, describe_requests, describe_transport, find_check_host
 from simulator.importers.proxies.traefik.services import MAX_DEPTH, MAX_REFERENCES, Leaf, Resolution, children, named, record
 from simulator.importers.proxies.traefik.tree import Value
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import Scope
 
 _SECTIONS = ("routers", "services", "middlewares", "serverstransports")
+_ROUTERS_COMPARED = 50
 _STATIC = "tls udp global api log accesslog metrics ping tracing providers certificatesresolvers experimental core entrypoints"
 
 
@@ -47,7 +50,11 @@ class Configuration:
         selector = _Selector(section, Selection(name, findings=resolution.findings))
         selector.add("process", [protocol, self._format], section)
         selector.add_balancers(resolution.leaves)
-        selector.add_router(name.removesuffix("@tcp"), resolution.middlewares)
+        routers, middlewares = selector.add_routers(name.removesuffix("@tcp"), resolution.middlewares)
+        if protocol == "tcp":
+            selector.note("tcp", "upgrades", service)
+        for leaf in resolution.leaves[:1] if protocol == "http" else ():
+            self._describe(selector.selection, leaf.balancer, routers, middlewares)
         selector.selection.label = redaction.identifier(name, selector.selection.logged_as)
         used = set(map(id, resolution.visited))
         for _, other in self._services.values():
@@ -64,6 +71,12 @@ class Configuration:
             if key.lower() not in _SECTIONS:
                 selector.note(f"{vocabulary.path_of(f'{protocol}.', key)} {OMITTED}", "unknown", value)
         return selector.selection
+
+    def _describe(self, selection: Selection, balancer: Value, routers: list[Value], middlewares: list[Middleware]) -> None:
+        selection.host = find_check_host(balancer, routers, middlewares)
+        selection.findings += [*describe_requests(balancer, routers, middlewares), *describe_transport(self._root, balancer)]
+        if selection.host:
+            selection.findings.append(finding("Host", "names_host"))
 
 
 class _Selector:
@@ -135,29 +148,59 @@ class _Selector:
                 own += [f"{name}={value.raw}"] * bool(value.raw)
         self.add("pool", words, server, own)
 
-    def add_router(self, service: str, own_middlewares: list[Value]) -> None:
-        """The router that takes the most requests, as far as the file tells: one that neither redirects nor selects paths."""
+    def add_routers(self, service: str, own_lists: list[Value]) -> tuple[list[Value], list[Middleware]]:
+        """Returns the routers that pass requests to the service, the simulated one first, and the middlewares on their way.
+
+        The simulated one takes the most requests, as far as the file tells: it neither redirects nor selects paths.
+        """
         users = _users(self._section.at("services"), service)
         routers = [each for each in self._section.at("routers").fields.values() if each.at("service").text.removesuffix("@file") in users]
         main = min(routers, key=lambda router: (self._redirects(router), _selects_paths(router.at("rule").text)), default=None)
+        others = [router for router in routers if router is not main]
         if main is None:
             self.selection.findings.append(finding("routers", "no_router"))
         else:
-            self.add("route", ["router"], main)
-            for words, value in _keys(main, "router."):
-                self.add("route", words, value, [words[0], *value.names()] if words[0] == "router.middlewares" else ())
-            names = main.at("middlewares").names()
-            for other in (router for router in routers if router is not main):
-                reason = "same_route" if other.at("middlewares").names() == names else "other_route"
-                self.note(f"routers {OMITTED}", "redirecting_route" if self._redirects(other) else reason, other, line=main.line)
-            if self._redirects(main):
-                self.note(f"routers {OMITTED}", "only_redirects", main)
-        if middlewares := self._section.get("middlewares"):
-            self.add("process", ["middlewares"], middlewares)
+            self._add_router(main)
+            self._note_routers(main, others)
+        if section := self._section.get("middlewares"):
+            self.add("process", ["middlewares"], section)
+        of_main = list(self._middlewares(main.at("middlewares"), 0)) if main else []
+        middlewares = [*of_main, *(middleware for listed in own_lists for middleware in self._middlewares(listed, 0))]
         kinds: set[str] = set()
-        for listed in [main.at("middlewares"), *own_middlewares] if main else own_middlewares:
-            for name, kind, value in self._middlewares(listed, 0):
-                self._add_middleware(name, kind, value, kinds)
+        for name, kind, value in middlewares:
+            self._add_middleware(name, kind, value, kinds)
+        others = [router for router in others if not self._redirects(router)]
+        for router in others[:_ROUTERS_COMPARED]:
+            middlewares += self._add_sibling(router, of_main)
+        for router, kind in product(others[_ROUTERS_COMPARED:][:1], vocabulary.SIMULATED_MIDDLEWARES):
+            self.note(kind, "other_middleware", router)
+        return [main, *others] if main else [], middlewares
+
+    def _add_router(self, router: Value) -> None:
+        self.add("route", ["router"], router)
+        for words, value in _keys(router, "router."):
+            self.add("route", words, value, [words[0], *value.names()] if words[0] == "router.middlewares" else ())
+
+    def _note_routers(self, main: Value, others: list[Value]) -> None:
+        names = main.at("middlewares").names()
+        for other in others:
+            reason = "same_route" if other.at("middlewares").names() == names else "other_route"
+            self.note(f"routers {OMITTED}", "redirecting_route" if self._redirects(other) else reason, other, line=main.line)
+        if self._redirects(main):
+            self.note(f"routers {OMITTED}", "only_redirects", main)
+
+    def _add_sibling(self, router: Value, of_main: list[Middleware]) -> list[Middleware]:
+        """Returns its middlewares. One that is not in the file may be of any kind."""
+        sibling = _Selector(self._section, Selection(self.selection.name))
+        sibling._add_router(router)
+        middlewares = list(sibling._middlewares(router.at("middlewares"), 0))
+        self.selection.siblings.append(sibling.selection)
+        is_unread = any(found.reason == "defined_elsewhere" for found in sibling.selection.findings)
+        for kind in vocabulary.SIMULATED_MIDDLEWARES:
+            own, simulated = ([id(value) for _, other, value in each if other == kind] for each in (middlewares, of_main))
+            if is_unread or own != simulated:
+                self.note(kind, "other_middleware", router)
+        return middlewares
 
     def _redirects(self, router: Value) -> bool:
         """A router for plain HTTP that only sends clients to HTTPS."""
@@ -167,8 +210,8 @@ class _Selector:
         is_plain = router.get("tls") is None or (on_plain_port and len(router.at("entryPoints").names()) == 1)
         return is_plain and any(middleware and middleware.get("redirectScheme") for middleware in found)
 
-    def _middlewares(self, listed: Value, depth: int) -> Iterator[tuple[str, str, Value]]:
-        """The reference, the kind and the options of each, with chains expanded."""
+    def _middlewares(self, listed: Value, depth: int) -> Iterator[Middleware]:
+        """Those of a list, with chains expanded."""
         for name in listed.names():
             self._references += 1
             if depth > MAX_DEPTH or self._references > MAX_REFERENCES:

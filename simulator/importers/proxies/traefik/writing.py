@@ -5,16 +5,24 @@ from functools import partial
 from itertools import count
 from math import ceil
 
+from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Json, Server, retried
 from simulator.importers.proxies.go_proxies import ejection_ms, find_scheme
-from simulator.importers.proxies.plan import CHECK_PATH, Goal, Plan, time_text, with_assignments
+from simulator.importers.proxies.plan import Goal, Plan, time_text, with_assignments
 from simulator.importers.proxies.redaction import example_address
 from simulator.importers.proxies.selection import Words
 from simulator.importers.proxies.traefik import vocabulary
+from simulator.importers.proxies.traefik.edits import owner_of
 from simulator.importers.proxies.traefik.options import STATUSES
-from simulator.scenarios.mistake import Phrase
+from simulator.importers.proxies.withholding import choose_check_path, require_definitions, withhold_if_reported
 from simulator.scenarios.proxy_origin import Scope
 from simulator.systems.load_balancer.config import Retries
+
+_STATIC_TRANSPORT = N_(
+    "No timeout is set, because a new serversTransport would lose the static one's settings, such as rootCAs ({place}). "
+    "Give the service its own first."
+)
+_OTHER_MIDDLEWARE = N_("No middleware is changed, because another router to this service has different ones ({place}). Give both the same.")
 
 
 def strategy_name(strategy: Json) -> str | None:
@@ -57,7 +65,18 @@ def write(plan: Plan, goal: Goal) -> bool:
     if is_http:
         _retries(plan, goal)
         _limits(plan, goal)
+    require_definitions(plan, "defined_elsewhere")
+    _check_reach(plan)
     return has_strategy
+
+
+def _check_reach(plan: Plan) -> None:
+    """A middleware must mean the same for every router, and a new transport must not lose what the service relies on."""
+    for owner in dict.fromkeys(owner_of(step) for step in plan.steps if step.is_changed):
+        if owner == "transport":
+            withhold_if_reported(plan, "static_transport", _STATIC_TRANSPORT)
+        elif owner in vocabulary.SIMULATED_MIDDLEWARES:
+            withhold_if_reported(plan, "other_middleware", _OTHER_MIDDLEWARE, owner)
 
 
 def _set(plan: Plan, path: str, *values: object) -> None:
@@ -119,8 +138,10 @@ def _active_checks(plan: Plan, goal: Goal, is_http: bool) -> None:
         _remove(plan, "healthCheck")
     elif wanted.on:
         if not today.on and is_http:
-            _set(plan, "healthCheck.path", "/")
-            plan.notes.append(Phrase(CHECK_PATH))
+            _set(plan, "healthCheck.path", choose_check_path(plan, goal))
+        if not today.on and is_http and plan.host:
+            _set(plan, "healthCheck.hostname", plan.host)
+            _set(plan, "healthCheck.followRedirects", "false")  # one to HTTPS would lead back to Traefik
         _duration(plan, "healthCheck.interval", today.interval_ms if today.on else None, wanted.interval_ms)
         _duration(plan, "healthCheck.timeout", today.timeout_ms if today.on else None, wanted.timeout_ms)
         if wanted.down_interval_ms:

@@ -1,0 +1,49 @@
+"""What the routers and middlewares of a service show about its requests."""
+
+import re
+from collections.abc import Iterator, Sequence
+
+from simulator.importers.proxies.reasons import finding
+from simulator.importers.proxies.redaction import OMITTED
+from simulator.importers.proxies.route_signs import find_host, is_credential, mentions_upgrade
+from simulator.importers.proxies.traefik.tree import Value
+from simulator.scenarios.proxy_origin import Finding
+
+Middleware = tuple[str, str, Value]
+"""The reference, the kind and the options."""
+
+_REWRITES = ("addPrefix", "stripPrefix", "stripPrefixRegex", "replacePath", "replacePathRegex", "forwardAuth", "plugin")
+_HOST_RULE = re.compile(r"""(?<![!\w])Host\(\s*[`"]([^`"]*)[`"]""")
+
+
+def find_check_host(balancer: Value, routers: Sequence[Value], middlewares: Sequence[Middleware]) -> str:
+    """The Host that the servers get, if the file names it. Without passHostHeader they get their own address, as checks do."""
+    if balancer.at("passHostHeader").text.lower() == "false":
+        return ""
+    written = [host.text for _, _, options in middlewares if (host := options.at("customRequestHeaders").get("Host"))]
+    return find_host(written[-1:] or [name for router in routers for name in _HOST_RULE.findall(router.at("rule").text)])
+
+
+def describe_requests(balancer: Value, routers: Sequence[Value], middlewares: Sequence[Middleware]) -> Iterator[Finding]:
+    """Whether requests are rewritten, or stay open. One line is reported for each."""
+    rewrites = [(kind, options) for _, kind, options in middlewares if kind in _REWRITES or _adds_credential(options)]
+    rewrites += [("preservePath", value) for server in balancer.at("servers").listed() if (value := server.get("preservePath"))]
+    streams = [("router.rule", router.at("rule")) for router in routers if mentions_upgrade([router.at("rule").text])]
+    streams += [("responseForwarding", value) for value in [balancer.get("responseForwarding")] if value]
+    for reason, found in (("rewrites_path", rewrites), ("upgrades", streams)):
+        yield from (finding(f"{name} {OMITTED}", reason, "", value.line) for name, value in found[:1])
+
+
+def describe_transport(root: Value, balancer: Value) -> Iterator[Finding]:
+    """Whether the service visibly relies on the static configuration's transport, which one of its own would replace as a whole."""
+    if balancer.get("serversTransport"):
+        return
+    urls = [url for server in balancer.at("servers").listed() if (url := server.get("url"))]
+    signs = [url for url in urls if not url.text.lower().startswith(("http://", "h2c://"))]
+    signs += [scheme for scheme in [balancer.at("healthCheck", "scheme")] if scheme.text.lower() == "https"]
+    signs += [static for static in [root.get("serversTransport")] if static]
+    yield from (finding("serversTransport", "static_transport", "", value.line) for value in signs[:1])
+
+
+def _adds_credential(options: Value) -> bool:
+    return any(map(is_credential, options.at("customRequestHeaders").fields))
