@@ -34,6 +34,7 @@ FILES = {
 }
 BASE = scenario(sources={"population": 100}, zones={"count": 2}, servers=[{"count": 2, "speed": 2}, {"count": 1}])
 FACTS = """arrivals* service* sources.* classes attacks *_delay* non_idempotent_share graceful_stop_s recorded_sources zones.count
+    health.path streamed_above_ms
     zones.cross_ms sessions.mean_s server_cache.* health.answer_ms health.queued health.sees_errors servers.0.speed servers.0.slots
     servers.0.zone servers.0.stops.* servers.0.slowness.* servers.0.warm_up.* servers.0.keep_alive_s servers.0.close_delay_ms""".split()  # noqa: SIM905
 """Traffic, network and servers: no proxy decides them. A new option belongs here only if that is true of it."""
