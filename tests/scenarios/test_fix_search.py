@@ -1,4 +1,7 @@
-"""The search alone, on made-up systems whose best fix is known. Each is a function from remedies to the failing share of each test."""
+"""The search alone, on made-up systems whose best fix is known. Each is a function from remedies to the failing share of each test.
+
+The keys "TEST:failed" and "TEST:posts" give the shares of errors, and of the POSTs that failed or were late.
+"""
 
 import json
 import random
@@ -6,9 +9,11 @@ import random
 import pytest
 
 from simulator.engine.round_numbers import round_count, round_up
+from simulator.scenarios.fix.evidence import Evidence
+from simulator.scenarios.fix.harm import find_harm, require_any_harm
 from simulator.scenarios.fix.locks import breaks_lock, check_locks
 from simulator.scenarios.fix.search import search
-from simulator.scenarios.fix.tasks import SETUP, read_task
+from simulator.scenarios.fix.tasks import SETUP, Task, read_task
 from simulator.scenarios.mistake import Mistake
 
 TESTS = {"none": "first", "crash": "goal", "hang": "goal", "spike": "goal", "storm": "check"}
@@ -37,13 +42,18 @@ def measure(system, task):
         share, noise = shares.get([*TESTS][test], FINE), random.Random(f"{task.phase}{test}")
         harmed = [round(REQUESTS * share * noise.uniform(0.97, 1.03)) for _seed in range(SEEDS[task.phase])]
         passes = sum(harmed) <= 0.01 * REQUESTS * len(harmed)
-        measured.append({"counted": [REQUESTS] * len(harmed), "harmed": harmed, "failed": 0, "passes": passes, "attempts": 1, "p99_ms": 1})
+        counted, key = [REQUESTS] * len(harmed), [*TESTS][test]
+        failed, posts = (round(sum(counted) * shares.get(f"{key}:{part}", 0)) for part in ("failed", "posts"))
+        measured.append({"counted": counted, "harmed": harmed, "failed": failed, "passes": passes, "attempts": 1, "p99_ms": 1})
+        if posts:
+            measured[-1]["unrepeatable"] = [sum(counted) // 5, posts // 5]
     return measured
 
 
-def run(system, menu, load=0.7, outcomes=None):
-    tests = [{"key": key, "role": role} for key, role in TESTS.items()]
-    results = {SETUP: {"menu": menu, "tests": tests, "objective": {"below_ms": 100, "failure_share": 0.01}, "load": load, "details": {}}}
+def run(system, menu, load=0.7, outcomes=None, selected=TESTS, **setup):
+    tests = [{"key": key, "role": role if key in selected else "check", "suite_role": role} for key, role in TESTS.items()]
+    setup |= {"menu": menu, "tests": tests, "objective": {"below_ms": 100, "failure_share": 0.01}, "load": load, "details": {}}
+    results = {SETUP: setup}
     while (outcome := search(results)).tasks:
         assert not results.keys() & outcome.tasks
         results |= {read_task(json.loads(json.dumps(task))): measure(system, task) for task in outcome.tasks}
@@ -102,11 +112,69 @@ def test_a_remedy_that_causes_a_storm_is_rejected_for_a_harmless_one():
         }
 
     outcome = run(system, [item("retry"), item("least")])
-    assert outcome.settings.candidate == ("least",) and outcome.rejected == [(("retry",), 4)]
-    assert run(system, [item("retry")]).settings is None
+    assert outcome.settings.candidate == ("least",) and outcome.alternative is None
 
 
-def test_a_candidate_that_only_the_fresh_seeds_defeat_is_not_said_to_be_rejected_for_its_harm():
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        ({"storm": 0.02}, {"storm": 0.03}),
+        ({"spike": 0.05}, {"spike": 0.06}),
+        ({"none": 0.001}, {"none": 0.004}),
+        ({"spike": 0.009}, {"spike": 0.011}),
+        ({"spike": 0.16}, {"spike": 0.07, "spike:posts": 0.31}),
+        ({"storm": 0.28}, {"storm": 0.09, "storm:failed": 0.09}),
+    ],
+    ids=["check", "goal", "usual load", "lost pass", "POSTs", "errors for late responses"],
+)
+def test_no_gain_makes_up_for_a_harm_so_the_trade_is_only_an_alternative(before, after):
+    def system(remedies, _phase):
+        return after if remedies else {"crash": 0.9, "hang": 0.9} | before
+
+    outcome = run(system, [item("limit")])
+    assert outcome.settings is None and outcome.alternative.candidate == ("limit",)
+
+
+def test_a_rise_within_the_tolerance_is_no_harm():
+    def system(remedies, _phase):
+        return {"storm": 0.023} if remedies else {"hang": 0.9, "storm": 0.02}
+
+    outcome = run(system, [item("least")])
+    assert outcome.settings.candidate == ("least",) and outcome.alternative is None
+
+
+def test_a_collapse_in_one_run_is_harm():
+    def measure_storm(harmed):
+        return [{"counted": [1000] * 10, "harmed": harmed, "failed": 0, "passes": False, "attempts": 1, "p99_ms": 1}]
+
+    results = {
+        SETUP: {"menu": [], "tests": [{"key": "storm", "role": "check"}], "objective": {"below_ms": 100}},
+        Task("confirm", (), (0,)): measure_storm([20] * 10),
+        Task("confirm", ("retry",), (0,)): measure_storm([900] + [20] * 9),
+    }
+    assert find_harm(Evidence(results), "confirm", ("retry",), 0) == (0, "failed_or_late", 0.02, 0.108)
+
+
+def test_a_harmful_candidate_is_repaired_by_a_change_that_is_useless_alone():
+    def system(remedies, _phase):
+        is_storm = "retry" in remedies and "budget" not in remedies
+        return {"hang": FINE if "retry" in remedies else 0.08, "storm": 0.75 if is_storm else 0.02}
+
+    assert run(system, [item("retry"), item("budget")]).settings.candidate == ("retry", "budget")
+
+
+def test_settings_beside_servers_that_are_added_by_hand_are_harmless_without_them():
+    def system(remedies, _phase):
+        has_room = count_added(remedies) >= 2
+        is_storm = "retry" in remedies and not has_room
+        return {"hang": FINE if "retry" in remedies else 0.08, "spike": FINE if has_room else 0.2, "storm": 0.75 if is_storm else 0.02}
+
+    menu = [item("retry"), *ladder(4)]
+    assert run(system, menu).servers.candidate == ("retry", "+2")
+    assert run(system, menu, adds_by_hand=True).servers.candidate == ("+2",)
+
+
+def test_a_candidate_that_only_the_fresh_seeds_defeat_is_no_alternative():
     def system(remedies, phase):
         helps = "timeout" in remedies and phase != "confirm"
         return {
@@ -116,7 +184,7 @@ def test_a_candidate_that_only_the_fresh_seeds_defeat_is_not_said_to_be_rejected
         }
 
     outcome = run(system, [item("retry"), item("timeout")])
-    assert outcome.settings.candidate == ("retry",) and (("retry", "timeout"), 4) not in outcome.rejected
+    assert outcome.settings.candidate == ("retry",) and outcome.alternative is None
 
 
 def test_a_change_is_kept_if_it_prevents_the_harm_of_another():
@@ -140,6 +208,13 @@ def test_harm_that_only_the_fresh_seeds_show_withdraws_the_fix():
         return {"hang": FINE if remedies else 0.08, "storm": 0.9 if remedies and phase == "confirm" else 0.02}
 
     assert run(system, [item("retry")]).settings is None
+
+
+def test_the_next_best_candidate_takes_the_place_of_one_that_the_fresh_seeds_withdraw():
+    def system(remedies, phase):
+        return two_faults(remedies, phase) | {"storm": 0.9 if "retry" in remedies and phase == "confirm" else 0.02}
+
+    assert run(system, [item("least"), item("retry")]).settings.candidate == ("least",)
 
 
 @pytest.mark.parametrize("needed", [1, 2, 7, 20])
@@ -212,8 +287,33 @@ def test_on_any_system_the_search_ends_and_its_fixes_are_confirmed(seed):
     assert len(outcomes) < 150 and progress == sorted(progress) and progress[-1] == 1
     for found in filter(None, (outcome.settings, outcome.servers)):
         assert found.candidate and set(found.needs) == set(found.candidate)
+        assert not require_any_harm(outcome.evidence, "confirm", found.candidate)
     assert outcome.settings is None or not count_added(outcome.settings.candidate)
     assert outcome.servers is None or count_added(outcome.servers.candidate)
+
+
+def test_fewer_tests_keep_a_fix_that_only_the_other_tests_lead_to():
+    def system(remedies, _phase):
+        return {"hang": FINE if "least" in remedies else 0.08, "crash": FINE if {"least", "retry"} <= remedies else 0.05}
+
+    assert run(system, [item("least"), item("retry")], selected=["crash"]).settings.candidate == ("least", "retry")
+
+
+@pytest.mark.parametrize("seed", range(30))
+def test_fewer_tests_never_lose_a_fix_that_the_whole_suite_finds(seed):
+    draw = random.Random(seed)
+    cures = {test: set(draw.sample("abcde", draw.randint(1, 2))) for test in ("crash", "hang", "spike")}
+    culprit, guard = draw.sample("abcde", 2)
+
+    def system(remedies, _phase):
+        shares = {test: FINE if cure <= remedies else 0.08 for test, cure in cures.items()}
+        return shares | {"storm": 0.5 if culprit in remedies and guard not in remedies else 0.02}
+
+    menu = [item(key) for key in "abcde"]
+    whole = run(system, menu)
+    for test in whole.evidence.list_passed("confirm", whole.settings.candidate if whole.settings else ())[1:]:
+        narrow = run(system, menu, selected=[[*TESTS][test]])
+        assert narrow.evidence.list_passed("confirm", narrow.settings.candidate) == [test]
 
 
 def test_values_are_round():

@@ -19,7 +19,8 @@ BRIEF_LIMITS = 3
 """A brief ejection lasts this many late limits, so that a rolling deploy does not eject every server."""
 EJECTION_SHARE = 0.5
 """The default of 10 % lets a small cluster eject nothing."""
-MIN_BROKEN_BURST, BURST_MARGIN = 30, 2
+MIN_BROKEN_BURST, BURST_MARGIN, RETRIED_BURST_MARGIN = 30, 2, 3
+"""A threshold is this multiple of a server's part of a burst. NGINX needs more, because it also counts the failure of a retry."""
 FAILING_SHARE = 0.4
 """With an error window, a server is ejected once it fails about this share of its usual requests."""
 SHORTEST_FAIL_TIMEOUT_MS = 1000
@@ -46,10 +47,10 @@ def count_broken_burst(scale: Scale) -> int:
     return _round(max(MIN_BROKEN_BURST, scale.usual_rate_per_s))
 
 
-def _choose_threshold(config: Config, scale: Scale) -> int:
+def _choose_threshold(config: Config, scale: Scale, margin: float) -> int:
     """A number of errors that one server does not get from such a burst."""
     servers = max(1, sum(config.active_counts().values()))
-    return _round(max(MAX_FAILS, BURST_MARGIN * count_broken_burst(scale) / servers))
+    return _round(max(MAX_FAILS, margin * count_broken_burst(scale) / servers))
 
 
 def _round(count: float) -> int:
@@ -91,7 +92,8 @@ def _list_passive_checks(config: Config, scale: Scale) -> Iterator[BalancerRemed
 
     after = N_("Skip a server only after {count} failures")
     yield set_failures("max_fails", after, MAX_FAILS)
-    yield set_failures("many_fails", after, _choose_threshold(config, scale), "retry_statuses", "shortest_fail_timeout")
+    for key, margin in (("many_fails", RETRIED_BURST_MARGIN), ("very_many_fails", 2 * RETRIED_BURST_MARGIN)):
+        yield set_failures(key, after, _choose_threshold(config, scale, margin), "retry_statuses", "shortest_fail_timeout")
     yield set_failures("no_passive_checks", N_("Never skip a server because requests failed"), 0)
     yield set_failures("first_failure", N_("Skip a server after its first failure"), 1)
     yield set_time("fail_timeout", FAIL_TIMEOUT_MS)
@@ -142,7 +144,7 @@ def _list_tolerant_ejection(config: Config, scale: Scale) -> Iterator[BalancerRe
     """HAProxy counts consecutive errors, and Caddy those within a window."""
     if scale.product not in ("haproxy", "caddy") or not scale.usual_rate_per_s:
         return
-    errors = _choose_threshold(config, scale)
+    errors = _choose_threshold(config, scale, BURST_MARGIN)
     options, values = _describe_error_ejection(config, errors), {"count": str(errors)}
     title = N_("Eject a server after {count} consecutive errors")
     if scale.product == "caddy":
