@@ -29,16 +29,21 @@ class OpenStreams:
         # Caddy's first lines may lack the key.
         self.content_types = [_CADDY_CONTENT_TYPE] if mapping.format == "caddy" else named
         self._status = str(mapping.status)
+        self._is_traefik = mapping.format.startswith("traefik")
 
     def leave_out(self, columns: dict[str, Column], read_cells: Callable[[str], Sequence[str]]) -> NDArray[np.bool_]:
         """Count the open streams of a chunk, and return which rows they are."""
         no_rows = np.zeros(len(columns["time"]), np.bool_)
-        is_upgrade: NDArray[np.bool_] = columns["status"] == SWITCHING_PROTOCOLS if "status" in columns else no_rows
-        is_event_stream = no_rows
-        for name in self.content_types if "method" in columns else ():
+        is_get = columns["method"] == METHODS.index("GET") if "method" in columns else no_rows
+        is_upgrade = is_event_stream = no_rows
+        if "status" in columns:
+            is_upgrade = columns["status"] == SWITCHING_PROTOCOLS
+            if self._is_traefik:  # it logs no status for a connection that it has handed over
+                is_upgrade |= is_get & (columns["status"] == 0)
+        for name in self.content_types:
             has_type = np.fromiter(("text/event-stream" in text for text in read_cells(name)), np.bool_, len(no_rows))
             # A subscription is a GET. The streamed response to a POST, as of a language model, is work.
-            is_event_stream = is_event_stream | (has_type & (columns["method"] == METHODS.index("GET")) & ~is_upgrade)
+            is_event_stream = is_event_stream | (has_type & is_get & ~is_upgrade)
         self.upgrades += int(is_upgrade.sum())
         self.event_streams += int(is_event_stream.sum())
         return is_upgrade | is_event_stream

@@ -50,9 +50,7 @@ LOG_REASONS: dict[str, Reason] = {
         True,
     ),
     "log_hosts": Reason("approximated", N_("Has several hosts, whose requests all go to one pool. A row condition selects one."), True),
-    "log_websockets": Reason(
-        "ignored", N_("WebSockets (status 101) were left out, because an open connection is not work: {count}."), True
-    ),
+    "log_websockets": Reason("ignored", N_("WebSockets were left out, because an open connection is not work: {count}."), True),
     "log_event_streams": Reason("ignored", N_("Event streams were left out, because an open connection is not work: {count}."), True),
     "log_unused": Reason("ignored", N_("Not read.")),
     "log_flag": Reason("ignored", N_("Not read, but it may mark failed requests. If it does, name it in mapping.failed."), True),
