@@ -10,15 +10,14 @@ from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.importers.logs.endpoints import OTHER
 from simulator.scenarios.recordings.logged_setup import GRACEFUL_STOP_S as GRACEFUL_STOP_S  # a released name
-from simulator.scenarios.recordings.logged_setup import LOAD, busy_workers, groups_of, replay_duration_s, replay_options
+from simulator.scenarios.recordings.logged_setup import LOAD as LOAD  # a released name
+from simulator.scenarios.recordings.logged_setup import busy_workers, groups_of, guess_service_ms, replay_duration_s, replay_options
 from simulator.scenarios.recordings.recording import SEAL, Recording
 
 SERVERS_AT_MOST = 1000
 CLASSES = 8
 """Into how many classes the requests are put: the endpoints asked for most, and the rest."""
 
-_MAX_LAW_MS = 10_000
-"""A sparse log would otherwise get service times of hours."""
 _DEMAND = {
     "recorded": {"en": "The only randomness is in the load balancing strategy. Service times are taken from the recording.",
                  "zh-hans": "唯一的随机性来自负载均衡策略。服务时间取自流量记录。"},
@@ -44,7 +43,7 @@ def scenario(recording: Recording, servers: int | None = None) -> dict:
     work = busy_workers(recording.arrival_ns, recording.demand_ns) if recording.demand_ns is not None else None
     groups = groups_of(recording, servers)
     capacity = sum(group.count * group.workers * group.speed for group in groups)
-    law = _law(recording.rows / seconds, capacity)
+    law = {"law": "exponential", "mean_ms": guess_service_ms(recording, capacity)}
     load = (recording.rows / seconds * law["mean_ms"] / 1000 if work is None else work) / capacity
     document = _filled(recording, sum(group.count for group in groups), load, law["mean_ms"])
     document["duration_s"] = replay_duration_s(recording)
@@ -66,11 +65,6 @@ def _classes(recording: Recording) -> list[dict]:
 def readable(endpoints: Iterable[str]) -> list[str]:
     """Those that a class of requests can be given."""
     return [name for name in endpoints if name != OTHER and not name.startswith(SEAL)]
-
-
-def _law(rate_per_s: float, servers: float) -> dict:
-    mean_ms = LOAD * servers / rate_per_s * 1000
-    return {"law": "exponential", "mean_ms": min(max(float(f"{mean_ms:.3g}"), 0.0001), _MAX_LAW_MS)}
 
 
 def _filled(recording: Recording, servers: int, load: float, mean_ms: float) -> dict:

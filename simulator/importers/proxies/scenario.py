@@ -11,6 +11,7 @@ from pydantic import JsonValue
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Derived, Json, Server, first_choice, name_of, nested
+from simulator.importers.proxies.logged_traffic import add_logged_traffic
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.responsibility import APPLICATION, BALANCER_SIDE, TRAFFIC
@@ -42,7 +43,7 @@ class Clients(NamedTuple):
 def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: Recording | None = None) -> Json:
     """A scenario for `parse` with the balancer side of `setup`. Without a scenario, the traffic is an example.
 
-    recording: the one that the scenario replays, if any. Only then can the hashes of its client addresses be used.
+    recording: the one that the scenario replays, if any. Only then can its methods, durations and client hashes be used.
     """
     document = parse(dict(scenario) if scenario is not None else _example(setup))
     old = document.options
@@ -59,6 +60,8 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
     derived = setup.derive(old.sources.population)
     has_keys = recording is not None and recording.hashed is not None
     new = combine(old, derived, Clients(_client_timeout(document, old), has_keys), bool(document.actions), findings)
+    if recording is not None:
+        new = add_logged_traffic(new, setup, recording, document.proxy)
     actions = _actions(document, new, findings)
     canonical = new.model_dump(mode="json")
     options = {name: value for name, value in canonical.items() if name not in TRAFFIC}

@@ -13,9 +13,9 @@ from simulator.importers.deferred import logs, proxies
 from simulator.inputs.architectures import WRONG_ENDPOINT  # noqa: F401  a released name
 from simulator.rendering.told import said
 from simulator.runs import Mistake, Phrase
-from simulator.runs.access import Who, needs_create
+from simulator.runs.access import Who, can_see, needs_create
 from simulator.runs.jobs import web_jobs
-from simulator.runs.models import Scenario
+from simulator.runs.models import Recording, Scenario
 from simulator.runs.privacy.redaction import redacted_document
 from simulator.runs.shelf import save_scenario
 from simulator.scenarios.document import parse
@@ -77,13 +77,13 @@ def proxy_file(file: BinaryIO, filename: str, upstream: str | None, field: str =
 def preview_proxy_config(file: ProxyFile, base: Scenario | None, who: Who) -> dict[str, object]:
     """{"upstreams", "upstream", "report"}. The last two are null until one of several upstreams is chosen."""
     needs_create(who)
-    return web_jobs.call(_preview, file, base and redacted_document(base, who))
+    return web_jobs.call(_preview, file, base and redacted_document(base, who), _find_log(base, who))
 
 
 def store_proxy_config(file: ProxyFile, base: Scenario | None, who: Who, visibility: str = "private", confirmed: bool = False) -> Scenario:
     """Save a scenario with the file's load balancer. It has the traffic, actions and server capacities of `base`, if given."""
     needs_create(who)
-    document = web_jobs.call(_document, file, base and redacted_document(base, who))
+    document = web_jobs.call(_document, file, base and redacted_document(base, who), _find_log(base, who))
     return save_scenario(document, who, visibility=visibility, confirmed=confirmed)
 
 
@@ -93,14 +93,26 @@ def report_for(scenario: Mapping[str, object]) -> dict[str, object]:
     return dict(proxies.report_of(document, said) or {}) | {"warnings": [said(warning) for warning in scenario_warnings(document)]}
 
 
-def _document(file: ProxyFile, base: dict[str, object] | None) -> dict[str, object]:
-    return dict(proxies.apply(file.setup(), base))
+def _find_log(base: Scenario | None, who: Who) -> int | None:
+    """The primary key of the recording that `base` replays, if `who` may see it. Their own copy is preferred."""
+    rows = Recording.objects.defer("arrays").filter(key__in=parse(base.document).recordings()).order_by("pk") if base else ()
+    visible = sorted((row for row in rows if can_see(who, row)), key=lambda row: not who.made(row))
+    return visible[0].pk if visible else None
 
 
-def _preview(file: ProxyFile, base: dict[str, object] | None) -> dict[str, object]:
+def _load_log(pk: int | None) -> logs.Recording | None:
+    row = Recording.objects.filter(pk=pk).first()
+    return logs.Recording.from_bytes(bytes(row.arrays)) if row else None
+
+
+def _document(file: ProxyFile, base: dict[str, object] | None, log: int | None) -> dict[str, object]:
+    return dict(proxies.apply(file.setup(), base, _load_log(log)))
+
+
+def _preview(file: ProxyFile, base: dict[str, object] | None, log: int | None) -> dict[str, object]:
     upstreams = file.upstreams()
     if file.upstream is None and len(upstreams) > 1:
         return {"upstreams": upstreams, "upstream": None, "report": None}
     setup = file.setup()
-    report = setup.report(said) if base is None else report_for(proxies.apply(setup, base))
+    report = setup.report(said) if base is None else report_for(proxies.apply(setup, base, _load_log(log)))
     return {"upstreams": upstreams, "upstream": file.upstream or next(iter(upstreams), None), "report": report}

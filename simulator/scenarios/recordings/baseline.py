@@ -61,7 +61,8 @@ def baseline_of(document: ScenarioDocument, recording: Recording) -> ScenarioDoc
     """
     if document.proxy:
         with suppress(Mistake):  # its options may depend on others that only `document` has
-            configured = _scenario(recording, _drop_cookie(document.proxy.options))
+            streamed = {"streamed_above_ms": document.config.get("streamed_above_ms")}
+            configured = _scenario(recording, streamed | dict(_drop_cookie(document.proxy.options)))
             if _is_fitted_to(configured, recording.fitted or Fitted()):
                 return configured
     return _scenario(recording, {})

@@ -7,6 +7,7 @@ from pydantic import JsonValue
 from simulator.engine.clock import MAX_NS, S
 from simulator.scenarios.recordings.columns import Column
 from simulator.scenarios.recordings.fitted import Fitted, Group
+from simulator.scenarios.recordings.methods import round_share
 from simulator.scenarios.recordings.recording import Recording
 from simulator.systems.load_balancer.config import SERVERS_AT_MOST, SLOTS_AT_MOST
 
@@ -18,6 +19,8 @@ GRACEFUL_STOP_S = 3600
 
 DEFAULT_STRATEGY = "power_of_two"
 _LAW_SERVERS = 10
+_MAX_GUESS_MS = 10_000
+"""A sparse log would otherwise get service times of hours."""
 _WEIGHTED: dict[str, dict[str, JsonValue]] = {
     "round_robin": {"name": "smooth_weighted_round_robin"},
     "least_connections": {"name": "weighted_least_connections"},
@@ -44,7 +47,7 @@ def replay_options(recording: Recording, groups: tuple[Group, ...]) -> dict[str,
     if fitted.strategy and recording.hashed is not None:
         options["recorded_sources"] = True
     if recording.non_idempotent_share:
-        options["non_idempotent_share"] = float(f"{recording.non_idempotent_share:.4g}")
+        options["non_idempotent_share"] = round_share(recording.non_idempotent_share)
     if fitted.max_connections:
         options["queue"] = {"on": True}
     if fitted.overhead_ms:
@@ -63,6 +66,13 @@ def groups_of(recording: Recording, servers: int | None = None) -> tuple[Group, 
         groups = (usual.model_copy(update={"count": count}),)
     most = SLOTS_AT_MOST // sum(group.count for group in groups)
     return tuple(group.model_copy(update={"workers": min(group.workers, most)}) for group in groups)
+
+
+def guess_service_ms(recording: Recording, capacity: float) -> float:
+    """For a log without durations: the mean service time at which `capacity` workers have a load of LOAD."""
+    rate_per_s = recording.rows / max(recording.span_ns / S, 1e-3)
+    mean_ms = LOAD * capacity / rate_per_s * 1000
+    return min(max(float(f"{mean_ms:.3g}"), 0.0001), _MAX_GUESS_MS)
 
 
 def busy_workers(start_ns: Column, work_ns: Column) -> float:

@@ -16,3 +16,8 @@ def measure_unrepeated(counts: Mapping[str, int], repeated: Collection[str]) -> 
     """The fraction of requests whose method is not among `repeated`; 0 without any counts."""
     unrepeated = sum(count for method, count in counts.items() if method not in repeated)
     return unrepeated / max(1, sum(counts.values()))
+
+
+def round_share(share: float) -> float:
+    """As a scenario states it."""
+    return float(f"{share:.4g}")

@@ -137,6 +137,11 @@ class Recording:
         return None if self.status is None else self.status >= SERVER_ERROR
 
     @property
+    def facts(self) -> dict[str, object]:
+        """Those of FACTS that are not empty, as JSON."""
+        return {name: getattr(self, name) for name in FACTS if getattr(self, name)}
+
+    @property
     def knows_methods(self) -> bool:
         """Whether the log has HTTP methods. Earlier versions stored only a share, and a row in the import report."""
         entries = self.reading.import_report if self.reading else ()
@@ -164,7 +169,7 @@ class Recording:
         about = {"name": self.name, "offset_ns": self.offset_ns, "refused": self.refused, "refused_total": self.refused_total,
                  "warnings": self.warnings, "endpoints": list(self.endpoints), "work_is": self.work_is,
                  "reading": self.reading and {name: getattr(self.reading, name) for name in READ}}
-        about |= {name: getattr(self, name) for name in FACTS if getattr(self, name)}
+        about |= self.facts
         if self.fitted:
             about["fitted"] = self.fitted.model_dump(mode="json")
         if self.reading and self.reading.import_report:

@@ -1,0 +1,68 @@
+"""The facts about a log's traffic that depend on the proxy: which requests it does not repeat, and which responses outlast its timeout."""
+
+from collections.abc import Collection, Sequence
+
+from simulator.engine.clock import MS
+from simulator.importers.proxies.caddy import retry_match
+from simulator.importers.proxies.envoy.failures import METHODS as ENVOY_METHODS
+from simulator.importers.proxies.methods import IDEMPOTENT as WRITTEN_FOR_ENVOY
+from simulator.importers.proxies.setup import ProxySetup
+from simulator.scenarios.proxy_origin import Directive, ProductKey, ProxyOrigin
+from simulator.scenarios.recordings.methods import IDEMPOTENT, measure_unrepeated, round_share
+from simulator.scenarios.recordings.recording import Recording
+from simulator.systems.load_balancer.config import Config
+
+_WITH_BODY = ("PUT", "PROPFIND", "PROPPATCH")
+
+
+def add_logged_traffic(config: Config, setup: ProxySetup, log: Recording, earlier: ProxyOrigin | None) -> Config:
+    """`config` with the share of `log` that the proxy does not repeat, unless the user has stated one, and with its streamed responses.
+
+    earlier: the proxy that the scenario had before.
+    """
+    facts: dict[str, float | None] = {}
+    imported = {0, round_share(log.non_idempotent_share)}
+    if earlier:
+        imported.add(_measure_share(log, earlier.product, earlier.directives))
+    if log.methods and config.non_idempotent_share in imported:
+        facts["non_idempotent_share"] = _measure_share(log, setup.product, setup.selection.directives)
+    if config.service.law == "recorded" and _outlasts(log, config.retries.try_timeout_ms):
+        facts["streamed_above_ms"] = config.retries.try_timeout_ms
+    return config.model_copy(update=facts)
+
+
+def _measure_share(log: Recording, product: ProductKey, directives: Sequence[Directive]) -> float:
+    return round_share(measure_unrepeated(log.methods, set(IDEMPOTENT) & set(_list_repeated(product, directives))))
+
+
+def _list_repeated(product: ProductKey, directives: Sequence[Directive]) -> Collection[str]:
+    """The methods that the proxy repeats after a server has received the request, if it retries at all."""
+    if product == "haproxy":  # it can replay a body only if that fits its buffer and arrived with the headers
+        return set(IDEMPOTENT) - set(_WITH_BODY)
+    if product == "caddy":
+        return _list_repeated_by_caddy(directives)
+    if product == "envoy":
+        lists = [directive.words[-1].split(",") for directive in directives if directive.words[0] == ENVOY_METHODS]
+        return lists[-1] if lists and "GET" in lists[-1] else WRITTEN_FOR_ENVOY
+    return IDEMPOTENT  # NGINX and Traefik spare POST, PATCH and LOCK
+
+
+def _list_repeated_by_caddy(directives: Sequence[Directive]) -> Collection[str]:
+    """A method counts only if it is retried after every failure that some rule names."""
+    stored = [directive.words for directive in directives if directive.words[0] == retry_match.NAME]
+    rules = [rule for words in stored for rule in retry_match.stored_rules(words)] or [retry_match.DEFAULT]
+    failures = {failure for rule in rules for failure in rule.failures}
+    by_failure = [{method for rule in rules if failure in rule.failures for method in rule.methods} for failure in failures]
+    return set(IDEMPOTENT).intersection(*by_failure)
+
+
+def _outlasts(log: Recording, timeout_ms: float | None) -> bool:
+    """Whether a request succeeded with a service time above the timeout, so that its response must have begun earlier.
+
+    No proxy's per-attempt timeout limits the whole response: it is an idle time, or ends with the headers.
+    """
+    if timeout_ms is None or log.demand_ns is None:
+        return False
+    times_ns = [column for column in (log.demand_ns, log.duration_ns) if column is not None]
+    successes = slice(None) if log.failures is None else ~log.failures
+    return all(column[successes].max(initial=0) > timeout_ms * MS for column in times_ns)

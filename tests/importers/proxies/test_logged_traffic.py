@@ -1,0 +1,63 @@
+"""What a log's methods and long responses mean behind each proxy."""
+
+from io import BytesIO
+
+import pytest
+
+from simulator.importers import logs, proxies
+from simulator.scenarios.document import parse
+from simulator.scenarios.recordings.baseline import baseline_of
+
+NGINX = "upstream app { server 10.0.0.1; server 10.0.0.2; } server { location / { proxy_pass http://app; proxy_read_timeout 2s; } }"
+HAPROXY = "backend app\n  mode http\n  timeout server 2s\n  server a 10.0.0.1:80\n  server b 10.0.0.2:80\n"
+CADDY = ":80 {{\n  reverse_proxy 10.0.0.1:80 10.0.0.2:80 {{\n    lb_retries 1\n    {}\n  }}\n}}\n"
+TRAEFIK = "http:\n  services:\n    app:\n      loadBalancer:\n        servers:\n          - url: http://10.0.0.1\n"
+METHODS = ["GET"] * 12 + ["PUT"] * 4 + ["DELETE"] * 2 + ["POST", "PURGE"]
+
+
+def read_log(rows: list[str]) -> logs.Recording:
+    text = "time,method,duration_ms,status\n" + "".join(f"{at}.5,{row}\n" for at, row in enumerate(rows))
+    return logs.read(BytesIO(text.encode()), "log", servers=2)
+
+
+def apply(text: str, log: logs.Recording, scenario: dict | None = None) -> dict:
+    return proxies.apply(proxies.read(BytesIO(text.encode()), "proxy"), scenario or logs.scenario(log), log)
+
+
+@pytest.fixture(scope="module")
+def mixed() -> logs.Recording:
+    return read_log([f"{method},10,200" for method in METHODS])
+
+
+@pytest.mark.parametrize(
+    ("text", "share"),
+    [(NGINX, 0.1), (TRAEFIK, 0.1), (HAPROXY, 0.3), (CADDY.format(""), 0.4), (CADDY.format("lb_retry_match method GET PUT"), 0.2)],
+    ids=["nginx", "traefik", "haproxy", "caddy", "caddy with a matcher"],
+)
+def test_share_is_what_this_proxy_does_not_repeat(mixed, text, share):
+    assert apply(text, mixed)["config"]["non_idempotent_share"] == share
+
+
+def test_share_follows_a_change_of_proxy(mixed):
+    assert apply(NGINX, mixed, apply(CADDY.format(""), mixed))["config"]["non_idempotent_share"] == 0.1
+
+
+def test_share_that_the_user_states_stays(mixed):
+    scenario = logs.scenario(mixed)
+    scenario["config"]["non_idempotent_share"] = 0.77
+    assert apply(HAPROXY, mixed, scenario)["config"]["non_idempotent_share"] == 0.77
+
+
+@pytest.mark.parametrize("text", [NGINX, HAPROXY], ids=["nginx", "haproxy"])
+@pytest.mark.parametrize(("row", "limit_ms"), [("GET,5000,200", 2000), ("GET,1900,200", None), ("GET,2001,504", None)])
+def test_only_a_success_beyond_the_timeout_shows_streaming(text, row, limit_ms):
+    log = read_log(["GET,10,200"] * 19 + [row])
+    assert apply(text, log)["config"].get("streamed_above_ms") == limit_ms
+
+
+def test_baseline_has_the_streamed_responses():
+    setup = proxies.read(BytesIO(NGINX.encode()), "proxy")
+    text = "time,duration_ms\n" + "".join(f"{10 * at}.5,{5000 if at == 7 else 10}\n" for at in range(20))
+    log = logs.read(BytesIO(text.encode()), "log", current=setup.current())
+    baseline = baseline_of(parse(proxies.apply(setup, logs.scenario(log), log)), log).options
+    assert baseline.streamed_above_ms == baseline.retries.try_timeout_ms == 2000
