@@ -7,6 +7,7 @@ from numpy.typing import NDArray
 
 from simulator.engine.clock import MAX_NS
 from simulator.engine.words import N_
+from simulator.inputs.exported_facts import imported_facts
 from simulator.inputs.exported_fit import imported_fit
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.recordings.recording import Recording
@@ -18,7 +19,7 @@ ENDPOINTS_AT_MOST, LONGEST_NAME = 1000, 200
 def recording_from(raw: object, field: str) -> Recording:
     """A Recording from {"name", "arrival_ns": [...]}. Raises Mistake below `field`.
 
-    Optional keys: the columns "demand_ns", "asked", "endpoint", "hashed" and "failed", the names in "endpoints", and the fit in "fitted".
+    Optional keys: the columns "demand_ns", "asked", "endpoint", "hashed" and "failed", the names in "endpoints", "fitted" and "facts".
     """
     if not isinstance(raw, dict) or not isinstance(raw.get("name", ""), str):
         raise Mistake(field, Phrase(N_("{field} must be an object with the keys name, arrival_ns and demand_ns."), field=field))
@@ -50,6 +51,7 @@ def recording_from(raw: object, field: str) -> Recording:
         endpoints=endpoints,
         fitted=fitted,
         failed=more.get("failed"),
+        **imported_facts(raw.get("facts"), f"{field}.facts"),
     )
 
 

@@ -122,7 +122,7 @@ class FixSearch:
 
     def __repr__(self) -> str:
         result = self.result
-        parts: list[str | Table] = [result.caveat, self.report.conditions if self.report else ""]
+        parts: list[str | Table] = [result.caveat, *result.log_lines, self.report.conditions if self.report else ""]
         if result.tests:
             parts.append(f"{result.measure.heading} ({result.slo.text}):" if result.slo else result.measure.heading)
             parts.append(tabulate_texts(result.tests, result.rows, result.measure.key))

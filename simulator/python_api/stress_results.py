@@ -79,7 +79,8 @@ class Stress(Outcome):
         causes = (f"- {row.title}, {test.title}: {cell.cause}" for row, test, cell in list_own_failures(result))
         warnings = (f"Warning: {warning}" for warning in self.warnings)
         heading = f"{result.measures[0].heading} ({result.slo.text}):" if result.slo else result.measures[0].heading
-        parts: list[str | Table] = [result.caveat, self.report.conditions, heading, table, result.basis, *causes, *warnings]
+        figures = (heading, table, result.basis) if result.tests else ()
+        parts: list[str | Table] = [result.caveat, *result.log_lines, self.report.conditions, *figures, *causes, *warnings]
         return display.as_text(self.verdict, filter(None, parts))
 
     def _repr_html_(self) -> str:

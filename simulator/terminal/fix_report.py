@@ -9,7 +9,7 @@ from simulator.python_api.fix_results import FixSearch, format_change
 from simulator.reports.fix.model import Fix, FixResult
 from simulator.terminal.page import Page, Styled, Tone
 from simulator.terminal.report_page import TONES
-from simulator.terminal.stress_report import format_legend, write_cells, write_turned_cells
+from simulator.terminal.stress_report import format_legend, write_cells, write_log_lines, write_turned_cells
 
 _STYLES = {"+": "green", "-": "red", "@": "dim", "#": "dim"}
 
@@ -20,6 +20,7 @@ def write_search(page: Page, found: FixSearch) -> None:
     page.verdict(TONES[report.severity] if report else Tone.WARNING, result.headline)
     for line in filter(None, (result.caveat, report.conditions if report else "")):
         page.prose(line, indent=2)
+    write_log_lines(page, result.log_lines)
     _write_table(page, result)
     choices = result.list_choices()
     if choices and result.check_rows:

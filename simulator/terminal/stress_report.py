@@ -20,7 +20,9 @@ def write_stress(page: Page, result: StressResult, measure: Measure) -> None:
     page.verdict(TONES[report.severity], report.headline)
     for line in filter(None, (result.caveat, report.conditions)):
         page.prose(line, indent=2)
-    _write_table(page, result, measure)
+    write_log_lines(page, result.log_lines)
+    if result.tests:
+        _write_table(page, result, measure)
     _write_causes(page, result)
     page.section("Notes")
     for finding in report.findings:
@@ -43,6 +45,12 @@ def write_outcome(page: Page, result: StressResult) -> None:
         is_diagram = result.subject == "components"
         titles = [f'"{test.title}"' + f" of {row.title}" * is_diagram for row, test, _cell in failures]
         page.verdict(Tone.BAD, f"Failed: your setup does not pass {', '.join(titles) or 'every test'}.")
+
+
+def write_log_lines(page: Page, lines: Sequence[str]) -> None:
+    """What to add to a proxy's configuration, ready to be copied."""
+    for line in lines:
+        page.code(line, indent=4)
 
 
 def write_cells(page: Page, tests: Sequence[StressTest], rows: Sequence[StressRow], measure: Measure) -> None:

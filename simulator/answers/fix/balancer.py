@@ -43,7 +43,7 @@ def set_up(document: ScenarioDocument, plan: BalancerPlan, inputs: Inputs, beat:
     pilot = run_setup(document, details["stress"], runner, inputs)
     pilot["warnings"] = strategies.list_log_warnings(document, inputs)
     setup = build_setup(document, details, pilot, inputs)
-    if not (pilot["log"] and pilot["log"]["withheld"]):
+    if "gap" not in pilot and not (pilot["log"] and pilot["log"]["withheld"]):
         site = examine_site(document, [inputs[key] for key in document.recordings()])
         offers = sort_remedies(_build_candidates(document, plan, setup), site)
         setup["menu"] = offers.menu

@@ -7,6 +7,7 @@ from simulator.engine.words import N_
 from simulator.reports.fix.model import Change, Choice, DiffLine
 from simulator.reports.fix.option_lines import list_option_lines
 from simulator.reports.fix.subject_texts import CandidateTexts, SetupTexts
+from simulator.reports.log_gaps import describe_gap
 from simulator.reports.sentences import counted, joined
 from simulator.reports.stress.measures import describe_slo
 from simulator.reports.stress.model import StressTest
@@ -66,6 +67,8 @@ def describe_setup(document: ScenarioDocument, plan: BalancerPlan, setup: Balanc
     reasons = [restored(reason) if isinstance(reason, dict) else reason for reason in log["withheld"]] if log else []
     # `_list_warnings` has its own sentence on the log's failures.
     of_inputs = [text for text in list_input_warnings(document, own["pilot"]) if not _is_sentence(text, SERVER_ERRORS)]
+    if gap := own["pilot"].get("gap"):
+        return SetupTexts((), describe_slo(grid.objective, False), {}, warnings=tuple(of_inputs), gap=describe_gap(gap))
     return SetupTexts(
         (*columns, *(_describe_check(test) for test in own["tests"] if is_check(test))),
         describe_slo(grid.objective, details["has_default_slo"]),

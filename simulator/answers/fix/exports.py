@@ -45,10 +45,11 @@ def format_line(line: DiffLine) -> str:
 def _render_verdict(result: FixResult) -> SafeString:
     report = result.report
     return format_html(
-        '<section class="card wide verdict {}">{}{}{}</section>\n',
+        '<section class="card wide verdict {}">{}{}{}{}</section>\n',
         (report.severity if report else Severity.UNDECIDED).value,
         render_text("h2", result.headline),
         render_text("p", result.caveat),
+        render_text("pre", "\n".join(result.log_lines)),
         render_text("p", report.conditions) if report else _render_caution(gettext("Incomplete: no fix is confirmed.")),
     )
 

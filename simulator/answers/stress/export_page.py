@@ -27,13 +27,11 @@ Colours = Mapping[str, str]
 def render_page(result: StressResult) -> SafeString:
     """The page in the active language. The result may be incomplete."""
     colours = _choose_colours(result)
-    main = format_html(
-        '{verdict}\n{tables}\n<aside class="card"><div class="causes">{causes}</div></aside>\n{notes}',
-        verdict=_render_verdict(result, colours),
-        tables=_render_tables(result, colours),
-        causes=_render_causes(result, colours),
-        notes=_render_notes(result),
-    )
+    figures = NOTHING
+    if result.tests or not result.report:
+        template = '{}\n<aside class="card"><div class="causes">{}</div></aside>\n'
+        figures = format_html(template, _render_tables(result, colours), _render_causes(result, colours))
+    main = format_html("{}\n{}{}", _render_verdict(result, colours), figures, _render_notes(result))
     return render_document(result.title, result.slo, "".join(_list_selection_rules(result)), main)
 
 
@@ -80,10 +78,11 @@ def _render_verdict(result: StressResult, colours: Colours) -> SafeString:
     headline = translate(report.headline)
     parts = re.split(f"({pattern})", headline) if named else [headline]
     return format_html(
-        '<section class="card wide verdict {}"><h2>{}</h2>{}</section>',
+        '<section class="card wide verdict {}"><h2>{}</h2>{}{}</section>',
         report.severity.value,
         join(_colour(part, named.get(part)) for part in parts),
         render_text("p", result.caveat),
+        render_text("pre", "\n".join(result.log_lines)),
     )
 
 

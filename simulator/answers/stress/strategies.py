@@ -14,7 +14,7 @@ from simulator.reports.stress.model import StressResult
 from simulator.reports.stress.strategies.cells import choose_other_row
 from simulator.reports.stress.strategies.grid import HIGHER_LOADS, LOWER_LOADS, OWN_ROW, Grid, Judged
 from simulator.reports.stress.strategies.names import name_row
-from simulator.reports.stress.strategies.result import describe_strategies
+from simulator.reports.stress.strategies.result import describe_strategies, describe_unusable_log
 from simulator.reports.stress.strategies.traffic import find_end_s
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase, kept, restored
@@ -25,7 +25,7 @@ from simulator.scenarios.stress.strategies.pilots import BetterLoad, Setup, find
 from simulator.scenarios.stress.strategies.plan import StrategiesPlan, build_scenario, plan_strategies
 from simulator.scenarios.stress.strategies.rows import Strategy
 from simulator.scenarios.stress.strategies.server_fault import find_server_fault
-from simulator.scenarios.stress.tasks import Beat, Limits, Performed, Results, Task, Watched, WatchedLane
+from simulator.scenarios.stress.tasks import SETUP, Beat, Limits, Performed, Results, Task, Watched, WatchedLane
 
 
 def plan(document: ScenarioDocument, request: StressRequest, inputs: Inputs, limits: Limits) -> StrategiesPlan:
@@ -37,6 +37,8 @@ def plan(document: ScenarioDocument, request: StressRequest, inputs: Inputs, lim
 def list_tasks(document: ScenarioDocument, plan: StrategiesPlan, results: Results) -> list[Task]:
     """The cells row by row, and then the search for a better load if they call for one."""
     grid = Grid(document, plan["details"], results)
+    if "gap" in grid.setup:
+        return []
     if not grid.has_all_cells:
         return [Task(row, test) for row in grid.rows for test in grid.tests]
     return [grid.load_search] if grid.load_search else []
@@ -65,6 +67,8 @@ def perform(document: ScenarioDocument, plan: StrategiesPlan, task: Task, setup:
 def describe(document: ScenarioDocument, plan: StrategiesPlan, results: Results) -> StressResult:
     """The table so far."""
     grid = Grid(document, plan["details"], results)
+    if SETUP in results and "gap" in grid.setup:
+        return describe_unusable_log(grid, plan, list_input_warnings(document, grid.setup))
     if not grid.has_all_cells:
         return describe_strategies(grid, plan, ())
     return describe_strategies(grid, plan, list_input_warnings(document, grid.setup))

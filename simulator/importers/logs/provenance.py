@@ -29,7 +29,7 @@ TITLES = {
 }
 """Titles of the formats that are not in known.py."""
 
-OF_LINES = ("mapping", "refused_rows", "endpoints", "import_report")
+OF_LINES = ("mapping", "refused_rows", "endpoints", "import_report", "facts")
 """Provenance fields that quote the log. They are shown only to users who may see the recording."""
 
 _FEW = 20
@@ -42,7 +42,7 @@ def provenance(recording: Recording, render: Callable[[str], object] = str) -> d
 
     Keys: format, format_title, mapping, time_is, tick_s, rows, refused, refused_rows (line, reason), span_s, mean_demand_s,
     mean_duration_s (as logged), work_is, work (a sentence), warnings, calibration, endpoints, setup (Fitted.document), hashes (the
-    values of Mapping.hash that the columns allow), failed (a count) and import_report (see report/rows.py).
+    values of Mapping.hash that the columns allow), failed (a count), import_report (see report/rows.py) and facts (Recording.facts).
     """
     reading = recording.reading
     details = (
@@ -76,6 +76,7 @@ def provenance(recording: Recording, render: Callable[[str], object] = str) -> d
         "hashes": [name for name in get_args(Hash) if reading and reading.mapping.get(source_role(name))],
         "failed": None if failed is None else int(np.count_nonzero(failed)),
         "import_report": rows_of(reading.import_report if reading else (), render),
+        "facts": recording.facts,
     }
 
 

@@ -80,6 +80,7 @@ class FixResult:
     alternative: it helps more, but its warnings say what it makes worse. withheld: a sentence on each kind of change that was not tried.
     passed: whether the user's setup passes every test. is_solved: whether it or a fix does. Both are None without a verdict.
     product: the name of the proxy whose file can be patched, if any. progress: from 0 to 1; it never falls.
+    log_lines: what to add to the proxy's configuration if its log lacks durations. Such a result has no tests and no rows.
     """
 
     subject: Literal["balancer", "diagram"]
@@ -109,6 +110,7 @@ class FixResult:
     candidates: int = 0
     seeds: int = 0
     progress: float = 0.0
+    log_lines: tuple[str, ...] = ()
 
     def list_choices(self) -> tuple[Fix, ...]:
         """The fixes, and then the alternative."""

@@ -11,6 +11,7 @@ from simulator.reports.fix.subject_texts import CandidateTexts, SetupTexts
 from simulator.reports.fix.table import Entry, Sheet, build_row
 from simulator.reports.headline import headline
 from simulator.reports.language import get_language
+from simulator.reports.log_gaps import GapTexts, report_gap
 from simulator.reports.model import Report, ReportFinding, Severity
 from simulator.reports.sentences import capitalised, counted, enumerated, joined
 from simulator.reports.stress.measures import LEGEND, MEASURES
@@ -49,6 +50,8 @@ def list_rows(outcome: Outcome) -> dict[str, Candidate]:
 
 def describe_search(start: FixResult, outcome: Outcome, texts: SetupTexts, describe: Describe) -> FixResult:
     """start: from `describe_start`."""
+    if texts.gap:
+        return start if outcome.tasks else _refuse_log(start, texts.gap, texts.warnings)
     sheet, own = Sheet(outcome.evidence, texts), Entry(OWN, "", ORIGINAL, describe(ORIGINAL), {})
     evidence, locks = sheet.evidence, read_request(start.request).locks
     found = [(key, fix) for key, fix in ((SETTINGS, outcome.settings), (SERVERS, outcome.servers)) if fix]
@@ -107,6 +110,11 @@ def _annotate_row(entry: Entry) -> str:
     if entry.key == OWN or not added:
         return entry.texts.size
     return Phrase(N_("{first}, {second}"), first=added, second=counted(settings, OTHER_CHANGES)) if settings else added
+
+
+def _refuse_log(start: FixResult, gap: GapTexts, warnings: Sequence[str]) -> FixResult:
+    report = report_gap("fix", gap, warnings)
+    return replace(start, headline=gap.headline, caveat=gap.advice, report=report, progress=1.0, log_lines=gap.lines)
 
 
 def _refuse(result: FixResult, texts: SetupTexts) -> FixResult:

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from pydantic import JsonValue
 
 from simulator.reports.fix.model import Change, Choice, DiffLine
+from simulator.reports.log_gaps import GapTexts
 from simulator.reports.stress.model import Slo, StressTest
 
 
@@ -16,6 +17,7 @@ class SetupTexts:
     marks: what the headline itself must admit, such as "with example traffic". assumptions: fragments, as in a Report.
     refusal: a sentence on why there can be no verdict, such as a log that the model does not reproduce. Nothing is searched then.
     doubts: sentences on inputs that may not belong together, which stand beside the headline. withheld: as in a FixResult.
+    gap: what the log lacks, if so. It replaces the whole result, except for the warnings.
     """
 
     tests: tuple[StressTest, ...]
@@ -29,6 +31,7 @@ class SetupTexts:
     product: str = ""
     doubts: tuple[str, ...] = ()
     withheld: tuple[str, ...] = ()
+    gap: GapTexts | None = None
 
 
 @dataclass(frozen=True, slots=True)

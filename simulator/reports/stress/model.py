@@ -144,6 +144,7 @@ class StressResult:
     names: for the key of a row, its name as the headline spells it. offer: a better load. more: computes the folded rows.
     rows: in the order in which they are shown. unused_tests: those of the suite that are not selected. basis: below the table.
     legend: the meaning of each state. focus: the keys of the row and test to select first. slo: None until it is known.
+    log_lines: what to add to the proxy's configuration if its log lacks durations. Such a result has no tests and no rows.
     """
 
     subject: Literal["strategies", "components"]
@@ -165,6 +166,7 @@ class StressResult:
     focus: tuple[str, str] | None = None
     seeds: int = 0
     fault_s: float = 0.0
+    log_lines: tuple[str, ...] = ()
 
     def document(self, translate: Callable[[str], str] = gettext) -> dict[str, JsonValue]:
         """The result as JSON, by default in the active language."""

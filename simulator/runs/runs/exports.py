@@ -20,6 +20,7 @@ from simulator.runs.owners.quota import needs_quota
 from simulator.runs.program_runs.importing import import_program_run
 from simulator.runs.program_runs.storage import is_recorded, stored
 from simulator.inputs.exported_columns import exported_failures
+from simulator.inputs.exported_facts import exported_facts
 from simulator.inputs.exported_fit import exported_fit
 from simulator.runs.recordings.storage import inputs_of, keep
 from simulator.runs.runs.creation import create_run
@@ -137,4 +138,5 @@ def _arrays(recording, document) -> dict:
     told = {one.get("endpoint") for one in document.config.get("classes", ())}
     return {"name": recording.name, "arrival_ns": recording.arrival_ns, "demand_ns": demand, **exported_fit(recording),
             **{name: column for name, column in more.items() if column is not None}, **exported_failures(recording),
+            **exported_facts(recording),
             **({"endpoints": [name if name in told else sealed(name) for name in recording.endpoints]} if recording.endpoints else {})}

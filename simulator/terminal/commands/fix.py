@@ -91,6 +91,8 @@ exit codes:
             self.stdout.write(json.dumps(found.summary, indent=1, ensure_ascii=False))
         elif targets.prints_patch:
             self.say(found.verdict)
+            for line in () if found.result.tests else (found.result.caveat, *found.result.log_lines):
+                self.say(line)
         else:
             self.stdout.write(self._format(found, targets))
         self.stdout.flush()
@@ -158,6 +160,8 @@ exit codes:
     def _explain_missing(self, found: "FixSearch", targets: Targets) -> None:
         if not found.is_confirmed:
             reason = "The search was stopped"
+        elif found.passed is None:
+            reason = "There is no verdict"
         elif found.passed:
             reason = "There is nothing to change"
         else:

@@ -17,8 +17,9 @@ export function Verdict({ search, actions }) {
 /**
  * If the search was restricted and something still fails, the next step is to lift a restriction.
  */
-function describeVerdict({ fix: { report, caveat, is_solved, locks, permissions } }, actions) {
-  const text = html`<${Headline} report=${report} caveat=${caveat}>
+function describeVerdict({ fix }, actions) {
+  const { report, caveat, log_lines, is_solved, locks, permissions } = fix;
+  const text = html`<${Headline} report=${report} caveat=${caveat} logLines=${log_lines}>
     ${keepUnits(report.headline)}
   </${Headline}>`;
   const isRestricted =

@@ -52,12 +52,14 @@ function Page({ first, transport, mayCreate }) {
       requests.attempt(place, () => transport.watch(test, row.key, column.key)),
   };
   const close = () => setDialog("");
+  const hasTable = stress.tests.length > 0 || !stress.report;
   return html`
     <${Head}
       result=${stress}
       open=${setDialog}
       preload=${Editor.load}
       requests=${requests}
+      hasFaults=${hasTable}
       tabs=${
         hasSearch && {
           current: "stress",
@@ -68,16 +70,21 @@ function Page({ first, transport, mayCreate }) {
     />
     <div class="stress-cards">
       <${Verdict} test=${test} colourOf=${colourOf} actions=${actions} />
-      <${TableCard}
-        ...${{ stress, view, changeView, selected, colourOf, actions }}
-        isRunning=${isRunning(test)}
-        reveal=${() => reveal(panel.current)}
-      />
-      <${CellPanel}
-        ...${{ stress, selected, colourOf, actions }}
-        isRunning=${isRunning(test)}
-        element=${panel}
-      />
+      ${
+        hasTable &&
+        html`
+          <${TableCard}
+            ...${{ stress, view, changeView, selected, colourOf, actions }}
+            isRunning=${isRunning(test)}
+            reveal=${() => reveal(panel.current)}
+          />
+          <${CellPanel}
+            ...${{ stress, selected, colourOf, actions }}
+            isRunning=${isRunning(test)}
+            element=${panel}
+          />
+        `
+      }
       ${stress.report && html`<${Notes} report=${stress.report} />`}
     </div>
     ${

@@ -48,11 +48,15 @@ export function Step({ actions, run, kind = "primary", children }) {
   </button>`;
 }
 
-/** children: the report's headline, as it is to be set. */
-export function Headline({ report, caveat, children }) {
+/**
+ * children: the report's headline, as it is to be set.
+ * logLines: what to add to the proxy's configuration.
+ */
+export function Headline({ report, caveat, logLines, children }) {
   return html`
     <h2 class=${report.headline.length > LONG_HEADLINE ? "long" : ""}>${children}</h2>
     ${caveat && html`<p>${keepUnits(caveat)}</p>`}
+    ${logLines?.length > 0 && html`<pre>${logLines.join("\n")}</pre>`}
   `;
 }
 
@@ -67,7 +71,7 @@ function describeVerdict(stress, colourOf, actions) {
   const { report, caveat, names, offer, focus } = stress;
   const isFailing = stress.passed === false;
   const text = html`
-    <${Headline} report=${report} caveat=${caveat}>
+    <${Headline} report=${report} caveat=${caveat} logLines=${stress.log_lines}>
       ${colourNames(report.headline, names, colourOf)}
     </${Headline}>
     ${

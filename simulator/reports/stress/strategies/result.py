@@ -6,6 +6,7 @@ from dataclasses import replace
 from simulator.engine.words import N_
 from simulator.reports.headline import headline
 from simulator.reports.language import get_language
+from simulator.reports.log_gaps import describe_gap, report_gap
 from simulator.reports.measures import define_late
 from simulator.reports.model import Report, Severity, worst_first
 from simulator.reports.replayed_log import with_planned_log
@@ -44,6 +45,14 @@ def describe_strategies(grid: Grid, plan: StrategiesPlan, warnings: Sequence[str
     )
     is_complete = grid.has_all_cells and (grid.load_search is None or grid.load_search in grid.results)
     return _add_verdict(grid, result, warnings) if is_complete else result
+
+
+def describe_unusable_log(grid: Grid, plan: StrategiesPlan, warnings: Sequence[str]) -> StressResult:
+    """The complete result if the setup has found a gap in the log. Any table would consist of invented numbers."""
+    texts = describe_gap(grid.setup["gap"])
+    report = report_gap("stress", texts, warnings)
+    title = _write_title(grid)
+    return StressResult("strategies", title, plan["request"], MEASURES, (), (), report=report, caveat=texts.advice, log_lines=texts.lines)
 
 
 def _write_title(grid: Grid) -> Phrase:

@@ -1,7 +1,7 @@
 """The runs around a load balancer's table: before it, the load and the servers to hit; after it, a load at which strategies differ."""
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
 from pydantic import JsonValue
 
@@ -14,6 +14,7 @@ from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.stress.request import MAX_SEEDS
 from simulator.scenarios.stress.strategies.cells import CellResult, Runner
 from simulator.scenarios.stress.strategies.faults import SERVERS
+from simulator.scenarios.stress.strategies.log_gaps import LogGap, find_log_gap
 from simulator.scenarios.stress.strategies.options import get_balancer
 from simulator.scenarios.stress.strategies.plan import CALM, Details, build_scenario
 from simulator.scenarios.stress.strategies.server_fault import measure_remaining
@@ -37,6 +38,7 @@ class Setup(TypedDict):
     """load: as a share of the capacity; like the rate, at its peak if the arrivals vary. log: if a recording is replayed.
 
     victims: servers, the one whose loss hurts most first. warnings: the stored sentences on how the log was read.
+    gap: what the log lacks, if so. Nothing more is run then, and the other fields must not be shown.
     """
 
     load: float
@@ -44,6 +46,7 @@ class Setup(TypedDict):
     victims: list[int]
     log: LogFacts | None
     warnings: list[JsonValue]
+    gap: NotRequired[LogGap]
 
 
 class BetterLoad(TypedDict):
@@ -71,7 +74,10 @@ def run_setup(document: ScenarioDocument, details: Details, runner: Runner, inpu
     measured, stated = calm.totals.sent / span_s, _find_peak_rate(config) * details["load"] * details["example_scale"]
     scale = stated / measured if stated and measured and not config.attacks else 1.0
     log = examine_log(document, inputs) if document.recordings() else None
-    return Setup(load=calm.load * scale, rate_per_s=measured * scale, victims=victims[: int(SERVERS.most)], log=log, warnings=[])
+    setup = Setup(load=calm.load * scale, rate_per_s=measured * scale, victims=victims[: int(SERVERS.most)], log=log, warnings=[])
+    if gap := find_log_gap(document, inputs, details["product"]):
+        setup["gap"] = gap
+    return setup
 
 
 def has_peaks(config: Config) -> bool:
