@@ -9,6 +9,7 @@ from numpy.typing import NDArray
 from simulator.engine.words import N_
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.report.entries import Finding
+from simulator.importers.report.log_reasons import EVENT_STREAMS, WEBSOCKETS
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.recordings.columns import Column
 from simulator.scenarios.recordings.methods import METHODS
@@ -54,6 +55,11 @@ class OpenStreams:
             yield Finding(self._status, "log_websockets", values={"count": self.upgrades})
         if self.event_streams:
             yield Finding(self.content_types[0], "log_event_streams", values={"count": self.event_streams})
+
+    def list_warnings(self) -> list[Phrase]:
+        """The same for the results of a replay, which do not show the import report."""
+        counts = {WEBSOCKETS: self.upgrades, EVENT_STREAMS: self.event_streams}
+        return [Phrase(sentence, count=count) for sentence, count in counts.items() if count]
 
     def reject_alone(self) -> None:
         """For a log without other requests: raise Mistake if it had open streams."""

@@ -96,6 +96,7 @@ def remarks(columns: Columns, refused: int, mapping: Mapping, roles: "Roles") ->
         _time_guess(times, mapping, roles.time_guess),
         _length_guess(columns.get("duration"), mapping, roles.length_guess),
         *_left_out(roles.selection.skipped, roles.selection.excluded),
+        *roles.survey.streams.list_warnings(),
         roles.doubt,
         _durations(columns.get("duration"), mapping),
     ]

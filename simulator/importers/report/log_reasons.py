@@ -3,6 +3,9 @@
 from simulator.engine.words import N_
 from simulator.importers.report.reason import Reason
 
+WEBSOCKETS = N_("WebSockets that were left out, because an open connection is not work: {count}.")
+EVENT_STREAMS = N_("Event streams that were left out, because an open connection is not work: {count}.")
+
 LOG_REASONS: dict[str, Reason] = {
     "log_time": Reason("used", N_("The timestamp.")),
     "log_started": Reason("used", N_("The start of requests that have no duration.")),
@@ -33,6 +36,8 @@ LOG_REASONS: dict[str, Reason] = {
     "log_status_0": Reason(
         "approximated", N_("Requests with status 0, which count as successful although they may have been aborted: {count}."), True
     ),
+    "log_websockets": Reason("approximated", WEBSOCKETS),
+    "log_event_streams": Reason("approximated", EVENT_STREAMS),
     "log_upgrades": Reason(  # only in recordings of earlier versions
         "approximated",
         N_("WebSocket connections (status 101), whose lifetime counts as a duration: {count}. A row condition excludes them."),
@@ -50,8 +55,6 @@ LOG_REASONS: dict[str, Reason] = {
         True,
     ),
     "log_hosts": Reason("approximated", N_("Has several hosts, whose requests all go to one pool. A row condition selects one."), True),
-    "log_websockets": Reason("ignored", N_("WebSockets were left out, because an open connection is not work: {count}."), True),
-    "log_event_streams": Reason("ignored", N_("Event streams were left out, because an open connection is not work: {count}."), True),
     "log_unused": Reason("ignored", N_("Not read.")),
     "log_flag": Reason("ignored", N_("Not read, but it may mark failed requests. If it does, name it in mapping.failed."), True),
     "log_other_duration": Reason("ignored", N_("Not read, but it may be the request duration. If so, name it in mapping.duration."), True),

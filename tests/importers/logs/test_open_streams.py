@@ -9,8 +9,9 @@ import pytest
 from simulator.engine.clock import S
 from simulator.importers import logs
 from simulator.importers.logs import Recording
+from simulator.importers.report.log_reasons import WEBSOCKETS
 from simulator.scenarios.import_report import ImportEntry
-from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.mistake import Mistake, Phrase
 
 REQUESTS = "time,duration_ms,status\n" + "".join(f"{at}.5,{10 + at},200\n" for at in range(1, 30))
 
@@ -29,6 +30,7 @@ def test_websockets_change_neither_arrivals_nor_work():
     assert recording.digest == imported(REQUESTS).digest
     assert recording.upgrades == Recording.from_bytes(recording.to_bytes()).upgrades == 2
     assert [entry.values for entry in recording.reading.import_report if entry.reason == "log_websockets"] == [{"count": 2}]
+    assert Phrase(WEBSOCKETS, count=2) in recording.warnings
 
 
 def test_traefik_logs_a_websocket_with_status_0():
