@@ -85,7 +85,7 @@ def open_page(page: Page, site: Site, test: dict[str, object], fragment: str = "
     site.answer("/experiments/1/", lambda _: Answer(pages.html("stress", data, STYLES)))
     site.answer("/api/systems/load_balancer/", lambda _: told(pages.system()))
     page.goto(f"{site}/experiments/1/{fragment}")
-    page.wait_for_selector(".stress-table")
+    page.wait_for_selector(".stress-table" if test["stress"]["tests"] else ".stress-verdict")
 
 
 def record_starts(site: Site) -> list[dict[str, object]]:

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from simulator.reports.stress.model import Line, Offer, StressCell
+from simulator.reports.stress.model import Line, Offer, StressCell, StressResult
 from simulator.scenarios.document import parse
 from simulator.scenarios.stress.request import read_request
 from tests.front.site import Site, told
@@ -28,6 +28,15 @@ def find_cell(page: Page, key: str) -> Locator:
 
 def submit(page: Page) -> None:
     page.get_by_role("button", name="Run the stress test").click()
+
+
+def test_unusable_log_shows_the_lines_to_add_and_no_table(page: Page, site: Site) -> None:
+    lines = ("log_format distviz '$request_time';", "access_log distviz.log distviz;")
+    result = StressResult("strategies", "Log", {}, FINISHED.measures, (), (), report=FINISHED.report, log_lines=lines)
+    site.answer(f"{API}1/", lambda _: told(describe(result)))
+    open_page(page, site, describe(result))
+    expect(page.locator(".stress-verdict pre")).to_have_text("\n".join(lines))
+    expect(page.locator("table")).to_have_count(0)
 
 
 @pytest.mark.proof

@@ -43,13 +43,13 @@ def scenario(recording: Recording, servers: int | None = None) -> dict:
     work = busy_workers(recording.arrival_ns, recording.demand_ns) if recording.demand_ns is not None else None
     groups = groups_of(recording, servers)
     capacity = sum(group.count * group.workers * group.speed for group in groups)
-    law = {"law": "exponential", "mean_ms": guess_service_ms(recording, capacity)}
-    load = (recording.rows / seconds * law["mean_ms"] / 1000 if work is None else work) / capacity
-    document = _filled(recording, sum(group.count for group in groups), load, law["mean_ms"])
+    mean_ms = guess_service_ms(recording, capacity)
+    load = (recording.rows / seconds * mean_ms / 1000 if work is None else work) / capacity
+    document = _filled(recording, sum(group.count for group in groups), load, mean_ms)
     document["duration_s"] = replay_duration_s(recording)
     document["config"] = replay_options(recording, groups) | {"classes": _classes(recording)}
     if work is None:
-        document["config"]["service"] = law
+        document["config"]["service"] = {"law": "exponential", "mean_ms": mean_ms}
     return document
 
 

@@ -174,7 +174,7 @@ def test_debug_samples_are_not_requests_and_websockets_are_reported():
         for row, (label, status) in enumerate([("Debug Sampler", 200), ("home", 200), ("chat", 101)])
     ]
     found = summary_of([JMETER.strip(), *rows])
-    assert found["rows"] == 2 and "WebSocket" in found["import_report"][0]["note"]
+    assert (found["rows"], found["facts"]) == (1, {"upgrades": 1})
 
 
 def test_ltsv_may_be_separated_by_vertical_bars():
