@@ -20,6 +20,8 @@ PAGES = {
     "assignments": "/assignments/{}/",
     "questions": "/experiments/{}/",
     "repeats": "/experiments/{}/",
+    "stress-tests": "/experiments/{}/",
+    "fixes": "/experiments/{}/",
     "classes": "/classes/{}/",
 }
 LINK = re.compile(r'href="(/[^"#]*)"')
@@ -55,7 +57,7 @@ def _body(response) -> bytes:
 
 def operations(openapi: dict, known: dict[str, list[str]]) -> Iterator[tuple[str, str]]:
     """(path in the OpenAPI document, address) of every GET operation, for each object in `known` that it applies to."""
-    asked = {"event": "0", "scenario": "one-slow-server"}
+    asked = {"event": "0", "scenario": "one-slow-server", "key": "settings"}
     for path, methods in openapi["paths"].items():
         if "get" in methods:
             needed = [
@@ -79,6 +81,8 @@ def pages(client, addresses: list[str]) -> dict[str, str]:
         for link in LINK.findall(page.content.decode()):
             if not LEFT_OUT.match(link):
                 parts = urlsplit(link.replace("&amp;", "&"))
+                if parts.path.endswith("report.html"):  # the page asks for consent if the report is derived from a log
+                    parts = parts._replace(query="confirm=true")
                 routes.setdefault((resolve(parts.path).route, *sorted(parse_qs(parts.query))), parts.geturl())
     return {link: answer(client, link) for link in routes.values() if link not in said} | said
 

@@ -7,9 +7,10 @@ The result is `kept.json`, with ids, accounts and the secret key, and `files.tar
 
     var/db.sqlite3      the database; its segments are stored uncompressed here and compressed again when it is unpacked
     runs.json           id, digest and system of the local user's runs
-    NAME.KIND.json      runs, scenarios, experiments and a challenge as documents
+    NAME.KIND.json      runs, scenarios, experiments, stress tests, searches for a fix and a challenge as documents
     openapi.json, help/, inputs/, exports/, extensions/
     lessons/, reports/, my_work.json
+    stress/, fixes/     the responses and CSV files of stress tests; the responses, fixed scenarios and patches of searches
     browser/            the links, storage and exported work of an interactive site
     manual/, kit/       the manual without Internals, and what `maelstrom new` writes (small copies only)
     programs/           the files of the folder `programs` beside this one, and their output in programs/expected/
@@ -36,7 +37,7 @@ from tempfile import TemporaryDirectory
 
 import django
 
-from tests.released.release import HERE, compress_segment, convert_segments, rows
+from tests.released.release import HERE, LOCAL, compress_segment, convert_segments, rows
 
 SECRET_KEY = "public-key-of-a-small-released-copy-never-use-it-elsewhere"
 
@@ -51,7 +52,7 @@ def main(target: Path) -> None:
         from django.test import override_settings
 
         from tests.lessons.fixture import write_lesson
-        from tests.released import make_data, make_files, make_programs, server
+        from tests.released import make_data, make_files, make_programs, make_stress, server
 
         os.environ["DISTVIZ_LESSONS"] = str(write_lesson(folder / "lessons").parent)
         with server.tasks_at_once(), override_settings(**server.SETTINGS, **server.SINGLE_USER, SECRET_KEY=SECRET_KEY):
@@ -60,6 +61,7 @@ def main(target: Path) -> None:
             with server.extensions(sources, Path(scratch, "systems")):
                 kept, clients = make_data.fill(recorded)
                 make_files.write(folder, kept, clients)
+                make_stress.write(folder, kept, clients[LOCAL])
         make_programs.write(folder, Path(scratch, "programs"))
         copy_database(var / "db.sqlite3", folder / "var" / "db.sqlite3")
         del kept["runs"]  # they are in runs.json

@@ -19,7 +19,7 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from simulator.web.accounts.models import Token
 from tests.own_folder import example
-from tests.released import make_course
+from tests.released import make_course, make_stress
 from tests.released import make_inputs as inputs
 from tests.released.asking import post, upload
 from tests.released.my_work import read_rows
@@ -52,6 +52,7 @@ def fill(recorded: dict[str, dict]) -> tuple[dict, dict[str, Client]]:
     submitted = _described(student, post(student, "/api/runs/import/", recorded["program-deterministic"]))
     kept["runs_of_student"] |= _student_runs(student) | {"submitted-program": submitted}
     kept |= make_course.fill(clients, submitted["id"]) | _unfinished(student)
+    kept |= make_stress.fill(local, student, kept["scenarios"])
     kept |= {"session": visitor.session.session_key, "accounts": accounts}
     return kept, clients
 

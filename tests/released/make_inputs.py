@@ -100,6 +100,8 @@ FILES = {
     "compose.yaml": b'services:\n  web: {build: ., ports: ["80:80"], deploy: {replicas: 2}, depends_on: [db]}\n  db: {image: postgres}\n',
     "nginx.conf": b"http { upstream web { least_conn; server web-1 weight=2; server web-2; } "
     b"server { location / { proxy_pass http://web; } } }\n",
+    "haproxy.cfg": b"defaults\n  mode http\n  timeout connect 2s\n  timeout server 10s\n  option redispatch\n"
+    b"backend web\n  balance roundrobin\n  server a 192.0.2.1:8080 check\n  server b 192.0.2.2:8080 check\n",
     "traces.json": json.dumps(
         [
             span

@@ -25,7 +25,7 @@ def write(folder: Path, scratch: Path) -> None:
     expected = shutil.copytree(PROGRAMS, folder / "programs") / "expected"
     (expected / "commands").mkdir(parents=True)
     user_programs.run(["distviz", "maelstrom", "new", "kit"], folder, scratch)
-    for name in ("python_api", "python_extensions"):
+    for name in ("python_api", "python_extensions", "python_fix"):
         (expected / f"{name}.json").write_text(json.dumps(user_programs.python_api(folder, scratch, name)), encoding="utf-8")
     codes, outputs = user_programs.commands(folder, scratch)
     (expected / "commands.txt").write_text(codes, encoding="utf-8")

@@ -13,6 +13,12 @@ BUILT_IN_TEXT = re.compile(r"document\.(title|text|summary|watch_for|beats|conce
 CORRECTED_IMPORT = re.compile(r"config\.parts\.1\.guessed|calibration\.diagram")
 """The entry service of imported traces now has a guessed speed, which also changes the diagram's fingerprint."""
 
+AFTER_A_SEARCH = "stress-patched.json"
+"""The stress test of a file that the script has just patched. Its numbers depend on the fix."""
+
+OPTIONS_OF_A_FIX = re.compile(r"fixes\.config\.")
+"""Each strategy has its own options, and some options are omitted at their default."""
+
 DEPENDS_ON_RESULTS = re.compile(r"(^|[._])(values|reached)$")
 """Dictionaries whose keys are the placeholders of a verdict's sentence, or the coverage checks that were reached."""
 
@@ -40,16 +46,25 @@ def output_differences(name: str, before: str, now: str, same_engine: bool) -> l
         return [key for key, value in old.items() if key not in new or (same_engine and " " not in value and value != new[key])]
     if not now:
         return ["it is empty"]
-    if same_engine:
+    if '"distviz-fix/1"' in before:
+        return search_differences(json.loads(before), json.loads(now))
+    if same_engine and name != AFTER_A_SEARCH:
         old, new = json.loads(before), json.loads(now)
         is_ranked = isinstance(old, dict) and (old.get("report") or {}).get("kind") in ("run", "comparison", "experiment")
         found = report_differences(old, new) if is_ranked else differences(old, new)
-    elif re.search(r'"(digest|engine_version|events)"', before):
+    elif re.search(r'"(digest|engine_version|events|distviz-stress/1)"', before):
         found = lost_fields(json.loads(before), json.loads(now))
     else:
         found = differences(*(json.loads(text, parse_int=lambda _: 0, parse_float=lambda _: 0) for text in (before, now)))
     return [
         path for path in found if not (BUILT_IN_TEXT.match(path) or (name == "import-traces.json" and CORRECTED_IMPORT.fullmatch(path)))
+    ]
+
+
+def search_differences(before: dict, now: dict) -> list[str]:
+    """A new search may find other fixes under the same engine, so only its format and fields must stay."""
+    return differences(before["format"], now.get("format"), "format") + [
+        path for path in lost_fields(before, now) if not OPTIONS_OF_A_FIX.match(path)
     ]
 
 

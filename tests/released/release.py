@@ -14,7 +14,7 @@ from uuid import UUID
 
 HERE = Path(__file__).resolve().parent
 SHARED = HERE.parents[2] / "shared" / "released"
-RELEASES = ["dea996b", "fccde2f", "6212eb7e", "5c6fa7dc"]
+RELEASES = ["dea996b", "fccde2f", "6212eb7e", "5c6fa7dc", "94263520"]
 """Oldest first. Each has a small copy in a folder of this name, and may have a large archive in SHARED."""
 
 VISITOR, LOCAL = "visitor", "local"
@@ -64,6 +64,11 @@ class Release:
         """{id: prefix of the final digest} of the runs that were queued or half done."""
         return dict(zip(self.kept.get("unfinished_of_student", ()), self.kept.get("unfinished_digests", ()), strict=True))
 
+    @property
+    def unfinished_experiments(self) -> list[str]:
+        """The ids of the student's stress test and search for a fix that were half done."""
+        return [self.kept[name] for name in ("unfinished_stress_test", "unfinished_fix") if name in self.kept]
+
     def document(self, name: str) -> dict:
         return json.loads((self.folder / f"{name}.json").read_bytes())
 
@@ -97,9 +102,10 @@ class Release:
         return {row.get("key") or str(UUID(row["id"])): row for row in self.rows_of(owner, TABLES[collection])}
 
     def experiments(self, owner: str, questions: bool = False) -> list[str]:
-        """The ids of the grids and sizings, or else of the questions, which are stored in the same table, like repeats."""
-        repeats = self.kept.get("repeats", {}).values()
-        plans = {id: json.loads(row["plan"]) for id, row in self.owned(owner, "experiments").items() if id not in repeats}
+        """The ids of the grids and sizings, or else of the questions, which are stored in the same table, like all in `others`."""
+        others = [id for name in ("repeats", "stress_tests", "fixes") for id in self.kept.get(name, {}).values()]
+        others += self.unfinished_experiments
+        plans = {id: json.loads(row["plan"]) for id, row in self.owned(owner, "experiments").items() if id not in others}
         return [id for id, plan in plans.items() if ("question" in plan) == questions]
 
     def finished_runs(self, owner: str, extensions: bool = False) -> dict[str, dict]:
@@ -194,6 +200,8 @@ def _reset_deadlines(release: Release) -> None:
         ("accounts_token", "expiry", future),
         ("runs_assignment", "due", future),
         ("runs_run", "lease_until", past),
+        ("runs_experiment", "lease_until", past),
+        ("runs_experimentchunk", "lease_until", past),
     ]
     with closing(sqlite3.connect(release.database)) as connection, connection:
         tables = {name for (name,) in connection.execute("SELECT name FROM sqlite_master")}

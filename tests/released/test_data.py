@@ -16,6 +16,7 @@ from tests.released.asking import PAGES, answer, download, operations, pages
 from tests.released.compare import differences
 from tests.released.conftest import copies
 from tests.released.release import TABLES, rows
+from tests.released.stress_files import KINDS
 
 pytestmark = pytest.mark.slow
 
@@ -38,6 +39,7 @@ def objects(release, owner: str) -> dict[str, list[str]]:
         "experiments": release.experiments(owner),
         "questions": release.experiments(owner, questions=True),
         "repeats": list(release.kept.get("repeats", {}).values()) if owner == release.author else [],
+        **{kind.collection: list(release.kept.get(kind.listed, {}).values()) if owner == release.author else [] for kind in KINDS},
         "classes": [str(UUID(row["id"])) for row in release.rows_of(owner, "runs_courseclass")],
         "systems": ["load_balancer", "paxos"] if owner == release.author else [],
     }

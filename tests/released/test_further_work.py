@@ -71,7 +71,7 @@ def check_completed(server, id: str) -> None:
 @copies(large=False)
 def test_the_reconciler_completes_queued_and_half_done_runs(server):
     with patch.object(task_queue, "waiting", return_value=0):  # the queue in Redis was lost
-        assert reconcile() == len(server.release.unfinished) > 0
+        assert reconcile() == len(server.release.unfinished) + len(server.release.unfinished_experiments) > 0
     for id in server.release.unfinished:
         check_completed(server, id)
 

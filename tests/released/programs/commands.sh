@@ -27,5 +27,7 @@ record program-again.json maelstrom again --run program-deterministic.run.json -
 record program-files.json maelstrom test -w unique-ids --bin programs/file_node.py --node-count 2 --time-limit 2 --rate 10 \
     --nemesis kill --nemesis-interval 0.5 --deterministic --seed 2 --no-store --json
 record starter.json maelstrom test -w echo --bin kit/starter.py --node-count 1 --time-limit 1 --deterministic --seed 2 --no-store --json
+record stress.json stress calm --tests none,errors --seeds 2 --jobs 1 --json
+record fix.json fix --proxy-config inputs/nginx.conf --tests none,errors --lock servers --seeds 2 --jobs 1 --json
 record invalid-option.txt simulate calm --set arrivals.rate_per_s=-1
 record missing-file.txt judge inputs/no-such-file.edn
