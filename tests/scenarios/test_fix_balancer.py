@@ -1,6 +1,5 @@
 """The search for a fix in a load balancer, against stress tests of the fixed scenarios and setups whose traps are known."""
 
-
 import numpy as np
 import pytest
 

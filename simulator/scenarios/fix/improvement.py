@@ -8,7 +8,7 @@ from simulator.scenarios.fix.loss import CHANGE_COST, measure_benefit, measure_l
 from simulator.scenarios.fix.menu import Menu, remove
 from simulator.scenarios.fix.tasks import Candidate
 
-SCREENED_TESTS, SINGLES, MERGES = 5, 2, 3
+SCREENED_TESTS, SINGLES, MERGES = 5, 3, 3
 """In one round: the tests in which neighbours are screened, and the finalists that are neighbours or combine several."""
 RESCREENED, HARMED_TESTS = 10, 4
 NOTICEABLE = 2 * CHANGE_COST

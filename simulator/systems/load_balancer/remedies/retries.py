@@ -27,7 +27,7 @@ def list_remedies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     """See the package."""
     if config.fan_out > 1:  # each sub-request is sent once
         return
-    yield from _list_counts(config)
+    yield from _list_counts(config, scale)
     if config.retries.retries:
         yield from _list_conditions(config, scale)
         yield from _list_budgets(config, scale)
@@ -55,7 +55,7 @@ def _list_repeated(config: Config) -> set[object]:
     return {*failures, *(["hedge"] if config.hedging.after_ms is not None else [])}
 
 
-def _list_counts(config: Config) -> Iterator[BalancerRemedy]:
+def _list_counts(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     def count(key: str, title: str, retries: int, phrase: str = "", **options: object) -> BalancerRemedy:
         change = {"retries": {"retries": retries, **options}}
         return BalancerRemedy(key, phrase or title, change, kind="retries", setting="retries", title=title, option="retries.retries")
@@ -63,8 +63,11 @@ def _list_counts(config: Config) -> Iterator[BalancerRemedy]:
     now = config.retries.retries
     if not now:
         failures = [*config.retries.retry_on] or ["refused", "crashed"]  # `proxy_next_upstream off` leaves none
-        yield count("one_retry", N_("Retry a failed request once"), 1, target="untried", retry_on=failures)
-        yield count("two_retries", N_("Retry a failed request up to twice"), 2, target="untried", retry_on=failures)
+        once, twice = N_("Retry a failed request once"), N_("Retry a failed request up to twice")
+        if scale.product == "traefik":  # it retries only what no server has received
+            once, twice = N_("Retry a failed connection once"), N_("Retry a failed connection up to twice")
+        yield count("one_retry", once, 1, target="untried", retry_on=failures)
+        yield count("two_retries", twice, 2, target="untried", retry_on=failures)
         return
     if now > 1:
         yield count("fewer_retries", N_("Retry only once"), 1)

@@ -19,6 +19,13 @@ STRATEGIES = {
     "peak_ewma": N_("Peak EWMA"),
 }
 """By the name of the general strategy. Those that most proxies offer come first."""
+AGAINST_FAST_ERRORS = {
+    "nginx": ("retry_statuses", "many_fails", "shortest_fail_timeout"),
+    "haproxy": ("tolerant_ejection",),
+    "caddy": ("tolerant_ejection",),
+    "envoy": ("ejection",),
+}
+"""A server that fails at once looks idle to a load-based strategy. In each proxy, these remedies keep it from attracting the traffic."""
 
 
 def list_remedies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
@@ -55,7 +62,9 @@ def _list_strategies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     needs = find_permission(config)
     for name, title in STRATEGIES.items():
         if name != config.strategy.name:
-            yield BalancerRemedy(name, title, {"strategy": {"name": name}}, kind="strategy", setting="strategy", needs=needs)
+            companions = () if name == "round_robin" else AGAINST_FAST_ERRORS.get(scale.product, ())
+            change = {"strategy": {"name": name}}
+            yield BalancerRemedy(name, title, change, kind="strategy", setting="strategy", companions=companions, needs=needs)
     if getattr(config.strategy, "error_penalty_ms", None) is None:
         penalty_ms = round_up(PENALTY_LIMITS * scale.late_ms)
         yield BalancerRemedy(
