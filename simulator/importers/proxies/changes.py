@@ -8,6 +8,7 @@ from typing import Generic, TypedDict
 from simulator.engine.words import N_
 from simulator.importers.proxies.comparison import Matcher, behaviour, fates, flat, servers_of
 from simulator.importers.proxies.derivation import Derived, name_of, nested
+from simulator.importers.proxies.new_ports import adopt_ports
 from simulator.importers.proxies.plan import Edit, Goal, Plan
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.releases import note_requirement
@@ -116,6 +117,7 @@ def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], se
     try:
         goal, in_file = make_goal(origin, config)
         has_strategy = product.write(plan, goal)
+        adopt_ports(plan)
         edits = sorted(product.edits(plan), key=lambda edit: (edit.line is None, edit.file, edit.line))
         differences = _differences(origin, plan, goal, in_file, has_strategy)
     except Mistake:  # the field was edited by hand

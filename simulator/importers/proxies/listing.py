@@ -8,6 +8,7 @@ from textwrap import dedent
 from typing import Literal, NamedTuple
 
 from simulator.engine.words import N_
+from simulator.importers.proxies.patching.new_servers import COMMENTED, LEFT_OUT, mark_servers, show_servers
 from simulator.importers.proxies.plan import Edit, Goal, Plan
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.read_back import origin_of, plan_patch
@@ -30,11 +31,36 @@ class Line(NamedTuple):
 
 def list_lines(document: ScenarioDocument, config: Mapping[str, object]) -> list[Line]:
     """The lines that a patch towards `config` removes and adds, below the headers of their blocks."""
-    product = origin_of(document).product
-    plan, _goal = plan_patch(document, config_of(config))
-    edits = sorted(PRODUCTS[product].edits(plan), key=lambda edit: (edit.file, edit.line))
-    blocks: dict[str, list[Edit]] = {}
+    product, wanted = origin_of(document).product, config_of(config)
+    plan, goal = plan_patch(document, wanted)
+    edits = PRODUCTS[product].edits(plan)
+    if not goal.adds_servers:
+        return _list_blocks(product, plan, edits)
+    without = PRODUCTS[product].edits(plan_patch(document, wanted, adds_servers=False)[0])
+    if (commented := _comment_servers(plan, without, edits)) is not None:
+        return _list_blocks(product, plan, commented)
+    remark = Line("place", Phrase(N_("With the new servers, which the patch leaves out:")))
+    return [*_list_blocks(product, plan, without), remark, *_list_blocks(product, plan, [edit for edit in edits if edit not in without])]
+
+
+def _comment_servers(plan: Plan, without: list[Edit], edits: list[Edit]) -> list[Edit] | None:
+    """`edits` with the lines that `without` lacks as comments. None if the new servers are not lines of their own, or the file is JSON."""
+    others = {edit._replace(add=""): edit.add for edit in without if edit not in edits}
+    commented = []
     for edit in edits:
+        rest = edit.add if edit in without else others.pop(edit._replace(add=""), edit.remove)
+        marked = mark_servers(f"{rest}\n".lstrip("\n").encode(), f"{edit.add}\n".encode())
+        if marked is None:
+            return None
+        commented.append(edit._replace(add=show_servers(marked).decode().removesuffix("\n")))
+    is_json = any(step.directive.words[2:] == ["json"] for step in plan.find("cluster"))
+    is_new_block = any(edit.before and edit not in without for edit in edits)
+    return None if others or is_json or is_new_block else commented
+
+
+def _list_blocks(product: ProductKey, plan: Plan, edits: list[Edit]) -> list[Line]:
+    blocks: dict[str, list[Edit]] = {}
+    for edit in sorted(edits, key=lambda edit: (edit.file, edit.line)):
         blocks.setdefault(_find_header(product, plan, edit), []).append(edit)
     lines = [line for header, own in blocks.items() for line in (Line("gap"), *_list_block(header, own))]
     return [line for before, line in pairwise(lines) if not before.kind == line.kind == "gap"]
@@ -82,23 +108,25 @@ def list_notes(document: ScenarioDocument, config: Mapping[str, object]) -> list
     """What the user must know or edit before applying a patch towards `config`."""
     origin = origin_of(document)
     plan, goal = plan_patch(document, config_of(config))
-    notes = [*_note_servers(plan, goal), *plan.notes, *note_requirement(origin, plan, goal), *_note_reach(origin, plan)]
+    notes = [*_note_servers(document, plan, goal), *plan.notes, *note_requirement(origin, plan, goal), *_note_reach(origin, plan)]
     before, after = (config.retries.try_timeout_ms or inf for config in (goal.today, goal.wanted))
     if after < before and origin.product == "nginx":
         notes.append(Phrase(N_("The shorter timeout also closes WebSockets and other connections that stay idle for that long.")))
     return list(dict.fromkeys(notes))
 
 
-def _note_servers(plan: Plan, goal: Goal) -> Iterator[Phrase]:
-    if not any(fate[1:] for fate in goal.fates):
+def _note_servers(document: ScenarioDocument, plan: Plan, goal: Goal) -> Iterator[Phrase]:
+    if not goal.adds_servers:
         return
     servers = plan.find("server", "endpoint")
     if not servers:
         yield Phrase(N_("The configuration does not list its servers, so the patch adds none. Register the new ones yourself."))
-    elif servers[-1].directive.words[0] == "server-template":
+        return
+    write_edits = PRODUCTS[origin_of(document).product].edits
+    without = write_edits(plan_patch(document, goal.wanted, adds_servers=False)[0])
+    yield Phrase(LEFT_OUT if _comment_servers(plan, without, write_edits(plan)) is None else COMMENTED)
+    if servers[-1].directive.words[0] == "server-template":
         yield Phrase(N_("A server template gets only as many servers as DNS returns."))
-    else:
-        yield Phrase(N_("Replace 192.0.2.x with the addresses of the new servers."))
 
 
 def _note_reach(origin: ProxyOrigin, plan: Plan) -> Iterator[Phrase]:

@@ -43,6 +43,11 @@ class Goal(NamedTuple):
     fates: list[list[Server]]
 
     @property
+    def adds_servers(self) -> bool:
+        """Whether any server is new."""
+        return any(fate[1:] for fate in self.fates)
+
+    @property
     def changes_cookie_age(self) -> bool:
         """Whether sticky sessions are wanted, and their cookie needs another lifetime than the file has."""
         today = self.today.sessions.max_age_s if self.today.strategy.name == "sticky_cookie" else None

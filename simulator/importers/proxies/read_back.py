@@ -8,6 +8,7 @@ from simulator.engine.words import N_
 from simulator.importers.proxies.changes import list_examples, make_goal
 from simulator.importers.proxies.comparison import match_by_position
 from simulator.importers.proxies.derivation import Derived
+from simulator.importers.proxies.new_ports import adopt_ports
 from simulator.importers.proxies.nginx.selection import server_hash
 from simulator.importers.proxies.plan import Goal, Plan
 from simulator.importers.proxies.products import PRODUCTS
@@ -34,9 +35,11 @@ def read_back(document: ScenarioDocument, wanted: Mapping[str, object]) -> dict[
     origin = origin_of(document)
     product = PRODUCTS[origin.product]
     for _ in range(_ROUNDS):
-        plan, _goal = plan_patch(document, config)
+        plan, goal = plan_patch(document, config)
         result = import_again(document, config, product.derive(plan.directives(), count_clients(origin, config)))
         if result == config:
+            if goal.adds_servers:  # they are comments at first, so a writer must also accept the rest without them
+                plan_patch(document, config, adds_servers=False)
             return result.model_dump(mode="json")
         config = result
     raise Mistake("config", Phrase(N_("These options cannot be written as a configuration of {product}."), product=product.name))
@@ -49,7 +52,7 @@ def origin_of(document: ScenarioDocument) -> ProxyOrigin:
     return document.proxy
 
 
-def plan_patch(document: ScenarioDocument, config: Config, setup: ProxySetup | None = None) -> tuple[Plan, Goal]:
+def plan_patch(document: ScenarioDocument, config: Config, setup: ProxySetup | None = None, adds_servers: bool = True) -> tuple[Plan, Goal]:
     """The changes of directives that give `config`, in the user's own words if there is a `setup`."""
     origin = origin_of(document)
     product = PRODUCTS[origin.product]
@@ -61,7 +64,10 @@ def plan_patch(document: ScenarioDocument, config: Config, setup: ProxySetup | N
     plan.file_text = b"\n".join(setup.files.values()).decode("latin-1") if setup else ""
     plan.learn(origin.report, setup.selection if setup else None)
     goal, _in_file = make_goal(origin, config, match_by_position)
+    if not adds_servers:
+        goal = goal._replace(fates=[fate[:1] for fate in goal.fates])
     product.write(plan, goal)
+    adopt_ports(plan)
     edits = product.edits(plan)
     if plan.withheld:
         raise Withheld(plan.withheld)
@@ -77,14 +83,16 @@ def import_again(document: ScenarioDocument, config: Config, derived: Derived) -
         raise Mistake("config", N_("The patched configuration would have another number of servers than the scenario."))
     strategy = derived.options["strategy"]
     if isinstance(strategy, dict) and strategy.get("method") == "consistent":
-        hashes = _list_hashes(origin, count)
-        strategy["server_hashes"] = hashes and strategy.get("server_hashes", hashes)
+        strategy["server_hashes"] = _list_hashes(origin, count)
     clients = Clients(_find_client_timeout(origin, config), has_keys=bool(origin.options.get("recorded_sources")))
     return combine(config, derived, clients, has_actions=True, findings=[])
 
 
 def _list_hashes(origin: ProxyOrigin, count: int) -> str:
-    """NGINX places servers on its ring by their addresses. Their hashes are stored only if the file had a ring."""
+    """NGINX places servers on its ring by their addresses. Their hashes are stored only if the file had a ring.
+
+    The addresses of new servers are not known yet, so examples stand for them.
+    """
     strategy = origin.options.get("strategy")
     stored = str(strategy.get("server_hashes", "")).split() if isinstance(strategy, dict) else []
     new = [server_hash(example_address(index)) for index in range(len(stored), count)] if stored else []

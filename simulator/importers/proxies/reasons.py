@@ -163,6 +163,7 @@ REASONS = {
     "inactive_servers": Reason(
         "approximated", N_("The scenario has only the active servers. Each backup or disabled server gets the capacity of its neighbour.")
     ),
+    "patched": Reason("used", N_("This is the file with the patch of a fix applied. Line numbers are those from before the patch.")),
     "example_traffic": Reason(
         "approximated",
         N_("No scenario or log was given, so traffic and server capacities are examples: 100 ms per request at 70 % load."),

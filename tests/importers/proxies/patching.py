@@ -1,13 +1,16 @@
 """The changes that a fix may have, and the means to patch files with the real `patch` program."""
 
+import copy
 import io
 import os
+import re
 import shutil
 import subprocess
 
 import pytest
 
 from simulator.importers import proxies
+from simulator.importers.proxies.patching.new_servers import LEFT_OUT
 from simulator.importers.proxies.patching.patch import make_patch
 from simulator.importers.proxies.read_back import read_back
 from simulator.scenarios.document import merged, parse
@@ -77,7 +80,22 @@ def run_patch(diff, folder, command=("patch", "-p1", "--fuzz=0", "--batch")):
 
 
 def patch_file(document, config, setup, folder):
-    """The main file after its patch."""
+    """The main file after its patch, with the new servers uncommented."""
+    return enter_servers(setup.files[""], apply_patch(document, config, setup, folder))
+
+
+def enter_servers(before, after):
+    """Uncomment each run of new comments that has an example address."""
+
+    def uncomment(run):
+        lines = run[0].splitlines(keepends=True)
+        return b"".join(line if line in before or b"192.0.2." not in run[0] else line.replace(b"# ", b"", 1) for line in lines)
+
+    return re.sub(rb"(?m)(?:^[ \t]*# .*\n?)+", uncomment, after)
+
+
+def apply_patch(document, config, setup, folder):
+    """The main file as its patch leaves it."""
     (folder / "proxy.conf").write_bytes(setup.files[""])
     run_patch(make_patch(document, config, setup, "proxy.conf").diff, folder)
     return (folder / "proxy.conf").read_bytes()
@@ -88,6 +106,21 @@ def import_patched(content, config, upstream):
     names = proxies.upstreams(io.BytesIO(content), "proxy.conf")
     base = scenario(**config | {"timeout_ms": None})
     return import_file(content, upstream if upstream in names else "backend_pool", base=base)[0].config
+
+
+def assert_reads_back(document, config, setup, patched):
+    """Where the patch leaves out the new servers, only they are missing. Their place on a hash ring depends on their addresses."""
+    actual, wanted = (copy.deepcopy(each) for each in (import_patched(patched, config, setup.upstream), config))
+    is_left_out = LEFT_OUT in make_patch(document, config, setup, "proxy.conf").notes
+    assert (count_servers(actual) == count_servers(document.config) < count_servers(config)) == is_left_out
+    for each in (actual, wanted):
+        each["strategy"].pop("server_hashes", None)
+        each["servers"] = [group | {"count": 1} for group in each["servers"] for _ in range(group["count"])]
+    assert actual == wanted | {"servers": wanted["servers"][: len(actual["servers"])]}
+
+
+def count_servers(config):
+    return sum(group["count"] for group in config["servers"])
 
 
 def refusal(content, config_of=lambda document: fix_config(document, "least connections"), imported=None, upstream=None):

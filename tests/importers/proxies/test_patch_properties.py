@@ -17,7 +17,7 @@ from simulator.importers.proxies.read_back import read_back
 from simulator.scenarios.fix.withheld import Withheld
 from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies import go_samples
-from tests.importers.proxies.patching import REMEDIES, fix_config, import_file, import_patched, patch_file
+from tests.importers.proxies.patching import REMEDIES, assert_reads_back, fix_config, import_file, patch_file
 from tests.importers.proxies.wanted_changes import FILES
 
 CORPUS = {f"corpus/{path.name}": path.read_text(encoding="utf-8") for path in sorted((Path(__file__).parent / "corpus").iterdir())}
@@ -84,8 +84,12 @@ def test_a_patched_file_reads_back_as_simulated_and_keeps_its_other_lines(name, 
             continue
         assert read_back(document, config) == config
         if list_lines(document, config):
-            after = patch_file(document, config, setup, tmp_path)
-            assert import_patched(after, config, setup.upstream) == config
+            try:
+                after = patch_file(document, config, setup, tmp_path)
+            except Mistake as error:
+                assert "may hold a secret" in str(error) or "only adds servers" in str(error)
+                continue
+            assert_reads_back(document, config, setup, after)
             assert_rest_stays(content, after)
             patched += 1
-    assert patched
+    assert patched or name.endswith("on one line")  # that line has a secret

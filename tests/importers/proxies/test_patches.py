@@ -59,15 +59,12 @@ LAYOUTS = {
         """,
     ),
     "nginx, a target in a variable": (
-        ("more servers",),
+        ("connection limit",),
         """
         +upstream backend_pool {
-        +  server shop:8080;
-        +  server 192.0.2.2:8080;
-        +  server 192.0.2.3:8080;
+        +  server shop:8080 max_conns=8;
         +}
         +
-         # The shop
          server {
            location / {
              set $shop http://shop:8080;
@@ -90,8 +87,8 @@ LAYOUTS = {
         +  http-request disable-l7-retry unless { method GET HEAD OPTIONS PUT DELETE }
         +  timeout connect 250ms
         +  default-server check inter 1s fall 2
-           # The old ones
            server a a:80
+           # The old one
         -  server b b
         +  server b b port 8000
         """,
@@ -121,8 +118,11 @@ LAYOUTS = {
     "caddy, h2c": (
         ("more servers",),
         """
-        -reverse_proxy unix+h2c//run/shop.sock
-        +reverse_proxy unix+h2c//run/shop.sock h2c://192.0.2.2:8080 h2c://192.0.2.3:8080
+         reverse_proxy {
+           to unix+h2c//run/shop.sock
+        +  to h2c://192.0.2.2:8080
+        +  to h2c://192.0.2.3:8080
+         }
         """,
     ),
     "traefik, YAML": (
@@ -163,9 +163,9 @@ LAYOUTS = {
          [[http.services.shop.loadBalancer.servers]]
          url = "http://a:80"
         +[[http.services.shop.loadBalancer.servers]]
-        +url = "http://192.0.2.2:8080"
+        +url = "http://192.0.2.2:80"
         +[[http.services.shop.loadBalancer.servers]]
-        +url = "http://192.0.2.3:8080"
+        +url = "http://192.0.2.3:80"
         """,
     ),
     "envoy, camel case and flow style": (
@@ -207,7 +207,7 @@ def test_new_lines_follow_the_layout_of_the_file(name, tmp_path):
 @pytest.mark.parametrize("command", [("patch", "-p1"), ("git", "apply")], ids=" ".join)
 @pytest.mark.parametrize("name", ["nginx.conf", "conf d/my site.conf", 'caf\u00e9 "1".conf'])
 def test_patch_and_git_keep_the_bytes_of_a_windows_file(command, name, tmp_path):
-    content = b"# caf\xe9 \x81\r\n" + NGINX.replace(b"\n", b"\r\n").replace(b"a:80;", b"a:80; # \xe9t\xe9").rstrip()
+    content = b"# caf\xe9 \x81\r\n" + NGINX.replace(b"\n", b"\r\n").replace(b"a:80;", b"a:80; # caf\xe9").rstrip()
     document, setup = import_file(content)
     (tmp_path / name).parent.mkdir(exist_ok=True)
     (tmp_path / name).write_bytes(content)
@@ -286,7 +286,7 @@ def test_new_servers_come_last(name):
 
 def test_envoy_in_json_stays_json_with_its_indentation(tmp_path):
     document, setup = import_file(json.dumps(yaml.safe_load(FILES["envoy"]), indent=4))
-    patched = patch_file(document, fix_config(document, "round robin", "attempt timeout", "slow start", "more servers"), setup, tmp_path)
+    patched = patch_file(document, fix_config(document, "round robin", "attempt timeout", "slow start"), setup, tmp_path)
     assert patched.decode() == json.dumps(json.loads(patched), indent=4)
 
 

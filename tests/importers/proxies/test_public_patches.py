@@ -16,7 +16,7 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.fix.tasks import SETUP
 from simulator.scenarios.fix.withheld import Withheld
 from tests.importers.proxies.local_proxies import Ports, check_syntax, point_at_loopback
-from tests.importers.proxies.patching import REMEDIES, fix_config, import_file, import_patched, patch_file
+from tests.importers.proxies.patching import REMEDIES, assert_reads_back, fix_config, import_file, patch_file
 from tests.importers.proxies.reading import read
 
 FOLDER = Path(__file__).resolve().parents[4] / "shared" / "samples" / "fix-configs"
@@ -45,10 +45,11 @@ def check_patches(document, setup, configs, folder, ports):
     for name, config in configs.items():
         try:
             patched = patch_file(document, config, setup, folder)
-            assert import_patched(patched, config, setup.upstream) == config
+            assert_reads_back(document, config, setup, patched)
             assert check_syntax(setup.product, patched, folder, ports) in ("", complaints)
         except (AssertionError, ValueError) as error:
-            faults[name] = str(error)[:600]
+            if "only adds servers" not in str(error):
+                faults[name] = str(error)[:600]
     print(f"{len(configs)} patches, {len(faults)} faults. The original: {complaints or 'accepted'}")
     return faults
 

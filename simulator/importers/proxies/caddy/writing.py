@@ -165,7 +165,9 @@ def _address_line(owner: Step, servers: list[Step], head: list[str], additions: 
     addresses = [words[1] for step in servers for words in step.result]
     is_changed = any(step.is_changed for step in servers)
     edit, line = Edit(owner.original.file, owner.directive.line), " ".join([*head, *addresses, *opens]) if is_changed else old
-    if additions and not opens:
+    if head == ["to"] and addresses[len(servers) :] and addresses[: len(servers)] == [step.original.words[1] for step in servers]:
+        yield edit._replace(add="\n".join(f"to {new}" for new in addresses[len(servers) :]), after=old)  # they can be comments
+    elif additions and not opens:
         yield edit._replace(remove=old, add="\n".join(_block(line, additions)))
     elif is_changed:
         yield edit._replace(remove=old, add="\n".join([line, *(f"\t{new}" for new in additions)]) if addresses or head != ["to"] else "")

@@ -1,4 +1,5 @@
 """Turns the options of a fix into a unified diff against the user's own files.
 
 patch.py plans the changes, has lines.py or tree.py find their places, and reads the result back. text.py keeps all other bytes.
+new_servers.py turns new servers into comments. quoting.py keeps lines that may be secret (harmless.py) out of the diff (hunks.py).
 """

@@ -12,7 +12,11 @@ from simulator.engine.words import N_
 from simulator.importers.diagram.common import shortened
 from simulator.importers.proxies.envoy.patching import change_data
 from simulator.importers.proxies.patching import lines
-from simulator.importers.proxies.patching.text import Files, Source, make_relative, write_diff
+from simulator.importers.proxies.patching.hunks import write_diff
+from simulator.importers.proxies.patching.new_servers import LEFT_OUT, activate_servers, mark_servers, show_servers
+from simulator.importers.proxies.patching.quoting import FileDiff, list_private_words
+from simulator.importers.proxies.patching.record import check_origin
+from simulator.importers.proxies.patching.text import Files, Source, make_relative
 from simulator.importers.proxies.patching.tree import Tree
 from simulator.importers.proxies.patching.unsharing import list_copies
 from simulator.importers.proxies.plan import Plan
@@ -24,12 +28,10 @@ from simulator.importers.proxies.selection import Original
 from simulator.importers.proxies.setup import MAIN, ProxySetup, parse_files
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.proxy_origin import ProductKey
 from simulator.systems.load_balancer.config import Config
 
-_OTHER_FILE = N_(
-    "This is not the configuration that the scenario was imported from, or its settings have changed since. "
-    "Use that file and the same upstream, or import this one and search again."
-)
+_ONLY_SERVERS = N_("This fix only adds servers, and they cannot be written as comments in this file. Make the listed changes by hand.")
 _UNVERIFIED = N_("distviz cannot patch this file so that it gives exactly the simulated setup. Make the listed changes by hand.")
 _SHARED = N_(
     "A patch would also change {name}, which shares these settings and was not simulated. "
@@ -49,30 +51,20 @@ class Patch(NamedTuple):
     notes: list[Phrase]
 
 
+class _Version(NamedTuple):
+    """The files as the changes start from them, which may have a copy of shared settings, and the files with all changes."""
+
+    setup: ProxySetup
+    base: Files
+    whole: Files
+
+
 def make_patch(document: ScenarioDocument, config: Mapping[str, object], setup: ProxySetup, name: str) -> Patch:
     """The patch towards `config`, a result of `read_back`. name: the main file's path in the diff. Raises Mistake."""
-    _check_origin(document, setup)
-    encoding, patcher = Source(setup.files[MAIN]).encoding, _Patcher(document, config_of(config), setup)
-    before, (after, notes) = patcher.files, patcher.change_files()
-    changed = [path for path in before if after[path] != before[path]]
-    if not changed:
-        raise Mistake("file", N_("This fix changes nothing in the proxy's configuration, so there is no patch."))
-    if MAIN in before:
-        names = [_name_file(path, setup, make_relative(name)) for path in changed]
-    else:
-        folder = posixpath.commonpath([posixpath.dirname(posixpath.join("/", path)) for path in (next(iter(before)), *changed)])
-        names = [posixpath.relpath(posixpath.join("/", path), folder) for path in changed]
-        sentence = N_("Apply this patch in {folder}, to the files that nginx -T printed. If one is a link, enter its target's name below.")
-        notes.append(Phrase(sentence, folder=folder))
-    return Patch(b"".join(write_diff(own, before[path], after[path]) for path, own in zip(changed, names, strict=True)), encoding, notes)
-
-
-def _check_origin(document: ScenarioDocument, setup: ProxySetup) -> None:
-    """Line numbers may differ, as they do after a comment was added."""
-    origin = origin_of(document)
-    stored, read = ([(each.scope, each.words) for each in directives] for directives in (origin.directives, setup.selection.directives))
-    if (origin.product, stored) != (setup.product, read):
-        raise Mistake("file", _OTHER_FILE)
+    check_origin(origin_of(document), setup)
+    encoding, patcher = Source(setup.files[MAIN]).encoding, _Patcher(document, config_of(config), setup, make_relative(name))
+    diff, notes = patcher.write()
+    return Patch(diff, encoding, notes)
 
 
 def _name_file(path: str, setup: ProxySetup, main: str) -> str:
@@ -87,37 +79,78 @@ def _name_file(path: str, setup: ProxySetup, main: str) -> str:
 class _Patcher:
     """`files` are the user's. For the output of `nginx -T`, they are those that it printed."""
 
-    def __init__(self, document: ScenarioDocument, wanted: Config, setup: ProxySetup) -> None:
-        self._document, self._wanted, self._setup = document, wanted, setup
+    def __init__(self, document: ScenarioDocument, wanted: Config, setup: ProxySetup, name: str) -> None:
+        self._document, self._wanted, self._setup, self._name = document, wanted, setup, name
         is_dump = any(original.file not in setup.files for original in setup.selection.originals)
-        self.files = _split_dump(setup.files[MAIN]) if is_dump else setup.files
-        self._old = self._parse(self.files)
+        self._files = _split_dump(setup.files[MAIN]) if is_dump else setup.files
+        self._old = self._parse(self._files)
+        stored_edits = PRODUCTS[setup.product].edits(plan_patch(document, wanted)[0])
+        self._private = list_private_words(self._files.values(), " ".join(edit.add for edit in stored_edits))
 
-    def change_files(self) -> tuple[Files, list[Phrase]]:
+    def write(self) -> tuple[bytes, list[Phrase]]:
+        """The diff and notes on it. Raises Mistake."""
+        version, notes = self._change_files()
+        if version.whole == self._files:
+            raise Mistake("file", N_("This fix changes nothing in the proxy's configuration, so there is no patch."))
+        without = self._edit_files(version.setup, version.base, adds_servers=False)
+        if without == version.whole:
+            return self._write_diffs(without, notes, is_whole=True)
+        if marked := _mark_servers(self._setup.product, without, version.whole):
+            with suppress(Mistake):  # the comments would have to quote or copy a secret
+                return self._write_diffs(marked, notes, is_whole=True)
+        if without == self._files:
+            raise Mistake("file", _ONLY_SERVERS)
+        return self._write_diffs(without, [*notes, Phrase(LEFT_OUT)], is_whole=False)
+
+    def _change_files(self) -> tuple[_Version, list[Phrase]]:
         """The files with the wanted options for this upstream and the old ones for all others, and notes on that. Raises Mistake."""
-        plan, _goal = plan_patch(self._document, self._wanted, self._setup)
-        after = self.files | dict(_edit(self._setup, plan, self.files))
-        other = self._find_changed_other(self._verify(after))
+        version = _Version(self._setup, self._files, self._edit_files(self._setup, self._files))
+        other = self._find_changed_other(self._verify(version.whole))
         if other is None:
-            return after, []
-        unshared = min(self._list_unshared(plan), key=self._measure_diff, default=None)
+            return version, []
+        unshared = min(self._list_unshared(), key=self._measure_diff, default=None)
         if unshared is None:
             raise Mistake("file", Phrase(_SHARED, name=shortened(other)))
         return unshared, [Phrase(_COPIED, name=shortened(other))]
 
-    def _list_unshared(self, plan: Plan) -> Iterator[Files]:
+    def _edit_files(self, setup: ProxySetup, files: Files, adds_servers: bool = True) -> Files:
+        plan, _goal = plan_patch(self._document, self._wanted, setup, adds_servers)
+        return files | dict(_edit(setup, plan, files))
+
+    def _list_unshared(self) -> Iterator[_Version]:
         """The same, with a copy of the shared settings."""
-        for files in islice(list_copies(self._setup.product, plan, self.files), _COPIES_TRIED):
+        plan, _goal = plan_patch(self._document, self._wanted, self._setup)
+        for files in islice(list_copies(self._setup.product, plan, self._files), _COPIES_TRIED):
             with suppress(Mistake):
                 setup = ProxySetup(self._setup.product, self._parse(files).select(self._setup.upstream), files)
-                after = files | dict(_edit(setup, plan_patch(self._document, self._wanted, setup)[0], files))
+                after = self._edit_files(setup, files)
                 if self._find_changed_other(self._verify(after)) is None:
-                    yield after
+                    yield _Version(setup, files, after)
 
-    def _measure_diff(self, after: Files) -> int:
+    def _measure_diff(self, version: _Version) -> int:
         """The changed lines. Copying the settings for another upstream instead of this one also works, but changes more."""
-        diffs = (write_diff(MAIN, content, after[path]) for path, content in self.files.items() if content != after[path])
+        changed = [path for path, content in self._files.items() if content != version.whole[path]]
+        diffs = (write_diff(MAIN, self._files[path], version.whole[path]) for path in changed)
         return sum(line.startswith((b"+", b"-")) for diff in diffs for line in diff.splitlines())
+
+    def _write_diffs(self, files: Files, notes: list[Phrase], is_whole: bool) -> tuple[bytes, list[Phrase]]:
+        """Lines may move here, so the result is read back again. is_whole: `files` have all servers, the new ones marked."""
+        changed = [path for path, content in self._files.items() if content != files[path]]
+        diffs = {path: FileDiff(self._setup.product, self._files[path], files[path]) for path in changed}
+        after = files | {path: diff.after for path, diff in diffs.items()}
+        self._parse({path: show_servers(content) for path, content in after.items()})
+        if is_whole:
+            self._verify({path: activate_servers(content) for path, content in after.items()})
+        names, places = self._name_files(changed)
+        return b"".join(diffs[path].write(name, self._private) for path, name in zip(changed, names, strict=True)), [*notes, *places]
+
+    def _name_files(self, paths: list[str]) -> tuple[list[str], list[Phrase]]:
+        """Their names in the diff, and a note on where to apply it if that is not beside the main file."""
+        if MAIN in self._files:
+            return [_name_file(path, self._setup, self._name) for path in paths], []
+        folder = posixpath.commonpath([posixpath.dirname(posixpath.join("/", path)) for path in (next(iter(self._files)), *paths)])
+        sentence = N_("Apply this patch in {folder}, to the files that nginx -T printed. If one is a link, enter its target's name below.")
+        return [posixpath.relpath(posixpath.join("/", path), folder) for path in paths], [Phrase(sentence, folder=folder)]
 
     def _parse(self, files: Files) -> Configuration:
         return parse_files(dict(files) if MAIN in files else {MAIN: _join_dump(files)}, self._setup.include_root)[1]
@@ -144,6 +177,14 @@ class _Patcher:
                 if is_other and _derive_settings(before) != _derive_settings(after):
                     return name
         return None
+
+
+def _mark_servers(product: ProductKey, without: Files, whole: Files) -> Files | None:
+    """None unless the new servers are whole lines in a syntax that has comments."""
+    if product in ("envoy", "traefik") and Source(whole[MAIN]).text.lstrip().startswith("{"):
+        return None
+    marked = {path: result for path, content in whole.items() if (result := mark_servers(without[path], content)) is not None}
+    return marked if len(marked) == len(whole) else None
 
 
 def _derive_settings(setup: ProxySetup) -> object:

@@ -7,7 +7,8 @@ import yaml
 from pydantic import JsonValue
 
 from simulator.engine.words import N_
-from simulator.importers.proxies.patching.text import Source, make_relative, write_diff
+from simulator.importers.proxies.patching.hunks import write_diff
+from simulator.importers.proxies.patching.text import Source, make_relative
 from simulator.importers.proxies.patching.tree import Tree
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.fix.fixed import with_options

@@ -1,10 +1,9 @@
-"""A file's bytes as text that can be edited without touching anything else, and the unified diff of two versions."""
+"""A file's bytes as text that can be edited without touching anything else."""
 
 import codecs
 import re
 from bisect import bisect_left
 from collections.abc import Iterable
-from difflib import diff_bytes, unified_diff
 from pathlib import PurePath
 from typing import NamedTuple
 
@@ -53,13 +52,6 @@ class Source:
         return self._mark + written.encode(self.encoding, "surrogateescape")
 
 
-def write_diff(name: str, before: bytes, after: bytes) -> bytes:
-    """The diff of one file, for `patch -p1` and `git apply`. Empty if nothing changes."""
-    old, new = (re.findall(rb"[^\n]*\n|[^\n]+", content) for content in (before, after))
-    lines = diff_bytes(unified_diff, old, new, _quote(f"a/{name}"), _quote(f"b/{name}"))
-    return b"".join(line if line.endswith(b"\n") else line + b"\n\\ No newline at end of file\n" for line in lines)
-
-
 def write_comments(sentences: Iterable[str], encoding: str = "utf-8") -> bytes:
     """Lines for the top of a diff, which `patch` and `git apply` skip."""
     return "".join(f"# {' '.join(sentence.split())}\n" for sentence in dict.fromkeys(sentences)).encode(encoding, "replace")
@@ -69,12 +61,3 @@ def make_relative(name: str) -> str:
     """`name` as a diff may have it. Of a path that leaves the current folder, only the last part is kept."""
     path = PurePath(name)
     return (path.name if path.is_absolute() or ".." in path.parts else path.as_posix()).strip() or "file"
-
-
-def _quote(path: str) -> bytes:
-    """As Git does: a tab ends a name with spaces, and special characters are escaped as in C."""
-    name = path.encode("utf-8", "surrogateescape")
-    escaped = re.sub(rb'[\x00-\x1f"\\]', lambda found: b"\\%03o" % found[0][0], name)
-    if escaped != name:
-        return b'"' + escaped + b'"'
-    return name + b"\t" if b" " in name else name

@@ -1,0 +1,103 @@
+"""The unified diff of two versions of a file, with only those lines as context that may be shown.
+
+Two rules decide whether a hunk with little context applies. Git takes one without trailing context to be at the end of the file, and GNU
+patch takes one with less trailing than leading context to be there. So the line below a change has to be shown, and those above need not.
+"""
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from difflib import SequenceMatcher
+from itertools import takewhile
+from typing import NamedTuple
+
+CONTEXT = 3
+_LINES_MATCHED_EXACTLY = 3000
+"""Among more lines, frequent ones are skipped at first, since the time grows with the square of their number."""
+
+
+class Change(NamedTuple):
+    """Replaces the old lines from `start` to `end`, which count from 0."""
+
+    start: int
+    end: int
+    lines: list[bytes]
+
+
+def split_lines(content: bytes) -> list[bytes]:
+    """With their line ends."""
+    return re.findall(rb"[^\n]*\n|[^\n]+", content)
+
+
+def find_changes(old: Sequence[bytes], new: Sequence[bytes]) -> list[Change]:
+    """In order, with at least one unchanged line between any two."""
+    matcher = SequenceMatcher(None, old, new, autojunk=len(old) > _LINES_MATCHED_EXACTLY)
+    return [Change(start, end, list(new[first:last])) for tag, start, end, first, last in matcher.get_opcodes() if tag != "equal"]
+
+
+def apply_changes(old: Sequence[bytes], changes: Sequence[Change]) -> bytes:
+    """The new file."""
+    lines = list(old)
+    for change in reversed(changes):
+        lines[change.start : change.end] = change.lines
+    return b"".join(lines)
+
+
+def write_diff(name: str, before: bytes, after: bytes) -> bytes:
+    """The diff of a file that has no secrets, for `patch -p1` and `git apply`. Empty if nothing changes."""
+    old = split_lines(before)
+    return write_hunks(name, old, find_changes(old, split_lines(after)), lambda _line: True)
+
+
+def write_hunks(name: str, old: Sequence[bytes], changes: Sequence[Change], may_show: Callable[[bytes], bool]) -> bytes:
+    """The diff. It has the changed lines and the one below each change, whatever `may_show` says."""
+    lines = [b"--- %s\n" % _quote(f"a/{name}"), b"+++ %s\n" % _quote(f"b/{name}")] if changes else []
+    growth = shown = 0
+    for group in _group(old, changes, may_show):
+        first, last = group[0].start, group[-1].end
+        below = len(old[last : last + 1]) + _count_shown(old[last + 1 : last + CONTEXT], may_show)
+        above = _count_shown(old[max(first - CONTEXT, shown) : first][::-1], may_show)
+        start, shown = first - (above if last + below == len(old) else min(above, below)), last + below
+        added = sum(len(change.lines) - (change.end - change.start) for change in group)
+        lines.append(b"@@ -%s +%s @@\n" % (_format_range(start, shown - start), _format_range(start + growth, shown - start + added)))
+        lines += _list_lines(old, group, start, shown)
+        growth += added
+    return b"".join(line if line.endswith(b"\n") else line + b"\n\\ No newline at end of file\n" for line in lines)
+
+
+def _count_shown(lines: Sequence[bytes], may_show: Callable[[bytes], bool]) -> int:
+    return len(list(takewhile(may_show, lines)))
+
+
+def _group(old: Sequence[bytes], changes: Sequence[Change], may_show: Callable[[bytes], bool]) -> list[list[Change]]:
+    """The changes of each hunk."""
+    groups: list[list[Change]] = []
+    for change in changes:
+        gap = old[groups[-1][-1].end : change.start] if groups else ()
+        if groups and len(gap) <= 2 * CONTEXT and all(map(may_show, gap[1:])):
+            groups[-1].append(change)
+        else:
+            groups.append([change])
+    return groups
+
+
+def _list_lines(old: Sequence[bytes], changes: Sequence[Change], position: int, end: int) -> Iterator[bytes]:
+    for change in changes:
+        yield from (b" " + line for line in old[position : change.start])
+        yield from (b"-" + line for line in old[change.start : change.end])
+        yield from (b"+" + line for line in change.lines)
+        position = change.end
+    yield from (b" " + line for line in old[position:end])
+
+
+def _format_range(start: int, count: int) -> bytes:
+    """An empty range names the line before it."""
+    return b"%d" % (start + 1) if count == 1 else b"%d,%d" % (start + bool(count), count)
+
+
+def _quote(path: str) -> bytes:
+    """As Git does: a tab ends a name with spaces, and special characters are escaped as in C."""
+    name = path.encode("utf-8", "surrogateescape")
+    escaped = re.sub(rb'[\x00-\x1f"\\]', lambda found: b"\\%03o" % found[0][0], name)
+    if escaped != name:
+        return b'"' + escaped + b'"'
+    return name + b"\t" if b" " in name else name

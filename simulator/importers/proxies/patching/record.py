@@ -1,0 +1,124 @@
+"""What a scenario keeps of its proxy's file after a patch, and whether a file is the one that a scenario describes."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
+from itertools import count
+
+from simulator.engine.words import N_
+from simulator.importers.proxies.caddy.vocabulary import OPEN
+from simulator.importers.proxies.derivation import Derived
+from simulator.importers.proxies.nginx.writing import NEW_UPSTREAM
+from simulator.importers.proxies.plan import Change, Plan
+from simulator.importers.proxies.products import PRODUCTS
+from simulator.importers.proxies.read_back import origin_of, plan_patch
+from simulator.importers.proxies.reasons import REASONS, finding
+from simulator.importers.proxies.redaction import OMITTED
+from simulator.importers.proxies.report import condensed
+from simulator.importers.proxies.responsibility import TRAFFIC
+from simulator.importers.proxies.returning_clients import count_clients
+from simulator.importers.proxies.scenario import config_of
+from simulator.importers.proxies.selection import Words
+from simulator.importers.proxies.setup import EXAMPLE_CLIENTS, ProxySetup
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, MAX_WORDS, Directive, Finding, ProductKey, ProxyOrigin, Scope
+
+PATCHED = "patched"
+_OTHER_FILE = N_(
+    "This is not the configuration that the scenario was imported from, or its settings have changed since. "
+    "Use that file and the same upstream, or import this one and search again."
+)
+_NOT_PATCHED = N_(
+    "This scenario already has a fix, and this file has other settings. "
+    "Apply the first patch and use the patched file, or import this one and search again."
+)
+_WITHOUT_SERVERS = N_(
+    "This scenario already has a fix, and this file lacks some of its servers. "
+    "Apply the first patch and enter the new servers, or import this file and search again."
+)
+_IMPLIED: dict[ProductKey, list[tuple[str, str, Scope, Words]]] = {
+    "nginx": [(r"^upstream ", "upstream", "pool", ["upstream", NEW_UPSTREAM])],
+    "caddy": [(r"^\s*transport http", "transport", "pool", ["transport", "http", OPEN])],
+    "traefik": [
+        (r"\bserversTransport\b", "serversTransport", "pool", ["serversTransport", OMITTED]),
+        (r"\bserversTransport\b", "transport", "inherited", ["transport"]),
+        (r"\bmiddlewares(?::| =) \[", "router.middlewares", "route", ["router.middlewares", OMITTED]),
+        (r"\bmiddlewares[:.]", "middlewares", "pool", ["middlewares"]),
+        (r"\bserversTransports[:.]", "serversTransports", "pool", ["serversTransports"]),
+    ],
+}
+"""What edits write that is no step of their plan: a pattern in their text, and the key, scope and words of its directive."""
+
+
+def record_patch(document: ScenarioDocument, config: Mapping[str, object]) -> ProxyOrigin:
+    """The record of the file after the patch towards `config`, with its new servers entered. The file itself is not needed."""
+    origin, wanted = origin_of(document), config_of(config)
+    product, clients = PRODUCTS[origin.product], count_clients(origin, wanted)
+    plan, _goal = plan_patch(document, wanted)
+    _add_blocks(origin.product, plan)
+    directives = list(_list_directives(plan))
+    if len(directives) > MAX_DIRECTIVES or any(len(directive.words) > MAX_WORDS for directive in directives):
+        return origin  # such a file cannot be imported either
+    before, after = product.derive(origin.directives, clients), product.derive(directives, clients)
+    return ProxyOrigin(
+        product=origin.product,
+        upstream=next((each.words[-1] for each in directives if each.words[0] == "upstream"), origin.upstream),
+        servers=len(after.servers),
+        strategy=after.strategy,
+        directives=directives,
+        report=_update_report(origin.report, before, after),
+        options={name: value for name, value in wanted.model_dump(mode="json").items() if name not in TRAFFIC},
+    )
+
+
+def check_origin(origin: ProxyOrigin, setup: ProxySetup) -> None:
+    """Raise Mistake for another file. Line numbers may differ, as they do after a comment was added.
+
+    The record of a patched file was made without that file, so only their settings are compared.
+    """
+    if origin.product != setup.product:
+        raise Mistake("file", _OTHER_FILE)
+    both = origin.directives, setup.selection.directives
+    if not origin.reports(PATCHED):
+        stored, read = ([(each.scope, each.words) for each in directives] for directives in both)
+        if stored != read:
+            raise Mistake("file", _OTHER_FILE)
+        return
+    recorded, actual = (PRODUCTS[origin.product].derive(directives, EXAMPLE_CLIENTS) for directives in both)
+    if len(actual.servers) < len(recorded.servers):
+        raise Mistake("file", _WITHOUT_SERVERS)
+    if (recorded.options, recorded.servers) != (actual.options, actual.servers):
+        raise Mistake("file", _NOT_PATCHED)
+
+
+def _list_directives(plan: Plan) -> Iterator[Directive]:
+    """After the changes. Writers tell directives apart by their lines, so those that come last get lines after all others."""
+    lines, line = count(max(step.directive.line for step in plan.steps) + 1), 1
+    last_written = max(index for index, step in enumerate(plan.steps) if not step.is_added)
+    for index, step in enumerate(plan.steps):
+        line = next(lines) if index > last_written else line if step.is_added else step.directive.line
+        for words in step.change(step.directive.words) if step.change else [step.directive.words]:
+            yield step.directive.model_copy(update={"words": list(words), "line": line})
+
+
+def _add_blocks(product: ProductKey, plan: Plan) -> None:
+    """Add the blocks and references that the edits write around new directives, so that a later fix does not list them again."""
+    written = "\n".join(edit.add for edit in PRODUCTS[product].edits(plan))
+    for pattern, key, scope, words in _IMPLIED.get(product, ()):
+        if re.search(pattern, written, re.M) and not plan.find(key):
+            plan.add(scope, words)
+    for step in plan.find("handler", "transport", "lb_policy") if product == "caddy" else ():
+        if re.search(rf"^\s*{step.directive.words[0]}\b.* \{{$", written, re.M):
+            step.change = partial(_open_block, step.change)
+
+
+def _open_block(change: Change | None, words: Words) -> list[Words]:
+    return [[*(word for word in line if word != OPEN), OPEN] for line in (change(words) if change else [words])]
+
+
+def _update_report(report: Sequence[Finding], before: Derived, after: Derived) -> list[Finding]:
+    """Findings on the rest of the file and on the traffic stay. A scenario may come from anywhere, so a reason may be unknown."""
+    replaced = {(found.directive, found.reason) for found in before.findings}
+    kept = [found for found in report if (found.directive, found.reason) not in replaced and found.reason in REASONS]
+    return condensed([*kept, *after.findings, finding(OMITTED, PATCHED)])
