@@ -87,6 +87,20 @@ def test_the_patch_of_a_proxy_configuration_can_also_be_made_for_a_saved_scenari
         later.patch()
 
 
+def test_a_second_round_starts_from_the_patched_file(tmp_path):
+    config_file, log_file = write_proxy_files(tmp_path)
+    original = distviz.read_proxy_config(config_file)
+    first = distviz.fix(distviz.read_log(log_file, proxy_config=original, workers=1), ["errors"], objective=SLO, **SMALL, jobs=1)
+    apply_patch(first.patch(), tmp_path)
+    second = distviz.fix(first.apply(), ["none"], load=5, **SMALL, jobs=1)
+    patch = second.patch("servers", distviz.read_proxy_config(config_file))
+    assert b"# server 192.0.2.5:8080" in patch and b"http_500" in first.patch()
+    assert not [line for line in patch.splitlines() if line.startswith(b"+") and b"http_500" in line]
+    assert not [line for line in second.choose("servers").lines if "http_500" in line.text]
+    with pytest.raises(distviz.DistvizError, match="Apply the first patch"):
+        second.patch("servers", original)
+
+
 def test_the_patch_of_a_scenario_file_gives_the_fixed_scenario(tmp_path):
     (file := tmp_path / "pool.json").write_text(json.dumps(POOL, indent=2))
     search = distviz.fix(file, TESTS, **SMALL, jobs=1)

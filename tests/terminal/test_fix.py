@@ -52,9 +52,10 @@ def test_the_printed_command_applies_the_patch_and_the_stress_test_then_passes(p
     result = run("fix", *proxy, *ERRORS, "--patch", tmp_path / "my fix.patch")
     assert result.code == 0, result.err
     assert before.items() < read_folder(tmp_path).items()
-    assert re.search(r"(?m)^ +\+ +proxy_next_upstream .*http_500", result.out) and "# all of it" in result.out
+    assert re.search(r"(?m)^ +\+ +proxy_next_upstream .*http_500", result.out) and "# all of it" not in result.out
     subprocess.run(re.search(r"Apply it with: (.*)", result.err)[1], shell=True, check=True, capture_output=True)
-    assert as_json("stress", *proxy, *ERRORS, "--today-strategy", "round_robin", "--first-seed", "500")["passed"] is True
+    strategy = re.search(r"--today-strategy (\w+)", result.out)[1]
+    assert as_json("stress", *proxy, *ERRORS, "--today-strategy", strategy, "--first-seed", "500")["passed"] is True
 
 
 def test_a_dash_prints_only_the_patch_with_the_files_own_bytes(proxy, tmp_path):

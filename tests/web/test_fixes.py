@@ -98,6 +98,21 @@ def test_the_patch_applies_to_the_uploaded_file_and_gives_the_simulated_setup(vi
     assert upload(visitor, address, NGINX, key="other").status_code == 404
 
 
+def test_a_second_round_starts_from_the_patched_file(visitor, tmp_path: Path):
+    first = compute(visitor, import_nginx(visitor))
+    own, key = f"{FIXES}{first['id']}/", first["fix"]["fixes"][0]["key"]
+    (file := tmp_path / "nginx.conf").write_bytes(NGINX)
+    subprocess.run(["git", "apply"], input=upload(visitor, f"{own}patch/", NGINX, key=key).content, cwd=tmp_path, check=True)
+    saved = post(visitor, f"{own}scenario/", {"key": key}).json()
+    second = compute(visitor, {"scenario": saved["key"], "tests": ["none"], "load": 3})
+    address, fix = f"{FIXES}{second['id']}/patch/", second["fix"]["fixes"][-1]
+    response = upload(visitor, address, file.read_bytes(), key=fix["key"])
+    assert response.status_code == 200, response.content
+    assert b"http_500" in file.read_bytes() and "http_500" not in json.dumps(fix["lines"])
+    assert not [line for line in response.content.splitlines() if line.startswith(b"+") and b"http_500" in line]
+    assert "Apply the first patch" in upload(visitor, address, NGINX, key=fix["key"]).json()["error"]
+
+
 def test_a_stopped_search_keeps_its_best_fix_but_has_no_verdict_and_no_patch(visitor):
     search = start(visitor, import_nginx(visitor))
     while not (fixes := fetch(visitor, search)["fix"]["fixes"]):

@@ -97,10 +97,17 @@ def watch_cell(document: ScenarioDocument, plan: Plan, results: Results, row: st
 
 
 def apply_fix(document: ScenarioDocument, plan: Plan, results: Results, key: str) -> dict[str, JsonValue]:
-    """The scenario with the fix of this key: with its own load and actions, and the SLO that was asked for. Raises Mistake."""
+    """The scenario with the fix of this key: with its own load and actions, and the SLO that was asked for. Raises Mistake.
+
+    Its record of a proxy's file describes the patched file.
+    """
     rows = list_rows(read_outcome(results)) if SETUP in results else {}
     if key not in CHOICES or key not in rows:
         raise Mistake("key", Phrase(N_("The search has found no fix “{key}”."), key=key[:100]), status=404)
     texts = load_subject(plan["subject"]).describe_candidate(document, plan, get_setup(results), rows[key])
     fixed, objective = with_options(document, texts.config), read_request(plan["request"]).objective
+    if document.proxy and document.system == "load_balancer":
+        from simulator.importers.proxies.patching.record import record_patch  # only an imported scenario needs the importers
+
+        fixed = fixed.model_copy(update={"proxy": record_patch(document, texts.config)})
     return fixed.model_copy(update={"objective": objective or fixed.objective}).document()

@@ -57,9 +57,9 @@ def latencies_of(times_ns: Times) -> dict[str, float]:
 def baseline_of(document: ScenarioDocument, recording: Recording) -> ScenarioDocument:
     """The replay of `recording` without the changes in `document`.
 
-    Its proxy configuration is part of today's setup, unless the log contradicts it or it was added after the fit.
+    Its proxy configuration is part of today's setup, unless the log contradicts it or it was added or patched after the fit.
     """
-    if document.proxy:
+    if document.proxy and not document.proxy.reports("patched"):
         with suppress(Mistake):  # its options may depend on others that only `document` has
             streamed = {"streamed_above_ms": document.config.get("streamed_above_ms")}
             configured = _scenario(recording, streamed | dict(_drop_cookie(document.proxy.options)))

@@ -199,6 +199,7 @@ exit codes:
         chosen = self._choose_fix(found) if targets.patch or targets.scenario else None
         if chosen and targets.patch and has_patch(found, chosen) and (apply := format_apply_command(found.scenario.inputs, targets.patch)):
             yield f"Apply {name_fix(found, chosen)}, which is saved as {targets.patch}:", apply
+            yield from self._suggest_retest(found)
         others = sorted((fix for fix in found.fixes if fix is not chosen), key=lambda fix: fix.key != found.result.best)
         for fix in others:
             patch, verb = Path(f"fix-{fix.key}.patch"), "Or save" if chosen or fix is not others[0] else "Save"
@@ -214,3 +215,10 @@ exit codes:
             yield "Only if you accept its harm, save the alternative:", command_line([*same, "--fix", "alternative", *saving])
         if self.screen.is_terminal and not self.options["open"]:
             yield "See this report with all checks in the browser:", command_line([*same, "--open"])
+
+    def _suggest_retest(self, found: "FixSearch") -> Iterator[tuple[str, str]]:
+        """The patched file may have another strategy than the one that wrote the log."""
+        setup = found.scenario.inputs.setup
+        if setup and self.options["recording"]:
+            options = {**self.options, "today_strategy": self.options["today_strategy"] or setup.current().strategy}
+            yield "Then test the patched file, naming the strategy that wrote the log:", command_line(["stress", *repeat_suite(options)])
