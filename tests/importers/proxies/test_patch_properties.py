@@ -92,4 +92,4 @@ def test_a_patched_file_reads_back_as_simulated_and_keeps_its_other_lines(name, 
             assert_reads_back(document, config, setup, after)
             assert_rest_stays(content, after)
             patched += 1
-    assert patched or name.endswith("on one line")  # that line has a secret
+    assert patched or name.endswith(("on one line", "in flow style"))  # a secret shares its line with the settings

@@ -21,7 +21,7 @@ _SETTINGS = re.compile(
     # HAProxy
     r"defaults|frontend|backend|bind|mode|balance|hash_(?:type|balance_factor)|(?:no_)?option|retry_on|(?:default|use)_backend|log|"
     r"default_server|server_template|maxconn|fullconn|http_reuse|cookie|stick|stick_table|compression|nbthread|monitor_uri|acl_\w{1,40}_path(?:_beg|_end)?|"
-    r"http_request_disable_l7_retry|http_check_(?:expect_status|send_meth|connect)|"
+    r"http_request_(?:disable_l7_retry|allow|deny|redirect_scheme)|src|ssl_fc|path_(?:beg|end)|http_check_(?:expect_status|send_meth|connect)|"
     # Caddy
     r"reverse_proxy|php_fastcgi|to|handle|handle_path|route|transport|lb_(?:policy|retries|retry_match)|fallback|encode|versions|method|"
     r"health_(?:uri|path|port|status|passes)|@\w{1,40}_path|unhealthy_\w{1,20}|tls_(?:server_name|trusted_ca_certs)|"
@@ -50,7 +50,7 @@ _STATEMENT_END = re.compile(r"""(?<=[;{}])|(?<=[\s,\[])(?=["']?[\w.-]{1,80}(?:["
 _WORD = re.compile(r"""[^\s"'`,;=()\[\]{}|&!]+""")
 _PIECE = re.compile(r"[A-Z]?[a-z]{1,20}(?:[A-Z][a-z]{1,20}){0,6}[0-9]{0,3}|[A-Z]{1,12}[0-9]{0,3}|[a-z][0-9][a-z]")
 _NUMBER = re.compile(r"(?:[0-9]{1,3}[hm]){0,2}[0-9]{1,7}[a-zA-Z]{0,2}")
-_SMALL_VALUE = re.compile(r"true|false|on|off|auto|[0-9]{1,3}(?:\.[0-9]{1,3})?|[0-9.]{1,6}(?:ms|[smhdkKM%])")
+_SMALL_VALUE = re.compile(r"true|false|on|off|auto|GET|HEAD|OPTIONS|PUT|DELETE|[0-9]{1,3}(?:\.[0-9]{1,3})?|[0-9.]{1,6}(?:ms|[smhdkKM%])")
 _NUMBERED = re.compile(r"(?:[a-z]{1,2}|web|app|api|srv|box|node|host|rack|zone|server|http)[0-9]{1,2}|[0-9]{1,3}[a-z]{1,3}", re.I)
 """Such as web1, v2, 5xx or 16GB. Any other word with a number could be a password."""
 _IP_ADDRESS = re.compile(r"\b[0-9]{1,3}(?:\.[0-9]{1,3}){3}(?::[0-9]{1,5})?\b|\[[0-9a-f]{0,4}(?::[0-9a-f]{0,4}){2,7}\]")
