@@ -12,8 +12,11 @@ MAX_WORDS = 40
 
 ProductKey = Literal["nginx", "haproxy", "envoy", "caddy", "traefik"]
 PRODUCT_NAMES = {"nginx": "NGINX", "haproxy": "HAProxy", "envoy": "Envoy", "caddy": "Caddy", "traefik": "Traefik"}
-Scope = Literal["process", "inherited", "route", "pool"]
-"""Where a directive is: the global settings, a block that others share, the location or frontend, or the upstream or backend."""
+Scope = Literal["process", "inherited", "route", "pool", "outline"]
+"""Where a directive is: the global settings, a block that others share, the location or frontend, or the upstream or backend.
+
+The outline of all routes to an NGINX upstream sets no option. Only a patch needs it.
+"""
 
 Status = Literal["used", "approximated", "ignored"]
 Word = Annotated[str, Field(min_length=1, max_length=200)]

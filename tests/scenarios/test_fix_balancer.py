@@ -124,7 +124,6 @@ def test_no_remedy_repeats_unsafe_requests_unless_that_is_allowed(product):
 @pytest.mark.parametrize(
     ("product", "anchor", "line"),
     [
-        ("nginx", "location / {\n", "proxy_next_upstream off;"),
         ("nginx", "location / {\n", "proxy_next_upstream_tries 1;"),
         ("haproxy", "backend shop\n", "retries 0"),
         ("haproxy", "backend shop\n", "retry-on none"),

@@ -126,6 +126,13 @@ def test_access_rules_and_upload_limits_apply(visitor, url, monkeypatch, setting
 
 
 @pytest.mark.proof
+def test_the_log_chooses_the_route_also_if_the_file_is_added_later(visitor):
+    config = NGINX.replace("location / {", "location ~ ^/[a-z] { proxy_pass http://shop; proxy_read_timeout 3s; }\nlocation / {")
+    together = visitor.get(f"/api/scenarios/{with_log(visitor, config)['scenario']}/").json()
+    later = created(visitor.post(CONFIG, {"file": file(config), "scenario": with_log(visitor)["scenario"]}))
+    assert [scenario["config"]["retries"]["try_timeout_ms"] for scenario in (together, later)] == [3000, 3000]
+
+
 def test_a_scenario_on_a_private_recording_is_shared_only_after_confirmation(visitor):
     fields = {"scenario": with_log(visitor)["scenario"], "visibility": "public"}
     assert visitor.post(CONFIG, {"file": file(NGINX), **fields}).json()["field"] == "confirm"

@@ -9,6 +9,7 @@ from simulator.engine.words import N_
 from simulator.importers.proxies.comparison import Matcher, behaviour, fates, flat, servers_of
 from simulator.importers.proxies.derivation import Derived, name_of, nested
 from simulator.importers.proxies.new_ports import adopt_ports
+from simulator.importers.proxies.nginx.outline import drop_outline
 from simulator.importers.proxies.plan import Edit, Goal, Plan
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.releases import note_requirement
@@ -111,8 +112,11 @@ def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], se
     if origin is None or document.system != "load_balancer":
         return None
     product, config = PRODUCTS[origin.product], config_of(wanted)
-    has_file = setup is not None and setup.product == origin.product and setup.selection.directives == origin.directives
-    plan = Plan(origin.directives, setup.selection.originals if setup and has_file else list_examples(origin), product.key)
+    setup = setup and setup.follow_origin(origin)
+    origin = origin.model_copy(update={"directives": drop_outline(origin.directives)})  # only a patch covers the other routes
+    has_file = setup is not None and setup.product == origin.product and drop_outline(setup.selection.directives) == origin.directives
+    originals = setup.selection.originals if setup and has_file else list_examples(origin)
+    plan = Plan(origin.directives, originals[: len(origin.directives)], product.key)
     plan.learn(origin.report, setup.selection if setup and has_file else None)
     try:
         goal, in_file = make_goal(origin, config)

@@ -57,6 +57,7 @@ class Derived:
     """options: by dotted path. servers: empty if they are discovered at run time. strategy: as the file would name it.
 
     hash: the value for Mapping.hash, if a log can supply the key. variants: by strategy, the options that the product's version implies.
+    routes: the retry settings and timeouts of each route, where a patch covers them all.
     """
 
     options: Json = field(default_factory=dict)
@@ -65,6 +66,7 @@ class Derived:
     hash: str | None = None
     findings: list[Finding] = field(default_factory=list)
     variants: dict[str, Json] = field(default_factory=dict)
+    routes: Sequence[Mapping[str, Words]] = ()
 
 
 class Reader:

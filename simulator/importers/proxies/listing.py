@@ -130,7 +130,9 @@ def _note_servers(document: ScenarioDocument, plan: Plan, goal: Goal) -> Iterato
 
 
 def _note_reach(origin: ProxyOrigin, plan: Plan) -> Iterator[Phrase]:
-    """The simulation sends all requests through one route."""
+    """The simulation sends all requests through one route. With an outline, the writer covers the others."""
+    if any(directive.scope == "outline" for directive in origin.directives):
+        return
     if not (origin.reports("same_route") or origin.reports("other_route")):
         return
     scopes = {"route" if origin.product == "caddy" else step.directive.scope for step in plan.steps if step.is_changed}

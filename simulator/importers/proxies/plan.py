@@ -79,6 +79,7 @@ class Plan:
 
     is_patch: a program applies the edits, so they must be complete, safe as they are, and as few as possible.
     is_incomplete: they need a block that the file lacks. file_text: that of the user's files, whose names new blocks must not take.
+    balancers: how many the scenario has, which the user may have corrected.
     withheld: why no patch may be written, if so. It is a sentence that also says what would allow one.
     findings: the report on the file. host, is_https and siblings are as in a Selection.
     """
@@ -88,6 +89,7 @@ class Plan:
         self.notes: list[Phrase] = []
         self.is_patch = self.is_incomplete = False
         self.file_text = ""
+        self.balancers = 1
         self.withheld: Phrase | None = None
         self.findings: list[Finding] = []
         self.host, self.is_https = "", False
@@ -113,8 +115,9 @@ class Plan:
         return next(each for number in count(1) if (each := f"{name}{number if number > 1 else ''}") not in self.file_text)
 
     def find(self, *keys: str) -> list[Step]:
-        """The file's directives with one of these keys."""
-        return [step for step in self.steps if not step.is_added and self._key(step.directive.words) in keys]
+        """The file's directives with one of these keys, apart from those of an outline."""
+        steps = (step for step in self.steps if not step.is_added and step.directive.scope != "outline")
+        return [step for step in steps if self._key(step.directive.words) in keys]
 
     def add(self, scope: Scope, words: Words) -> None:
         """Add a directive to the block of `scope`."""

@@ -61,6 +61,7 @@ def plan_patch(document: ScenarioDocument, config: Config, setup: ProxySetup | N
     else:
         plan = Plan(origin.directives, list_examples(origin), product.key)
     plan.is_patch = True
+    plan.balancers = _get_options(document).balancers.count
     plan.file_text = b"\n".join(setup.files.values()).decode("latin-1") if setup else ""
     plan.learn(origin.report, setup.selection if setup else None)
     goal, _in_file = make_goal(origin, config, match_by_position)
@@ -84,8 +85,21 @@ def import_again(document: ScenarioDocument, config: Config, derived: Derived) -
     strategy = derived.options["strategy"]
     if isinstance(strategy, dict) and strategy.get("method") == "consistent":
         strategy["server_hashes"] = _list_hashes(origin, count)
+    if origin.product == "nginx" and not _gains_zone(origin, derived):
+        derived.options |= {f"balancers.{name}": getattr(_get_options(document).balancers, name) for name in ("count", "placement")}
     clients = Clients(_find_client_timeout(origin, config), has_keys=bool(origin.options.get("recorded_sources")))
     return combine(config, derived, clients, has_actions=True, findings=[])
+
+
+def _get_options(document: ScenarioDocument) -> Config:
+    assert isinstance(document.options, Config), "it has an origin"
+    return document.options
+
+
+def _gains_zone(origin: ProxyOrigin, derived: Derived) -> bool:
+    """Otherwise the number of NGINX's balancers is a fact, which the user knows better than the file."""
+    has_zone = any(directive.words[0] == "zone" for directive in origin.directives)
+    return not has_zone and any(found.reason == "shared_state" for found in derived.findings)
 
 
 def _list_hashes(origin: ProxyOrigin, count: int) -> str:

@@ -193,6 +193,13 @@ REASONS = {
         "ignored",
         N_("No reuse is assumed. Before NGINX 1.29.7 it needs proxy_http_version 1.1 and an empty Connection header."),
     ),
+    "no_keepalive": Reason(
+        "approximated", N_("No connection reuse is assumed, as before NGINX 1.29.7. For a later version, set keep_alive.on.")
+    ),
+    "pool_not_read": Reason(
+        "ignored", N_("The servers may be defined in a file that was not read. Use the output of nginx -T to have them all."), True
+    ),
+    "unused_upstream": Reason("ignored", N_("No route in this file uses the upstream, so it may serve no requests."), True),
     "unknown_target": Reason(
         "ignored", N_("The target is a variable whose value is not in the file, so it is unknown which servers get these requests."), True
     ),

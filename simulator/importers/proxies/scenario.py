@@ -45,6 +45,7 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
 
     recording: the one that the scenario replays, if any. Only then can its methods, durations and client hashes be used.
     """
+    setup = setup.follow_traffic(recording.count_paths()) if recording else setup
     document = parse(dict(scenario) if scenario is not None else _example(setup))
     old = document.options
     if not isinstance(old, Config):

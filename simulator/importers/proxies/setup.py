@@ -1,13 +1,15 @@
 """A proxy's setup for one upstream, read from its configuration file."""
 
 import io
-from collections.abc import Callable, Iterable
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import BinaryIO
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Derived, Json, name_of
+from simulator.importers.proxies.nginx.outline import find_position
+from simulator.importers.proxies.nginx.selection import Configuration as NginxConfiguration
 from simulator.importers.proxies.nginx.selection import server_hash
 from simulator.importers.proxies.products import PRODUCTS, Configuration
 from simulator.importers.proxies.reasons import finding
@@ -28,12 +30,16 @@ MAIN = ""
 
 @dataclass(frozen=True, repr=False)
 class ProxySetup:
-    """It holds the user's own lines and addresses, so only `origin` may be stored. files: the content of each, by its path."""
+    """It holds the user's own lines and addresses, so only `origin` may be stored. files: the content of each, by its path.
+
+    wanted: the upstream that the user named, if any.
+    """
 
     product: ProductKey
     selection: Selection
     files: dict[str, bytes] = field(default_factory=dict)
     include_root: Path | None = None
+    wanted: str | None = None
 
     @property
     def included_paths(self) -> list[Path]:
@@ -49,6 +55,21 @@ class ProxySetup:
     def warnings(self) -> list[Phrase]:
         """What is not simulated and may matter. A scenario has more: see `warnings_of`."""
         return warnings_in(self.origin(self.derive(EXAMPLE_CLIENTS)).report)
+
+    def follow_traffic(self, requests: Mapping[str, int]) -> "ProxySetup":
+        """The setup with the settings of the NGINX route that gets most of the requests, which are counted by path. Raises Mistake."""
+        if self.product != "nginx" or not requests:
+            return self
+        configuration = parse_files(self.files, self.include_root)[1]
+        assert isinstance(configuration, NginxConfiguration)
+        return replace(self, selection=select(configuration, self.upstream, configuration.find_busiest(self.wanted, requests)))
+
+    def follow_origin(self, origin: ProxyOrigin) -> "ProxySetup":
+        """The setup with the settings of the route that a scenario was imported with."""
+        position = find_position(origin.directives)
+        if position is None or position == find_position(self.selection.directives):
+            return self
+        return replace(self, selection=select(parse_files(self.files, self.include_root)[1], self.upstream, position))
 
     def derive(self, clients: int = 0) -> Derived:
         """The options for a scenario with so many sources."""
@@ -97,11 +118,18 @@ def read(file: BinaryIO, filename: str, upstream: str | None = None, include_roo
     """
     files = {MAIN: file.read(MAX_BYTES + 1)}
     product, configuration = parse_files(files, include_root)
-    selection = configuration.select(upstream)
+    return ProxySetup(product, select(configuration, upstream), files, include_root, upstream)
+
+
+def select(configuration: Configuration, upstream: str | None, position: int | None = None) -> Selection:
+    """What applies to an upstream. position: that of one of its routes, which only NGINX lets the caller choose."""
+    selection = (
+        configuration.select(upstream, position) if isinstance(configuration, NginxConfiguration) else configuration.select(upstream)
+    )
     selection.findings += list(find_role_checks(check_settings(selection), selection.addresses))
     if repeated := len(selection.addresses) - len(set(selection.addresses)):
         selection.findings.append(finding(ADDRESS, "repeated_address", count=repeated))
-    return ProxySetup(product, selection, files, include_root)
+    return selection
 
 
 def upstreams(file: BinaryIO, filename: str, include_root: Path | None = None) -> list[str]:

@@ -9,6 +9,7 @@ import pytest
 import simulator.scenarios
 from simulator.answers.fix.patch import write_patch, write_scenario_patch
 from simulator.importers.proxies.listing import list_notes
+from simulator.importers.proxies.nginx.outline import drop_outline
 from simulator.reports.fix.model import Change, Fix
 from simulator.scenarios.document import merged, parse
 from simulator.scenarios.mistake import Phrase
@@ -41,10 +42,10 @@ def test_warnings_are_comments_above_the_diff(command, tmp_path):
     document, setup = import_file(content)
     fix = make_fix(fix_config(document, "least connections"), Phrase("Mind {what}.", what="the\n--- a/gap"), "Second.")
     patch = write_patch(document, fix, setup, "/etc/nginx/shop.conf")
-    assert patch.startswith(b"# Mind the --- a/gap.\n# Second.\n--- a/shop.conf\n+++ b/shop.conf\n@@ -1,3 +1,4 @@\n")
+    assert patch.startswith(b"# Mind the --- a/gap.\n# Second.\n--- a/shop.conf\n+++ b/shop.conf\n@@ -1,3 +1,5 @@\n")
     (tmp_path / "shop.conf").write_bytes(content)
     run_patch(patch, tmp_path, command)
-    assert (tmp_path / "shop.conf").read_bytes() == content.replace(b"{\n", b"{\n  least_conn;\n")
+    assert (tmp_path / "shop.conf").read_bytes() == content.replace(b"{\n", b"{\n  zone shop_state 256k;\n  least_conn;\n")
 
 
 def test_the_header_has_the_changes_and_the_tests_that_still_fail():
@@ -60,6 +61,9 @@ def test_the_header_has_the_changes_and_the_tests_that_still_fail():
 def test_the_notes_say_which_changes_reach_other_routes(remedy, is_shared):
     routes = "location / { proxy_pass http://shop; }\nlocation /b { proxy_pass http://shop; }"
     document, _setup = import_file(f"upstream shop {{\nserver a:80;\nserver b:80;\n}}\nserver {{\n{routes}\n}}\n")
+    assert not list_notes(document, fix_config(document, "least connections", "statuses"))
+    earlier = document.proxy.model_copy(update={"directives": drop_outline(document.proxy.directives)})
+    document = document.model_copy(update={"proxy": earlier})
     notes = " ".join(list_notes(document, fix_config(document, remedy)))
     assert ("also apply to them" in notes, "do not reach the other routes" in notes) == (is_shared, not is_shared)
 

@@ -80,7 +80,7 @@ def test_a_patched_file_reads_back_as_simulated_and_keeps_its_other_lines(name, 
         except Withheld:
             continue
         except Mistake as error:
-            assert "not in the file" in str(error)
+            assert isinstance(error, Withheld) or "not in the file" in str(error)
             continue
         assert read_back(document, config) == config
         if list_lines(document, config):

@@ -21,6 +21,7 @@ LAYOUTS = {
         ("least connections", "statuses", "max_fails"),
         """
          upstream shop {  # the shop
+        +\tzone shop_state 256k;
         +\tleast_conn;
         -\tserver a:80    weight=2;  # large
         +\tserver a:80    weight=2 max_fails=3 fail_timeout=5s;  # large
@@ -39,11 +40,11 @@ LAYOUTS = {
         """,
     ),
     "nginx, blocks on one line": (
-        ("least connections", "attempt timeout", "max_fails"),
+        ("least connections", "attempt timeout", "no max_fails"),
         """
         -upstream shop { server a:80; server a:80; }
         -server { location / { proxy_pass http://shop; } }
-        +upstream shop { least_conn; server a:80 max_fails=3 fail_timeout=5s; server a:80 max_fails=3 fail_timeout=5s; }
+        +upstream shop { zone shop_state 256k; least_conn; server a:80 max_fails=0; server a:80 max_fails=0; }
         +server { location / { proxy_read_timeout 1500ms; proxy_pass http://shop; } }
         """,
     ),
@@ -55,22 +56,6 @@ LAYOUTS = {
            fastcgi_pass php;
         +  fastcgi_next_upstream error timeout http_500 http_503;
         +  fastcgi_next_upstream_tries 2;
-         }
-        """,
-    ),
-    "nginx, a target in a variable": (
-        ("connection limit",),
-        """
-        +upstream backend_pool {
-        +  server shop:8080 max_conns=8;
-        +}
-        +
-         server {
-           location / {
-             set $shop http://shop:8080;
-        -    proxy_pass $shop;
-        +    proxy_pass http://backend_pool;
-           }
          }
         """,
     ),
@@ -213,6 +198,7 @@ def test_patch_and_git_keep_the_bytes_of_a_windows_file(command, name, tmp_path)
     (tmp_path / name).write_bytes(content)
     run_patch(make_patch(document, fix_config(document, "no max_fails", "attempt timeout"), setup, name).diff, tmp_path, command)
     expected = content.replace(b":80;", b":80 max_fails=0;").replace(b"shop;", b"shop;\r\n    proxy_read_timeout 1500ms;")
+    expected = expected.replace(b"shop {", b"shop {\r\n  zone shop_state 256k;")
     assert (tmp_path / name).read_bytes() == expected
 
 
@@ -239,7 +225,7 @@ def test_included_files_are_patched_and_a_shared_one_stays(is_dump, tmp_path):
     patch = make_patch(document, fix_config(document, "least connections", "attempt timeout"), setup, "nginx/nginx.conf")
     assert site.read_text() == INCLUDING["sites-enabled/all"]
     run_patch(patch.diff, root if is_dump else tmp_path)
-    assert (root / "pools.conf").read_text() == INCLUDING["pools.conf"].replace("shop {", "shop {\n  least_conn;")
+    assert (root / "pools.conf").read_text() == INCLUDING["pools.conf"].replace("shop {", "shop {\n  zone shop_state 256k;\n  least_conn;")
     assert (root / "timeouts.conf").read_text() == INCLUDING["timeouts.conf"]
     assert site.read_text().endswith("/shop {\n  proxy_read_timeout 1500ms;\n  proxy_buffering off;\n  proxy_pass http://shop;\n}\n")
     assert "were copied" in patch.notes[0] and ["/etc/nginx" in note for note in patch.notes[1:]] == [True] * is_dump
@@ -250,7 +236,7 @@ def test_another_file_is_refused_but_edited_comments_are_not(tmp_path):
     assert "not the configuration" in refusal(FILES["plain"], imported=NGINX)
     document, _setup = import_file(NGINX)
     patched = patch_file(document, fix_config(document, "least connections"), read(b"# new\n\n" + NGINX), tmp_path)
-    assert patched == b"# new\n\n" + NGINX.replace(b"shop {\n", b"shop {\n  least_conn;\n")
+    assert patched == b"# new\n\n" + NGINX.replace(b"shop {\n", b"shop {\n  zone shop_state 256k;\n  least_conn;\n")
 
 
 @pytest.mark.parametrize("content", [NGINX.decode().encode("utf-16"), NGINX.replace(b"\n", b"\r"), gzip.compress(NGINX, mtime=0)])
@@ -293,7 +279,7 @@ def test_envoy_in_json_stays_json_with_its_indentation(tmp_path):
 def test_one_server_stands_for_many_that_change_alike():
     document, _setup = import_file(NGINX.replace(b"server b:80;", b"server b:80; server c:80;"))
     lines = list_lines(document, fix_config(document, "no max_fails", "attempt timeout"))
-    assert [line.kind for line in lines] == ["context", "remove", "add", "place", "gap", "context", "add"]
+    assert [line.kind for line in lines] == ["context", "add", "remove", "add", "place", "gap", "context", "add"]
 
 
 def test_lines_and_notes_for_display():
@@ -301,12 +287,13 @@ def test_lines_and_notes_for_display():
     config = fix_config(document, "least connections", "attempt timeout")
     assert list_lines(document, config) == [
         ("context", "upstream shop {"),
+        ("add", "    zone shop_state 256k;"),
         ("add", "    least_conn;"),
         ("gap", ""),
-        ("context", "location / {"),
+        ("context", "location / {  # line 6"),
         ("add", "    proxy_read_timeout 1500ms;"),
     ]
-    assert [note.split()[:2] for note in list_notes(document, config)] == [["Other", "routes"], ["Lines", "in"], ["The", "shorter"]]
+    assert [note.split()[:2] for note in list_notes(document, config)] == [["The", "response"], ["The", "shorter"]]
 
 
 @pytest.mark.parametrize(

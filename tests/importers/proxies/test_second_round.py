@@ -1,11 +1,9 @@
 """A scenario with a fix describes the patched file, so a second patch starts from that file."""
 
-import io
 import random
 
 import pytest
 
-from simulator.importers import proxies
 from simulator.importers.proxies.listing import list_lines
 from simulator.importers.proxies.patching.patch import make_patch
 from simulator.importers.proxies.patching.record import record_patch
@@ -75,11 +73,3 @@ def test_new_servers_must_be_entered_before_a_second_patch(tmp_path):
         make_patch(fixed, second, read(apply_patch(document, first, setup, tmp_path)), "a")
     entered = patch_file(document, first, setup, tmp_path).replace(b"192.0.2.", b"10.0.0.")
     assert make_patch(fixed, second, read(entered), "a").diff.count(b"\n+ ") == 1
-
-
-def test_an_upstream_block_of_the_first_patch_is_not_listed_again(tmp_path):
-    document, setup = import_file("server {\n  location / {\n    proxy_pass http://shop:80;\n  }\n}\n")
-    first = fix_config(document, "least connections")
-    fixed, patched = use_as_setup(document, first), patch_file(document, first, setup, tmp_path)
-    assert proxies.upstreams(io.BytesIO(patched), "a") == [fixed.proxy.upstream]
-    assert list_changed(fixed, fix_config(fixed, "round robin")) == [("remove", "least_conn;")]

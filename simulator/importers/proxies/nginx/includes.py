@@ -2,6 +2,7 @@
 
 import glob
 import io
+import os
 import posixpath
 import re
 from dataclasses import replace
@@ -25,8 +26,10 @@ _INCLUDE_COST = 200
 """What each inclusion adds to the expanded size, so that empty files cannot be included without end."""
 _HEADER = re.compile(r"^# configuration file (.+):[ \t]*\n", re.M)
 _MESSAGE = re.compile(r"^(?:nginx: |\d{4}/\d\d/\d\d \d\d:\d\d:\d\d \[).*$", re.M)
-_STOCK = re.compile(r"(?:^|/)(?:mime\.types|(?:fastcgi|uwsgi|scgi)_params|fastcgi\.conf|modules(?:-enabled)?/\*\.conf)$")
-"""Files of the distribution that contain nothing about balancing."""
+_STOCK = re.compile(
+    r"(?:^|/)(?:mime\.types|(?:fastcgi|uwsgi|scgi)_params|fastcgi\.conf|modules(?:-enabled)?/\*\.conf|options-ssl-nginx\.conf)$"
+)
+"""Files of the distribution and of Certbot that contain nothing about balancing."""
 _INSTALLED = re.compile(r"^(?:/usr/local)?/etc/nginx/|^/usr/local/(?:openresty/)?nginx/conf/")
 
 
@@ -46,7 +49,7 @@ class Includes:
         self.findings: dict[tuple[str, int], Finding] = {}
 
     def tree(self) -> list[Node]:
-        """The main file with each `include` replaced by the directives of its files."""
+        """The main file with each `include` replaced by the directives of its files. One whose files were not read stays."""
         path = self._main_path
         return self._expanded(parse(self._main, redaction.file_label(path, 1) if path else "", path), (path,), 0)
 
@@ -56,7 +59,9 @@ class Includes:
             if depth > MAX_DEPTH:
                 raise syntax_error(node.label, node.line, N_("blocks are nested too deeply."))
             if node.name == "include" and len(node.raw) == 2:
-                for path in self._paths(node):
+                paths = self._paths(node)
+                result += [node] if paths is None else []
+                for path in paths or ():
                     if path in chain:
                         raise syntax_error(node.label, node.line, N_("this file includes itself."))
                     result += self._expanded(self._nodes(path), (*chain, path), depth + 1)
@@ -64,20 +69,26 @@ class Includes:
                 result.append(replace(node, block=self._expanded(node.block, chain, depth + 1)) if node.block else node)
         return result
 
-    def _paths(self, node: Node) -> list[str]:
+    def _paths(self, node: Node) -> list[str] | None:
+        """None if the files are not available."""
         pattern = node.arguments[0]
         if _STOCK.search(pattern):
             return []
         if pattern not in self._matches:
             self._matches[pattern] = self._in_dump(pattern) if self._embedded else self._on_disk(pattern)
         paths = self._matches[pattern]
-        is_complete = bool(paths) or (len(self._embedded) > 1 and glob.has_magic(pattern))
+        is_complete = bool(paths) or (glob.has_magic(pattern) and (len(self._embedded) > 1 or self._has_folder(pattern)))
         self.findings[node.label, node.line] = (
             finding("include …", "included", node.label, node.line, count=len(paths))
             if is_complete
             else finding("include …", "not_included", node.label, node.line)
         )
-        return paths
+        return paths if is_complete else None
+
+    def _has_folder(self, pattern: str) -> bool:
+        """An empty conf.d is usual, and hides nothing."""
+        whole = self._locate(pattern)
+        return whole is not None and os.path.isdir(posixpath.dirname(whole))
 
     def _in_dump(self, pattern: str) -> list[str]:
         whole = posixpath.normpath(posixpath.join(posixpath.dirname(self._main_path), pattern))
@@ -89,14 +100,19 @@ class Includes:
         paths = {posixpath.normpath(path): path for path in self._embedded}
         return [paths[path] for path in sorted(paths) if path.count("/") == whole.count("/") and fnmatchcase(path, whole)]
 
-    def _on_disk(self, pattern: str) -> list[str]:
-        """Only files below the root. A copy of /etc/nginx works too, since that prefix stands for the root."""
+    def _locate(self, pattern: str) -> str | None:
+        """Only below the root. A copy of /etc/nginx works too, since that prefix stands for the root."""
         if self._root is None:
-            return []
+            return None
         root = posixpath.abspath(self._root)
         whole = posixpath.normpath(posixpath.join(root, pattern if pattern.startswith(f"{root}/") else _INSTALLED.sub("", pattern)))
-        if not Path(whole).is_relative_to(root):
+        return whole if Path(whole).is_relative_to(root) else None
+
+    def _on_disk(self, pattern: str) -> list[str]:
+        whole = self._locate(pattern)
+        if whole is None or self._root is None:
             return []
+        root = posixpath.abspath(self._root)
         found = islice(glob.iglob(posixpath.relpath(whole, root), root_dir=root), MAX_FILES + 1)
         return [str(path) for path in sorted(Path(root, name) for name in found) if path.is_file()]
 

@@ -10,6 +10,8 @@ def derive_keep_alive(reader: Reader, milliseconds: Parser) -> None:
     """NGINX has one pool for all servers of an upstream, and the simulator one for each."""
     pool = reader.last("keepalive")
     size = reader.value(pool, pool.words[-1], counts()) if pool else None
+    if pool is None and reader.all("upstream"):
+        reader.assume("keepalive", "no_keepalive")
     if pool is None or not size:
         return
     module = next((directive.words[0].removesuffix("_pass") for directive in reader.all("*_pass")), "")

@@ -23,7 +23,7 @@ from simulator.importers.proxies.derivation import (
     first_choice,
     statuses,
 )
-from simulator.importers.proxies.nginx import vocabulary
+from simulator.importers.proxies.nginx import outline, vocabulary
 from simulator.importers.proxies.nginx.keep_alive import derive_keep_alive
 from simulator.importers.proxies.redaction import UNREADABLE
 from simulator.importers.proxies.selection import Words
@@ -64,7 +64,8 @@ _TIMES, _POSITIVE_TIMES = Range(milliseconds, 0, DAY_MS), Range(milliseconds, 1,
 
 def derive(directives: Sequence[Directive], clients: int) -> Derived:
     """The options, the servers and the report."""
-    reader = Reader(directives, vocabulary.key, clients)
+    reader = Reader(outline.drop_outline(directives), vocabulary.key, clients)
+    reader.derived.routes = outline.list_settings(directives)
     reader.set({"equal_weights": True, "detection_ms": NEVER_MS})
     for header in (*reader.all("events"), *reader.all("server_block"), *reader.all("location"), *reader.all("upstream")):
         reader.skip(header)

@@ -3,14 +3,17 @@
 import ipaddress
 import re
 import zlib
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
+from math import inf
 from pathlib import Path
-from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.importers.proxies import redaction
 from simulator.importers.proxies.nginx import vocabulary
+from simulator.importers.proxies.nginx.doubts import find_long_lived, may_be_upstream
 from simulator.importers.proxies.nginx.includes import Includes
+from simulator.importers.proxies.nginx.locations import Locations, Route
+from simulator.importers.proxies.nginx.outline import draw_outline
 from simulator.importers.proxies.nginx.syntax import Node
 from simulator.importers.proxies.nginx.unread import unread
 from simulator.importers.proxies.nginx.variables import Variables
@@ -19,20 +22,12 @@ from simulator.importers.proxies.redaction import ADDRESS, NAME, OMITTED
 from simulator.importers.proxies.selection import Original, Selection, Words, choose
 from simulator.importers.proxies.source import syntax_error
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.proxy_origin import Scope
+from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, Scope
 
 MAX_ROUTES = 5000
 
-_PASSES = {f"{module}_pass" for module in vocabulary.MODULES}
 _CONTAINERS = ("http", "stream", "server", "location", "if", "limit_except")
 _ROUTES_COMPARED = 50
-
-
-class Route(NamedTuple):
-    """A `*_pass` directive and the blocks around it, outermost first."""
-
-    node: Node
-    blocks: tuple[Node, ...]
 
 
 class Configuration:
@@ -41,6 +36,7 @@ class Configuration:
     def __init__(self, text: str, include_root: Path | None, files: dict[str, bytes] | None = None) -> None:
         self._includes = Includes(text, include_root, files)
         self._top = self._includes.tree()
+        self._locations = Locations(self._top)
         self._upstreams: dict[str, Route] = {}
         self._zones: dict[tuple[str, str], Node] = {}
         self._routes: dict[str, list[Route]] = {}
@@ -49,7 +45,7 @@ class Configuration:
         for node, blocks in self._nodes:
             self._index(node, blocks)
         self._by_lower_case = {name.lower(): name for name in self._upstreams}
-        routes = [route for route in self._nodes if route.node.name in _PASSES and len(route.node.raw) > 1]
+        routes = [route for route in self._nodes if route.node.name in vocabulary.PASSES and len(route.node.raw) > 1]
         if len(routes) > MAX_ROUTES:
             sentence = N_("The configuration has more than {most:,} proxy_pass directives. Use the file of one site.")
             raise Mistake("file", Phrase(sentence, most=MAX_ROUTES), status=413)
@@ -75,9 +71,9 @@ class Configuration:
             )
         raise Mistake("file", N_("The NGINX configuration has no upstream block or proxy_pass."))
 
-    def select(self, wanted: str | None) -> Selection:
-        """The directives of one upstream and of the location that passes to it: `location /` if there is one, else the first."""
-        name = choose(self.names(), wanted, self._upstreams)
+    def select(self, wanted: str | None, position: int | None = None) -> Selection:
+        """The directives of one upstream and of one of its routes: that at `position`, or else the one likely to carry most traffic."""
+        name = choose(self.names(), wanted, self._list_likely())
         selection = Selection(name, findings=list(self._includes.findings.values()))
         selection.log_formats = [
             "".join(word for word in node.arguments[1:] if not word.startswith("escape="))
@@ -85,7 +81,7 @@ class Configuration:
             if node.name == "log_format"
         ]
         routes, upstream = self._routes.get(name, []), self._upstreams.get(name)
-        route = self._main_route([route for route in routes if self._is_certain(route)] or routes)
+        route = routes[position] if position is not None and position < len(routes) else min(routes, key=self._rank, default=None)
         self._add_process(selection)
         context = route or self._upstreams[name]
         if stream := _stream_block(context):
@@ -103,6 +99,8 @@ class Configuration:
             selection.findings.append(finding(f"{node.name} {OMITTED}", "unknown_target", node.label, node.line))
         if route:
             self._add_pass(selection, route, routes)
+            self._add_outline(selection, route, routes)
+        self._add_doubts(selection, context, routes)
         for other, (node, _) in ({target: found[0] for target, found in self._routes.items()} | self._upstreams).items():
             if other != name and not (upstream and "$" in other):
                 selection.findings.append(finding(f"{node.name} {OMITTED}", "other_upstream", node.label, node.line))
@@ -110,18 +108,54 @@ class Configuration:
                 selection.others_logged_as += [_with_port(address, 80) for address in (servers if node.block else [other])]
         return selection
 
-    def _main_route(self, routes: list[Route]) -> Route | None:
-        """The route in `location /`, or in the named location that its `try_files` ends with, or else the first ordinary one."""
-        fallbacks = {
-            node.raw[-1]
-            for node, blocks in self._nodes
-            if node.name == "try_files" and blocks and (blocks[-1].name == "server" or _is_root(blocks[-1]))
-        }
-        located = [route for route in routes if route.blocks]
-        roots = [route for route in located if _is_root(route.blocks[-1])]
-        named = [route for route in located if route.blocks[-1].raw[-1].startswith("@") and route.blocks[-1].raw[-1] in fallbacks]
-        usual = [route for route in routes if not (route.blocks and ".well-known" in route.blocks[-1].raw[-1])]
-        return next(iter(roots or named or usual or routes), None)
+    def find_busiest(self, wanted: str | None, requests: Mapping[str, int]) -> int | None:
+        """The position of the route that gets most of the requests, which are counted by path. None if no route gets any.
+
+        Raises Mistake if the user named no upstream, and most requests pass to another.
+        """
+        name = choose(self.names(), wanted, self._list_likely())
+        routes = self._routes.get(name, [])
+        if not wanted:
+            everywhere = [route for found in self._routes.values() for route in found]
+            counted = zip(everywhere, self._locations.count_requests(everywhere, requests), strict=True)
+            own = {id(route.owner) for route in routes}
+            by_location = {id(route.owner): count for route, count in counted}
+            if 2 * sum(count for owner, count in by_location.items() if owner in own) < sum(by_location.values()):
+                choose(self.names(), None)
+        counts = self._locations.count_requests(routes, requests)
+        most = max(counts, default=0)
+        busiest = [position for position, count in enumerate(counts) if count == most > 0]
+        return min(busiest, key=lambda position: self._rank(routes[position]), default=None)
+
+    def _list_likely(self) -> list[str]:
+        """The upstream blocks, unless an address has a route that is as likely to carry the traffic as any of theirs."""
+        kinds = {name: min(map(self._locations.classify, routes)) for name, routes in self._routes.items()}
+        of_blocks = min((kind for name, kind in kinds.items() if name in self._upstreams), default=inf)
+        has_rival = any(kind <= of_blocks for name, kind in kinds.items() if name not in self._upstreams and "$" not in name)
+        return [] if has_rival else list(self._upstreams)
+
+    def _rank(self, route: Route) -> tuple[bool, int, bool]:
+        """Lower for a route that is likely to carry more traffic."""
+        is_conditional = bool(route.blocks) and route.blocks[-1] is not route.owner
+        return not self._is_certain(route), self._locations.classify(route), is_conditional
+
+    def _add_outline(self, selection: Selection, route: Route, routes: list[Route]) -> None:
+        shared = {id(other.owner) for name, found in self._routes.items() if name != selection.name for other in found}
+        for node, words in draw_outline(self._top, routes, route, shared, MAX_DIRECTIVES - len(selection.directives)):
+            _add(selection, "outline", node, words)
+
+    def _add_doubts(self, selection: Selection, context: Route, routes: list[Route]) -> None:
+        """context: the simulated route, or the upstream block if it has none."""
+        upstream = self._upstreams.get(selection.name)
+        if upstream:
+            hidden = [node for node in upstream.node.block or () if node.name == "include"]
+        else:
+            hidden = [context.node] if may_be_upstream(selection.name, context, self._top) else []
+        found = [(node, "pool_not_read") for node in hidden]
+        found += [(node, "upgrades") for node in find_long_lived(routes, self._top)]
+        if not routes and (self._routes or context.blocks) and not self._unresolved:
+            found.append((context.node, "unused_upstream"))
+        selection.findings += [finding(f"{node.name} {OMITTED}", reason, node.label, node.line) for node, reason in found]
 
     def _index(self, node: Node, blocks: tuple[Node, ...]) -> None:
         arguments = node.arguments if node.name == "upstream" else []
@@ -169,14 +203,13 @@ class Configuration:
         return found
 
     def _add_route(self, selection: Selection, route: Route, module: str) -> None:
-        server = next((block for block in route.blocks if block.name == "server"), None)
-        own = next((block for block in reversed(route.blocks) if block.name in ("location", "server")), None)
+        server, own = route.server, route.owner
         settings = self._settings(route, module)
         if server:
             _add(selection, "inherited", server, ["server_block"])
             self._add_listen(selection, server)
         if own:
-            _add(selection, "route", own, ["location", "/" if _is_root(own) else OMITTED] if own is not server else ["server_block"])
+            _add(selection, "route", own, vocabulary.redact_header(own.name, own.arguments))
         innermost = {node.name: (node, block) for node, block in settings}
         for node, block in settings:
             winner, level = innermost[node.name]
@@ -280,10 +313,6 @@ def _stream_block(route: Route) -> Node | None:
     return route.blocks[0] if is_snippet and "://" not in route.node.raw[1] else None
 
 
-def _is_root(block: Node) -> bool:
-    return len(block.raw) <= 3 and block.arguments in (["/"], ["^~", "/"])
-
-
 def _socket(listen: Node) -> str:
     return re.sub(r"^(?:\*|0\.0\.0\.0):", "", "".join(listen.arguments[:1]))
 
@@ -303,7 +332,7 @@ def _add(selection: Selection, scope: Scope, node: Node, words: Words | None = N
 
 
 def _add_upstream(selection: Selection, upstream: Node) -> None:
-    nodes = upstream.block or []
+    nodes = [node for node in upstream.block or () if node.name != "include"]
     servers = [node for node in nodes if node.name == "server"]
     for node in servers:
         if len(node.raw) < 2 or "server" in node.raw[1:]:

@@ -10,7 +10,7 @@ from simulator.importers.proxies.redaction import OMITTED
 from simulator.scenarios.proxy_origin import Finding
 
 _READ_ELSEWHERE = re.compile(
-    r"http|stream|events|server|location|upstream|listen|set|map|split_clients|geo|limit_(?:req|conn)_zone|\*_pass|\*_keep_conn|"
+    r"http|stream|events|server|location|upstream|include|listen|set|map|split_clients|geo|limit_(?:req|conn)_zone|\*_pass|\*_keep_conn|"
     + "|".join(vocabulary.PROCESS)
 )
 _HARMLESS = re.compile(

@@ -24,7 +24,7 @@ class Variables:
         self._assigned: dict[int, tuple[Values, Values]] = {}
         for node, blocks in nodes:
             if node.name in _TABLES and node.block and len(node.raw) > 1:
-                entries = [entry.arguments[0] for entry in node.block if len(entry.raw) == 2]
+                entries = [entry.arguments[0] for entry in node.block if len(entry.raw) == 2 and entry.name != "include"]
                 self._tables[_name(node.arguments[-1])] = list(dict.fromkeys(entries))[:MAX_VALUES]
             elif _is_set(node):
                 self._in_server.setdefault(id(_server(blocks)), {}).setdefault(_name(node.arguments[0]), []).append(node.arguments[1])

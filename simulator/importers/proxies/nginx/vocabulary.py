@@ -1,6 +1,7 @@
 """The NGINX directives that concern balancing, and what may be stored of each."""
 
 import re
+from collections.abc import Iterable
 
 from simulator.importers.proxies import redaction
 from simulator.importers.proxies.derivation import assignments
@@ -8,6 +9,7 @@ from simulator.importers.proxies.redaction import ADDRESS, OMITTED, UNREADABLE
 from simulator.importers.proxies.selection import Words
 
 MODULES = ("proxy", "fastcgi", "uwsgi", "scgi", "grpc", "memcached")
+PASSES = {f"{module}_pass" for module in MODULES}
 METHODS = ("least_conn", "ip_hash", "hash", "random", "least_time", "fair", "consistent_hash")
 CONDITIONS = (
     "error",
@@ -137,6 +139,20 @@ def redacted(name: str, arguments: Words) -> list[str]:
         size = [redaction.number(first)] if name == "queue" else ["type=tcp"] if name == "check" and _checks_by_tcp(arguments) else []
         return [name, *size, *_parameters(name, arguments)]
     return [redaction.keyword(name), *([OMITTED] if arguments else [])]
+
+
+def redact_header(name: str, arguments: Words) -> list[str]:
+    """The line that opens a server or a location."""
+    if name == "server":
+        return ["server_block"]
+    return [name, "/" if arguments in (["/"], ["^~", "/"]) else OMITTED]
+
+
+def list_supported(module: str, conditions: Iterable[str]) -> list[str]:
+    """The retry conditions that the module accepts."""
+    if module in ("fastcgi", "uwsgi", "scgi"):
+        return [name for name in conditions if name not in ("http_502", "http_504")]
+    return [name for name in conditions if module != "memcached" or not name.startswith("http_")]
 
 
 def zone_of(arguments: Words) -> str:

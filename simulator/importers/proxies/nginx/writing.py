@@ -1,14 +1,17 @@
 """Writes load balancer options as NGINX directives."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import partial
 from itertools import count
+from math import inf, isclose
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import MAX_RETRIES, Json, Server, retried
-from simulator.importers.proxies.nginx import vocabulary
+from simulator.importers.proxies.nginx import outline, vocabulary
 from simulator.importers.proxies.nginx.options import FAIL_TIMEOUT_MS, MAX_FAILS, MEANINGS
+from simulator.importers.proxies.nginx.placement import list_changed_blocks
+from simulator.importers.proxies.nginx.reach import reach_routes
 from simulator.importers.proxies.plan import Edit, Goal, Plan, Step, addition, line_edits, time_text, with_assignments
 from simulator.importers.proxies.redaction import ADDRESS, OMITTED, UNREADABLE, example_address
 from simulator.importers.proxies.selection import Original, Words
@@ -16,8 +19,12 @@ from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.proxy_origin import Scope
 
 NEW_UPSTREAM, NEW_ZONE = "backend_pool", "backend_rate"
-_WITHOUT_GATEWAY_STATUSES = ("fastcgi", "uwsgi", "scgi")
 _HEADERS = ("upstream", "location", "server_block", "events", "stream")
+_NO_UPSTREAM = N_(
+    "More servers and changes to the upstream are left out, because the route passes to an address. "
+    "Move the address into an upstream block, and set the Host header that the server expects."
+)
+_OWN_RETRIES = N_("Other retry conditions are left out, because they would override the route's {directive}. Change it to allow them.")
 
 
 def method_of(strategy: Json, is_stream: bool = False) -> Words | None:
@@ -43,11 +50,17 @@ def method_of(strategy: Json, is_stream: bool = False) -> Words | None:
 
 def write(plan: Plan, goal: Goal) -> bool:
     """Plan the changes. False if NGINX has nothing like the wanted strategy."""
+    if plan.is_patch:
+        _share_state(plan, goal)
     has_strategy = _strategy(plan, goal)
     _servers(plan, goal)
-    _workers(plan, goal)
     _retries(plan, goal)
     _rate_limit(plan, goal)
+    if plan.is_patch:
+        reach_routes(plan, goal)
+        _check_patch(plan)
+    else:
+        _workers(plan, goal)
     return has_strategy
 
 
@@ -61,27 +74,24 @@ def example(words: Words, index: int) -> Original:
 
 
 def edits(plan: Plan) -> list[Edit]:
-    """A `*_pass` to an address gets an upstream block as soon as that block has something to say."""
+    """A `*_pass` to an address gets an upstream block as soon as that block has something to say. No patch has such edits."""
 
     def header(scope: Scope) -> Step | None:
         return None if scope == "process" else plan.header(scope, "upstream", "location", "server_block")
 
     pool, passes = [step for step in plan.steps if step.directive.scope == "pool"], plan.find("*_pass")
     if header("pool") or not passes or not any(step.is_changed for step in pool):
-        return list(line_edits(plan.steps, _text, header))
+        return _edit_blocks(plan, header)
     lines = [f"    {_text(words)}" for step in sorted(pool, key=lambda step: not step.is_added) for words in step.result]
     name, scheme = plan.choose_name(NEW_UPSTREAM), "".join(passes[0].directive.words[-1].rpartition("://")[:2])
     target = re.sub(r"^(?:\$?\w+://)?(?:unix:[^:]*:?|[^/]*)", scheme + name, passes[0].original.words[-1].strip("\"'"), count=1)
-    plan.is_incomplete |= any(
-        "$" in "".join(step.original.words[1:2]) for step in plan.find("server")
-    )  # the address is known only at run time
     replaced = Step(passes[0].directive, passes[0].original, lambda words: [[words[0], target]])
     others = [replaced if step is passes[0] else step for step in plan.steps if step.directive.scope != "pool"]
     plan.notes.append(
         Phrase(
             N_(
-                "The upstream block belongs next to the server block. Its name becomes the default Host header, so set "
-                "that header if the servers need it."
+                "The upstream block belongs next to the server block. Point every route to this address at it. Its name becomes the "
+                "default Host header and TLS name, so set those if the servers need them."
             )
         )
     )
@@ -89,6 +99,44 @@ def edits(plan: Plan) -> list[Edit]:
         addition("\n".join([f"upstream {name} {{", *lines, "}"]), header("inherited"), is_before=True),
         *line_edits(others, _text, header),
     ]
+
+
+def _edit_blocks(plan: Plan, header: Callable[[Scope], Step | None]) -> list[Edit]:
+    """If the outline has changes, they include those of the simulated route."""
+    blocks = list(list_changed_blocks(plan))
+    steps = [step for step in plan.steps if step.directive.scope != "outline"]
+    found = list(
+        line_edits([step for step in steps if not (blocks and vocabulary.key(step.directive.words) in outline.DEFAULTS)], _text, header)
+    )
+    seen: set[tuple[str, int | None, str]] = set()
+    for opening, changed in blocks:
+        for edit in line_edits(changed, _text, {"outline": opening}.get):
+            place = edit.file, edit.line, edit.remove or edit.after
+            if place not in seen or not edit.file:  # several blocks may include the same file
+                found.append(edit._replace(block=_name_block(opening)))
+            seen.add(place)
+    return found
+
+
+def _name_block(header: Step | None) -> str:
+    """Paths and server names are not stored, so the line tells the blocks apart."""
+    if header is None:
+        return ""
+    file, line = header.directive.file, header.directive.line
+    return f"{header.original.text}  # {file}:{line}" if file else f"{header.original.text}  # line {line}"
+
+
+def _check_patch(plan: Plan) -> None:
+    """A new upstream block would change the Host header, the TLS name and redirects. A route's own retries stay."""
+    if not plan.header("pool", "upstream") and any(step.is_changed for step in plan.steps if step.directive.scope == "pool"):
+        plan.withheld = Phrase(_NO_UPSTREAM)
+    steps = [
+        step for step in plan.steps if step.directive.scope != "outline" and vocabulary.key(step.directive.words) == outline.CONDITIONS
+    ]
+    if steps and steps[-1].is_changed:
+        old = next((step.directive.words[1:] for step in reversed(steps) if not step.is_added), None)
+        if not set(old or outline.find_defaults(plan.directives())[outline.CONDITIONS]) <= set(steps[-1].result[0]):
+            plan.withheld = Phrase(_OWN_RETRIES, directive=steps[-1].directive.words[0])
 
 
 def _text(words: Words) -> str:
@@ -156,12 +204,30 @@ def _parameters(server: Server) -> dict[str, object]:
     }
 
 
+def _share_state(plan: Plan, goal: Goal) -> None:
+    """Without a zone, each worker counts connections and failures by itself. The file need not show how many workers there are."""
+    is_new = goal.wanted.strategy != goal.today.strategy
+    method = method_of(goal.wanted.strategy.model_dump()) if is_new else None
+    counts_more = any(
+        (old.max_connections, old.max_fails, old.fail_timeout_ms) != (new.max_connections, new.max_fails, new.fail_timeout_ms)
+        for old, fate in zip(goal.servers, goal.fates, strict=True)
+        for new in fate[:1]
+    )
+    is_wanted = goal.wanted.balancers.count == 1 < max(goal.today.balancers.count, plan.balancers)
+    if (is_wanted or counts_more or "least_conn" in (method or ())) and not plan.find("zone"):
+        _add_zone(plan, goal)
+
+
+def _add_zone(plan: Plan, goal: Goal) -> None:
+    header = plan.header("pool", "upstream")
+    name = header.original.words[-1].strip("\"'<>") if header else NEW_UPSTREAM
+    plan.set("pool", "zone", plan.choose_name(f"{name}_state"), "256k" if len(goal.servers) < 100 else "4m")
+
+
 def _workers(plan: Plan, goal: Goal) -> None:
     today, wanted = goal.today.balancers.count, goal.wanted.balancers.count
     if wanted == 1 and today > 1:
-        header = plan.header("pool", "upstream")
-        name = header.original.words[-1].strip("\"'<>") if header else NEW_UPSTREAM
-        plan.set("pool", "zone", plan.choose_name(f"{name}_state"), "256k" if len(goal.servers) < 100 else "4m")
+        _add_zone(plan, goal)
     elif wanted != today:
         plan.remove("zone")
         plan.set("process", "worker_processes", wanted)
@@ -171,10 +237,7 @@ def _retries(plan: Plan, goal: Goal) -> None:
     today, wanted, is_stream = goal.today.retries, goal.wanted.retries, bool(plan.find("stream"))
     module = next((step.directive.words[0].removesuffix("_pass") for step in plan.find("*_pass")), "proxy")
     conditions = [name for name, meant in MEANINGS.items() if (name == "on") == is_stream and set(meant) & retried(wanted)]
-    if module in _WITHOUT_GATEWAY_STATUSES:
-        conditions = [name for name in conditions if name not in ("http_502", "http_504")]
-    elif module == "memcached":
-        conditions = [name for name in conditions if not name.startswith("http_")]
+    conditions = vocabulary.list_supported(module, conditions)
     if conditions and not is_stream and not wanted.idempotent_only:
         conditions.append("non_idempotent")
     if retried(today) != retried(wanted) or (today.idempotent_only != wanted.idempotent_only and not is_stream):
@@ -191,7 +254,8 @@ def _retries(plan: Plan, goal: Goal) -> None:
         plan.set("route", f"{module}_next_upstream_timeout", time_text(wanted.within_ms or 0))
     if today.try_timeout_ms != wanted.try_timeout_ms and wanted.try_timeout_ms:
         plan.set("route", "proxy_timeout" if is_stream else f"{module}_read_timeout", time_text(wanted.try_timeout_ms))
-    if today.connect_timeout_ms != wanted.connect_timeout_ms and wanted.connect_timeout_ms:
+    is_longer = (wanted.connect_timeout_ms or inf) > (today.connect_timeout_ms or inf)
+    if today.connect_timeout_ms != wanted.connect_timeout_ms and wanted.connect_timeout_ms and not (plan.is_patch and is_longer):
         plan.set("route", f"{module}_connect_timeout", time_text(wanted.connect_timeout_ms))
 
 
@@ -203,9 +267,18 @@ def _limits(plan: Plan, goal: Goal) -> Iterator[tuple[Step, Step]]:
             yield limit, zone
 
 
+def _is_same_total(goal: Goal) -> bool:
+    """Each simulated balancer has a part of the rate limit, so a zone changes the options although the limit stays."""
+    today, wanted = goal.today.rate_limit, goal.wanted.rate_limit
+    factor = goal.wanted.balancers.count / goal.today.balancers.count
+    if today.rate_per_s is None or wanted.rate_per_s is None:
+        return False
+    return isclose(today.rate_per_s, wanted.rate_per_s * factor) and isclose(today.burst, max(1, wanted.burst * factor))
+
+
 def _rate_limit(plan: Plan, goal: Goal) -> None:
     wanted, balancers = goal.wanted.rate_limit, goal.wanted.balancers.count
-    if wanted == goal.today.rate_limit or plan.find("stream"):
+    if wanted == goal.today.rate_limit or _is_same_total(goal) or plan.find("stream"):
         return
     limits = list(_limits(plan, goal))
     if wanted.rate_per_s is None:

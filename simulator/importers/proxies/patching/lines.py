@@ -28,7 +28,7 @@ class Style(NamedTuple):
     is_indented: bool = False
 
 
-NGINX = Style(r"(?s).*\{", r"""(?!server\s|keepalive\s|least_conn|ip_hash|hash\s|random|zone\s)\w(?:[^{};#"'\n]|"[^"\n]*"|'[^'\n]*')*;""")
+NGINX = Style(r"(?s).*\{", r"""(?!server\s|keepalive\s|least_conn|ip_hash|hash\s|random)\w(?:[^{};#"'\n]|"[^"\n]*"|'[^'\n]*')*;""")
 HAPROXY = Style(
     r"(?:frontend|backend|listen)\s.*",
     r"(?:bind|description|mode|log|maxconn|balance|hash-\S+|cookie|stick\S*|(?:no )?option|http-check|tcp-\S+|acl|timeout|retr\S+)\s.*",

@@ -11,6 +11,7 @@ from typing import NamedTuple
 from simulator.engine.words import N_
 from simulator.importers.diagram.common import shortened
 from simulator.importers.proxies.envoy.patching import change_data
+from simulator.importers.proxies.nginx.outline import find_position, list_settings
 from simulator.importers.proxies.patching import lines
 from simulator.importers.proxies.patching.hunks import write_diff
 from simulator.importers.proxies.patching.new_servers import LEFT_OUT, activate_servers, mark_servers, show_servers
@@ -24,8 +25,8 @@ from simulator.importers.proxies.products import PRODUCTS, Configuration
 from simulator.importers.proxies.read_back import import_again, origin_of, plan_patch
 from simulator.importers.proxies.returning_clients import count_clients
 from simulator.importers.proxies.scenario import config_of
-from simulator.importers.proxies.selection import Original
-from simulator.importers.proxies.setup import MAIN, ProxySetup, parse_files
+from simulator.importers.proxies.selection import Original, Selection
+from simulator.importers.proxies.setup import MAIN, ProxySetup, parse_files, select
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import ProductKey
@@ -61,6 +62,7 @@ class _Version(NamedTuple):
 
 def make_patch(document: ScenarioDocument, config: Mapping[str, object], setup: ProxySetup, name: str) -> Patch:
     """The patch towards `config`, a result of `read_back`. name: the main file's path in the diff. Raises Mistake."""
+    setup = setup.follow_origin(origin_of(document))
     check_origin(origin_of(document), setup)
     encoding, patcher = Source(setup.files[MAIN]).encoding, _Patcher(document, config_of(config), setup, make_relative(name))
     diff, notes = patcher.write()
@@ -105,7 +107,7 @@ class _Patcher:
     def _change_files(self) -> tuple[_Version, list[Phrase]]:
         """The files with the wanted options for this upstream and the old ones for all others, and notes on that. Raises Mistake."""
         version = _Version(self._setup, self._files, self._edit_files(self._setup, self._files))
-        other = self._find_changed_other(self._verify(version.whole))
+        other = self._find_harmed(version.whole)
         if other is None:
             return version, []
         unshared = min(self._list_unshared(), key=self._measure_diff, default=None)
@@ -122,9 +124,9 @@ class _Patcher:
         plan, _goal = plan_patch(self._document, self._wanted, self._setup)
         for files in islice(list_copies(self._setup.product, plan, self._files), _COPIES_TRIED):
             with suppress(Mistake):
-                setup = ProxySetup(self._setup.product, self._parse(files).select(self._setup.upstream), files)
+                setup = ProxySetup(self._setup.product, self._select(self._parse(files), self._setup.upstream), files)
                 after = self._edit_files(setup, files)
-                if self._find_changed_other(self._verify(after)) is None:
+                if self._find_harmed(after) is None:
                     yield _Version(setup, files, after)
 
     def _measure_diff(self, version: _Version) -> int:
@@ -155,6 +157,17 @@ class _Patcher:
     def _parse(self, files: Files) -> Configuration:
         return parse_files(dict(files) if MAIN in files else {MAIN: _join_dump(files)}, self._setup.include_root)[1]
 
+    def _select(self, configuration: Configuration, name: str) -> Selection:
+        """With the simulated route."""
+        return select(configuration, name, find_position(self._setup.selection.directives))
+
+    def _find_harmed(self, files: Files) -> str | None:
+        """What the changes reach although they should not. Routes that need different settings may include the same file."""
+        planned = list_settings(plan_patch(self._document, self._wanted, self._setup)[0].directives())
+        if planned and planned != list_settings(self._select(self._parse(files), self._setup.upstream).directives):
+            return Phrase(N_("another route"))
+        return self._find_changed_other(self._verify(files))
+
     def _verify(self, files: Files) -> Configuration:
         """The patched configuration. Raises Mistake unless it gives the wanted options."""
         clients = count_clients(origin_of(self._document), self._wanted)
@@ -163,7 +176,7 @@ class _Patcher:
             renamed = [name for name in new.names() if name not in known]  # some upstreams are named after their addresses
             for name in (*renamed, self._setup.upstream):
                 with suppress(Mistake):
-                    derived = ProxySetup(self._setup.product, new.select(name)).derive(clients)
+                    derived = ProxySetup(self._setup.product, self._select(new, name)).derive(clients)
                     if import_again(self._document, self._wanted, derived) == self._wanted:
                         return new
         raise Mistake("file", _UNVERIFIED)
@@ -189,7 +202,7 @@ def _mark_servers(product: ProductKey, without: Files, whole: Files) -> Files | 
 
 def _derive_settings(setup: ProxySetup) -> object:
     derived = setup.derive()
-    return derived.options, derived.servers
+    return derived.options, derived.servers, derived.routes
 
 
 def _list_common(setup: ProxySetup) -> list[tuple[int, Original]]:

@@ -8,7 +8,7 @@ from itertools import count
 from simulator.engine.words import N_
 from simulator.importers.proxies.caddy.vocabulary import OPEN
 from simulator.importers.proxies.derivation import Derived
-from simulator.importers.proxies.nginx.writing import NEW_UPSTREAM
+from simulator.importers.proxies.nginx.outline import drop_outline, find_position
 from simulator.importers.proxies.plan import Change, Plan
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.read_back import origin_of, plan_patch
@@ -38,7 +38,6 @@ _WITHOUT_SERVERS = N_(
     "Apply the first patch and enter the new servers, or import this file and search again."
 )
 _IMPLIED: dict[ProductKey, list[tuple[str, str, Scope, Words]]] = {
-    "nginx": [(r"^upstream ", "upstream", "pool", ["upstream", NEW_UPSTREAM])],
     "caddy": [(r"^\s*transport http", "transport", "pool", ["transport", "http", OPEN])],
     "traefik": [
         (r"\bserversTransport\b", "serversTransport", "pool", ["serversTransport", OMITTED]),
@@ -63,7 +62,7 @@ def record_patch(document: ScenarioDocument, config: Mapping[str, object]) -> Pr
     before, after = product.derive(origin.directives, clients), product.derive(directives, clients)
     return ProxyOrigin(
         product=origin.product,
-        upstream=next((each.words[-1] for each in directives if each.words[0] == "upstream"), origin.upstream),
+        upstream=origin.upstream,
         servers=len(after.servers),
         strategy=after.strategy,
         directives=directives,
@@ -79,7 +78,8 @@ def check_origin(origin: ProxyOrigin, setup: ProxySetup) -> None:
     """
     if origin.product != setup.product:
         raise Mistake("file", _OTHER_FILE)
-    both = origin.directives, setup.selection.directives
+    has_outline = find_position(origin.directives) is not None  # earlier releases stored none
+    both = origin.directives, setup.selection.directives if has_outline else drop_outline(setup.selection.directives)
     if not origin.reports(PATCHED):
         stored, read = ([(each.scope, each.words) for each in directives] for directives in both)
         if stored != read:
@@ -88,7 +88,7 @@ def check_origin(origin: ProxyOrigin, setup: ProxySetup) -> None:
     recorded, actual = (PRODUCTS[origin.product].derive(directives, EXAMPLE_CLIENTS) for directives in both)
     if len(actual.servers) < len(recorded.servers):
         raise Mistake("file", _WITHOUT_SERVERS)
-    if (recorded.options, recorded.servers) != (actual.options, actual.servers):
+    if (recorded.options, recorded.servers, recorded.routes) != (actual.options, actual.servers, actual.routes):
         raise Mistake("file", _NOT_PATCHED)
 
 

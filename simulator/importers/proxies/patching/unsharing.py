@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from textwrap import dedent, indent
 
 from simulator.importers.proxies.caddy.syntax import Node, parse
+from simulator.importers.proxies.nginx.placement import list_changed_blocks
 from simulator.importers.proxies.patching.text import Files, Source, Splice
 from simulator.importers.proxies.plan import Plan, Step
 from simulator.importers.proxies.setup import MAIN
@@ -34,16 +35,20 @@ def _keep_comment(rest: str) -> str:
 
 def _inline_includes(plan: Plan, files: Files) -> Iterator[Files]:
     """NGINX refuses a directive that a location has twice, so one from an included file cannot be overridden there."""
-    location = plan.header("route", "location", "server_block")
-    if location is None:
-        return
-    path, source, splices = location.original.file, Source(files[location.original.file]), []
-    changed = {step.original.file for step in plan.steps if step.is_changed and not step.is_added and step.directive.scope == "route"}
-    for included in sorted(changed - {path}):
+    changed = [step for step in plan.steps if step.is_changed and step.directive.scope == "route"]
+    splices: dict[str, dict[Splice, None]] = {}
+    for header, steps in list(list_changed_blocks(plan)) or [(plan.header("route", "location", "server_block"), changed)]:
+        if header:
+            splices.setdefault(header.original.file, {}).update(dict.fromkeys(_inline_in_block(header, steps, files)))
+    yield files | {path: Source(files[path]).apply(list(own)) for path, own in splices.items()}
+
+
+def _inline_in_block(header: Step, steps: list[Step], files: Files) -> Iterator[Splice]:
+    text = Source(files[header.original.file]).text
+    for included in sorted({step.original.file for step in steps if not step.is_added} - {header.original.file}):
         line = re.compile(rf"""^([ \t]*)include\s+["']?(?:\S*/)?{re.escape(posixpath.basename(included))}["']?\s*;(.*\n)""", re.M)
-        if found := line.search(source.text, _find_line(source.text, location.directive.line)):
-            splices.append(Splice(*found.span(), indent(_keep_comment(found[2]) + dedent(Source(files[included]).text), found[1])))
-    yield files | {path: source.apply(splices)}
+        if found := line.search(text, _find_line(text, header.directive.line)):
+            yield Splice(*found.span(), indent(_keep_comment(found[2]) + dedent(Source(files[included]).text), found[1]))
 
 
 def _inline_snippets(plan: Plan, files: Files) -> Iterator[Files]:

@@ -85,6 +85,8 @@ def plan_strategies(
     servers = sum(group.count for group in config.servers)
     if all(group.disabled for group in config.servers):
         raise Mistake("config.servers", N_("All servers are disabled, so there is nothing to test."))
+    if document.proxy and document.proxy.reports("pool_not_read"):
+        raise Mistake("scenario", N_("The upstream's servers may be defined in a file that was not read. Import the output of nginx -T."))
     product = request.proxy or (document.proxy.product if document.proxy else "")
     tests, every_row = select_tests(list_suite(document, config), request), list_rows(document, request, product, adapt)
     rows = [row for row in every_row if request.all_strategies or not row["is_folded"]]
