@@ -8,6 +8,7 @@ result = describe_fix(document, plan, results)
 """
 
 from collections.abc import Mapping
+from contextlib import suppress
 from functools import partial
 from typing import NamedTuple
 
@@ -109,5 +110,6 @@ def apply_fix(document: ScenarioDocument, plan: Plan, results: Results, key: str
     if document.proxy and document.system == "load_balancer":
         from simulator.importers.proxies.patching.record import record_patch  # only an imported scenario needs the importers
 
-        fixed = fixed.model_copy(update={"proxy": record_patch(document, texts.config)})
+        with suppress(Mistake):  # the fix of an earlier release may have no patch any more
+            fixed = fixed.model_copy(update={"proxy": record_patch(document, texts.config)})
     return fixed.model_copy(update={"objective": objective or fixed.objective}).document()
