@@ -90,7 +90,7 @@ SAMPLES = {
         """,
 }
 SECRETS = ("hunter2", "swordfish", "48151623", "c2hvcDpzM2NyM3Q=", "$2a$14$Zkx19XLiW6VYouLHR5NmfO", "sk_live_4eC39HqLyj", "Tr0ub4dor&3")
-COMMENTS = ("# @", "# the password is @", "#server http://bob:@@10.0.0.9;")
+COMMENTS = ("# @7", "# the password is @", "#server http://bob:@@10.0.0.9;")
 LINES = {
     "nginx": ('proxy_set_header Authorization "Basic @";', "proxy_set_header X-Tenant @;", "set $a @;", "fastcgi_param DB\n  @;"),
     "haproxy": ("stats auth bob:@", "http-request set-header X-Tenant @", "acl known hdr(x-id) @", "http-check send hdr X-Id @"),
@@ -235,13 +235,13 @@ def test_ordinary_lines_are_harmless(line):
         'url: "http://bob:open@a:80"',
         "health_uri /up?id=open",
         "location /hooks/T0B1x9Qz {",
-        "proxy_pass http://shop/swordfish;",
+        "proxy_pass http://shop/hook/xK3v9Qm2;",
         'rule: "Header(`X-Id`, `open`)"',
         "use_backend shop if { hdr(x-id) open }",
         r"option httpchk GET / HTTP/1.1\r\nX-Id:\ open",
         "proxy_pass http://shop; set $a open;",
         '{"name":"shop","password":"open"}',
-        "swordfish 1;",
+        "swordfish",
         "import site swordfish",
         "lb_retry_match header X-Id swordfish",
         "string_match: {prefix: swordfish}",
@@ -253,3 +253,13 @@ def test_ordinary_lines_are_harmless(line):
 )
 def test_other_lines_are_not_quoted(line):
     assert not is_quotable(line.encode())
+
+
+@pytest.mark.parametrize("comment", ["primary", "Rechenzentrum Nord, Schrank 4", "ajouté pour les soldes", "behind HAProxy", "备用服务器"])
+def test_a_changed_line_may_have_a_comment_in_any_language(comment):
+    assert comment in patch_text(f"upstream shop {{\n  server a:80;  # {comment}\n  server b:80;\n}}\n", "max_fails")
+
+
+@pytest.mark.parametrize("comment", ["password swordfish", "Kennwort swordfish", "admin / swordfish", "密码 swordfish", "sWoRdFiSh"])
+def test_a_word_beside_a_label_or_in_mixed_case_is_not_quoted(comment):
+    assert not is_quotable(f"server a:80;  # {comment}".encode())

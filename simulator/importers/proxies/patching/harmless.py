@@ -7,8 +7,6 @@ takes no credential, and the values must look like keywords, numbers, names, add
 import re
 from collections.abc import Sequence
 
-from simulator.importers.proxies.patching.common_words import is_common
-
 _MAX_LINE_LENGTH = 20_000
 _SETTINGS = re.compile(
     # several products
@@ -19,7 +17,7 @@ _SETTINGS = re.compile(
     r"redirect|cache|cache_(?:valid|use_stale)|index|ssl_(?:name|protocols|trusted_certificate))|"
     r"http_[0-9]{3}|\w{1,20}_temp_path|server_tokens|"
     # HAProxy
-    r"defaults|frontend|backend|bind|mode|balance|hash_(?:type|balance_factor)|(?:no_)?option|retry_on|(?:default|use)_backend|log|"
+    r"global|defaults|frontend|backend|bind|mode|balance|hash_(?:type|balance_factor)|(?:no_)?option|retry_on|(?:default|use)_backend|log|"
     r"default_server|server_template|maxconn|fullconn|http_reuse|cookie|stick|stick_table|compression|nbthread|monitor_uri|acl_\w{1,40}_path(?:_beg|_end)?|"
     r"http_request_(?:disable_l7_retry|allow|deny|redirect_scheme)|src|ssl_fc|path_(?:beg|end)|http_check_(?:expect_status|send_meth|connect)|"
     # Caddy
@@ -45,7 +43,7 @@ _ENVOY_TYPE = re.compile(r"""["']?@type["']?: ?["']?type\.googleapis\.com/envoy\
 _DEFAULTED = re.compile(r"\{\$\w+:([^{}]*)\}")
 _VARIABLE = re.compile(r"\$\{\w+\}|\{\$\w+\}|\{[a-z][\w.\[\]:-]*\}|\$(?:[a-z_]+|[A-Z_]+)\b|%\[[a-z_]+\]")
 _ANY_VARIABLE = "var0"
-"""A name, but no common word: where a setting is unknown, a password could look like a variable."""
+"""A name, but no plain word: where a setting is unknown, a password could look like a variable."""
 _STATEMENT_END = re.compile(r"""(?<=[;{}])|(?<=[\s,\[])(?=["']?[\w.-]{1,80}(?:["']:|:(?:\s|$)|["']? =))""")
 _WORD = re.compile(r"""[^\s"'`,;=()\[\]{}|&!]+""")
 _PIECE = re.compile(r"[A-Z]?[a-z]{1,20}(?:[A-Z][a-z]{1,20}){0,6}[0-9]{0,3}|[A-Z]{1,12}[0-9]{0,3}|[a-z][0-9][a-z]")
@@ -56,8 +54,15 @@ _NUMBERED = re.compile(r"(?:[a-z]{1,2}|web|app|api|srv|box|node|host|rack|zone|s
 _IP_ADDRESS = re.compile(r"\b[0-9]{1,3}(?:\.[0-9]{1,3}){3}(?::[0-9]{1,5})?\b|\[[0-9a-f]{0,4}(?::[0-9a-f]{0,4}){2,7}\]")
 _ASIDE = re.compile(r"\b[a-zA-Z]\b|\b20[0-9]{2}\b|\b[A-Z]{2,5}-[0-9]{1,5}\b")
 """What prose may have besides words: a single letter, a year or a ticket."""
-_CHINESE = re.compile("(?![\u5bc6\u4ee4])[\u3000-\u303f\u4e00-\u9fff\uff01\uff08\uff09\uff0c\uff1a\uff1b]")
-"""Credentials are not written in Chinese, but its words for password, key and token label them. Each has one of those two characters."""
+_CHINESE = re.compile("[\u3000-\u303f\u4e00-\u9fff\uff01\uff08\uff09\uff0c\uff1a\uff1b]")
+_LABEL = re.compile(
+    r"pass(?![ei][sdv]|ing)|pwd|\bpw\b|secret|token|key|auth|user|login|admin|root|cred|bearer|basic|\bpin\b|kennwort|contrase|senha|"
+    "\u043f\u0430\u0440\u043e\u043b|[\u5bc6\u4ee4]",
+    re.I,
+)
+"""A password can look like a word, but then something nearby usually says what it is. The last are Russian and Chinese."""
+_MAX_WORD_LENGTH, _MAX_ACRONYM_LENGTH = 14, 5
+_PRODUCTS = ("HAProxy", "WebSocket", "WebSockets", "gRPC", "uWSGI", "FastCGI", "IPv4", "IPv6")
 
 
 def is_harmless(line: bytes) -> bool:
@@ -67,7 +72,7 @@ def is_harmless(line: bytes) -> bool:
 
 
 def is_quotable(line: bytes) -> bool:
-    """Whether a patch may have this line if it cannot do without it. It may also have a comment of common words and small numbers."""
+    """Whether a patch may have this line if it cannot do without it. It may also have a comment of plain words and small numbers."""
     code, *comment = _split(line)
     return _is_harmless_code(code) and all(map(_is_prose, comment))
 
@@ -82,9 +87,18 @@ def _split(line: bytes) -> list[str]:
 
 
 def _is_prose(text: str) -> bool:
+    if _LABEL.search(text):
+        return False
     text = _CHINESE.sub(" ", _IP_ADDRESS.sub(" ", text))
     words = re.findall(r"[^\s.,;:!?'\"`()\[\]/#*=+_%<>~-]+", _ASIDE.sub("", text))
-    return all(_SMALL_VALUE.fullmatch(word) or _NUMBERED.fullmatch(word) or is_common(word) for word in words)
+    return all(_SMALL_VALUE.fullmatch(word) or _NUMBERED.fullmatch(word) or _is_word(word) for word in words)
+
+
+def _is_word(word: str) -> bool:
+    """In any language. Generated secrets are longer, or mix cases and digits."""
+    if not word.isalpha() or len(word) > _MAX_WORD_LENGTH:
+        return word in _PRODUCTS
+    return word.islower() or word.istitle() or (word.isupper() and len(word) <= _MAX_ACRONYM_LENGTH) or word in _PRODUCTS
 
 
 def _is_harmless_code(code: str) -> bool:
@@ -107,7 +121,9 @@ def _is_harmless_statement(statement: str) -> bool:
             return not _may_take_secret(name, values)
         if _HEADER_SETTINGS.fullmatch(name):
             return bool(values and _HEADERS.fullmatch(values[0]))
-    return _is_prose(_to_snake_case(words[:1]).removesuffix("@file")) and all(map(_SMALL_VALUE.fullmatch, words[1:]))
+    # A word on its own could be a value that continues the line above.
+    is_setting = len(words) > 1 or statement.rstrip().endswith(";") or words[0].endswith("@file")
+    return is_setting and _is_prose(_to_snake_case(words[:1]).removesuffix("@file")) and all(map(_SMALL_VALUE.fullmatch, words[1:]))
 
 
 def _may_take_secret(name: str, values: Sequence[str]) -> bool:
@@ -129,7 +145,7 @@ def _is_header(statement: str, words: Sequence[str]) -> bool:
 
 
 def _is_plain(word: str) -> bool:
-    """A keyword, a number, a name, an address without credentials, or a path of common words."""
+    """A keyword, a number, a name, an address without credentials, or a path of plain words."""
     name, _, path = re.sub(r"^[*@]|@file$|^[a-z0-9]{2,7}://", "", word).partition("/")
     pieces = re.findall(r"[^_.:+*~^-]+", name)
     is_name = all(_PIECE.fullmatch(piece) or _NUMBER.fullmatch(piece) for piece in pieces)
