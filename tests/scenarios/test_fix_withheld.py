@@ -95,6 +95,6 @@ def test_the_only_server_gets_no_check():
     assert not [key for key in menu if "health" in key or "ejection" in key] and withholding.ONLY_SERVER in withheld
 
 
-@pytest.mark.parametrize("key", ["no_passive_checks", "many_fails", "shortest_fail_timeout"])
+@pytest.mark.parametrize("key", ["no_passive_checks", "many_fails", "brief_fail_timeout"])
 def test_a_pool_that_keeps_trying_a_dead_host_gets_a_short_connect_timeout(key):
     assert not is_offered(imported("nginx"), key) and is_offered(imported("nginx"), "connect_timeout", key)

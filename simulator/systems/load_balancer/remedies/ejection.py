@@ -23,7 +23,6 @@ MIN_BROKEN_BURST, BURST_MARGIN, RETRIED_BURST_MARGIN = 30, 2, 3
 """A threshold is this multiple of a server's part of a burst. NGINX needs more, because it also counts the failure of a retry."""
 FAILING_SHARE = 0.4
 """With an error window, a server is ejected once it fails about this share of its usual requests."""
-SHORTEST_FAIL_TIMEOUT_MS = 1000
 
 
 def list_remedies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
@@ -93,12 +92,12 @@ def _list_passive_checks(config: Config, scale: Scale) -> Iterator[BalancerRemed
     after = N_("Skip a server only after {count} failures")
     yield set_failures("max_fails", after, MAX_FAILS)
     for key, margin in (("many_fails", RETRIED_BURST_MARGIN), ("very_many_fails", 2 * RETRIED_BURST_MARGIN)):
-        yield set_failures(key, after, _choose_threshold(config, scale, margin), "retry_statuses", "shortest_fail_timeout")
+        yield set_failures(key, after, _choose_threshold(config, scale, margin), "retry_statuses", "brief_fail_timeout")
     yield set_failures("no_passive_checks", N_("Never skip a server because requests failed"), 0)
     yield set_failures("first_failure", N_("Skip a server after its first failure"), 1)
     yield set_time("fail_timeout", FAIL_TIMEOUT_MS)
-    yield set_time("brief_fail_timeout", 1000 * round_count(scale.late_ms / 1000))  # NGINX counts whole seconds
-    yield set_time("shortest_fail_timeout", SHORTEST_FAIL_TIMEOUT_MS)
+    # NGINX counts whole seconds. It forgets failures only after so long without one, so on a real site they must not add up.
+    yield set_time("brief_fail_timeout", 1000 * (1 if scale.is_site else round_count(scale.late_ms / 1000)))
 
 
 def _eject_unreachable(scale: Scale) -> BalancerRemedy:

@@ -20,7 +20,7 @@ STRATEGIES = {
 }
 """By the name of the general strategy. Those that most proxies offer come first."""
 AGAINST_FAST_ERRORS = {
-    "nginx": ("retry_statuses", "many_fails", "shortest_fail_timeout"),
+    "nginx": ("retry_statuses", "many_fails", "brief_fail_timeout"),
     "haproxy": ("tolerant_ejection",),
     "caddy": ("tolerant_ejection",),
     "envoy": ("ejection",),
