@@ -193,7 +193,7 @@ def _list_costs(original: Config, applied: Applied) -> Iterator[str]:
 def _list_assumptions(document: ScenarioDocument, setup: BalancerSetup, applied: Applied) -> Iterator[str]:
     config, kinds, keys = applied.config, {remedy.kind for remedy in applied.remedies}, {remedy.key for remedy in applied.remedies}
     if config.retries.idempotent_only and ((config.retries.retries and kinds & {"retries", "timeouts"}) or "hedging" in keys):
-        yield _describe_repeats(document, config)
+        yield _describe_repeats(document, config, read_scale(setup))
     if config.retries.try_timeout_ms and keys & {"attempt_timeout", "generous_timeout"}:
         logged = N_("No request needs more than {timeout}: the slowest endpoint in your log takes up to {time}.")
         modelled = N_("No request needs more than {timeout}: all but one in a thousand take up to {time} on an idle server.")
@@ -225,9 +225,11 @@ def _describe_broken_url(tests: Sequence[PlannedTest]) -> Iterator[Phrase]:
         yield Phrase(template, rate=number(params[BROKEN_URL]["rate"]), count=number(params[BROKEN_BURST]["count"]))
 
 
-def _describe_repeats(document: ScenarioDocument, config: Config) -> Phrase:
+def _describe_repeats(document: ScenarioDocument, config: Config, scale: Scale) -> Phrase:
     if config.non_idempotent_share:
         template = N_("Only idempotent requests are repeated. The other {share} still fail with their server.")
         return Phrase(template, share=percent(config.non_idempotent_share))
+    if not scale.knows_methods:
+        return Phrase(N_("Your log has no HTTP methods. The numbers treat all requests as idempotent; any others would not be repeated."))
     logged = N_("Requests can be repeated: your log shows no POST, PATCH or LOCK.")
     return Phrase(logged if document.recordings() else N_("All requests are idempotent. Any others would not be repeated."))

@@ -121,6 +121,7 @@ def _measure_scale(
         product=details["stress"]["product"],
         knows_times=not is_example,
         knows_workers=not is_example and all(map(_shows_workers, logs)),
+        knows_methods=all(log.knows_methods for log in logs),
         is_site=bool(document.proxy or logs),
         usual_rate_per_s=pilot["rate_per_s"],
         health_path=find_health_path(document, logs),

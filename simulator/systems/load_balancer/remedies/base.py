@@ -31,7 +31,7 @@ class Scale:
     rate_per_s, load: at the highest peak of any test; the load as a share of the capacity. product: the key of the user's proxy, or "".
     knows_times, knows_workers: whether those are facts. A timeout or a limit from a made-up value could cripple a real service.
     is_site: the scenario comes from a configuration or a log, so the real traffic has more than it shows. usual_rate_per_s: without a peak.
-    health_path: what a new HTTP health check requests.
+    health_path: what a new HTTP health check requests. knows_methods: false for a log without HTTP methods.
     """
 
     late_ms: float = 1000
@@ -42,6 +42,7 @@ class Scale:
     product: str = ""
     knows_times: bool = True
     knows_workers: bool = True
+    knows_methods: bool = True
     is_site: bool = False
     usual_rate_per_s: float = 0
     health_path: str = ""
