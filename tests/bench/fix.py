@@ -84,8 +84,9 @@ def _compare(document: ScenarioDocument, result: Mapping) -> Compared:
     better = {title: run for title, run in runs.items() if relate_shares(run.shares, own.shares) is Verdict.BETTER}
     title = min(better, key=lambda title: better[title].share, default="")
     may_grow = not title or _count_slots(lanes[title]) > _count_slots(document)
-    fixes = [with_options(document, fix["config"]) for fix in result["fixes"] if may_grow or fix["key"] == "settings"]
-    return Compared(own, _run(fixes[-1], document) if fixes else own, better.get(title), title)
+    offered = [*result["fixes"], *filter(None, [result["alternative"]])]  # a taught remedy may be a trade, such as load shedding
+    fixed = [_run(with_options(document, fix["config"]), document) for fix in offered if may_grow or fix["key"] != "servers"]
+    return Compared(own, min(fixed, key=lambda run: run.share, default=own), better.get(title), title)
 
 
 def _is_remedy(change: Mapping) -> bool:
