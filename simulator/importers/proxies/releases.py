@@ -11,6 +11,7 @@ from simulator.engine.words import N_
 from simulator.importers.proxies.plan import Goal, Plan
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.proxy_origin import PRODUCT_NAMES, Directive, ProductKey, ProxyOrigin
+from simulator.systems.load_balancer.config import Config
 
 _PLAIN = N_("These lines need {product} {version} or later.")
 _LOST_BODY = N_(
@@ -70,9 +71,17 @@ def _needs_kept_bodies(goal: Goal) -> bool:
     today, wanted = goal.today, goal.wanted
     if not wanted.retries.retries:
         return False
-    if wanted.outliers.on:
-        return not (today.retries.retries and today.outliers.on)
-    return not today.retries.retries and wanted.non_idempotent_share > 0
+    if wanted.outliers.on and not (today.retries.retries and today.outliers.on):
+        return True
+    return wanted.non_idempotent_share > 0 and _retries_more_often(today, wanted)
+
+
+def _retries_more_often(today: Config, wanted: Config) -> bool:
+    """Whether more requests may be retried. How many reach a dead server depends on its ejection and, until then, on the strategy."""
+    if not today.retries.retries or today.outliers != wanted.outliers:
+        return True
+    is_ejected_at_once = wanted.outliers.on and wanted.outliers.consecutive == 1
+    return today.strategy != wanted.strategy and not is_ejected_at_once
 
 
 def _rank(requirement: Requirement) -> tuple[int, ...]:

@@ -12,6 +12,7 @@ from tests.importers.proxies.reading import SAMPLES
 
 RETRY = {"retries": {"retries": 1, "retry_on": ["refused", "crashed", "timeout"]}}
 EJECT = {"outliers": {"on": True}}
+LEAST = {"strategy": {"name": "least_connections"}}
 POSTS = {"non_idempotent_share": 0.3}
 TRAEFIK = """http:
   routers:
@@ -33,6 +34,10 @@ TRAEFIK = """http:
         ("fail_duration 2s", RETRY, "2.11.2"),
         ("lb_try_duration 2s", EJECT, "2.11.2"),
         ("lb_retries 2\nfail_duration 2s", RETRY | POSTS, ""),
+        ("lb_try_duration 2s", LEAST, ""),
+        ("lb_try_duration 2s", LEAST | POSTS, "2.11.2"),
+        ("lb_try_duration 2s\nfail_duration 30s", LEAST | POSTS, ""),
+        ("lb_try_duration 2s\nfail_duration 30s", {"outliers": {"consecutive": 20}} | POSTS, "2.11.2"),
         ("health_uri /up\nhealth_passes 2", RETRY | POSTS, "2.11.2"),
         ("lb_retries 1\nlb_retry_match expression `{rp.status_code} == 502`", EJECT, ""),
     ],
