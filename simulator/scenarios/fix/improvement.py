@@ -102,7 +102,7 @@ def _merge(evidence: Evidence, menu: Menu, best: Candidate, ranked: Sequence[Can
 
 def _choose_winner(evidence: Evidence, best: Candidate, contenders: Sequence[Candidate]) -> tuple[Candidate, dict[Candidate, int]]:
     """The best harmless candidate, and the better ones with the test that each harms most. Worse contenders need no checks."""
-    harmful = {}
+    harmful: dict[Candidate, int] = {}
     least = measure_benefit(evidence, "search", best) + NOISE
     for contender in sorted(contenders, key=lambda other: -_blur(measure_benefit(evidence, "search", other))):
         if measure_benefit(evidence, "search", contender) <= least:
