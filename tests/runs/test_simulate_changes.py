@@ -59,7 +59,7 @@ def simulate(arguments: str) -> str:
 @pytest.mark.parametrize(
     ("servers", "active", "lines"),
     [
-        ("+2", 6, ["+ server 192.0.2.6:8080 weight=2;", "+ server 192.0.2.7:8080 weight=2;"]),
+        ("+2", 6, ["+ server 192.0.2.6:80 weight=2;", "+ server 192.0.2.7:80 weight=2;"]),
         ("4", 4, []),
         ("-1", 3, ["- server 10.0.0.4:80 ;"]),
         ("2", 2, ["- server 10.0.0.3:80 weight=2;", "- server 10.0.0.4:80 ;"]),

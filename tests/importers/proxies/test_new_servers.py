@@ -18,7 +18,6 @@ from tests.importers.proxies.test_patch_secrets import SAMPLES
 
 LINES = {name: dedent(text).lstrip() for name, text in SAMPLES.items()}
 NO_LINES = {
-    "caddy, inline": "reverse_proxy a:80 b:80\n",
     "caddy, weights": "reverse_proxy {\n\tto a:80\n\tto b:80\n\tlb_policy weighted_round_robin 1 2\n}\n",
     "haproxy, a template": "backend shop\n  mode http\n  server-template web 2 shop.example:80\n",
     "envoy, JSON": json.dumps(yaml.safe_load(LINES["envoy"]), indent=2),
@@ -33,9 +32,9 @@ def list_live_examples(text):
     return re.findall(r"(?m)^[^#\n]*(192\.0\.2\.\d+)", text)
 
 
-@pytest.mark.parametrize("name", LINES)
-def test_new_servers_are_comments_that_give_the_simulated_setup(name, tmp_path):
-    document, setup = import_file(LINES[name])
+@pytest.mark.parametrize("text", [*LINES.values(), "reverse_proxy a:8000 b:8000\n"], ids=[*LINES, "caddy, inline"])
+def test_new_servers_are_comments_that_give_the_simulated_setup(text, tmp_path):
+    document, setup = import_file(text)
     config = fix_config(document, "two choices", "more servers")
     after = apply_patch(document, config, setup, tmp_path)
     assert list_live_examples(after.decode()) == [] and read(after).selection.addresses == setup.selection.addresses

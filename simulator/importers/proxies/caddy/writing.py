@@ -164,10 +164,12 @@ def _address_line(owner: Step, servers: list[Step], head: list[str], additions: 
     old = owner.original.text or " ".join([*head, *(step.original.words[1] for step in servers), *opens])
     addresses = [words[1] for step in servers for words in step.result]
     is_changed = any(step.is_changed for step in servers)
+    is_in_block = head == ["to"] or bool(opens or additions)
+    if is_in_block and addresses[: len(servers)] == [step.original.words[1] for step in servers]:
+        additions = [*(f"to {new}" for new in addresses[len(servers) :]), *additions]  # lines of their own can be comments
+        is_changed = False
     edit, line = Edit(owner.original.file, owner.directive.line), " ".join([*head, *addresses, *opens]) if is_changed else old
-    if head == ["to"] and addresses[len(servers) :] and addresses[: len(servers)] == [step.original.words[1] for step in servers]:
-        yield edit._replace(add="\n".join(f"to {new}" for new in addresses[len(servers) :]), after=old)  # they can be comments
-    elif additions and not opens:
+    if additions and not opens and head != ["to"]:
         yield edit._replace(remove=old, add="\n".join(_block(line, additions)))
     elif is_changed:
         yield edit._replace(remove=old, add="\n".join([line, *(f"\t{new}" for new in additions)]) if addresses or head != ["to"] else "")
