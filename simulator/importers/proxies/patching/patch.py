@@ -87,7 +87,8 @@ class _Patcher:
         self._files = _split_dump(setup.files[MAIN]) if is_dump else setup.files
         self._old = self._parse(self._files)
         stored_edits = PRODUCTS[setup.product].edits(plan_patch(document, wanted)[0])
-        self._private = list_private_words(self._files.values(), " ".join(edit.add for edit in stored_edits))
+        public = [setup.selection.host, *(edit.add for edit in stored_edits)]  # a new health check sends the site's name
+        self._private = list_private_words(self._files.values(), " ".join(public))
 
     def write(self) -> tuple[bytes, list[Phrase]]:
         """The diff and notes on it. Raises Mistake."""

@@ -36,6 +36,12 @@ def _list_words(lines: Iterable[bytes]) -> set[bytes]:
     return {word for line in lines for word in re.findall(rb"[\w\x80-\xff-]+", line)}
 
 
+def _is_reference(line: bytes, private: set[bytes]) -> bool:
+    """Whether it is an item of a YAML list that only repeats a name from harmless lines, as a router's middleware does."""
+    item = re.fullmatch(rb"""\s*- +["']?([\w-]+)(?:@file)?["']?\s*""", line)
+    return item is not None and item[1] not in private
+
+
 class FileDiff:
     """The changes of one file, with each insertion at a harmless place of its block if there is one.
 
@@ -57,7 +63,7 @@ class FileDiff:
         """The diff. private: the words that no new line may copy. Raises Mistake if it would quote a line that may be secret."""
         for change in self._changes:
             for index, line in enumerate(self._old[change.start : change.end + 1], change.start):
-                if not self._is_quotable(line):
+                if not (self._is_quotable(line) or _is_reference(line, private)):
                     raise syntax_error(name, index + 1, _CHANGED if index < change.end else _BELOW)
             if private & _list_words(line for line in map(activate_servers, change.lines) if not self._is_quotable(line)):
                 raise Mistake("file", _COPIED)
