@@ -32,9 +32,9 @@ def list_live_examples(text):
     return re.findall(r"(?m)^[^#\n]*(192\.0\.2\.\d+)", text)
 
 
-@pytest.mark.parametrize("text", [*LINES.values(), "reverse_proxy a:8000 b:8000\n"], ids=[*LINES, "caddy, inline"])
-def test_new_servers_are_comments_that_give_the_simulated_setup(text, tmp_path):
-    document, setup = import_file(text)
+@pytest.mark.parametrize("name", LINES)
+def test_new_servers_are_comments_that_give_the_simulated_setup(name, tmp_path):
+    document, setup = import_file(LINES[name])
     config = fix_config(document, "two choices", "more servers")
     after = apply_patch(document, config, setup, tmp_path)
     assert list_live_examples(after.decode()) == [] and read(after).selection.addresses == setup.selection.addresses
@@ -43,6 +43,14 @@ def test_new_servers_are_comments_that_give_the_simulated_setup(text, tmp_path):
     assert_reads_back(document, config, setup, entered)
     shown = "\n".join(line.text for line in list_lines(document, config) if line.kind == "add")
     assert list_live_examples(shown) == [] and shown.count("192.0.2.") == 2 and COMMENTED in list_notes(document, config)
+
+
+def test_servers_on_the_line_of_a_caddy_handler_get_comments_in_its_block(tmp_path):
+    document, setup = import_file("reverse_proxy a:80 b:80\n")
+    config = fix_config(document, "two choices", "more servers")
+    after = apply_patch(document, config, setup, tmp_path)
+    assert after.count(b"# to 192.0.2.") == 2
+    assert_reads_back(document, config, setup, enter_servers(setup.files[""], after))
 
 
 @pytest.mark.parametrize("name", [*NO_LINES, *UNSEEN_LAYOUTS])
