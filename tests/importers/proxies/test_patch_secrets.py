@@ -220,6 +220,7 @@ def test_a_new_server_does_not_copy_a_secret():
         "shop.example.com, www.shop.example.com {",
         "reverse_proxy {$SHOP:shop:80} unix//run/shop.sock {",
         'shop: {service: shop, middlewares: ["retry@file"], rule: "Host(`shop.example`) && PathPrefix(`/api`)"}',
+        "middlewares: [headers, hdr]",
         "[[http.services.shop.loadBalancer.servers]]",
         '"connectTimeout": "0.25s",',
     ],

@@ -130,6 +130,8 @@ def _may_take_secret(name: str, values: Sequence[str]) -> bool:
     """The forms in which a harmless setting takes any text."""
     if name in ("lb_policy", "fallback"):
         return "cookie" in values[:-2]  # Caddy signs the cookie with a second value
+    if name in ("middlewares", "service"):
+        return False  # these are names, which may well be "headers"
     if name == "import":
         return not all(_ARGUMENT.fullmatch(value) or _SMALL_VALUE.fullmatch(value) for value in values[1:])
     if name in ("prefix", "root"):
