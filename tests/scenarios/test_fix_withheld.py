@@ -80,14 +80,26 @@ def test_a_log_without_methods_gets_no_retries_of_delivered_requests():
 def test_an_http_check_needs_a_path_from_the_user_or_the_log(product):
     menu, withheld = sort_remedies(FILES[product], make_log())
     assert "health_checks" not in menu and any("health.path" in template for template in withheld)
-    assert "health_checks" in sort_remedies(FILES[product], make_log(health_path="/healthz"))[0]
     assert "health_checks" in sort_remedies(FILES[product], make_log(), {"health": {"path": "/ready"}})[0]
 
 
-def test_a_home_page_is_checked_only_with_the_host_of_real_requests():
-    log = make_log(health_path="/")
+@pytest.mark.parametrize("path", ["/", "/healthz"])
+def test_a_logged_path_is_checked_only_with_the_host_of_real_requests(path):
+    log = make_log(health_path=path)
     assert "health_checks" not in sort_remedies(FILES["traefik"], log)[0]
     assert "health_checks" in sort_remedies(FILES["traefik"].replace("Path(`/`)", "Host(`shop.example`)"), log)[0]
+
+
+def test_an_error_response_moves_a_sticky_client_only_with_a_permission():
+    document = read_file(FILES["nginx"].replace(" server ", " ip_hash;\n server ", 1))
+    assert document.options.strategy.name == "nginx_hash"
+    assert not is_offered(document, "retry_statuses") and is_offered(document, "retry_statuses", allow=["no_affinity"])
+
+
+def test_a_connect_timeout_outlasts_a_repeated_syn():
+    document = imported("nginx")
+    applied = balancer._build_candidates(document, *set_up(document)).apply(["connect_timeout"])
+    assert 1000 < applied.config.retries.connect_timeout_ms < 2000
 
 
 def test_the_only_server_gets_no_check():

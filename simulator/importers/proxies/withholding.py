@@ -6,6 +6,10 @@ from simulator.importers.proxies.source import place_of
 from simulator.scenarios.mistake import Phrase
 
 _NO_PATH = N_("No HTTP health check is added without a path that your servers answer with 2xx: name one with --set health.path=/healthz.")
+_NO_HOST = N_(
+    "No HTTP health check is added, because the file names no Host to send. If your servers answer a path with 2xx for any Host, "
+    "name it with --set health.path=/healthz."
+)
 _UNKNOWN_CHECK = N_("No health check is added, because it would not reach the servers as requests do ({place}). Write one by hand.")
 _UNREAD = N_("No setting is changed, because a definition was not read ({place}). Paste it into this file.")
 _OTHER_ROUTE = N_("No route is changed, because another one to these servers has different settings ({place}). Give both the same.")
@@ -29,7 +33,7 @@ def choose_check_path(plan: Plan, goal: Goal) -> str:
     """The path of a new HTTP health check. A wrong one takes every server out, so a patch needs one that is known."""
     require_reachable_check(plan)
     if not goal.wanted.health.path:
-        withhold(plan, _NO_PATH)
+        withhold(plan, _NO_PATH if plan.host else _NO_HOST)
         plan.notes.append(Phrase(CHECK_PATH))
     return goal.wanted.health.path or "/"
 

@@ -17,7 +17,7 @@ from simulator.scenarios.stress.strategies.rows import STICKY, PlannedRow, misse
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.remedies import list_remedies
 from simulator.systems.load_balancer.remedies.base import KINDS, BalancerRemedy, Scale
-from simulator.systems.load_balancer.remedies.retries import repeats_more
+from simulator.systems.load_balancer.remedies.retries import moves_clients, repeats_more
 
 IMPLIED_LOCKS = {"retries": ("retries.retries", "retries.idempotent_only")}
 """See `list_locked_options`."""
@@ -86,6 +86,8 @@ class Candidates:
         needs = {remedy.needs for remedy in applied.remedies if remedy.needs}
         if repeats_more(self.original, applied.config):
             needs.add("unsafe_retries")
+        if self.scale.is_site and moves_clients(self.original, applied.config):
+            needs.add("no_affinity")
         if self.file and applied.remedies and self.file.find_needed_version(applied.config):
             needs.add("recent_version")
         return needs

@@ -44,11 +44,10 @@ def examine_site(document: ScenarioDocument, logs: Collection[Recording]) -> Sit
 def find_health_path(document: ScenarioDocument, logs: Collection[Recording]) -> str:
     """The path that the user gave, or else one of the log that a check can request too. Empty if there is none."""
     origin, given = document.proxy, get_balancer(document).health.path
-    if given or origin is None or origin.reports("rewrites_path"):
+    # The log's requests had the site's Host header. Without it, an application such as Django refuses every check.
+    if given or origin is None or origin.reports("rewrites_path") or not origin.reports("names_host"):
         return given
-    logged = next((log.health_path for log in logs if log.health_path), "")
-    # A health endpoint is made for requests by address. A home page may depend on the Host header.
-    return logged if logged != "/" or origin.reports("names_host") else ""
+    return next((log.health_path for log in logs if log.health_path), "")
 
 
 def explain_withholding(site: Site, remedy: BalancerRemedy) -> str:

@@ -8,6 +8,7 @@ from simulator.engine.round_numbers import round_up
 from simulator.engine.words import N_
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, hides_retried_errors, sees_requests
+from simulator.systems.load_balancer.remedies.routing import has_affinity
 
 STATUSES = [500, 502, 503, 504]
 """Those that every proxy can retry. A 501 would fail on any server."""
@@ -16,8 +17,9 @@ UNSENT = {"refused", "no_server", "overflow", "limited"}
 MAX_RETRIES = 3
 """With more, a request that fails everywhere would visit much of the pool once error responses are retried."""
 TOKENS, TOKENS_AT_MOST, BUDGET = 0.1, 20, 0.2
-MIN_CONNECT_MS, MIN_SITE_CONNECT_MS, MAX_CONNECT_MS = 100, 500, 1000
-"""No file shows how far away a real site's servers are, or how long their TLS handshake takes."""
+MIN_CONNECT_MS, MAX_CONNECT_MS = 100, 1000
+SITE_CONNECT_MS = 1200
+"""A healthy server whose accept queue is full drops a SYN, which Linux repeats after 1 s. A shorter timeout would count that as a failure."""
 SLOWER = 1.2
 """A timeout leaves room for service times that are this much longer."""
 GENEROUS = 3
@@ -42,6 +44,11 @@ def repeats_more(before: Config, after: Config) -> bool:
     return bool(new - old) or is_sooner or (bool(new) and after.retries.retries > before.retries.retries)
 
 
+def moves_clients(before: Config, after: Config) -> bool:
+    """Whether `after` may take a client away from its server because of an error response, in cases where `before` did not."""
+    return has_affinity(after) and bool(_list_moving_statuses(after) - _list_moving_statuses(before))
+
+
 def has_long_connect_timeout(config: Config, scale: Scale) -> bool:
     """Whether a request that tries a dead host waits for longer than it has to."""
     return (config.retries.connect_timeout_ms or inf) > _choose_connect_timeout(scale)
@@ -53,6 +60,11 @@ def _list_repeated(config: Config) -> set[object]:
         return set()
     failures = [failure for failure in (*retries.retry_on, *retries.statuses) if retries.retries and failure not in UNSENT]
     return {*failures, *(["hedge"] if config.hedging.after_ms is not None else [])}
+
+
+def _list_moving_statuses(config: Config) -> set[int]:
+    retries = config.retries
+    return set(retries.statuses) if retries.retries and retries.target != "same" else set()
 
 
 def _list_counts(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
@@ -155,8 +167,9 @@ def _list_timeouts(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
 
 def _choose_connect_timeout(scale: Scale) -> float:
     """A quarter of the late limit leaves a retry the time to succeed."""
-    least_ms = MIN_SITE_CONNECT_MS if scale.is_site else MIN_CONNECT_MS
-    return min(max(round_up(scale.late_ms) / 4, least_ms), MAX_CONNECT_MS) // 50 * 50
+    if scale.is_site:
+        return SITE_CONNECT_MS
+    return min(max(round_up(scale.late_ms) / 4, MIN_CONNECT_MS), MAX_CONNECT_MS) // 50 * 50
 
 
 def _list_hedging(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
