@@ -42,10 +42,9 @@ def test_the_accuracy_is_that_of_the_validation():
     validation = page("validation.md")
     (proxies,) = re.findall(r"^\| Same arrivals and work, .* \| (\d+ of \d+) ", validation, re.MULTILINE)
     (predictions,) = re.findall(r"^\| Predictions from log and configuration \| .* \| (\d+ of \d+) ", validation, re.MULTILINE)
-    fix_sets = re.findall(r"^\*\*Later result,\*\* .*?: (\d+) of (\d+) improve as predicted", validation, re.MULTILINE)
-    improved, setups = (sum(map(int, counts)) for counts in zip(*fix_sets, strict=True))
+    (patches,) = re.findall(r"^\*\*First result:\*\* (\d+ of \d+) meet both criteria", validation, re.MULTILINE)
     assert re.findall(r"\d+ of \d+ (?:cases|setups)", README) == [
         f"{proxies} cases",
         f"{predictions} cases",
-        f"{improved} of {setups} setups",
+        f"{patches} setups",
     ]
