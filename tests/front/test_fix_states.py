@@ -7,7 +7,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from simulator.scenarios.fix.request import read_request
 from tests.front import stress_results
-from tests.front.fix_results import API, FINISHED, STARTED, describe, open_page, record_posts
+from tests.front.fix_results import API, FINISHED, FIX_A, STARTED, describe, make_row, open_page, record_posts
 from tests.front.site import Site, told
 
 pytestmark = pytest.mark.slow
@@ -89,6 +89,18 @@ def test_without_a_fix_nothing_is_proposed(page: Page, site: Site) -> None:
     expect(page.locator(".fix-consequences li")).to_have_text(["A default SLO.", "Few requests."])
     find_button(page, "Allow more changes…").click()
     expect(page.get_by_role("group", name="Permissions")).to_be_visible()
+
+
+def test_an_alternative_is_shown_only_when_chosen_and_is_marked_as_harmful(page: Page, site: Site) -> None:
+    alternative = replace(FIX_A, key="alternative", title="Alternative", warnings=("Streams fail.",))
+    rows = (*FINISHED.rows, make_row("alternative", "Alternative", ("pass", 0), ("pass", 0), ("pass", 0)))
+    open_page(page, site, describe(replace(FINISHED, alternative=alternative, rows=rows, withheld=("A check needs a path.",))))
+    expect(page.locator(".fix-consequences")).to_contain_text("A check needs a path.")
+    expect(page.locator("#fix-changes")).to_have_text("Fix A: what to change")
+    expect(page.locator(".fix-changes .tag.failed")).to_have_count(0)
+    find_button(page, "Alternative").click()
+    expect(page.locator(".fix-changes .tag.failed")).to_have_count(1)
+    expect(page.locator(".fix-changes").get_by_role("list", name="Warnings")).to_have_text("Streams fail.")
 
 
 def test_a_failed_search_shows_its_error_before_it_has_a_table(page: Page, site: Site) -> None:

@@ -94,6 +94,16 @@ def test_the_exit_code_is_that_of_the_saved_fix(pool, tmp_path):
     assert (searched.code, saved.code) == (0, 1) and "Fix A comes first, because it needs no more servers." in flat(saved.out)
 
 
+def test_an_alternative_is_saved_only_when_it_is_named(pool, tmp_path):
+    """Under overload, a limit turns late responses into errors."""
+    words = ("fix", pool, "--tests", "none", "--load", "4.8", "--lock", "servers", *QUICK)
+    result = as_json(*words, "--save-scenario", tmp_path / "default.json")
+    assert result["alternative"]["warnings"] and not result["fixes"]
+    assert not (tmp_path / "default.json").exists()
+    run(*words, "--fix", "alternative", "--save-scenario", tmp_path / "chosen.json")
+    assert distviz.load_scenario(tmp_path / "chosen.json").options != distviz.load_scenario(pool).options
+
+
 def test_the_saved_scenario_has_the_slo_that_it_was_fixed_for(pool, tmp_path):
     run("fix", pool, *ERRORS, "--objective", "p99 <= 2500 ms", "--save-scenario", tmp_path / "fixed.json")
     assert json.loads((tmp_path / "fixed.json").read_bytes())["objective"]["below_ms"] == 2500
