@@ -66,7 +66,7 @@ CASES = (
 
 
 class Outcome(NamedTuple):
-    """changes: of the fix that is shown first. before, fixed, taught: the share that failed, was late or was left unprocessed.
+    """changes: of the first fix, or else of the alternative. before, fixed, taught: the share that failed, was late or was left unprocessed.
 
     is_as_good: the fix is not clearly worse than the taught remedy, or stays within the SLO's errors. None without a taught one.
     """
@@ -86,7 +86,7 @@ def measure_diagrams(names: Sequence[str] = ()) -> Iterator[Outcome]:
         document, began = _load_lane(case.name, case.failing), time.process_time()
         result = search_fix(document, {})
         cpu_s, slo = time.process_time() - began, Objective.model_validate(result.slo.objective)
-        fix = next((fix for fix in result.fixes if fix.key == result.best), None)
+        fix = next((fix for fix in result.fixes if fix.key == result.best), result.alternative)
         before = _measure_harm(document, slo)
         fixed = _measure_harm(parse(bare(document.document()) | {"config": fix.config}), slo) if fix else before
         changes = [str(change.title) for change in fix.changes] if fix else []

@@ -19,9 +19,9 @@ LEAST = {"strategy": {"name": "weighted_least_connections"}}
 LIMITED = {"servers": [{"count": 6, "slots": 2, "max_connections": 4}]}
 
 
-def judge(check, change):
-    """The kind of harm that other options do to NGINX's defaults in a check."""
-    document = imported("nginx", POOL)
+def judge(check, change, options=None):
+    """The kind of harm that other options do to NGINX's defaults in a check. options: those of both sides."""
+    document = with_config(imported("nginx", POOL), options or {})
     plan, setup = set_up(document, seeds=4, fault_s=30, objective={"below_ms": 2000, "failure_share": 0.01})
     test = [planned["key"] for planned in setup["tests"]].index(check)
     results = {SETUP: setup}
@@ -46,6 +46,12 @@ def judge(check, change):
 def test_a_check_tells_a_harmful_change_from_a_harmless_one(check, harmful, kind, harmless):
     assert judge(check, harmful) == kind
     assert judge(check, harmless) is None
+
+
+def test_too_few_attempts_to_reach_the_backup_are_harm():
+    servers = {"servers": [{"count": 4, "slots": 2}, {"count": 1, "slots": 2, "backup": True}]}
+    assert judge("backup_only", UNSKIPPED | {"retries": {"retries": 2}}, servers)
+    assert judge("backup_only", UNSKIPPED, servers) is None
 
 
 def test_a_health_check_that_queues_behind_a_burst_is_harm():

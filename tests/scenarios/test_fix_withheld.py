@@ -96,6 +96,12 @@ def test_an_error_response_moves_a_sticky_client_only_with_a_permission():
     assert not is_offered(document, "retry_statuses") and is_offered(document, "retry_statuses", allow=["no_affinity"])
 
 
+def test_error_responses_eject_the_server_of_sticky_clients_only_with_a_permission():
+    document = read_file(FILES["haproxy"] + "  cookie SRV insert indirect dynamic\n  dynamic-cookie-key key\n")
+    assert document.options.strategy.name == "sticky_cookie"
+    assert not is_offered(document, "tolerant_ejection") and is_offered(document, "tolerant_ejection", allow=["no_affinity"])
+
+
 def test_a_connect_timeout_outlasts_a_repeated_syn():
     document = imported("nginx")
     applied = balancer._build_candidates(document, *set_up(document)).apply(["connect_timeout"])

@@ -203,6 +203,8 @@ def _list_assumptions(document: ScenarioDocument, setup: BalancerSetup, applied:
         yield Phrase(N_("Every healthy server answers GET {path} with 2xx."), path=config.health.path)
     if "health_checks" in kinds and not config.health.queued and not config.health.connect_only:
         yield Phrase(N_("Under a lasting overload, a server still answers its health check in time."))
+    if "retry_statuses" in keys and config.passive.on and any(group.backup for group in config.servers):
+        yield Phrase(N_("A backup serves the same application: it also gets a request that all other servers answer with 5xx."))
     if _can_eject_all(config) and ("ejection" in kinds or "retry_statuses" in keys):
         yield from _describe_broken_url(setup["details"]["tests"])
     if document.recordings():

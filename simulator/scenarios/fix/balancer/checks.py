@@ -22,7 +22,7 @@ from simulator.systems.load_balancer.remedies.ejection import count_broken_burst
 from simulator.systems.load_balancer.remedies.retries import SLOWER
 
 STREAMS, BURST, BROKEN_URL, BROKEN_BURST = "streams", "burst", "broken_url", "broken_burst"
-DEAD_HOST, BRIEF_ERRORS, SEVERAL_DOWN = "dead_host", "brief_errors", "several_down"
+DEAD_HOST, BRIEF_ERRORS, SEVERAL_DOWN, BACKUP_ONLY = "dead_host", "brief_errors", "several_down", "backup_only"
 LARGER_SPIKE, ALL_SLOW, ALL_ERRORS, LONGER_SERVICE = "larger_spike", "all_slow", "all_errors", "longer_service"
 ORDINARY = (
     SuiteTest(STREAMS, N_("Open streams"), N_("WebSockets, event streams and slow uploads hold a connection, but no worker.")),
@@ -32,6 +32,7 @@ ORDINARY = (
     SuiteTest(DEAD_HOST, N_("Dead host"), N_("A host stays unreachable at half the load, and the balancer may keep trying it.")),
     SuiteTest(BRIEF_ERRORS, N_("Errors with POSTs"), N_("A server returns errors briefly, while some requests cannot be retried.")),
     SuiteTest(SEVERAL_DOWN, N_("Several down"), N_("Several servers crash at half the load, so one retry may not be enough.")),
+    SuiteTest(BACKUP_ONLY, N_("Backup only"), N_("All other servers crash at a light load, so every request has to reach a backup.")),
 )
 HARSH = (
     SuiteTest(LARGER_SPIKE, N_("Larger spike"), N_("A spike beyond the capacity shows whether timeouts and retries make it last.")),
@@ -74,6 +75,8 @@ def plan_checks(config: Config, scale: Scale, load: float, spike_factor: float, 
     """Those that apply. load: the usual one. fault_s: that of the stress test."""
     active = config.active_counts()
     servers, workers = sum(active.values()), sum(config.servers[index].slots * count for index, count in active.items())
+    backup_workers = sum(group.slots * group.count for group in config.servers if group.backup and not group.disabled)
+    backup_load = LIGHT_LOAD * min(1, backup_workers / max(1, workers))
     has_rate, has_room = config.arrivals.law != "closed", len(config.attacks) < ATTACKS_AT_MOST
     spike = round_up(max(SPIKE_GROWTH * spike_factor, min(MAX_SPIKE, OVERLOAD / load if load else MAX_SPIKE)))
     planned: list[tuple[str, bool, dict[str, float]]] = [
@@ -84,6 +87,7 @@ def plan_checks(config: Config, scale: Scale, load: float, spike_factor: float, 
         (DEAD_HOST, servers > 1, {"seconds": min(DEAD_S, DEAD_FAULTS * fault_s)}),
         (BRIEF_ERRORS, servers > 1, {"share": max(POST_SHARE, config.non_idempotent_share)}),
         (SEVERAL_DOWN, servers > 2, {"servers": max(2, servers // 3)}),
+        (BACKUP_ONLY, backup_workers > 0 and servers <= MAX_ACTIONS // 2, {"servers": servers, "load": backup_load}),
         (LARGER_SPIKE, has_rate, {"factor": spike}),
         (ALL_SLOW, True, {"factor": SLOW_FACTOR}),
         (ALL_ERRORS, True, {"share": ERROR_SHARE}),
@@ -105,6 +109,8 @@ def choose_frame(test: PlannedTest, fault_s: float, late_ms: float, is_confirmin
     if key == DEAD_HOST:
         whole_s = test["params"]["seconds"] / 2
         return Frame(whole_s if is_confirming else min(whole_s, fault_s / LIGHT_LOAD), LIGHT_LOAD)
+    if key == BACKUP_ONLY:
+        return Frame(fault_s, test["params"]["load"])
     return Frame(fault_s, LIGHT_LOAD if key == SEVERAL_DOWN else 1.0)
 
 
@@ -123,7 +129,15 @@ def build_condition(test: PlannedTest, config: Config, victims: Sequence[int], w
         return Condition(errors, {"non_idempotent_share": params["share"]})
     if key == SEVERAL_DOWN:
         return Condition(list_actions("crash", params, config, victims, window))
+    if key == BACKUP_ONLY:
+        return Condition(list_actions("crash", {"servers": params["servers"]}, config, _list_active(config), window))
     return Condition(_list_harsh_actions(key, params, config, window))
+
+
+def _list_active(config: Config) -> list[int]:
+    active = config.active_counts()
+    groups = [index for index, group in enumerate(config.servers) for _server in range(group.count)]
+    return [server for server, group in enumerate(groups) if group in active]
 
 
 def _count_streams(config: Config, workers: int) -> int:

@@ -46,7 +46,9 @@ def repeats_more(before: Config, after: Config) -> bool:
 
 def moves_clients(before: Config, after: Config) -> bool:
     """Whether `after` may take a client away from its server because of an error response, in cases where `before` did not."""
-    return has_affinity(after) and bool(_list_moving_statuses(after) - _list_moving_statuses(before))
+    is_retried = bool(_list_retried_elsewhere(after) - _list_retried_elsewhere(before))
+    is_ejected = bool(_list_ejecting(after) - _list_ejecting(before))  # all errors of one client hit one server
+    return has_affinity(after) and (is_retried or is_ejected)
 
 
 def has_long_connect_timeout(config: Config, scale: Scale) -> bool:
@@ -62,9 +64,13 @@ def _list_repeated(config: Config) -> set[object]:
     return {*failures, *(["hedge"] if config.hedging.after_ms is not None else [])}
 
 
-def _list_moving_statuses(config: Config) -> set[int]:
+def _list_retried_elsewhere(config: Config) -> set[int]:
     retries = config.retries
     return set(retries.statuses) if retries.retries and retries.target != "same" else set()
+
+
+def _list_ejecting(config: Config) -> set[int]:
+    return set(config.outliers.statuses) if config.outliers.on else set()
 
 
 def _list_counts(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
@@ -98,7 +104,8 @@ def _list_conditions(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
     # Most releases of Caddy accept the directive, but ignore it.
     if not set(STATUSES) <= set(retries.statuses) and scale.product != "caddy" and sees_requests(config) and not stops_ejection:
         options: dict[str, object] = {"statuses": sorted({*retries.statuses, *STATUSES}), "retry_on": _add(retries.retry_on, "rejected")}
-        is_capped = retries.retries > MAX_RETRIES
+        has_backup = any(group.backup for group in config.servers)  # NGINX reaches it only after trying all others
+        is_capped = retries.retries > MAX_RETRIES and not has_backup
         title = N_("Retry 5xx responses, with at most 2 retries") if is_capped else N_("Retry 5xx responses")
         options |= {"retries": 2} if is_capped else {}
         yield condition("retry_statuses", title, "statuses", "no_passive_checks", **options)
