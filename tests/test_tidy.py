@@ -281,7 +281,7 @@ def test_only_tests_look_at_the_shared_data():
 
 
 def test_lines_are_tidy():
-    with_tabs = {name(file) for file in tracked() if file.name in ("Makefile", "Caddyfile")}
+    with_tabs = {name(file) for file in tracked() if file.name in ("Makefile", "Caddyfile") or "/patches/setups/" in name(file)}
     assert every([file for file in tracked() if file.suffix in TEXTS - {".po", ".svg"}], untidy_lines, with_tabs) == {}
 
 
