@@ -6,6 +6,7 @@ import os
 import re
 import shutil
 import subprocess
+from textwrap import dedent
 
 import pytest
 
@@ -128,3 +129,13 @@ def refusal(content, config_of=lambda document: fix_config(document, "least conn
     with pytest.raises(Mistake) as error:
         make_patch(document, config_of(document), read(content, upstream), "proxy.conf")
     return str(error.value)
+
+
+def side(diff, sign):
+    return "".join(f"{line[1:]}\n" for line in dedent(diff).strip("\n").split("\n") if line[0] in (" ", sign))
+
+
+def write_files(folder, files):
+    for name, text in files.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(text)

@@ -3,7 +3,6 @@
 import json
 import re
 from contextlib import closing
-from textwrap import dedent
 
 import pytest
 import yaml
@@ -12,15 +11,14 @@ from simulator.importers.proxies.listing import list_lines, list_notes
 from simulator.importers.proxies.patching.new_servers import COMMENTED, LEFT_OUT
 from simulator.importers.proxies.patching.patch import make_patch
 from tests.importers.proxies.local_proxies import Ports, check_syntax, point_at_loopback
+from tests.importers.proxies.patch_samples import SAMPLES
 from tests.importers.proxies.patching import apply_patch, assert_reads_back, enter_servers, fix_config, import_file, refusal
 from tests.importers.proxies.reading import read
-from tests.importers.proxies.test_patch_secrets import SAMPLES
 
-LINES = {name: dedent(text).lstrip() for name, text in SAMPLES.items()}
 NO_LINES = {
     "caddy, weights": "reverse_proxy {\n\tto a:80\n\tto b:80\n\tlb_policy weighted_round_robin 1 2\n}\n",
     "haproxy, a template": "backend shop\n  mode http\n  server-template web 2 shop.example:80\n",
-    "envoy, JSON": json.dumps(yaml.safe_load(LINES["envoy"]), indent=2),
+    "envoy, JSON": json.dumps(yaml.safe_load(SAMPLES["envoy"]), indent=2),
 }
 UNSEEN_LAYOUTS = {
     "traefik, flow style": 'http:\n  services:\n    shop:\n      loadBalancer:\n        servers: [{url: "http://a:80"}]\n',
@@ -32,9 +30,9 @@ def list_live_examples(text):
     return re.findall(r"(?m)^[^#\n]*(192\.0\.2\.\d+)", text)
 
 
-@pytest.mark.parametrize("name", LINES)
+@pytest.mark.parametrize("name", SAMPLES)
 def test_new_servers_are_comments_that_give_the_simulated_setup(name, tmp_path):
-    document, setup = import_file(LINES[name])
+    document, setup = import_file(SAMPLES[name])
     config = fix_config(document, "two choices", "more servers")
     after = apply_patch(document, config, setup, tmp_path)
     assert list_live_examples(after.decode()) == [] and read(after).selection.addresses == setup.selection.addresses
@@ -84,10 +82,10 @@ def test_new_servers_take_the_port_of_their_neighbour(text, address, tmp_path):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("name", [name for name in LINES if name != "envoy"])
+@pytest.mark.parametrize("name", [name for name in SAMPLES if name != "envoy"])
 def test_the_proxy_accepts_the_file_with_and_without_the_comments(name, tmp_path):
     with closing(Ports()) as ports:
-        text = LINES[name].replace("service: shop", 'service: shop\n      rule: "Path(`/`)"')
+        text = SAMPLES[name].replace("service: shop", 'service: shop\n      rule: "Path(`/`)"')
         content = point_at_loopback(text.replace('service = "shop"', 'service = "shop"\nrule = "Path(`/`)"').encode(), ports)
         document, setup = import_file(content)
         after = apply_patch(document, fix_config(document, "connect timeout", "more servers"), setup, tmp_path)

@@ -8,9 +8,8 @@ from simulator.importers.proxies.patching.record import record_patch
 from simulator.importers.proxies.read_back import read_back
 from simulator.scenarios.document import merged, parse
 from simulator.scenarios.fix.withheld import Withheld
-from tests.importers.proxies.patching import fix_config, import_file, patch_file, run_patch
+from tests.importers.proxies.patching import fix_config, import_file, patch_file, run_patch, side, write_files
 from tests.importers.proxies.reading import read
-from tests.importers.proxies.test_patches import side, write_files
 
 POOLS = "upstream shop {\n  server a:80;\n  server b:80;\n}\nupstream blog {\n  server c:80;\n}\n"
 SITES = {

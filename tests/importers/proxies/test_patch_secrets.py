@@ -11,84 +11,9 @@ from simulator.importers.proxies.patching.harmless import is_harmless, is_quotab
 from simulator.importers.proxies.patching.hunks import find_changes, split_lines, write_hunks
 from simulator.importers.proxies.patching.patch import make_patch
 from simulator.scenarios.mistake import Mistake
+from tests.importers.proxies.patch_samples import SAMPLES
 from tests.importers.proxies.patching import assert_reads_back, enter_servers, fix_config, import_file, refusal, run_patch
 
-SAMPLES = {
-    "nginx": """
-        upstream shop {
-            server 10.0.0.1:8000;
-            server 10.0.0.2:8000;
-            keepalive 8;
-        }
-        server {
-            location / {
-                proxy_pass http://shop;
-                proxy_read_timeout 30s;
-                proxy_set_header Host $host;
-            }
-        }
-        """,
-    "haproxy": """
-        defaults
-            mode http
-            timeout connect 5s
-        frontend web
-            bind :80
-            default_backend shop
-        backend shop
-            balance roundrobin
-            timeout server 30s
-            server a 10.0.0.1:8000 check
-            server b 10.0.0.2:8000 check
-        """,
-    "caddy": """
-        :80 {
-            reverse_proxy {
-                to 10.0.0.1:8000
-                to 10.0.0.2:8000
-                lb_policy round_robin
-            }
-        }
-        """,
-    "traefik": """
-        http:
-          routers:
-            shop:
-              service: shop
-          services:
-            shop:
-              loadBalancer:
-                servers:
-                  - url: http://10.0.0.1:8000
-                  - url: http://10.0.0.2:8000
-                passHostHeader: true
-        """,
-    "traefik, TOML": """
-        [http.routers.shop]
-        service = "shop"
-        [http.services.shop.loadBalancer]
-        passHostHeader = true
-        [[http.services.shop.loadBalancer.servers]]
-        url = "http://10.0.0.1:8000"
-        """,
-    "envoy": """
-        virtual_hosts:
-        - name: all
-          routes:
-          - route:
-              cluster: shop
-        clusters:
-        - name: shop
-          lb_policy: ROUND_ROBIN
-          load_assignment:
-            endpoints:
-            - lb_endpoints:
-              - endpoint:
-                  address:
-                    socket_address: {address: 10.0.0.1, port_value: 8000}
-          connect_timeout: 5s
-        """,
-}
 SECRETS = ("hunter2", "swordfish", "48151623", "c2hvcDpzM2NyM3Q=", "$2a$14$Zkx19XLiW6VYouLHR5NmfO", "sk_live_4eC39HqLyj", "Tr0ub4dor&3")
 COMMENTS = ("# @7", "# the password is @", "#server http://bob:@@10.0.0.9;")
 LINES = {

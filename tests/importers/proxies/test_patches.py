@@ -2,7 +2,6 @@
 
 import gzip
 import json
-from textwrap import dedent
 
 import pytest
 import yaml
@@ -12,7 +11,7 @@ from simulator.importers.proxies.patching.patch import make_patch
 from simulator.importers.proxies.read_back import read_back
 from simulator.scenarios.document import merged
 from simulator.scenarios.mistake import Mistake
-from tests.importers.proxies.patching import fix_config, import_file, patch_file, refusal, run_patch
+from tests.importers.proxies.patching import fix_config, import_file, patch_file, refusal, run_patch, side, write_files
 from tests.importers.proxies.reading import read, scenario, servers
 from tests.importers.proxies.wanted_changes import FILES
 
@@ -170,16 +169,6 @@ LAYOUTS = {
     ),
 }
 NGINX = b"upstream shop {\n  server a:80;\n  server b:80;\n}\nserver {\n  location / {\n    proxy_pass http://shop;\n  }\n}\n"
-
-
-def side(diff, sign):
-    return "".join(f"{line[1:]}\n" for line in dedent(diff).strip("\n").split("\n") if line[0] in (" ", sign))
-
-
-def write_files(folder, files):
-    for name, text in files.items():
-        (folder / name).parent.mkdir(parents=True, exist_ok=True)
-        (folder / name).write_text(text)
 
 
 @pytest.mark.parametrize("name", LAYOUTS)

@@ -11,12 +11,12 @@ from simulator.importers.proxies.read_back import read_back
 from simulator.scenarios.document import parse
 from simulator.scenarios.fix.fixed import with_options
 from simulator.scenarios.mistake import Mistake
+from tests.importers.proxies.patch_samples import SAMPLES
 from tests.importers.proxies.patching import REMEDIES, apply_patch, assert_reads_back, fix_config, import_file, patch_file
 from tests.importers.proxies.reading import read
-from tests.importers.proxies.test_new_servers import LINES
 
-TEXTS = LINES | {
-    "nginx, workers": f"worker_processes 4;\nevents {{}}\nhttp {{\n{LINES['nginx']}}}\n",
+TEXTS = SAMPLES | {
+    "nginx, workers": f"worker_processes 4;\nevents {{}}\nhttp {{\n{SAMPLES['nginx']}}}\n",
     "caddy, no block": ":80 {\n\treverse_proxy a:80 b:80\n}\n",
 }
 ROUNDS = 4
@@ -33,7 +33,7 @@ def list_changed(document, config):
 @pytest.mark.parametrize("name", TEXTS)
 def test_a_second_round_is_that_of_the_patched_file(name, tmp_path):
     rng, rounds = random.Random(name), 0
-    remedies = [remedy for remedy in REMEDIES if remedy != "more servers" or name in LINES]
+    remedies = [remedy for remedy in REMEDIES if remedy != "more servers" or name in SAMPLES]
     for _ in range(ROUNDS):
         document, setup = import_file(TEXTS[name])
         try:
@@ -56,16 +56,16 @@ def test_a_second_round_is_that_of_the_patched_file(name, tmp_path):
 
 
 def test_the_patched_file_may_have_another_order_and_other_routes(tmp_path):
-    document, _setup = import_file(LINES["nginx"])
+    document, _setup = import_file(SAMPLES["nginx"])
     fixed = use_as_setup(document, fix_config(document, "least connections", "connect timeout"))
-    text = LINES["nginx"].replace("    keepalive", "    least_conn;\n    keepalive")
+    text = SAMPLES["nginx"].replace("    keepalive", "    least_conn;\n    keepalive")
     text = text.replace("server {", "server {\n    proxy_connect_timeout 250ms;\n    location /a {\n        proxy_pass http://shop;\n    }")
     diff = make_patch(fixed, fix_config(fixed, "round robin"), read(text), "proxy.conf").diff
     assert [line for line in diff.splitlines()[2:] if line[:1] in b"+-"] == [b"-    least_conn;"]
 
 
 def test_new_servers_must_be_entered_before_a_second_patch(tmp_path):
-    document, setup = import_file(LINES["nginx"].replace("keepalive 8", "hash $uri consistent"))
+    document, setup = import_file(SAMPLES["nginx"].replace("keepalive 8", "hash $uri consistent"))
     first = fix_config(document, "more servers")
     fixed = use_as_setup(document, first)
     second = fix_config(fixed, "connect timeout")
