@@ -7,7 +7,7 @@ from numpy.typing import NDArray
 
 from simulator.engine.clock import MAX_NS
 from simulator.engine.words import N_
-from simulator.inputs.exported_facts import imported_facts
+from simulator.inputs.exported_facts import add_facts
 from simulator.inputs.exported_fit import imported_fit
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.recordings.recording import Recording
@@ -41,7 +41,7 @@ def recording_from(raw: object, field: str) -> Recording:
         sentence = N_("{field} must list every endpoint that the requests use (at most {most:,}).")
         raise Mistake(f"{field}.endpoints", Phrase(sentence, field=f"{field}.endpoints", most=ENDPOINTS_AT_MOST))
     fitted = imported_fit(raw.get("fitted"), f"{field}.fitted")
-    return Recording(
+    recording = Recording(
         raw.get("name", "")[:200],
         arrivals,
         more.get("demand_ns"),
@@ -51,8 +51,8 @@ def recording_from(raw: object, field: str) -> Recording:
         endpoints=endpoints,
         fitted=fitted,
         failed=more.get("failed"),
-        **imported_facts(raw.get("facts"), f"{field}.facts"),
     )
+    return add_facts(recording, raw.get("facts"), f"{field}.facts")
 
 
 def exported_failures(recording: Recording) -> dict[str, NDArray[np.int64]]:

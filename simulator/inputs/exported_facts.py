@@ -1,6 +1,7 @@
 """What a log shows about its site, in an exported run: the optional key `facts` beside a recording's columns."""
 
-from typing import Annotated, Any
+from dataclasses import replace
+from typing import Annotated
 
 from pydantic import BaseModel, Field
 
@@ -32,10 +33,11 @@ def exported_facts(recording: Recording, is_own: bool = False) -> dict[str, obje
     return {"facts": facts} if facts else {}
 
 
-def imported_facts(raw: object, field: str) -> dict[str, Any]:
-    """The fields of a Recording in untrusted JSON; none for null. Raises Mistake below `field`."""
+def add_facts(recording: Recording, raw: object, field: str) -> Recording:
+    """`recording` with the facts in untrusted JSON, which may be null. Raises Mistake below `field`."""
     if raw is None:
-        return {}
+        return recording
     if not isinstance(raw, dict):
         raise Mistake(field, Phrase(N_("{field} must be {wanted}."), field=field, wanted="an object"))
-    return checked(_Facts, tidied(raw, field, 2), field).model_dump()
+    facts = checked(_Facts, tidied(raw, field, 2), field)
+    return replace(recording, **facts.model_dump())

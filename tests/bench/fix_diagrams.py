@@ -66,8 +66,9 @@ CASES = (
 
 
 class Outcome(NamedTuple):
-    """changes: of the first fix, or else of the alternative. before, fixed, taught: the share that failed, was late or was left unprocessed.
+    """changes: of the first fix, or else of the alternative.
 
+    before, fixed, taught: the share that failed, was late or was left unprocessed.
     is_as_good: the fix is not clearly worse than the taught remedy, or stays within the SLO's errors. None without a taught one.
     """
 

@@ -135,7 +135,7 @@ def _add_route(selection: Selection, route: Route) -> None:
 
 
 def _add_other_routes(selection: Selection, route: Route, others: list[Route]) -> None:
-    """Those with the same settings become siblings. Any of them may name the host."""
+    """Those with the same settings become siblings. Each of them may name the host."""
     own = [words for _, words, _ in _route_fields(route)]
     for position, other in enumerate(others):
         is_same = position < _ROUTES_COMPARED and [words for _, words, _ in _route_fields(other)] == own

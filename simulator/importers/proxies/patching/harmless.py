@@ -50,7 +50,7 @@ _PIECE = re.compile(r"[A-Z]?[a-z]{1,20}(?:[A-Z][a-z]{1,20}){0,6}[0-9]{0,3}|[A-Z]
 _NUMBER = re.compile(r"(?:[0-9]{1,3}[hm]){0,2}[0-9]{1,7}[a-zA-Z]{0,2}")
 _SMALL_VALUE = re.compile(r"true|false|on|off|auto|GET|HEAD|OPTIONS|PUT|DELETE|[0-9]{1,3}(?:\.[0-9]{1,3})?|[0-9.]{1,6}(?:ms|[smhdkKM%])")
 _NUMBERED = re.compile(r"(?:[a-z]{1,2}|web|app|api|srv|box|node|host|rack|zone|server|http)[0-9]{1,2}|[0-9]{1,3}[a-z]{1,3}", re.I)
-"""Such as web1, v2, 5xx or 16GB. Any other word with a number could be a password."""
+"""Such as web1, v2, 5xx or 16GB. Another word with a number could be a password."""
 _IP_ADDRESS = re.compile(r"\b[0-9]{1,3}(?:\.[0-9]{1,3}){3}(?::[0-9]{1,5})?\b|\[[0-9a-f]{0,4}(?::[0-9a-f]{0,4}){2,7}\]")
 _ASIDE = re.compile(r"\b[a-zA-Z]\b|\b20[0-9]{2}\b|\b[A-Z]{2,5}-[0-9]{1,5}\b")
 """What prose may have besides words: a single letter, a year or a ticket."""

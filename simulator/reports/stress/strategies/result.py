@@ -48,7 +48,7 @@ def describe_strategies(grid: Grid, plan: StrategiesPlan, warnings: Sequence[str
 
 
 def describe_unusable_log(grid: Grid, plan: StrategiesPlan, warnings: Sequence[str]) -> StressResult:
-    """The complete result if the setup has found a gap in the log. Any table would consist of invented numbers."""
+    """The complete result if the setup has found a gap in the log. A table would consist of invented numbers."""
     texts = describe_gap(grid.setup["gap"])
     report = report_gap("stress", texts, warnings)
     title = _write_title(grid)

@@ -19,7 +19,7 @@ MAX_RETRIES = 3
 TOKENS, TOKENS_AT_MOST, BUDGET = 0.1, 20, 0.2
 MIN_CONNECT_MS, MAX_CONNECT_MS = 100, 1000
 SITE_CONNECT_MS = 1200
-"""A healthy server whose accept queue is full drops a SYN, which Linux repeats after 1 s. A shorter timeout would count that as a failure."""
+"""A healthy server whose accept queue is full drops a SYN, which Linux repeats after 1 s. A shorter timeout makes that a failure."""
 SLOWER = 1.2
 """A timeout leaves room for service times that are this much longer."""
 GENEROUS = 3
