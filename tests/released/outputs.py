@@ -50,6 +50,7 @@ def output_differences(name: str, before: str, now: str, same_engine: bool) -> l
         return search_differences(json.loads(before), json.loads(now))
     if same_engine and name != AFTER_A_SEARCH:
         old, new = json.loads(before), json.loads(now)
+        drop_new_assumptions(old, new)
         is_ranked = isinstance(old, dict) and (old.get("report") or {}).get("kind") in ("run", "comparison", "experiment")
         found = report_differences(old, new) if is_ranked else differences(old, new)
     elif re.search(r'"(digest|engine_version|events|distviz-stress/1)"', before):
@@ -59,6 +60,12 @@ def output_differences(name: str, before: str, now: str, same_engine: bool) -> l
     return [
         path for path in found if not (BUILT_IN_TEXT.match(path) or (name == "import-traces.json" and CORRECTED_IMPORT.fullmatch(path)))
     ]
+
+
+def drop_new_assumptions(before, now) -> None:
+    """The report on a proxy's file may name further defaults at its end."""
+    if isinstance(before, dict) and before.get("proxy_config") and now.get("proxy_config"):
+        del now["proxy_config"]["directives"][len(before["proxy_config"]["directives"]) :]
 
 
 def search_differences(before: dict, now: dict) -> list[str]:
