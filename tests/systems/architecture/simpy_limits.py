@@ -4,7 +4,7 @@ from collections import Counter, deque
 from math import inf
 from types import SimpleNamespace
 
-from tests.systems.architecture.simpy_model import HIT, MS, Model, S
+from tests.systems.architecture.simpy_model import HIT, MS, Draws, Model, S
 
 FIRST_STALE_HIT = "first stale hit"
 
@@ -73,12 +73,14 @@ class LimitsModel(Model):
     def attempt(self, source, target, endpoint, request):
         keeps_deadline = getattr(self.parts[source], "propagates_deadline", True)
         is_pooled = bool(self.links[source, target].pool_size)
-        sent = SimpleNamespace(key=request.key, deadline=request.deadline if keeps_deadline else inf, is_pooled=is_pooled)
+        deadline = request.deadline if keeps_deadline else inf
+        sent = SimpleNamespace(key=request.key, deadline=deadline, is_pooled=is_pooled, known=request.known)
         return super().attempt(source, target, endpoint, sent)
 
     def serve(self, instance, endpoint, request):
         if instance.part.kind == "store" and request.is_pooled:
-            return (yield from self.store(instance, endpoint, SimpleNamespace(deadline=request.deadline, over=False)))
+            query = SimpleNamespace(deadline=request.deadline, over=False, draws=Draws(request.known))
+            return (yield from self.store(instance, endpoint, query))
         if instance.part.kind == "store" and self.spare_connections(instance) < 1:
             return False
         return (yield from super().serve(instance, endpoint, request))
@@ -88,7 +90,7 @@ class LimitsModel(Model):
     def work(self, instance, law, request):
         if not getattr(instance.part, "time_slice_ms", None):
             return (yield from super().work(instance, law, request))
-        left, may_be_late = round(self.duration(law) / getattr(instance.part, "speed", 1)), False
+        left, may_be_late = round(self.demand(law, request) / getattr(instance.part, "speed", 1)), False
         while left:
             yield from instance.cores.acquire()
             piece = min(left, round(instance.part.time_slice_ms * MS))
@@ -120,7 +122,9 @@ class LimitsModel(Model):
         return HIT
 
     def background(self, request):
-        return SimpleNamespace(key=request.key, instance=request.instance, deadline=inf, over=False)
+        return SimpleNamespace(
+            key=request.key, instance=request.instance, deadline=inf, over=False, draws=Draws(request.draws.take("refresh", dict))
+        )
 
     def refresh_own(self, instance, endpoint, request):
         if (yield from self.call(instance.part.name, instance.part.target, endpoint, request)):

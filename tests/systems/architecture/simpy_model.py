@@ -49,6 +49,30 @@ class Pool:
         return self.area / self.env.now + self.used
 
 
+class Draws:
+    """What one attempt draws for its request. `known` is shared by all attempts of the call, so a retry gets the same values."""
+
+    def __init__(self, known=None):
+        self.known, self.used = {} if known is None else known, Counter()
+
+    def take(self, place, draw):
+        self.used[place] += 1
+        entry = place, self.used[place]
+        if entry not in self.known:
+            self.known[entry] = draw()
+        return self.known[entry]
+
+
+class Call:
+    """The caller's request, with the draws that are `known` to the callee."""
+
+    def __init__(self, request, known):
+        self.request, self.known = request, known
+
+    def __getattr__(self, name):
+        return getattr(self.request, name)
+
+
 class Model:
     """One run of a diagram. Generators that stand for a call or a step return whether it succeeded."""
 
@@ -87,6 +111,9 @@ class Model:
         stages = getattr(law, "stages", 1)
         return sum(self.rng.expovariate(stages / law.mean_ms) for _ in range(stages)) * MS
 
+    def demand(self, law, request):
+        return request.draws.take(id(law), lambda: self.duration(law))
+
     def travel(self, delay):
         if delay.law == "constant":
             yield self.env.timeout(round(delay.delay_ms * MS))
@@ -122,6 +149,7 @@ class Model:
             key=self.rng.choices(range(part.things), cum_weights=weights)[0],
             deadline=began + round(part.patience_ms * MS) if part.patience_ms else inf,
             over=False,
+            draws=Draws(),
         )
         if (yield from self.call(part.name, ask.part, ask.endpoint, request)):
             self.latencies.append((self.env.now - began) / MS)
@@ -131,6 +159,7 @@ class Model:
     def call(self, source, target, endpoint, request, tries=None):
         """All attempts of a call, with their timeouts, back-off and retry budget. Without a target, each attempt draws a route."""
         env, named = self.env, (target, endpoint)
+        request = Call(request, request.draws.take(named, dict))
         for attempt in itertools.count(1):
             if request.over or env.now >= request.deadline:
                 return False
@@ -191,7 +220,8 @@ class Model:
         if threads.used >= threads.size and instance.backlog is not None and len(threads.waiting) >= instance.backlog:
             return False
         yield from threads.acquire()
-        request, kind = SimpleNamespace(key=request.key, instance=instance, deadline=request.deadline, over=False), instance.part.kind
+        request = SimpleNamespace(key=request.key, instance=instance, deadline=request.deadline, over=False, draws=Draws(request.known))
+        kind = instance.part.kind
         ok = (self.env.now <= request.deadline or kind == "function") and (yield from getattr(self, kind)(instance, endpoint, request))
         request.over = True
         threads.release()
@@ -206,7 +236,7 @@ class Model:
 
     def work(self, instance, law, request):
         yield from instance.cores.acquire()
-        duration = round(self.duration(law) / getattr(instance.part, "speed", 1))
+        duration = round(self.demand(law, request) / getattr(instance.part, "speed", 1))
         ok = not request.over and self.env.now <= request.deadline and (yield from self.spend(duration, request))
         instance.cores.release()
         return ok
@@ -216,7 +246,7 @@ class Model:
             if step.do == "work":
                 ok = yield from self.work(instance, step.time, request)
             elif step.do == "pause":
-                ok = yield from self.spend(round(self.duration(step.time)), request)
+                ok = yield from self.spend(round(self.demand(step.time, request)), request)
             elif step.do == "together":
                 ok = yield from self.together(instance, step.branches, request)
             else:
@@ -228,7 +258,8 @@ class Model:
 
     def repeated(self, instance, step, request):
         for _ in range(step.times):
-            ok = self.rng.random() >= step.share or (yield from self.access(instance.part.name, step, request))
+            is_skipped = request.draws.take(id(step), self.rng.random) >= step.share
+            ok = is_skipped or (yield from self.access(instance.part.name, step, request))
             if not ok and step.needed:
                 return False
         return True
@@ -280,7 +311,7 @@ class Model:
         if endpoint == "delete":
             instance.entries.pop(key, None)
             return True
-        hit = self.look_up(instance, key) if part.hit_share is None else self.rng.random() < part.hit_share
+        hit = self.look_up(instance, key) if part.hit_share is None else request.draws.take("hit", self.rng.random) < part.hit_share
         if not hit and key in instance.fetches:
             instance.fetches[key].append(turn := self.env.event())
             hit = yield turn
@@ -322,7 +353,8 @@ class Model:
         ok = yield from self.work(instance, instance.part.work, request)
         if ok:
             self.count[instance.part.name, "accepted"] += 1
-            self.env.process(self.deliver(instance, SimpleNamespace(key=request.key, deadline=inf, over=False)))
+            message = SimpleNamespace(key=request.key, deadline=inf, over=False, draws=Draws(request.draws.take("message", dict)))
+            self.env.process(self.deliver(instance, message))
         return ok
 
     def deliver(self, instance, message):

@@ -1,4 +1,4 @@
-"""Random draws are independent across attempts in several layers, client groups, and different paths to one endpoint."""
+"""Errors and delays are independent across attempts in several layers, client groups, and different paths to one endpoint."""
 
 from itertools import pairwise
 from math import sqrt
@@ -39,11 +39,6 @@ def layers(attempts, last, **each_link):
 @pytest.mark.parametrize(("attempts", "errors"), [((2, 2), 0.3), ((1, 4), 0.3), ((3, 2), 0.6), ((2, 2, 2), 0.7), ((2, 1, 3), 0.5)], ids=str)
 def test_a_request_fails_if_all_attempts_of_all_layers_do(attempts, errors):
     assert_fails_with(errors ** np.prod(attempts), layers(attempts, service("api", errors=errors)))
-
-
-def test_each_attempt_draws_its_own_work():
-    """Work with a mean of 10 ms outlasts a timeout of 10 ms with probability 1/e."""
-    assert_fails_with(np.exp(-4), layers((2, 2), service("api", at_rate(100), cores=1000), timeout_ms=10))
 
 
 def test_each_attempt_draws_its_own_delays():

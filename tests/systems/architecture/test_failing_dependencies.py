@@ -26,6 +26,7 @@ def behind_app(ext, users=None, threads=10, **to_ext):
 
 
 IMPATIENT, BACKOFF = clients(100, patience_ms=100), {"tries": 4, "backoff_ms": 200}
+JITTERY = {"law": "exponential", "minimum_ms": 0, "mean_ms": 6}
 CASES = {
     "timeouts fill a pool": (
         behind_app(external(2000), timeout_ms=200),
@@ -70,7 +71,7 @@ CASES = {
     ),
     "a few errors in a full pool": (behind_app(external(200, errors=0.1)), r"app is saturated: all its threads are in use, .*"),
     "retries make up for timeouts": (
-        behind_app(service("ext", at_rate(100), cores=64), threads=None, timeout_ms=30, tries=6, backoff_ms=1),
+        behind_app(service("ext"), threads=None, timeout_ms=30, tries=6, backoff_ms=1, delay=JITTERY),
         r"No component is saturated\. .*",
     ),
 }

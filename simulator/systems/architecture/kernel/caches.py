@@ -24,7 +24,7 @@ def cache_get(s: View, c: Cells, row: int) -> None:
     op, cache_id = s.ops[task.pc], s.nodes[task.node].cache
     cache = s.caches[cache_id]
     if cache.hit_ratio >= 0.0:
-        hit = uniform(op.key, task.draw) < cache.hit_ratio
+        hit = uniform(op.key, task.request_draw) < cache.hit_ratio
     else:
         entry = s.cache_entries[cache_id, task.key]
         hit = entry.expires > c.now

@@ -23,7 +23,7 @@ from simulator.systems.architecture.kernel.connection_pools import (
 )
 from simulator.systems.architecture.kernel.connections import pick_node, pinned_node
 from simulator.systems.architecture.kernel.counters import count_backoff, count_response, count_timeout
-from simulator.systems.architecture.kernel.draws import call_draw
+from simulator.systems.architecture.kernel.draws import call_draw, callee_request_draw
 from simulator.systems.architecture.kernel.enums import EventKind, NodeState, Outcome, RetryMode, Routing, Stage, TimeUse
 from simulator.systems.architecture.kernel.events import (
     add_path,
@@ -58,7 +58,7 @@ def start_call(s: View, c: Cells, row: int) -> None:
         use_connection(s, c, row)
         return
     task.found = False
-    skipped = op.probability < 1.0 and uniform(op.key, call_draw(op.salt, task.draw, op.position, task.repetition, 0)) >= op.probability
+    skipped = op.probability < 1.0 and uniform(op.key, callee_request_draw(s, row)) >= op.probability
     if skipped or calls_in_sample(s, row) == 0:
         finish_repetition(s, c, row)
     elif c.now >= task.deadline and op.retry == RetryMode.LINK_POLICY:
@@ -128,7 +128,8 @@ def send_attempt(s: View, c: Cells, row: int, lacks_connection: bool) -> None:
     attempt.endpoint = op.endpoint
     attempt.attempt = task.attempts
     attempt.draw = call_draw(op.salt, task.draw, op.position, task.repetition, task.attempts)
-    attempt.sample = callee_sample(s, row, attempt.draw)
+    attempt.request_draw = callee_request_draw(s, row)
+    attempt.sample = callee_sample(s, row, attempt.request_draw)
     attempt.call_message, attempt.call_cause = next_sequence(c), c.event
     attempt.response_message = attempt.response_cause = -1
     if op.retry == RetryMode.LINK_POLICY:

@@ -45,7 +45,7 @@ def send_request(s: View, c: Cells, client_id: int) -> None:
     task.request = index * len(s.clients) + client_id
     task.request_type = request_type
     task.sample = deal_sample(s, request_type)
-    task.draw = index if client_id == 0 else derive_draw(client.draw_key, index, 0)
+    task.draw = task.request_draw = index if client_id == 0 else derive_draw(client.draw_key, index, 0)
     task.source = index if client.users == 0 else below(client.user_key, index, client.users)
     if client.arrival_distribution == laws.RECORDED_ARRIVALS:
         task.key = s.recorded[2, index]
@@ -79,7 +79,7 @@ def start_audit(s: View, c: Cells, row: int, endpoint: int) -> None:
     init_call(c, auditor, auditor_row)
     auditor.request = request.request
     auditor.request_type = -1
-    auditor.draw = request.draw
+    auditor.draw = auditor.request_draw = request.draw
     auditor.source = request.source
     auditor.key = request.key
     auditor.parent = auditor.parent_id = auditor.link = -1

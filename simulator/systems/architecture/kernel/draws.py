@@ -1,7 +1,10 @@
-"""The index at which a call reads its random streams: `Task.draw`.
+"""The two indexes at which a call reads its random streams.
 
-It depends only on the request and on the path of calls, repetitions and attempts that leads to the call. So the lanes of a comparison get
-the same work and the same errors (common random numbers). No two paths share an index.
+`Task.request_draw` decides what is asked for: which calls are made, their work, and whether a cache has the key. It depends only on the
+request and on the path of calls and repetitions that leads to the call, so a retry asks for the same again.
+`Task.draw` decides what happens to one attempt: its route, instance, delays, losses and errors. It also depends on the attempts.
+
+So the lanes of a comparison get the same work and the same errors (common random numbers). No two paths share an index.
 """
 
 import numpy as np
@@ -26,6 +29,14 @@ def call_draw(salt: int, draw: int, position: int, repetition: int, attempt: int
     if position == 0 and repetition == 0 and attempt == 0:
         return draw
     return derive_draw(salt, draw, (attempt << 16) + repetition)
+
+
+@inline
+def callee_request_draw(s: View, row: int) -> int:
+    """The `request_draw` of every attempt of the task's current operation."""
+    task = s.tasks[row]
+    op = s.ops[task.pc]
+    return call_draw(op.salt, task.request_draw, op.position, task.repetition, 0)
 
 
 @inline

@@ -38,7 +38,7 @@ class Opcode(KernelEnum):
     OPEN_STREAM = 24  # refuse the call if its connection has `count` streams; flag: cancelled streams count too
     AUTHENTICATE = 25  # fail if the client has no credentials
     # The operations of threats (threats.py).
-    RANDOM_BRANCH = 26  # jump to `otherwise` with `probability`
+    RANDOM_BRANCH = 26  # jump to `otherwise` with `probability`. With `flag`, a retry draws again
     RECORD_THREAT = 27  # count an attack of kind `operand`; flag: it succeeded
     CORRUPT_READ = 28  # on a Byzantine replica, return a false value; flag: the reader compares it with no other replica
     VOTE = 29  # report this branch's read to the task that forked it

@@ -208,7 +208,7 @@ def discard_lost_call(s: View, c: Cells, row: int) -> None:
 @inline
 def demand_draw(s: View, row: int, distribution: int) -> int:
     """The index at which a duration is drawn. Recorded work belongs to the request, whichever component does it."""
-    return s.tasks[row].request // len(s.clients) if distribution == laws.RECORDED_SERVICE else s.tasks[row].draw
+    return s.tasks[row].request // len(s.clients) if distribution == laws.RECORDED_SERVICE else s.tasks[row].request_draw
 
 
 @inline

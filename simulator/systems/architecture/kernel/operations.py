@@ -154,6 +154,7 @@ def fork(s: View, c: Cells, row: int) -> None:
         branch.kept_pool = branch.awaited_id = branch.timer = branch.environment = -1
         if task.repetition > 0:
             branch.draw = derive_draw(op.salt, task.draw, task.repetition)
+            branch.request_draw = derive_draw(op.salt, task.request_draw, task.repetition)
         make_ready(s, c, branch_row, Stage.RUNNABLE)
 
 
@@ -188,6 +189,7 @@ def spawn(s: View, c: Cells, row: int) -> None:
     child.key = task.key
     child.source = task.source
     child.draw = derive_draw(op.salt, task.draw, task.repetition)  # a message that loops through a queue gets new draws
+    child.request_draw = derive_draw(op.salt, task.request_draw, task.repetition)
     child.parent = child.parent_id = child.link = -1
     child.attempt = 0
     child.component = task.component

@@ -17,7 +17,7 @@ def send_probe(s: View, c: Cells, probe_id: int) -> None:
     row = allocate_task(s, c)
     task, probe = s.tasks[row], s.probes[probe_id]
     init_call(c, task, row)
-    task.request = task.key = task.source = task.draw = task.attempt = 0
+    task.request = task.key = task.source = task.draw = task.request_draw = task.attempt = 0
     task.request_type = task.parent = task.parent_id = task.link = -1
     task.node = probe_id // PROBE_KINDS
     task.component = s.nodes[task.node].component

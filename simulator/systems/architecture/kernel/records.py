@@ -73,7 +73,8 @@ class Task(Record):
     id: int = -1  # unique, also among earlier users of the row; -1: the row is free
     request: int = 0  # number of the request: its index at its client * number of clients + the client
     request_type: int = 0  # index of `request_types`; -1: a background task, for which no client waits
-    draw: int = 0  # index of its random draws (draws.py)
+    draw: int = 0  # index of the random draws that belong to this attempt (draws.py)
+    request_draw: int = 0  # and of those that every retry repeats
     sample: int = 0  # position of its empirical times and call counts (samples.py); -1: it has none
     key: int = 0  # the data item that the request is about
     source: int = 0  # the user who sent the request, numbered within the client

@@ -40,16 +40,16 @@ def calls_in_sample(s: View, row: int) -> int:
 
 @plain
 def callee_sample(s: View, row: int, draw: int) -> int:
-    """The sample for an attempt of the current CALL. A caller without samples, such as a load balancer, passes on its own.
+    """The sample for every attempt of the current CALL. A caller without samples, such as a load balancer, passes on its own.
 
-    A retry, and a call that names none of the callee's samples, gets a random one.
+    A call that names none of the callee's samples gets a random one.
     """
     task = s.tasks[row]
     op = s.ops[task.pc]
     sample, available = -1, s.endpoints[op.endpoint].sample_count
-    if task.attempts == 0 and op.samples >= 0:
+    if op.samples >= 0:
         sample = int(s.samples[sample_row(s, row)]) + task.repetition % calls_in_sample(s, row)
-    elif task.attempts == 0 and s.endpoints[task.endpoint].sample_count == 0:
+    elif s.endpoints[task.endpoint].sample_count == 0:
         sample = task.sample
     if available > 0 and (sample < 0 or sample >= available):
         return int(below(op.salt, draw, available))

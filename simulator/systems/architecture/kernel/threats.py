@@ -31,7 +31,8 @@ def execute_threat(s: View, c: Cells, row: int, code: Opcode) -> None:
     elif code == Opcode.VOTE:
         vote(s, row)
     elif code == Opcode.RANDOM_BRANCH:
-        jumps = uniform(op.key, call_draw(op.salt, task.draw, op.position, task.repetition, 0)) < op.probability
+        draw = task.draw if op.flag else task.request_draw
+        jumps = uniform(op.key, call_draw(op.salt, draw, op.position, task.repetition, 0)) < op.probability
     elif code == Opcode.USE_STOLEN_TOKEN:
         jumps = use_stolen_token(s, c, row)
     elif code == Opcode.CHECK_TOKEN:

@@ -94,7 +94,7 @@ def emit_before_call(program: Assembler, target: str, endpoint: str, probability
 
 def _emit_random_branch(program: Assembler, probability: float, stream: str) -> int:
     """The operations up to its `otherwise` run with this probability, for the same requests with and without a defence."""
-    return program.emit(Op(code=Opcode.RANDOM_BRANCH, probability=1.0 - probability, key=key(program.seed, stream)))
+    return program.emit(Op(code=Opcode.RANDOM_BRANCH, probability=1.0 - probability, key=key(program.seed, stream), flag=True))
 
 
 def _emit_tampering(program: Assembler, tampering: Alteration, probability: float) -> None:
