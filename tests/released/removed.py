@@ -4,6 +4,7 @@ A class stands for its methods too. Any other released name must keep working: s
 """
 
 REMOVED = {
+    "A detection time of None means never": {"systems.load_balancer.config.presets": "NEVER_MS"},
     "A stage is built from plain data, without a helper process or unsaved database rows": {
         "python_api.stage_page": "urlpatterns page unsaved_run unredacted lane_verdicts",
         "python_api.stage_process": "IDLE_S PROGRAM APPS start stop render serve set_up_django",

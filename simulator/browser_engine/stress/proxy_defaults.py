@@ -6,7 +6,7 @@ Options without effect are left out: a scenario that has no `proxy` would warn o
 from pydantic import JsonValue
 
 _ROUND_ROBIN: dict[str, JsonValue] = {"strategy": {"name": "smooth_weighted_round_robin"}, "equal_weights": True}
-_NO_DETECTION: dict[str, JsonValue] = {"detection_ms": 3_600_000}
+_NO_DETECTION: dict[str, JsonValue] = {"detection_ms": None}
 _NO_RETRIES: dict[str, JsonValue] = {"retries": 0, "retrier": "balancer"}
 
 OPTIONS: dict[str, dict[str, JsonValue]] = {

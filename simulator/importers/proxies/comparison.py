@@ -9,7 +9,6 @@ from operator import attrgetter
 from simulator.importers.proxies.derivation import MAX_COUNT, Server
 from simulator.importers.proxies.responsibility import APPLICATION, BALANCER_SIDE
 from simulator.systems.load_balancer.config import Config
-from simulator.systems.load_balancer.config.presets import NEVER_MS
 
 Matcher = Callable[[Config, Config, int, bool], list[list[Server]]]
 """A function such as `fates`."""
@@ -130,7 +129,7 @@ def behaviour(config: Config) -> dict[str, object]:
             found |= {f"{name}.{option}": getattr(value, option) for option in type(value).model_fields}
     if config.health.on:
         found |= {f"health.{name}": value for name, value in config.health.intervals_ms().items()}
-    found["detection_ms"] = None if config.health.on or config.detection_ms == NEVER_MS else config.detection_ms
+    found["detection_ms"] = config.fixed_detection_ms()
     found["hedging.cancel"] = config.hedging.cancel  # it also applies to retries and timeouts
     found["sessions.max_age_s"] = config.sessions.max_age_s if config.pins_clients() else None
     if config.outliers.on and config.outliers.consecutive == 1:

@@ -21,7 +21,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.withheld import Withheld
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import ProxyOrigin
-from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.config import STORED_NEVER_MS, Config
 
 _ROUNDS = 4
 
@@ -87,6 +87,8 @@ def import_again(document: ScenarioDocument, config: Config, derived: Derived) -
         strategy["server_hashes"] = _list_hashes(origin, count)
     if origin.product == "nginx" and not _gains_zone(origin, derived):
         derived.options |= {f"balancers.{name}": getattr(_get_options(document).balancers, name) for name in ("count", "placement")}
+    if config.detection_ms == STORED_NEVER_MS:  # no directive sets it, and another spelling would appear as a change
+        derived.options["detection_ms"] = STORED_NEVER_MS
     clients = Clients(_find_client_timeout(origin, config), has_keys=bool(origin.options.get("recorded_sources")))
     return combine(config, derived, clients, has_actions=True, findings=[])
 

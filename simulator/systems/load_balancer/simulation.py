@@ -47,7 +47,6 @@ class LoadBalancer:
     def __init__(self, config, seed: int, cut, inputs: dict, header: dict, keep: bool = True):
         self.config, self.cut, self.keep = config, cut, keep
         self.warm_ns = header.get("warm_up_ns", 0)
-        self.detection_ns = laws.whole(config.detection_ms * MS)
         self.trace = Trace(header)
         self.now_ns = self._looked = 0
         self.grace_ns = graceful_stop.limit_ns(config, cut.duration_ns)
@@ -299,11 +298,13 @@ class LoadBalancer:
 
     def notice_later(self, server: int, known_down: bool) -> None:
         """The balancer will notice, after the detection time, that a server is down, or up again."""
-        if self.config.health.on:
+        detection_ms = self.config.fixed_detection_ms()
+        if detection_ms is None:
             return
-        if self.detection_ns == 0:
+        detection_ns = laws.whole(detection_ms * MS)
+        if detection_ns == 0:
             return effects.notice(self, server, known_down)
-        self.expect(self.detection_ns, effects.notice, server, known_down)
+        self.expect(detection_ns, effects.notice, server, known_down)
 
     def expect(self, after_ns: int, effect, *values) -> None:
         """`effect(self, *values)` will happen after so long."""

@@ -20,7 +20,7 @@ from simulator.systems.load_balancer.remedies.routing import has_affinity
 
 LONGER = 10
 """The factor by which a timeout is raised."""
-MAX_TIMEOUT_MS, MAX_DETECTION_MS = 86_400_000, 3_600_000
+MAX_TIMEOUT_MS = 86_400_000
 
 Remedies = Mapping[str, Suspect]
 
@@ -101,7 +101,7 @@ def _list_health_checks(config: Config, remedies: Remedies) -> Iterator[Suspect]
         return
     yield from _pick(remedies, "unqueued_checks", "panic", "health_interval")
     # The fixed detection time would otherwise stand in for the checks, and may be quicker than they are.
-    yield Suspect("no_health_checks", N_("Without health checks"), {"health": {"on": False}, "detection_ms": MAX_DETECTION_MS})
+    yield Suspect("no_health_checks", N_("Without health checks"), {"health": {"on": False}, "detection_ms": None})
 
 
 def _list_retries(config: Config, remedies: Remedies) -> Iterator[Suspect]:

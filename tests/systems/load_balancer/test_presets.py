@@ -15,7 +15,6 @@ from tests.systems.load_balancer.twins import balancer
 pytestmark = pytest.mark.slow
 
 BY_KEY = {preset.key: preset for preset in PRESETS}
-AN_HOUR = 3_600_000.0  # what is not there by default never notices
 
 DOCUMENTED = {
     # api/envoy/config/cluster/v3/{cluster,circuit_breaker,outlier_detection}.proto, api/envoy/config/route/v3/route_components.proto
@@ -25,7 +24,7 @@ DOCUMENTED = {
         "breakers.max_requests": ("max_requests", 1024), "breakers.max_retries": ("max_retries", 3),
         "retries.retries": ("retry_policy", 0), "timeout_ms": ("RouteAction, timeout", 15_000.0),
         "retries.connect_timeout_ms": ("connect_timeout", 5000.0),
-        "health.on": ("health_checks", False), "detection_ms": ("health_checks", AN_HOUR), "outliers.on": ("outlier_detection", False),
+        "health.on": ("health_checks", False), "detection_ms": ("health_checks", None), "outliers.on": ("outlier_detection", False),
     },
     # doc/configuration.txt; the default algorithm: commit 93cc18ac4286, 4 September 2025, in 3.3-dev8
     "haproxy": {
@@ -44,7 +43,7 @@ DOCUMENTED = {
         "retries.retries": ("proxy_next_upstream_tries", 10), "retries.retry_on": ("proxy_next_upstream", ["timeout", "crashed", "refused"]),
         "retries.backoff_ms": ("proxy_next_upstream", 0.0), "retries.try_timeout_ms": ("proxy_read_timeout", 60_000.0),
         "retries.connect_timeout_ms": ("proxy_connect_timeout", 60_000.0), "retries.idempotent_only": ("non_idempotent", True),
-        "detection_ms": ("ngx_http_upstream_hc_module", AN_HOUR),
+        "detection_ms": ("ngx_http_upstream_hc_module", None),
     },
     # elasticloadbalancing/latest/application/{target-group-health-checks,load-balancer-target-groups,edit-load-balancer-attributes}
     "alb": {

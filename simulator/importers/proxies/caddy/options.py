@@ -23,7 +23,6 @@ from simulator.importers.proxies.redaction import UNREADABLE
 from simulator.importers.proxies.selection import Words
 from simulator.scenarios.proxy_origin import Directive
 from simulator.systems.load_balancer.config.keep_alive import MAX_POOL_SIZE
-from simulator.systems.load_balancer.config.presets import NEVER_MS
 from simulator.systems.load_balancer.config.resilience import STATUSES
 
 TRY_INTERVAL_MS, DIAL_TIMEOUT_MS = 250, 3000
@@ -37,7 +36,7 @@ def derive(directives: Sequence[Directive], clients: int) -> Derived:
         each.model_copy(update={"words": [word for word in each.words if word != vocabulary.OPEN] or each.words}) for each in directives
     ]
     reader = Reader(bare, vocabulary.key, clients)
-    reader.set({"equal_weights": True, "detection_ms": NEVER_MS})
+    reader.set({"equal_weights": True, "detection_ms": None})
     for directive in reader.all("handler"):
         reader.note(directive, "selects")
     for directive in reader.all("transport"):

@@ -21,7 +21,6 @@ from simulator.importers.proxies.envoy.values import PERCENT, POSITIVE_TIMES, SW
 from simulator.importers.proxies.keep_alive import reuse_connections
 from simulator.importers.proxies.redaction import UNREADABLE
 from simulator.scenarios.proxy_origin import Directive
-from simulator.systems.load_balancer.config.presets import NEVER_MS
 from simulator.systems.load_balancer.config.resilience import HealthChecks
 
 DEFAULT_LIMIT = 1024
@@ -106,7 +105,7 @@ def _defaults(reader: Reader) -> None:
     reader.set(
         {
             "equal_weights": True,
-            "detection_ms": NEVER_MS,
+            "detection_ms": None,
             "panic_share": 0.5,
             "breakers.max_requests": DEFAULT_LIMIT,
             "breakers.max_retries": 3,

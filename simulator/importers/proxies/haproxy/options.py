@@ -27,7 +27,6 @@ from simulator.importers.proxies.keep_alive import reuse_connections
 from simulator.importers.proxies.redaction import NAME, UNREADABLE
 from simulator.importers.proxies.selection import Words, check_server_count
 from simulator.scenarios.proxy_origin import Directive
-from simulator.systems.load_balancer.config.presets import NEVER_MS
 
 MAX_WEIGHT, MAX_DRAWS = 256, 16
 PURGE_DELAY_MS = 5000
@@ -225,7 +224,7 @@ def _order(reader: Reader) -> None:
 
 
 def _health(reader: Reader, checked: list[Member]) -> None:
-    reader.set({"detection_ms": NEVER_MS, "health.connect_only": True, "health.fail_on_refusal": True, "health.after_result": True})
+    reader.set({"detection_ms": None, "health.connect_only": True, "health.fail_on_refusal": True, "health.after_result": True})
     if not checked:
         reader.assume("no-check")
         return

@@ -28,7 +28,6 @@ from simulator.importers.proxies.nginx.keep_alive import derive_keep_alive
 from simulator.importers.proxies.redaction import UNREADABLE
 from simulator.importers.proxies.selection import Words
 from simulator.scenarios.proxy_origin import Directive
-from simulator.systems.load_balancer.config.presets import NEVER_MS
 
 ASSUMED_WORKERS = 4
 WORKER_CONNECTIONS = 512
@@ -66,7 +65,7 @@ def derive(directives: Sequence[Directive], clients: int) -> Derived:
     """The options, the servers and the report."""
     reader = Reader(outline.drop_outline(directives), vocabulary.key, clients)
     reader.derived.routes = outline.list_settings(directives)
-    reader.set({"equal_weights": True, "detection_ms": NEVER_MS})
+    reader.set({"equal_weights": True, "detection_ms": None})
     for header in (*reader.all("events"), *reader.all("server_block"), *reader.all("location"), *reader.all("upstream")):
         reader.skip(header)
     for directive in reader.all("*_pass"):

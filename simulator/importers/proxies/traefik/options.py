@@ -27,7 +27,6 @@ from simulator.importers.proxies.redaction import UNREADABLE
 from simulator.importers.proxies.traefik import vocabulary
 from simulator.scenarios.proxy_origin import Directive
 from simulator.systems.load_balancer.config.keep_alive import MAX_POOL_SIZE
-from simulator.systems.load_balancer.config.presets import NEVER_MS
 
 STRATEGIES: dict[str, Json] = {
     "wrr": {"name": "smooth_weighted_round_robin"},
@@ -57,7 +56,7 @@ _SWITCH = Range({"true": 1.0, "false": 0.0}.get, 0, 1)
 def derive(directives: Sequence[Directive], clients: int) -> Derived:
     """The options, the servers and the report."""
     reader = Reader(directives, vocabulary.key, clients)
-    reader.set({"equal_weights": True, "detection_ms": NEVER_MS})
+    reader.set({"equal_weights": True, "detection_ms": None})
     for directive in (directive for key in (*_STRUCTURE, "serversTransport", "router.middlewares") for directive in reader.all(key)):
         reader.skip(directive)
     for directive in reader.all("router.service"):

@@ -15,7 +15,7 @@ from simulator.scenarios.questions.wording import significant
 from simulator.scenarios.stress.strategies.faults import DEPLOY, SERVER_FAULTS, SPIKE, list_deployed
 from simulator.scenarios.stress.strategies.pilots import has_peaks
 from simulator.scenarios.stress.strategies.rows import OFFERS, assumes_clients, has_capacity_weights
-from simulator.scenarios.stress.strategies.timing import NEVER_MS, STEPS, STEPS_DURING, find_reaction_s
+from simulator.scenarios.stress.strategies.timing import STEPS, STEPS_DURING, find_reaction_s
 from simulator.scenarios.stress.suite import OWN
 from simulator.scenarios.stress.tasks import SETUP
 
@@ -115,8 +115,9 @@ def list_setup_warnings(grid: Grid) -> Iterator[str]:
 def _list_implicit_settings(grid: Grid) -> Iterator[str]:
     """What a scenario's balancer knows or lacks without being told. A real proxy may need settings for the same."""
     config = grid.config
-    if not config.health.on and config.detection_ms < NEVER_MS:
-        yield Phrase(N_("a crashed or unreachable server taken out of rotation after {time}"), time=duration(config.detection_ms))
+    detection_ms = config.fixed_detection_ms()
+    if detection_ms is not None:
+        yield Phrase(N_("a crashed or unreachable server taken out of rotation after {time}"), time=duration(detection_ms))
     elif grid.details["product"] and not (config.health.on or config.retries.retries):
         yield Phrase(N_("no health checks and no retries, as in your setup"))
     if has_capacity_weights(config):

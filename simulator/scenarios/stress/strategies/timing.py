@@ -16,8 +16,6 @@ REACTION_MARGIN, LATE_LIMITS = 1.25, 10
 """A fault lasts this multiple of the setup's reaction time, and of the time after which a request is late."""
 MIN_REQUESTS = 2000
 """In a run. With fewer, 1 % of them would be mostly noise."""
-NEVER_MS = 3_600_000
-"""Imports use this detection time for a balancer that never notices a crash by itself."""
 
 
 class Timing(NamedTuple):
@@ -31,11 +29,11 @@ class Timing(NamedTuple):
 def find_reaction_s(config: Config) -> float:
     """The longest time that one of the setup's timeouts or checks takes to act on a fault."""
     health, retries = config.health, config.retries
-    detection_ms = health.fall * (health.interval_ms + health.timeout_ms) if health.on else config.detection_ms
+    detection_ms = health.fall * (health.interval_ms + health.timeout_ms) if health.on else config.fixed_detection_ms()
     timeouts_ms = (retries.connect_timeout_ms, retries.try_timeout_ms, config.queue.timeout_ms)
     # Once the client has given up, the balancer's own timeouts no longer matter to that request.
     waits_ms = [config.timeout_ms] if config.timeout_ms else [wait_ms for wait_ms in timeouts_ms if wait_ms]
-    times_ms = [*waits_ms, detection_ms if detection_ms < NEVER_MS else 0, config.outliers.interval_ms * config.outliers.on]
+    times_ms = [*waits_ms, detection_ms or 0, config.outliers.interval_ms * config.outliers.on]
     return float(max(times_ms)) / 1000
 
 

@@ -25,6 +25,8 @@ SERVERS_AT_MOST = 1000
 WEIGHTS = ("Envoy 1.31, config.endpoint.v3.LbEndpoint, load_balancing_weight; HAProxy 3.0, Configuration Manual, 5.2, weight; "
            "NGINX 1.27, ngx_http_upstream_module, server, weight")
 SLOTS_AT_MOST = 100_000
+STORED_NEVER_MS = 3_600_000
+"""Scenarios stored by releases up to 0.5.0 have this detection time for a balancer that never notices a crash."""
 WEIGHTED = ("/zones.routing=aware | /strategy.name!=random,round_robin,sticky_cookie,peak_ewma,least_connections,least_response_time,"
             "prequal,first,join_idle_queue,client_side_weighted_round_robin")
 """When weights have an effect. It names the strategies that ignore them, because a custom strategy may use them."""
@@ -239,9 +241,14 @@ class Config(Option, title=N_("Load balancer")):
                  "are included in the outcome counts and latencies, but the extra time is excluded from rates, utilisation and "
                  "stability. This option has no effect with closed-loop clients or while an attack is in progress. Empty: in-flight "
                  "requests remain unfinished."), when="arrivals.law!=closed")
-    detection_ms: float = quantity(
-        500.0, N_("Detection time"), "ms", when="!health.on", ge=0, le=3_600_000, source=CHOSEN,
-        about=N_("How long the balancer takes to remove a crashed server from rotation, and to add it back after a restart."))
+    detection_ms: float | None = quantity(
+        500.0, N_("Detection time"), "ms", when="!health.on", ge=0, le=STORED_NEVER_MS, source=CHOSEN,
+        about=N_("How long the balancer takes to remove a crashed server from rotation, and to add it back after a restart. "
+                 "Empty, or the maximum: never."))
+
+    def fixed_detection_ms(self) -> float | None:
+        """After how long the balancer learns of a crash or restart by itself. None: never, or through its health checks."""
+        return None if self.health.on or self.detection_ms == STORED_NEVER_MS else self.detection_ms
 
     def active_counts(self) -> dict[int, int]:
         """The size of each server group that is neither backup nor disabled, by index."""

@@ -9,7 +9,6 @@ COVERED = ("strategy", "retries", "hedging", "health", "outliers", "panic_share"
            "timeout_ms", "drain_limit_ms", "detection_ms", "equal_weights", "first_backup_only", "queue", "passive")
 """What a preset says something about: what it does not name is off, as it is by default. Of the zones it sets only the routing."""
 
-NEVER_MS = 3_600_000.0
 CLUSTER = "Envoy 1.31, config.cluster.v3.Cluster"
 HAPROXY = "HAProxy 3.3, Configuration Manual"
 NGINX = "NGINX 1.27, ngx_http_upstream_module"
@@ -27,7 +26,7 @@ ENVOY_VALUES = (
     ("retries.connect_timeout_ms", 5000.0, f"{CLUSTER}, connect_timeout: 5 s"),
     ("timeout_ms", 15_000.0, "Envoy 1.31, config.route.v3.RouteAction, timeout: 15 s"),
     ("health.on", False, f"{CLUSTER}, health_checks: disabled unless configured"),
-    ("detection_ms", NEVER_MS, f"{CLUSTER}, health_checks: disabled unless configured"),
+    ("detection_ms", None, f"{CLUSTER}, health_checks: disabled unless configured"),
     ("outliers.on", False, f"{CLUSTER}, outlier_detection: disabled unless configured"),
 )
 HAPROXY_VALUES = (
@@ -64,7 +63,7 @@ NGINX_VALUES = (
     ("retries.idempotent_only", True, f"{PROXY}, proxy_next_upstream: non_idempotent is off"),
     ("retries.connect_timeout_ms", 60_000.0, f"{PROXY}, proxy_connect_timeout: 60 s"),
     ("retries.try_timeout_ms", 60_000.0, f"{PROXY}, proxy_read_timeout: 60 s"),
-    ("detection_ms", NEVER_MS, "NGINX 1.27, ngx_http_upstream_hc_module: active checks are part of the commercial subscription"),
+    ("detection_ms", None, "NGINX 1.27, ngx_http_upstream_hc_module: active checks are part of the commercial subscription"),
 )
 ALB_VALUES = (
     ("strategy.name", "smooth_weighted_round_robin", f"{ALB}, Target group attributes, load_balancing.algorithm.type: round_robin"),

@@ -71,7 +71,8 @@ class Oracle(Sending, Serving, Queueing, Trying, Guarding, Knowing, Fronting, Up
         self._read_upstream(config.balancers)
         self._timeout = None if config.timeout_ms is None else laws.whole(config.timeout_ms * MS)
         self._drain_limit = None if config.drain_limit_ms is None else laws.whole(config.drain_limit_ms * MS)
-        self._detection = laws.whole(config.detection_ms * MS)
+        detection_ms = config.fixed_detection_ms()
+        self._detection = None if detection_ms is None else laws.whole(detection_ms * MS)
         self._heap: list[tuple] = []
         self._noticing: list[tuple] = []
         self._sequence = self._pushes = self._arrival = 0
@@ -348,7 +349,7 @@ class Oracle(Sending, Serving, Queueing, Trying, Guarding, Knowing, Fronting, Up
         self._build_table()
 
     def _notice_later(self, index: int, known_down: bool) -> None:
-        if self._health.on:
+        if self._detection is None:
             return
         if self._detection == 0:
             return self._notice(index, known_down)
