@@ -4,7 +4,8 @@ from collections import Counter, deque
 from math import inf
 from types import SimpleNamespace
 
-from tests.systems.architecture.simpy_model import HIT, MS, Draws, Model, S
+from tests.systems.architecture.simpy_draws import Draws
+from tests.systems.architecture.simpy_model import HIT, MS, Model, S
 
 FIRST_STALE_HIT = "first stale hit"
 
