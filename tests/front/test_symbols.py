@@ -93,8 +93,14 @@ def test_series_are_legible_distinct_and_unlike_states(sheet):
     theme = tokens(sheet)
     series = [theme[f"series-{number}"] for number in range(1, 9)]
     assert min(contrast(colour, theme[ground]) for colour in series for ground in ("surface", "ground")) >= 4.5
-    assert min(math.dist(oklab(a), oklab(b)) for a, b in combinations(series, 2)) >= 0.09
+    assert min(math.dist(oklab(a), oklab(b)) for a, b in combinations(series, 2)) >= 0.14
     assert min(degrees_apart(colour, theme[state]) for colour in series for state in ("ok", "unknown")) >= 30
+
+
+@pytest.mark.parametrize("sheet", ["tokens.css", "tokens_dark.css"])
+def test_the_common_strategies_differ_in_hue(sheet):
+    colours = [tokens(sheet)[name.removeprefix("--")] for name in series_colours(COMMON[:4])]
+    assert min(degrees_apart(a, b) for a, b in combinations(colours, 2)) >= 40
 
 
 def test_every_strategy_is_declared_once():
@@ -103,7 +109,7 @@ def test_every_strategy_is_declared_once():
 
 
 def test_a_strategy_keeps_its_colour_in_any_order():
-    assert printed_colours(COMMON[:3]) == ["#a0429a", "#007f63", "#5f7400"]
+    assert printed_colours(COMMON[:3]) == ["#c0188c", "#006e14", "#876e00"]
     for lanes in permutations(COMMON, 4):
         assert series_colours(lanes) == [series_colours([name])[0] for name in lanes]
     assert series_colours(["haproxy_round_robin", "round_robin"])[1] == series_colours(["round_robin"])[0]
@@ -130,7 +136,7 @@ def test_lines_of_an_experiment_have_their_strategies_colours(page, site):
 @pytest.mark.proof
 def test_lanes_of_the_stage_have_their_strategies_colours(page, site):
     FakeStage([("Least", {"strategy": "least_connections"}), ("Turns", {"strategy": "round_robin"})]).open(page, site, t_ns=0)
-    for lane, colour in enumerate(["rgb(95, 116, 0)", "rgb(160, 66, 154)"]):
+    for lane, colour in enumerate(["rgb(135, 110, 0)", "rgb(192, 24, 140)"]):
         expect(page.locator(".lane-head .lane-swatch").nth(lane)).to_have_css("color", colour)
 
 
