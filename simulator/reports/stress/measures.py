@@ -28,13 +28,16 @@ def choose_state(is_met: bool, share: float) -> State:
 
 
 def format_share(share: float, limit: float | None = None) -> str:
-    """With two or three digits, or as many as it takes to tell it from `limit`."""
+    """With two or three digits. Where rounding would cross `limit`, the text is the side of it on which the share lies."""
     if 0 < share < TINY_SHARE and (limit is None or limit >= TINY_SHARE):
         return f"< {percent(TINY_SHARE)}"
-    decimals = 0 if round(share, 3) >= 0.1 else 1
-    while limit is not None and share != limit and decimals < 3 and percent(share, decimals) == percent(limit, decimals):
-        decimals += 1
-    return percent(share, decimals)
+    text = percent(share, 0 if round(share, 3) >= 0.1 else 1)
+    if limit is None:
+        return text
+    shown = round(float(text.removesuffix(" %")) / 100, 12)
+    if (shown > limit) == (share > limit):
+        return text
+    return f"{'>' if share > limit else '≤'} {100 * limit:.6g} %"
 
 
 def format_estimate(share: float, half: float, limit: float | None = None) -> str:
