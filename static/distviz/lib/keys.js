@@ -3,6 +3,7 @@
 import { t } from "./text.js";
 
 const TYPING = "input, textarea, select, [contenteditable=true], [data-typing]";
+const PRESSABLE = "button, a, summary, [role=tab]";
 
 /** True where a key belongs to the thing that has the focus: a field that is being typed in. */
 export function typing(target) {
@@ -25,18 +26,33 @@ export function keyLabel(name) {
 }
 
 /** Listen on `root` for the keys of `table()` (name -> function). Space and Enter are left to a
- *  focused button, link or tab, which they press. Returns a function that stops listening. */
+ *  focused button, link or tab, which they press; Space only if the keyboard put the focus there, or in a dialog or menu.
+ *  Returns a function that stops listening. */
 export function listen(root, table) {
+  const listening = new AbortController();
+  const hasPointerFocus = trackPointerFocus(root, listening.signal);
   const pressed = (event) => {
     if (event.defaultPrevented || event.isComposing) return;
     const name = keyName(event);
     if (typing(event.target) && name !== "Ctrl+K") return;
-    if ((name === "Space" || name === "Enter") && event.target.closest?.("button, a, summary, [role=tab]")) return;
+    const control = event.target.closest?.(PRESSABLE);
+    if (control && name === "Enter") return;
+    if (control && name === "Space" && (!hasPointerFocus(control) || control.closest("dialog, [role=menu]"))) return;
     const act = table()[name];
     if (!act) return;
     event.preventDefault();
     act(event);
   };
-  root.addEventListener("keydown", pressed);
-  return () => root.removeEventListener("keydown", pressed);
+  root.addEventListener("keydown", pressed, { signal: listening.signal });
+  return () => listening.abort();
+}
+
+/** Returns a test of whether an element owes its focus to a pointer. `:focus-visible` tells only until the next key press. */
+function trackPointerFocus(root, signal) {
+  let pointed = null;
+  root.addEventListener("pointerdown", ({ target }) => (pointed = target.closest?.(PRESSABLE)), { capture: true, signal });
+  root.addEventListener("focusin", ({ target }) => {
+    if (target !== pointed) pointed = target.matches(":focus-visible") ? null : target;
+  }, { signal });
+  return (element) => element === pointed;
 }
