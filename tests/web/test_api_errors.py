@@ -48,7 +48,7 @@ def test_content_types_that_are_not_read(visitor, url, media):
 
 @pytest.mark.parametrize(("url", "methods"), [
     ("/api/", "post put patch delete"), ("/api/systems/", "post put delete"), ("/api/systems/load_balancer/", "post"),
-    ("/api/scenarios/", "put patch delete"), ("/api/scenarios/check/", "get put"), ("/api/runs/", "put patch delete"),
+    ("/api/scenarios/", "put patch delete"), ("/api/scenarios/check/", "put"), ("/api/runs/", "put patch delete"),
     ("/api/runs/import/", "get delete"), ("/api/recordings/", "put delete"), ("/api/recordings/preview/", "get"),
     ("/api/comparisons/", "put"), ("/api/schema/", "post"), ("/api/docs/", "post"),
 ])

@@ -3,6 +3,7 @@
 from django.urls import path, re_path
 
 from simulator.web.api import docs, scenarios, systems
+from simulator.web.api.keyed_routes import share_with_keys
 from simulator.web.api.shared_routes import list_shared_urls
 from simulator.web.challenges import api as challenges
 from simulator.web.course import api as course
@@ -15,7 +16,9 @@ from simulator.web.runs import api as runs
 from simulator.web.sharing import api as sharing
 from simulator.web.workbench import api as workbench
 
-urlpatterns = [
+SCENARIO = path("scenarios/<slug:key>/", scenarios.OneScenario.as_view())
+
+ROUTES = [
     *list_shared_urls(),  # those that an interactive site answers too: simulator/routes/table.py
     path("", docs.Root.as_view(), name="api"),
     path("schema/", docs.Schema.as_view(), name="api-schema"),
@@ -24,7 +27,7 @@ urlpatterns = [
     path("systems/<slug:key>/", systems.OneSystem.as_view()),
     path("systems/<slug:key>/schema/", systems.ConfigSchema.as_view()),
     path("scenarios/", scenarios.Scenarios.as_view()),
-    path("scenarios/<slug:key>/", scenarios.OneScenario.as_view()),
+    SCENARIO,
     path("runs/import/", runs.Import.as_view()),
     path("runs/<uuid:id>/anew/", runs.Anew.as_view()),
     path("runs/<uuid:id>/segments/", runs.Segments.as_view()),
@@ -86,3 +89,4 @@ urlpatterns = [
     path("recordings/<slug:key>/", recordings.OneRecording.as_view()),
     re_path("^.*$", docs.Nowhere.as_view()),
 ]
+urlpatterns = share_with_keys(ROUTES, SCENARIO)

@@ -18,6 +18,7 @@ from simulator.runs.models import Assignment, Challenge
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
+from simulator.web.api.keyed_routes import check_key_is_free
 from simulator.web.api.schema import operation
 from simulator.web.api.shared_routes import read_request
 from simulator.web.api.throttles import Heavy
@@ -61,6 +62,8 @@ class Challenges(Played):
     )
     def post(self, request: Request) -> Response:
         body = checked(challenge_serializers.NewChallenge, request)
+        if "key" in body:
+            check_key_is_free("challenge", body["key"])
         created = service.save_challenge(body["document"], self.who, body.get("key"))
         return Response(presentation.challenge(created, self.who), status=201)
 
