@@ -127,3 +127,12 @@ def test_a_stress_test_starts_a_search_unless_there_is_one_by_now(page: Page, si
     find_button(page, name).click()
     page.wait_for_url(NEXT_PAGE)
     assert bodies == ([] if existing else [{"stress_test": "1"}])
+
+
+def test_an_adopted_fix_opens_the_stress_test_of_the_saved_scenario(page: Page, site: Site) -> None:
+    site.answer(f"{API}1/scenario/", lambda _: told({"key": "fixed", "url": "/scenarios/fixed/"}, 201))
+    bodies = record_posts(site, "/api/stress-tests/")
+    open_page(page, site, describe(FINISHED))
+    find_button(page, "Use as my setup").click()
+    page.wait_for_url(NEXT_PAGE)
+    assert bodies == [{"scenario": "fixed"}]

@@ -137,7 +137,7 @@ function Buttons({ search, fix, actions }) {
         type="button"
         class="button"
         aria-disabled=${isBusy}
-        title=${t("Save the scenario with this fix, and open it")}
+        title=${t("Save the scenario with this fix, and run its stress test")}
         onClick=${actions.adopt}
       >
         ${t("Use as my setup")}

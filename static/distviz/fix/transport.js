@@ -3,6 +3,7 @@
 import { saveBlob } from "../controls/file_transfer.js";
 import { ask, csrf, Refusal } from "../lib/rest.js";
 import { t } from "../lib/text.js";
+import { startStressTest } from "../stress/start.js";
 import { connect, FIXES, STRESS_TESTS } from "../stress/transport.js";
 
 export const PATCH_FILE = "fix.patch";
@@ -13,10 +14,15 @@ export const server = {
   /** The address from which the scenario with the fix of this key is downloaded. */
   locateScenario: (search, key) => `${FIXES}${search.id}/scenario/?${new URLSearchParams({ key })}`,
 
-  /** Saves that scenario and opens it. */
+  /** Saves that scenario and opens its stress test. */
   async adopt(search, key) {
-    const { url } = await ask("POST", `${FIXES}${search.id}/scenario/`, { key });
-    location.assign(url);
+    const saved = await ask("POST", `${FIXES}${search.id}/scenario/`, { key });
+    try {
+      await startStressTest({ scenario: saved.key });
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+      location.assign(saved.url); // another click would save a second copy
+    }
   },
 
   /**
