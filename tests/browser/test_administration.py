@@ -36,6 +36,8 @@ def test_staff_write_a_scenario_run_it_and_put_it_on_the_home_page(staff):
     assert run["scenario"] == "seven-servers-one-cut-off"
     page.goto("/scenarios/seven-servers-one-cut-off/")
     expect(page.locator(".watch-for").get_by_role("listitem")).to_have_text(["Who leads at 3 s?", "Who answers the clients?"])
+    saved = page.evaluate("async () => (await (await fetch('/api/scenarios/seven-servers-one-cut-off/')).json()).document")
+    assert (saved["text"], saved.get("summary")) == ("", None)  # they described five servers
 
     page.goto("/admin/runs/scenario/?q=seven-servers")
     page.get_by_role("link", name="Seven servers, one cut off").click()

@@ -53,3 +53,14 @@ def test_new_beat_takes_over_button_and_setup_change_lists_stale_beats(run):
     )
     assert turns == [False, False, True] and unchanged is None
     assert changed.endswith("may no longer be accurate: 1, 3, 4, 5.")
+
+
+def test_a_copy_with_another_setup_keeps_only_the_texts_that_were_edited(run):
+    document = builtin()["raft-isolated-leader"]
+    body = """const { withoutOutdated } = await import("/static/distviz/authoring/copied_texts.js");
+        const original = toForm(given.document, given.system);
+        const edited = { ...original, text: { ...original.text, en: "Mine" } };
+        return [edited, { ...edited, seed: 77 }].map((copy) => toDocument(withoutOutdated(copy, original)));"""
+    unchanged, changed = run(body, {"document": document.document(), "system": schema_of(document)})
+    assert unchanged["watch_for"] and unchanged["text"]["zh-hans"]
+    assert (changed["text"], changed["watch_for"], changed.get("summary")) == ("Mine", "", None)

@@ -148,3 +148,10 @@ def test_passwords_cannot_be_guessed_quickly(client_of, person):
     assert [answer.status_code for answer in answers] == [200] * 10 + [429]
     assert answers[-1]["Retry-After"]
     assert client.post("/accounts/login/", {"username": "ada", "password": "secret"}).status_code == 429
+
+
+def test_a_copy_has_a_title_of_its_own(boss, scenario):
+    act(boss, "duplicate", scenario)
+    duplicate = Scenario.objects.get(origin=scenario).document
+    started = json.loads(boss.get(f"/admin/runs/scenario/add/?from={scenario.key}").context["text"])
+    assert started["title"] == duplicate["title"] != scenario.document["title"]

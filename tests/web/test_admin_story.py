@@ -41,7 +41,7 @@ def test_document_survives_every_admin_operation(boss, key, option):
     boss.post(f"{url}history/", {"version": row.versions.last().pk})
     assert stored() == copy
     act(boss, "duplicate", row)
-    assert stored(Scenario.objects.get(origin=row).key) == copy
+    assert stored(Scenario.objects.get(origin=row).key) | {"title": copy["title"]} == copy
     upload(boss, json.dumps({"key": "imported", "document": copy}).encode())
     assert stored("imported") == copy
     act(boss, "run_now", row)

@@ -186,7 +186,7 @@ class ScenarioAdmin(admin.ModelAdmin):
     def duplicate(self, request, queryset):
         """A private copy of each, of one's own."""
         for scenario in queryset:
-            copy = service.save_scenario(story.with_story(scenario.document), who_of(request), origin=scenario)
+            copy = service.save_scenario(story.with_story(editor.build_copy(scenario)), who_of(request), origin=scenario)
             self.message_user(request, _("{key} is a copy of {original}.").format(key=copy.key, original=scenario.key))
         return redirect("admin:runs_scenario_change", copy.pk) if len(queryset) == 1 else None
 

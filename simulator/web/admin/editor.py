@@ -21,10 +21,12 @@ from django.forms import BaseForm, BoundField, Select
 from django.http import HttpRequest
 from django.utils.text import slugify
 from django.utils.translation import gettext as _
+from django.utils.translation import override
 
 from simulator.runs import Mistake, access, service
 from simulator.runs.gallery import catalogue
 from simulator.runs.models import Recording, Scenario
+from simulator.scenarios.content import MAX_TITLE
 from simulator.stage.systems import first_config
 from simulator.web import shown
 from simulator.web.pages import data_of, proposed
@@ -76,9 +78,17 @@ def first_text(request: HttpRequest) -> str:
     """The initial document of a new scenario: a copy (?from=<key>), an empty one (?system=<key>), or ""."""
     origin = origin_of(request)
     if origin:
-        return to_json(origin.document)
+        return to_json(build_copy(origin))
     system = request.GET.get("system", "")
     return to_json({**EMPTY, "config": first_config(system), "system": system}) if shown.system(system) else ""
+
+
+def build_copy(origin: Scenario) -> dict[str, object]:
+    """The document of `origin`, with a title that tells the two apart in each of its languages."""
+    title = origin.document["title"]
+    if isinstance(title, str):
+        return {**origin.document, "title": _mark_as_copy(title, shown.language())}
+    return {**origin.document, "title": {language: _mark_as_copy(text, language) for language, text in title.items()}}
 
 
 def free_key(document: dict[str, object]) -> str:
@@ -91,6 +101,13 @@ def free_key(document: dict[str, object]) -> str:
 def to_json(document: dict[str, object]) -> str:
     """Indented JSON."""
     return json.dumps(document, ensure_ascii=False, indent=2)
+
+
+def _mark_as_copy(title: str, language: str) -> str:
+    """A title that has no room for the mark stays as it is."""
+    with override(language):
+        marked = _("{title} (my copy)").format(title=title)
+    return marked if len(marked) <= MAX_TITLE else title
 
 
 def _card(text: str, scenario: Scenario | None, who: access.Who) -> dict[str, Any] | None:

@@ -1,7 +1,7 @@
 // Admin editor for a scenario: the site's setup form plus texts and story.
 // It writes the document into the textarea of the admin form.
 
-import { effect, html, render, useEffect } from "../lib/html.js";
+import { effect, html, render, signal, useEffect } from "../lib/html.js";
 import { ask } from "../lib/rest.js";
 import { same } from "../lib/schema.js";
 import { t } from "../lib/text.js";
@@ -14,6 +14,7 @@ import { FormState } from "../setup/form_state.js";
 import { documentProblems, inOrder, whole } from "../setup/scenario_document.js";
 import { ScenarioFields } from "../setup/scenario_fields.js";
 import { BeatsEditor, StoryWarning, beatProblems, beatsToDocument, beatsToForm } from "./beats.js";
+import { OutdatedTexts, findOutdated, withoutOutdated } from "./copied_texts.js";
 import { hintsToDocument, hintsToForm } from "./hints.js";
 import { BilingualField, toBilingual, isEmpty, toStoredText } from "./texts.js";
 
@@ -60,7 +61,7 @@ function validate(document, { system, card }) {
   ];
 }
 
-function Editor({ data, form, formElement }) {
+function Editor({ data, form, formElement, texts }) {
   const { system, card, editable } = data;
   const tools = useAttempt(form);
   useEffect(() => {
@@ -79,6 +80,7 @@ function Editor({ data, form, formElement }) {
         { document: { ...toDocument(form.document.value), keep_beats: true } },
         { signal },
       );
+      if (!texts.isKept.value) form.replace(withoutOutdated(form.document.value, texts.original));
       formElement.append(
         Object.assign(document.createElement("input"), {
           type: "hidden",
@@ -108,6 +110,7 @@ function Editor({ data, form, formElement }) {
       editable &&
       html`<div class="setup-bar">
         <${Refusal} text=${tools.refusal} />
+        <${OutdatedTexts} copy=${form.document.value} ...${texts} />
         <${StoryWarning} form=${form} />
         <${Busy} task=${tools.task} />
         <div class="setup-do">
@@ -166,11 +169,13 @@ export function start(root, data) {
   const { system, card, origin } = data;
   const text = root.querySelector("#id_document");
   const initial = toForm(JSON.parse(text.value), system);
-  const base = origin?.document.system === system.key ? toForm(origin.document, system) : initial;
+  const original = origin?.document.system === system.key ? toForm(origin.document, system) : null;
+  // texts that were saved with another setup have been kept on purpose
+  const isKept = signal(findOutdated(initial, original).length > 0);
   const form = new FormState({
     root: system.schema,
     document: initial,
-    base,
+    base: original ?? initial,
     recordings: data.recordings,
     check: (now) => validate(now, data),
   });
@@ -180,6 +185,7 @@ export function start(root, data) {
     html`<${Editor}
       data=${data}
       form=${form}
+      texts=${{ original, isKept }}
       formElement=${root.querySelector("#scenario_form")}
     />`,
     place,
