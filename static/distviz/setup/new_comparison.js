@@ -11,6 +11,7 @@ import { Busy, Refusal } from "../controls/progress_button.js";
 import { Field } from "../controls/fields.js";
 import { applies } from "./applicable.js";
 import { Options } from "./schema_form.js";
+import { EarlierDraft, keepNewDraft } from "./drafts.js";
 import { FormState } from "./form_state.js";
 import { icon } from "../lib/icons.js";
 import { withoutInherited } from "./inherited_texts.js";
@@ -72,7 +73,7 @@ function changesKind(system, key, old, value) {
   return tag !== undefined && tag in value && value[tag] !== old?.[tag];
 }
 
-function NewComparison({ data, form }) {
+function NewComparison({ data, form, earlier }) {
   const { system, who, urls } = data;
   const { task, refusal, attempt } = useAttempt(form);
   const { lanes } = form.document.value;
@@ -88,6 +89,7 @@ function NewComparison({ data, form }) {
     });
   };
   return html`<form class="stack" noValidate onSubmit=${submit}>
+    <${EarlierDraft} ...${earlier} />
     <div class="lanes">
       ${lanes.map((lane, index) => html`<${Lane} key=${index} ...${{ form, system, lane, index }} colour=${colours[index]}
         remove=${lanes.length > LEAST ? () => setLanes(lanes.filter((other) => other !== lane)) : null} />`)}
@@ -193,5 +195,6 @@ export function start(root, data) {
     root: data.system.schema, document: all, recordings: data.recordings, check: (now) => check(now, data.system),
     base: { ...all, lanes: undefined },
   });
-  render(html`<${NewComparison} data=${data} form=${form} />`, place);
+  const earlier = keepNewDraft({ document: form.document }, `comparison/${data.scenario?.key}`);
+  render(html`<${NewComparison} data=${data} form=${form} earlier=${earlier} />`, place);
 }

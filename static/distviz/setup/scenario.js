@@ -13,6 +13,7 @@ import { CarriedLanes, variedOptions } from "./carried_lanes.js";
 import { withStoryOf, withoutInherited } from "./inherited_texts.js";
 import { documentProblems, inOrder, whole } from "./scenario_document.js";
 import { download, readJson } from "../controls/file_transfer.js";
+import { EarlierDraft, keepDraft, keepNewDraft } from "./drafts.js";
 import { FormState } from "./form_state.js";
 import { formOf } from "./adapters.js";
 import { OwnScenario } from "./scenario_settings.js";
@@ -78,7 +79,7 @@ function deeds({ data, form, tools }) {
   };
 }
 
-function Setup({ data, form }) {
+function Setup({ data, form, earlier }) {
   const { system } = data;
   const tools = useAttempt(form);
   const [saving, setSaving] = useState(false);
@@ -94,6 +95,7 @@ function Setup({ data, form }) {
     form.lanes.value = [];
   };
   return html`<form class="setup-sheet" noValidate onSubmit=${submit}>
+    <${EarlierDraft} ...${earlier} />
     ${lanes.length > 0 && html`<${CarriedLanes} lanes=${lanes} config=${form.get("config")} system=${system} edit=${data.scenario.compare_url && does.compare} keepOnly=${keepOnly} />`}
     <${ScenarioFields} form=${form} system=${system} scenario=${data.scenario} omitted=${variedOptions(lanes)} actionsFirst=${hasOwnFaults} />
     <div class="setup-bar">
@@ -134,15 +136,12 @@ function huntOf({ scenario }, form) {
   return faulty === (form.base.value.config.faulty ?? "none") ? scenario.hunt_url : `${scenario.hunt_url}&faulty=${encodeURIComponent(faulty)}`;
 }
 
-/** Keeps what is typed while this tab is open: another page, another language and a crash of the browser lose nothing. */
-function keepDraft(form, key) {
-  const place = `distviz-setup-${key}`;
-  const kept = JSON.parse(sessionStorage.getItem(place) ?? "null");
-  if (kept && same(kept.base, form.base.value)) form.document.value = kept.document;
-  effect(() => {
-    if (unchanged(form)) sessionStorage.removeItem(place);
-    else sessionStorage.setItem(place, JSON.stringify({ base: form.base.value, document: form.document.value }));
-  });
+/** Returns the properties of an EarlierDraft, if the form is for a new scenario. */
+function keepSetup(form, { scenario, urls }) {
+  const key = `setup/${scenario.key}${location.search}${urls.scenarios ? "" : location.hash}`;
+  const parts = { document: form.document, lanes: form.lanes };
+  const lanes = form.lanes.peek();
+  return scenario.unsaved ? keepNewDraft(parts, key) : keepDraft(parts, key, () => ({ document: form.base.value, lanes }));
 }
 
 /** Makes a link to a comparison or an experiment start from the form's unsaved changes. */
@@ -159,12 +158,12 @@ export function start(root, data) {
   });
   form.lanes = signal(data.edited_lanes ?? []);
   if (data.edited) form.document.value = withStoryOf(form.base.value, whole(data.edited, data.system));
-  keepDraft(form, `${data.scenario.key}${location.search}${data.urls.scenarios ? "" : location.hash}`);
+  const earlier = keepSetup(form, data);
   const own = root.querySelector("#own");
   if (own) render(html`<${OwnScenario} scenario=${data.scenario} url=${`${data.urls.scenarios}${data.scenario.key}/`} />`, own);
   const place = root.querySelector("#form");
   place.replaceChildren();
-  render(html`<${Setup} data=${data} form=${form} />`, place);
+  render(html`<${Setup} data=${data} form=${form} earlier=${earlier} />`, place);
   root.querySelector("#run-now button")?.removeAttribute("disabled");
   root.querySelector("#run-now")?.addEventListener("submit", (event) => {
     event.preventDefault(); // it runs what the form below holds
