@@ -1,6 +1,7 @@
 // The one entry: loads the module of the page that is named in [data-page], and starts it with the data that the server put beside it.
 
 import { addSystemPart, byKernel } from "./lib/kernel.js";
+import { watchLengths } from "./lib/length_notice.js";
 import { keepMenus } from "./lib/menu.js";
 import { loadWith, prepare } from "./lib/visit.js";
 
@@ -72,6 +73,7 @@ function popped() {
 }
 
 keepMenus();
+watchLengths();
 loadWith(load);
 addEventListener("popstate", popped);
 (await prepare(document))();

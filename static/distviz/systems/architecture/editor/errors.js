@@ -2,6 +2,7 @@
 
 import { chosen, union, unwrap } from "../../../lib/schema.js";
 import { t } from "../../../lib/text.js";
+import { MAX_NAME_LENGTH } from "./edits.js";
 
 const SEPARATORS = /->|[,|]/; // of links and partitions, in the targets of actions
 
@@ -61,7 +62,9 @@ export function errorsByComponent(editor) {
 /** The sentence of an error, after the title of its field. */
 export function errorText({ path, sentence, title }) {
   const text = sentence.replace(`${path}: `, "");
-  return title ? t("{field}: {error}", { field: title, error: text }) : text;
+  return title && !text.includes(`${title}”`)
+    ? t("{field}: {error}", { field: title, error: text })
+    : text;
 }
 
 /**
@@ -91,6 +94,8 @@ export function hasError(form, path) {
  */
 export function nameError(name, others, isComponent = true) {
   if (!name) return t("This must not be empty.");
+  if (isComponent && [...name].length > MAX_NAME_LENGTH)
+    return t("A name can have at most {most} characters.", { most: MAX_NAME_LENGTH });
   if (isComponent && SEPARATORS.test(name)) return t("A name cannot contain a comma, “|” or “->”.");
   return others.includes(name) ? t("The name “{name}” is already in use.", { name }) : "";
 }

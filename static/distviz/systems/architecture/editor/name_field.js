@@ -18,5 +18,7 @@ export function NameField({ form, node, path, name, others, take, isComponent = 
     setDraft({ text: typed, name: valid ? typed.trim() : name });
     if (valid) take(typed.trim());
   };
-  return html`<${Field} form=${view} node=${node} path=${path} value=${text} />`;
+  // the text of a component's name stays whole, and nameError reports its length
+  const uncut = isComponent ? { ...node, maxLength: undefined } : node;
+  return html`<${Field} form=${view} node=${uncut} path=${path} value=${text} />`;
 }

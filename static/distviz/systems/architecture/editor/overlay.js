@@ -8,7 +8,6 @@ import { originTexts, originsOf } from "../origins.js";
 import { encloses } from "../picture/geometry.js";
 import { kindOf, kindTitle } from "../picture/icons.js";
 import { hintedCallers } from "./completeness.js";
-import { MAX_NAME_LENGTH } from "./edits.js";
 import { nameError } from "./errors.js";
 
 /** `sketch`, `hovered`: see gestures.js. */
@@ -182,7 +181,6 @@ function NameInput({ editor, name, box }) {
       class="input"
       ref=${input}
       value=${text}
-      maxlength=${MAX_NAME_LENGTH}
       aria-label=${t("Name")}
       aria-invalid=${error ? "true" : undefined}
       spellcheck=${false}
