@@ -47,7 +47,7 @@ def import_files(names: list[str], options: Mapping[str, object]) -> "ImportedSc
     """The scenario for the named files. Traces are calibrated by simulating, so kernels must be allowed to compile."""
     from simulator.inputs.import_inputs import imported  # not for --help: it loads every system
 
-    cores, threads, pools = (",".join(texts(options, name)) or None for name in ("cores", "threads", "pools"))
+    cores, threads, pools = (", ".join(texts(options, name)) or None for name in ("cores", "threads", "pools"))
     try:
         return imported(names, cores, cast(str | None, options["sampling_rate"]), cast(float | None, options["rate"]), threads, pools)
     except Mistake as error:

@@ -107,7 +107,7 @@ def test_the_keyboard_does_all_that_the_mouse_does(curve):
 def test_the_points_are_a_table_of_numbers_too(curve):
     page, asked = curve
     page.get_by_text("Edit points numerically (5)").click()
-    page.get_by_label("Rate of point 3").fill("1,500")
+    page.get_by_label("Rate of point 3").fill("1500")
     expect(page.get_by_role("slider", name="Point 3")).to_have_attribute("aria-valuenow", "1500")
     page.get_by_label("Time of point 2").fill("55")
     expect(page.get_by_text("Invalid curve")).to_be_visible()

@@ -100,7 +100,7 @@ def test_options_that_a_scenario_leaves_as_they_are_stay_folded(page, site):
 
 def test_a_changed_scenario_is_run_as_a_whole_document(shown):
     page, asked = form(shown, {"/api/runs/": (201, {"url": "/runs/1/"})})
-    page.get_by_role("group", name="Arrivals").get_by_label("Rate", exact=True).fill("1,200")
+    page.get_by_role("group", name="Arrivals").get_by_label("Rate", exact=True).fill("1200")
     page.get_by_role("combobox", name="Strategy").select_option("peak_ewma")
     page.get_by_role("button", name="Add a group").click()
     page.get_by_label("Speed, group 2").fill("0.2")

@@ -157,7 +157,7 @@ def test_the_form_starts_a_hunt_and_keeps_what_was_typed(visitor, protocol):
     assert (nemesis["rate_per_s"], nemesis["spare"], nemesis["faults"]) == (12.5, "nobody", ["crash", "cut"])
     wrong = visitor.post("/hunts/new/?scenario=duel", {**form, "rate_per_s": "often"})
     text = wrong.content.decode()
-    assert wrong.status_code == 400 and "config.nemesis.rate_per_s must be a number from 0 to 1,000" in text
+    assert wrong.status_code == 400 and "must be a number from 0 to 1,000" in text
     assert 'value="often"' in text and 'value="40"' in text and Hunt.objects.count() == 1
 
 
@@ -323,3 +323,19 @@ def test_the_form_varies_only_what_was_left_as_proposed(visitor, changes, strate
     assert visitor.post("/hunts/new/?scenario=plain", form | changes).status_code == 302
     nemesis = Hunt.objects.get().document["config"]["nemesis"]
     assert (nemesis["strategy"], nemesis.get("vary", [])) == (strategy, vary)
+
+
+def test_the_form_reads_a_decimal_comma_and_refuses_an_ambiguous_one(visitor, protocol):
+    form = {"seeds": "2", "first_seed": "1,000", "rate_per_s": "0,5", "faults": ["crash"]}
+    ambiguous = visitor.post("/hunts/new/?scenario=duel", form | {"mean_duration_ms": "1,500"})
+    assert ambiguous.status_code == 400 and 'value="1,500"' in ambiguous.content.decode()
+    visitor.post("/hunts/new/?scenario=duel", form)
+    hunt = Hunt.objects.get()
+    assert (hunt.first_seed, hunt.document["config"]["nemesis"]["rate_per_s"]) == (1000, 0.5)
+
+
+@pytest.mark.parametrize("name", ["seeds", "first_seed", "rate_per_s", "mean_duration_ms", "until_share", "model"])
+def test_an_error_names_its_field_by_the_label(visitor, protocol, name):
+    response = visitor.post("/hunts/new/?scenario=duel", {"seeds": "2", "faults": ["crash"], name: "-1"})
+    label = re.search(f'<label for="{name}">(.*?)</label>', response.content.decode())[1]
+    assert response.context["refused"].startswith(f"“{label}” ")

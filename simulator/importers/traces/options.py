@@ -8,6 +8,7 @@ from collections.abc import Collection, Mapping
 from simulator.engine.words import N_
 from simulator.importers.diagram.common import name_list, shortened, storable
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.typed_numbers import read_number
 
 MAX_CORES = 100_000
 MIN_SAMPLING_RATE = 1e-6
@@ -23,7 +24,8 @@ SamplingRate = float | str | None
 
 EVERY_SERVICE = ""
 _ARROW = re.compile("->|→")
-_NUMBER = r"\s*(\d*[.,]?\d+(?:e-?\d{1,2})?)\s*"
+_SEPARATOR = re.compile(r"[;，；\n]|(?<!\d),|,(?!\d+\s*(?:[,;]|$))")
+"""Separates the items of a list. The comma in "orders=1,5" does not."""
 
 
 def parse_cores(cores: Cores) -> dict[str, int]:
@@ -50,10 +52,10 @@ def _counts(given: Cores, field: str, sentence: str) -> dict[str, int]:
     pairs = _pairs(given) if isinstance(given, str) else list(given.items()) if isinstance(given, Mapping) else [(EVERY_SERVICE, given)]
     found = {}
     for name, value in pairs:
-        count = re.fullmatch(r"\s*(\d{1,6})(?:\.0*)?\s*", str(value))
-        if not count or not 1 <= int(count[1]) <= MAX_CORES or name.strip() in found:
+        count = read_number(str(value), expects_integer=True)
+        if not isinstance(count, int) or not 1 <= count <= MAX_CORES or name.strip() in found:
             raise Mistake(field, Phrase(sentence, most=MAX_CORES))
-        found[name.strip()] = int(count[1])
+        found[name.strip()] = count
     return found
 
 
@@ -63,7 +65,7 @@ def _pairs(text: str) -> list[tuple[str, object]]:
             return list(json.loads(text).items())
         except (ValueError, RecursionError):
             return [(EVERY_SERVICE, text)]
-    items = [item.replace("＝", "=").rpartition("=") for item in re.split(r"[,;，；\n]", text) if item.strip()]
+    items = [item.replace("＝", "=").rpartition("=") for item in _SEPARATOR.split(text) if item.strip()]
     return [(name, value) for name, _equals, value in items]
 
 
@@ -114,10 +116,9 @@ def parse_sampling_rate(rate: SamplingRate) -> float | None:
     text = "" if rate is None else unicodedata.normalize("NFKC", str(rate)).strip().lower()
     if not text:
         return None
-    fraction = 0.0
-    if match := re.fullmatch(f"{_NUMBER}(?:(%)|/{_NUMBER})?", text[:100]):
-        divisor = 100.0 if match[2] else float((match[3] or "1").replace(",", ""))
-        fraction = float(match[1].replace(",", ".")) / divisor if divisor else 0.0
+    part, slash, whole = re.sub("%$", "/100", text).partition("/")
+    divisor = read_number(whole, expects_integer=True) if slash else 1
+    fraction = (read_number(part) or 0) / divisor if divisor else 0.0
     if not MIN_SAMPLING_RATE <= fraction <= 1:
         raise Mistake(
             "sampling_rate", N_("The sampling rate must be a fraction from 0.000001 to 1, such as 0.1, or a percentage, such as 10%.")

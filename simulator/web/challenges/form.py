@@ -6,6 +6,7 @@ from uuid import UUID
 from django.core.files.uploadedfile import UploadedFile
 from django.http import HttpRequest, QueryDict
 from django.utils import timezone
+from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop as N_
 from rest_framework.exceptions import ParseError
 
@@ -13,6 +14,7 @@ from simulator.challenges.types import OptionJson
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who
 from simulator.runs.models import Challenge, Run
+from simulator.scenarios.typed_numbers import read_field
 from simulator.web.api.parsers import parse
 
 MAX_BYTES = 512 * 1024
@@ -26,6 +28,20 @@ def chosen(posted: QueryDict, options: list[OptionJson]) -> dict[str, object]:
     """The options that differ from the challenge's initial values, by path."""
     found = {option["path"]: _typed(posted.get(option["path"], ""), option) for option in options}
     return {option["path"]: found[option["path"]] for option in options if found[option["path"]] != option["value"]}
+
+
+def label_fields() -> dict[str, str]:
+    """The labels of the fields of these forms, by the name that an error has for them."""
+    return {
+        "title": _("Title"),
+        "text": _("Task"),
+        "hints": _("Hints"),
+        "lesson": _("Takeaway"),
+        "faults": _("Maximum faults"),
+        "due": _("Due date"),
+        "challenges": _("Challenges"),
+        "duration_s": _("Duration"),
+    }
 
 
 def restore_posted(posted: QueryDict, options: list[OptionJson]) -> None:
@@ -96,11 +112,7 @@ def _typed(text: str, option: OptionJson) -> object:
     for choice in option["choices"]:
         if str(choice["value"]) == text:
             return choice["value"]
-    try:
-        number = float(text)
-    except ValueError:
-        return text
-    return int(number) if number.is_integer() else number
+    return read_field(text)
 
 
 def _written(text: object, language: str) -> str:

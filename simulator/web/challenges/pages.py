@@ -35,6 +35,7 @@ from simulator.web import lookup
 from simulator.web.challenges import form, presentation
 from simulator.web.page import page
 from simulator.web.pages import data_of
+from simulator.web.refusals import check_commas, describe_refusal
 from simulator.web.sharing.reach import on_loopback
 from simulator.web.throttling import sender
 from simulator.web.who import remembered
@@ -73,6 +74,7 @@ def challenge(request: HttpRequest, key: str) -> HttpResponse:
         if not who.may_create:
             return redirect(f"{reverse('login')}?next={request.get_full_path()}")
         try:
+            check_commas(request.POST, {option["path"]: option["title"] for option in shown["options"] if not option["choices"]})
             return redirect("run", id=service.start_attempt(row, who, form.chosen(request.POST, shown["options"]), assignment).pk)
         except Mistake as error:
             messages.error(request, error.say(_))
@@ -114,7 +116,7 @@ def new(request: HttpRequest) -> HttpResponse:
             messages.success(request, _("The challenge has been saved, and its solution passes."))
             return redirect("challenge", key=created.key)
         except Mistake as error:
-            context |= {"refused": error.say(_), "typed": request.POST}
+            context |= {"refused": describe_refusal(error, form.label_fields()), "typed": request.POST}
     if run is not None:
         context["draft"] = service.draft(run, who)
         context["ticked"] = request.POST.getlist("goal") if request.method == "POST" else None
@@ -137,7 +139,7 @@ def assignment_new(request: HttpRequest) -> HttpResponse:
             )
             return redirect("assignment", id=created.pk)
         except Mistake as error:
-            refused = error.say(_)
+            refused = describe_refusal(error, form.label_fields())
     return render(
         request,
         "assignment_new.html",
@@ -196,7 +198,7 @@ def edit(request: HttpRequest, key: str) -> HttpResponse:
             service.change_challenge(row, who, row.document | form.texts(request.POST))
             return redirect("challenge", key=key)
         except Mistake as error:
-            typed, refused = request.POST, error.say(_)
+            typed, refused = request.POST, describe_refusal(error, form.label_fields())
     return render(
         request,
         "challenge_edit.html",

@@ -8,6 +8,7 @@ FORM: {"seeds", "first_seed" (as typed), "models": [{"key", "title", "chosen"}],
 
 from django.utils.translation import gettext as _
 
+from simulator.scenarios.typed_numbers import read_field
 from simulator.stage.systems import SETTINGS
 from simulator.web.sheet import bounds, resolved
 from simulator.rendering.words import after_number
@@ -39,7 +40,7 @@ def form_of(system: dict, proposal: dict, values: dict | None) -> dict:
 
 def asked(post, system: dict, proposal: dict | None = None) -> dict:
     """{"seeds", "first_seed", "model", "config": what differs from the scenario's} as a form was filled in, numbers where they are some."""
-    numbers = {name: _typed(post[name]) for name in NUMBERS if name in post}
+    numbers = {name: read_field(post[name]) for name in NUMBERS if name in post}
     choices = {name: post[name] for name in ("spare", "strategy") if name in post}
     proposed = proposal["config"]["nemesis"] if proposal else {}
     unchanged = [name for name, option in SETTINGS.items() if option not in numbers or numbers[option] == proposed.get(option)]
@@ -47,7 +48,20 @@ def asked(post, system: dict, proposal: dict | None = None) -> dict:
     config = {"nemesis": {**numbers, **choices, "vary": vary, "faults": post.getlist("faults")}}
     if system["twins"] and "faulty" in post:
         config["faulty"] = post["faulty"]
-    return {"seeds": _typed(post.get("seeds", "")), "first_seed": _typed(post.get("first_seed", "1")), "model": post.get("model", ""), "config": config}
+    seeds = {name: read_field(post.get(name, default), expects_integer=True) for name, default in (("seeds", ""), ("first_seed", "1"))}
+    return {**seeds, "model": post.get("model", ""), "config": config}
+
+
+def label_numbers(system: dict) -> dict[str, str]:
+    """The labels of the nemesis's number fields, by name."""
+    options = resolved(system["schema"]["properties"]["nemesis"], system["schema"])["properties"]
+    return {name: options[name]["title"] for name in NUMBERS}
+
+
+def label_fields(system: dict) -> dict[str, str]:
+    """The labels of all fields that an error may name, including the scenario's duration."""
+    return {**label_numbers(system), "seeds": _("Seeds"), "first_seed": _("First seed"), "model": _("Properties to check"),
+            "faults": _("Fault types"), "duration_s": _("Duration")}
 
 
 def _number(name: str, node: dict, value) -> dict:
@@ -64,16 +78,3 @@ def _faults(system: dict, node: dict, chosen) -> list[dict]:
         "key": key, "title": labels.get(key, key), "chosen": key in chosen,
         "refused": system["refuses"].get(key) or ("" if key in kinds else _("This system does not support that fault.")),
     } for key in node["enum"]]
-
-
-def _typed(text: str):
-    """What was typed as a number; as it is where it is none, for the floor below to say what would be right."""
-    bare = text.strip().replace(",", "")
-    try:
-        return int(bare)
-    except ValueError:
-        pass  # not a whole number
-    try:
-        return float(bare)
-    except ValueError:
-        return text

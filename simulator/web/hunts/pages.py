@@ -31,10 +31,11 @@ from simulator.runs.my_work.grouping import join
 from simulator.web import lookup, shown
 from simulator.web.catalogue import choices
 from simulator.web.hunts import presentation as hunt_presentation
-from simulator.web.hunts.form import asked, form_of
+from simulator.web.hunts.form import asked, form_of, label_fields, label_numbers
 from simulator.web.hunts.page_data import facts_of
 from simulator.web.page import page
 from simulator.web.pages import data_of
+from simulator.web.refusals import check_commas, describe_refusal
 from simulator.web.who import remembered
 
 HUNTS_A_PAGE = 50
@@ -71,10 +72,11 @@ def new(request: HttpRequest):
             return redirect(f"{reverse('login')}?next={request.get_full_path()}")
         try:
             values = asked(request.POST, system, proposal)
+            check_commas(request.POST, label_numbers(system))
             made = service.create_hunt(document, who, values["seeds"], values["first_seed"], values["config"], row, model=values["model"])
             return redirect("hunt", id=made.pk)
         except Mistake as slip:
-            refused = slip.say(_)
+            refused = describe_refusal(slip, label_fields(system))
     form = form_of(system, proposal, values)
     form["secret"] = bool(row) and document["config"].get("faulty", "none") != "none" and "faulty" not in request.GET
     card = shown.card(row, who) if row else None

@@ -15,8 +15,20 @@ const PATH = /(?<![\w.“"'/-])[a-z]+(?:[._]\w+)+(?![\w=])/g;
  * A path that the form does not know stays.
  */
 export function withFieldNames(message, field, form) {
+  return reword(message, field, (path) => nameOf(path, form));
+}
+
+/**
+ * The message of a Refusal, for a form without a FormState.
+ * The id of each of its inputs is `prefix` and the last part of the field's path.
+ */
+export function withLabels({ message, field }, prefix) {
+  return reword(message, field ?? "", (path) => labelOf(prefix + path.split(".").at(-1)));
+}
+
+function reword(message, field, findName) {
   const named = (path) => {
-    const name = nameOf(path.replace(/^document\./, ""), form);
+    const name = findName(path.replace(/^document\./, ""));
     return name ? t("“{title}”", { title: name }) : path;
   };
   const reworded = message.replace(PATH, named);
@@ -24,11 +36,14 @@ export function withFieldNames(message, field, form) {
   return isPlainWord ? named(field) + reworded.slice(field.length) : reworded;
 }
 
+function labelOf(id) {
+  const input = document.getElementById(id);
+  if (!input?.matches("input, select, textarea")) return null;
+  return input.getAttribute("aria-label") || input.labels[0]?.textContent.trim();
+}
+
 function nameOf(path, form) {
-  const input = document.getElementById(idOf(path));
-  const label =
-    input?.matches("input, select, textarea") &&
-    (input.getAttribute("aria-label") || input.labels[0]?.textContent.trim());
+  const label = labelOf(idOf(path));
   if (label) return label;
   const [, config, below] = /^((?:lanes\.\d+\.)?config)\.(.+)$/.exec(path) ?? [];
   const titles =

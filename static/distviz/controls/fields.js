@@ -5,6 +5,7 @@ import { quantity } from "../lib/format.js";
 import { t } from "../lib/text.js";
 import { boundsText, same, said, valueTitle } from "../lib/schema.js";
 import { icon } from "../lib/icons.js";
+import { readField } from "../lib/typed_numbers.js";
 
 /** The id of the input for a path: errors and labels are tied by it. */
 export function idOf(path) {
@@ -29,11 +30,9 @@ export function focusField(path) {
 }
 
 /** What a person typed as a number, or their text where it is none; null for nothing where that is allowed. */
-export function typed(text, nullable) {
-  const bare = text.trim().replace(/^([+-]?\d{1,3})((?:,\d{3})+)(?=\.|$)/, (whole) => whole.replaceAll(",", ""));
-  if (bare === "") return nullable ? null : "";
-  const value = Number(bare);
-  return Number.isFinite(value) ? value : text;
+function typed(text, { node, nullable }) {
+  if (text.trim() === "") return nullable ? null : "";
+  return readField(text, node.type === "integer");
 }
 
 /** `form`: see setup/form_state.js. `node.empty`: what an empty field means, where it is not "none". `bare`: the label is read aloud but not shown (in tables). */
@@ -96,10 +95,10 @@ function described({ id, error, open }) {
 function NumberInput(props) {
   const { form, node, path, value, nullable, id, error } = props;
   const [draft, setDraft] = useState(null);
-  const shown = draft !== null && same(typed(draft, nullable), value) ? draft : value === null || value === undefined ? "" : String(value);
+  const shown = draft !== null && same(typed(draft, props), value) ? draft : value === null || value === undefined ? "" : String(value);
   const change = (text) => {
     setDraft(text);
-    form.set(path, typed(text, nullable));
+    form.set(path, typed(text, props));
   };
   const step = (event) => {
     const direction = { ArrowUp: 1, ArrowDown: -1 }[event.key];

@@ -1,6 +1,7 @@
 // The axes of an Experiment as a form holds them: which fields of a Config can be one, and the values that were asked for.
 
 import { t } from "../lib/text.js";
+import { numberProblem, readField } from "../lib/typed_numbers.js";
 import { number, quantity, roundStep, three } from "../lib/format.js";
 import { boundsText, changes, choiceTitle, chosen, complete, get, limits, said, same, union, unwrap, valueTitle } from "../lib/schema.js";
 import { offered } from "../setup/offered_load.js";
@@ -128,8 +129,10 @@ export function valuesOf(axis, field) {
   return axis.how === "list" ? listed(axis.list).map((value) => (field.nullable && value === t("none") ? null : value)) : ranged(axis, field.node);
 }
 
+/** "1,5" could be one value or two, so a comma between digits leaves its word unread. */
 function listed(text) {
-  return String(text).split(/[\s,;]+/).filter(Boolean).map((part) => (Number.isFinite(Number(part)) ? Number(part) : part));
+  const words = String(text).normalize("NFKC").split(/[\s;]+|(?<!\d),|,(?!\d)/).filter(Boolean);
+  return words.map((word) => (word.includes(",") ? word : readField(word)));
 }
 
 function ranged({ from, to, steps }, node) {
@@ -154,8 +157,8 @@ export function axisProblems(axis, field, place) {
   if (!field) return at("path", t("This field no longer exists."));
   const values = valuesOf(axis, field);
   const name = axis.options ? "options" : axis.some ? "some" : axis.how === "list" ? "list" : "steps";
-  if (name === "steps" && !Number.isFinite(axis.from)) return at("from", t("Enter a number."));
-  if (name === "steps" && !Number.isFinite(axis.to)) return at("to", t("Enter a number."));
+  if (name === "steps" && !Number.isFinite(axis.from)) return at("from", numberProblem({}, axis.from));
+  if (name === "steps" && !Number.isFinite(axis.to)) return at("to", numberProblem({}, axis.to));
   if (name === "steps" && !(Number.isInteger(axis.steps) && axis.steps >= 1 && axis.steps <= VALUES_AT_MOST)) {
     return at("steps", t("Enter an integer from 1 to {most}.", { most: number(VALUES_AT_MOST) }));
   }
@@ -165,6 +168,7 @@ export function axisProblems(axis, field, place) {
 
 function numberProblems(values, node, at, name) {
   const word = values.find((value) => typeof value !== "number");
+  if (word?.includes(",")) return at(name, t("{value} is ambiguous. Put a space between values, and write them like 1500 or 1.5.", { value: word }));
   if (word !== undefined) return at(name, t("{value} is not a number.", { value: word }));
   const { low = -Infinity, high = Infinity, above = -Infinity, below = Infinity } = limits(node);
   const wrong = values.find((value) => value < low || value > high || value <= above || value >= below || (node.type === "integer" && !Number.isInteger(value)));

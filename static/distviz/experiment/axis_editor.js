@@ -56,7 +56,7 @@ function Numbers({ form, field, axis, path }) {
           <${Field} form=${form} node=${{ ...bound, type, title: t("To") }} path="${path}.to" value=${axis.to} />
           <${Field} form=${form} node=${{ type: "integer", unit: "", title: t("Values"), minimum: 1, maximum: 200, description: t("Number of evenly spaced values, including both ends.") }} path="${path}.steps" value=${axis.steps} />
         </div>`
-      : html`<${Field} form=${form} node=${{ type: "string", unit, title: t("Values"), description: field.nullable ? t("Numbers separated by commas or spaces; “{none}” leaves the option empty.", { none: t("none") }) : t("Numbers separated by commas or spaces.") }} path="${path}.list" value=${axis.list} />`}
+      : html`<${Field} form=${form} node=${{ type: "string", unit, title: t("Values"), description: field.nullable ? t("Numbers separated by spaces; “{none}” leaves the option empty.", { none: t("none") }) : t("Numbers separated by spaces.") }} path="${path}.list" value=${axis.list} />`}
     <${Values} form=${form} field=${field} axis=${axis} />
   </div>`;
 }

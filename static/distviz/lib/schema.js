@@ -3,6 +3,7 @@
 
 import { t, tn } from "./text.js";
 import { number, quantity } from "./format.js";
+import { numberProblem } from "./typed_numbers.js";
 
 /** `node` with its $ref followed; what stands beside the reference wins. */
 export function resolve(node, root) {
@@ -135,15 +136,7 @@ function problemsOfList(node, root, value, path) {
 
 function problem(node, value) {
   if (node.type === "string" && node.minLength && !value) return t("This must not be empty.");
-  if (node.type !== "number" && node.type !== "integer") return "";
-  if (typeof value !== "number" || !Number.isFinite(value)) return t("Enter a number.");
-  if (node.type === "integer" && !Number.isInteger(value)) return t("This must be an integer.");
-  const { low, high, above, below } = limits(node);
-  if (value < low) return t("This must be at least {limit}.", { limit: number(low, 9) });
-  if (value > high) return t("This must be at most {limit}.", { limit: number(high, 9) });
-  if (value <= above) return t("This must be greater than {limit}.", { limit: number(above, 9) });
-  if (value >= below) return t("This must be less than {limit}.", { limit: number(below, 9) });
-  return "";
+  return node.type === "number" || node.type === "integer" ? numberProblem(node, value) : "";
 }
 
 /** The bounds of a number; undefined where there is none. */

@@ -2,14 +2,18 @@
 // test, and Run.
 
 import { saveText } from "../controls/file_transfer.js";
+import { NumberBox } from "../lib/number_box.js";
 import { copy } from "../lib/clipboard.js";
 import { html, render, useLayoutEffect, useRef } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
+import { numberProblem } from "../lib/typed_numbers.js";
 import { MAX_FLAGS, followLinks, linkTo } from "./code_link.js";
 import { Outcome } from "./outcome.js";
 import { TIME_LIMIT_S } from "./tester.js";
 import { Workspace } from "./workspace.js";
+
+const SEED = { type: "integer", minimum: 0, maximum: 10 ** 15 - 1 };
 
 export function start(root, exercise) {
   const holder = root.querySelector("#editor");
@@ -160,10 +164,7 @@ function Settings({ workspace }) {
     event.preventDefault(); // the button may be Run again before the click is over
     tester.stop();
   };
-  const setSeed = ({ target }) => {
-    const digits = target.value.replace(/\D/g, "").slice(0, 15);
-    workspace.change({ seed: digits ? Number(digits) : null });
-  };
+  const setSeed = (value) => workspace.change({ seed: numberProblem(SEED, value) ? null : value });
   return html`<form class="editor-settings" onSubmit=${submit} autocomplete="off">
     <button
       type=${progress ? "button" : "submit"}
@@ -192,13 +193,12 @@ function Settings({ workspace }) {
     }
     <div class="field editor-seed">
       <label for="editor-seed">${t("Seed")}</label>
-      <input
+      <${NumberBox}
         id="editor-seed"
-        class="input"
-        inputmode="numeric"
         placeholder=${t("random")}
-        value=${seed ?? ""}
-        onInput=${setSeed}
+        node=${SEED}
+        value=${seed}
+        change=${setSeed}
       />
     </div>
     <div class="field">

@@ -2,7 +2,9 @@
 
 import { html, useEffect, useRef, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
+import { readField } from "../lib/typed_numbers.js";
 import { same } from "../lib/schema.js";
+import { withLabels } from "../controls/field_names.js";
 import { CurrentSetup, HashKey } from "./current_setup.js";
 
 const CALM_MS = 350; // a person who types on is not interrupted
@@ -51,7 +53,7 @@ export function MappingForm({ look, file, config, titles, strategies, wrong, bus
     event.preventDefault();
     keep(settings, name.trim() || file.name);
   };
-  const shared = { look, mapping, change, wrongAt: (field) => wrong?.field === `mapping.${field}` && wrong.message };
+  const shared = { look, mapping, change, wrongAt: (field) => wrong?.field === `mapping.${field}` && withLabels(wrong, "mapping-") };
   return html`<form class="panel stack" noValidate onSubmit=${submit} aria-labelledby="mapping-title">
     <h2 id="mapping-title">${t("Import settings")}</h2>
     <${Form} ...${shared} titles=${titles} ask=${setMapping} />
@@ -90,8 +92,7 @@ function Columns({ look, mapping, change, wrongAt }) {
   const [factor, setFactor] = useState(String(look.mapping.demand_factor));
   const type = (text) => {
     setFactor(text);
-    const value = Number(text);
-    change({ demand_factor: text.trim() !== "" && Number.isFinite(value) ? value : text });
+    change({ demand_factor: readField(text) });
   };
   const columnOf = (role, label, without) => html`<${Select} key=${role} id=${role} label=${label} value=${mapping[role] ?? ""} options=${{ ...(without && { "": without }), ...names(look, mapping[role]) }}
     wrong=${wrongAt(role)} pick=${(column) => change({ [role]: column || null })} />`;

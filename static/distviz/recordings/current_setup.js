@@ -1,6 +1,7 @@
 // The import form's questions about the setup that wrote a log.
 // An empty field shows what the log or the configuration indicates.
 
+import { withLabels } from "../controls/field_names.js";
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 
@@ -49,7 +50,7 @@ export function CurrentSetup({ setup, found, strategies, wrong, change }) {
       aria-invalid=${wrong?.field === name ? "true" : undefined}
       onInput=${(event) => change({ [name]: event.target.value.trim() })}
     />
-    ${wrong?.field === name && html`<p class="field-error" role="alert">${wrong.message}</p>`}
+    ${wrong?.field === name && html`<p class="field-error" role="alert">${withLabels(wrong, "mapping-")}</p>`}
     <p class="field-help" id="mapping-${name}-help">${help}</p>
   </div>`;
   const guess = !setup.strategy && strategies?.[found?.strategy];

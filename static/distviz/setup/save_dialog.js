@@ -3,6 +3,7 @@
 import { html, useEffect, useRef, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { ask } from "../lib/rest.js";
+import { withLabels } from "../controls/field_names.js";
 import { Busy, useTask } from "../controls/progress_button.js";
 
 /** A text of a document in the page's language. */
@@ -38,7 +39,7 @@ export function SaveDialog({ url, document, isCopy, close, fail }) {
       }
     });
   };
-  const sentence = (field) => wrong?.field.endsWith(field) && html`<p class="field-error" id="save-${field}-error" role="alert">${wrong.message}</p>`;
+  const sentence = (field) => wrong?.field.endsWith(field) && html`<p class="field-error" id="save-${field}-error" role="alert">${withLabels(wrong, "save-")}</p>`;
   return html`<dialog class="dialog" ref=${dialog} onClose=${close} aria-labelledby="save-heading">
     <form class="stack" noValidate onSubmit=${save}>
       <h2 id="save-heading">${t("Save as scenario")}</h2>

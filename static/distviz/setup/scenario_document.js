@@ -21,7 +21,7 @@ export function whole(document, system) {
 /** [{path, sentence}] for duration, warm-up and seed. */
 export function frameProblems(document) {
   const found = Object.entries(FRAME).flatMap(([key, node]) => problems(node, {}, document[key], key));
-  const long = document.warm_up_s >= document.duration_s;
+  const long = found.length === 0 && document.warm_up_s >= document.duration_s;
   return long ? [...found, { path: "warm_up_s", sentence: t("The warm-up must be shorter than the duration.") }] : found;
 }
 

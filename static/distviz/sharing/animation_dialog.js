@@ -1,6 +1,7 @@
 // The dialog that asks for a time range, speed and size, and shows progress while the
 // GIF is rendered.
 
+import { NumberBox } from "../lib/number_box.js";
 import { saveBlob } from "../controls/file_transfer.js";
 import { Busy, useTask } from "../controls/progress_button.js";
 import { moment, number, speed as speedText, urlSeconds } from "../lib/format.js";
@@ -47,10 +48,8 @@ function Dialog({ desk }) {
     speed: inputs.speed,
     width: inputs.width,
   };
-  const set =
-    (name, read = (text) => text) =>
-    (event) =>
-      setInputs({ ...inputs, [name]: read(event.target.value) });
+  const set = (name) => (value) => setInputs({ ...inputs, [name]: value });
+  const choose = (name) => (event) => set(name)(Number(event.target.value));
   const make = (event) => {
     event.preventDefault();
     setRefused("");
@@ -95,7 +94,7 @@ function Dialog({ desk }) {
         />
         <label>
           ${t("Speed")}
-          <select class="select" value=${String(inputs.speed)} onChange=${set("speed", Number)}>
+          <select class="select" value=${String(inputs.speed)} onChange=${choose("speed")}>
             ${SPEEDS.map(
               (choice) =>
                 html`<option key=${choice} value=${String(choice)}>${speedText(choice)}</option>`,
@@ -104,7 +103,7 @@ function Dialog({ desk }) {
         </label>
         <label>
           ${t("Width")}
-          <select class="select" value=${String(inputs.width)} onChange=${set("width", Number)}>
+          <select class="select" value=${String(inputs.width)} onChange=${choose("width")}>
             ${WIDTHS.map(
               (choice) =>
                 html`<option key=${choice} value=${String(choice)}>
@@ -127,15 +126,11 @@ function Dialog({ desk }) {
 function Seconds({ label, value, desk, change }) {
   return html`<label>
     ${label}
-    <input
-      class="input"
-      type="number"
+    <${NumberBox}
       required
-      min="0"
-      max=${desk.duration_ns / S}
-      step="any"
+      node=${{ minimum: 0, maximum: desk.duration_ns / S }}
       value=${value}
-      onInput=${change}
+      change=${change}
     />
   </label>`;
 }

@@ -5,6 +5,7 @@ import { refreshOnReturn } from "../course/marks.js";
 import { openProgress } from "../course/progress.js";
 import { Refusal, ask } from "../lib/rest.js";
 import { t } from "../lib/text.js";
+import { readField } from "../lib/typed_numbers.js";
 import { visit } from "../lib/visit.js";
 import { useEngine } from "./backend.js";
 
@@ -87,7 +88,7 @@ function changed(form, options) {
   const valueOf = ({ path, choices }) =>
     choices.length
       ? choices[form.elements[path].selectedIndex].value
-      : form.elements[path].valueAsNumber;
+      : readField(form.elements[path].value);
   return Object.fromEntries(
     options
       .filter((option) => valueOf(option) !== option.value)

@@ -3,6 +3,8 @@
 import { html, useEffect, useLayoutEffect, useRef, useState } from "../lib/html.js";
 import { keyLabel } from "../lib/keys.js";
 import { t } from "../lib/text.js";
+import { readField } from "../lib/typed_numbers.js";
+import { NumberBox } from "../lib/number_box.js";
 import { choiceText, fitsPattern, isSlowdown, isText, possible } from "./actions.js";
 
 /** Shown while desk.menu holds {target, x, y, kind}; with `kind` it begins with what that Action takes. A workbench adds a `title` and
@@ -67,7 +69,7 @@ function Params({ system, spec, run, back }) {
     const input = ({ name }) => form.current.elements[name];
     const wrong = spec.params.find((param) => param.pattern && !fitsPattern(param, input(param).value));
     if (wrong) return complain(input(wrong), t("This value has an invalid format."));
-    const read = (param) => (isText(param) ? input(param).value : Number(input(param).value));
+    const read = (param) => (isText(param) ? input(param).value : readField(input(param).value, param.integer));
     run(Object.fromEntries(spec.params.map((param) => [param.name, read(param)])));
   };
   return html`<form class="menu-form" ref=${form} onSubmit=${submit} aria-label=${spec.title}>
@@ -91,7 +93,8 @@ function ParamInput({ system, param }) {
     return html`<select class="select" name=${name}>${choices.map((choice) => html`<option key=${choice} value=${choice} selected=${choice === param.default}>${choiceText(system, choice)}</option>`)}</select>`;
   }
   if (pattern) return html`<input class="input" name=${name} type="text" required value=${param.default} spellcheck=${false} autocomplete="off" onInput=${(event) => event.target.setCustomValidity("")} />`;
-  return html`<input class="input" name=${name} type="number" required min=${param.minimum} max=${param.maximum} step=${param.integer ? 1 : "any"} value=${param.default} />`;
+  const node = { type: param.integer ? "integer" : "number", minimum: param.minimum ?? undefined, maximum: param.maximum ?? undefined };
+  return html`<${NumberBox} name=${name} required node=${node} value=${param.default} />`;
 }
 
 /** Close on Escape and on a press elsewhere; the focus goes back to where it came from. */

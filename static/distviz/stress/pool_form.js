@@ -1,6 +1,7 @@
 // "Which strategy should I use?" on the home page: a pool in a few numbers, from which a
 // stress test starts.
 
+import { NumberBox } from "../lib/number_box.js";
 import { percent } from "../lib/format.js";
 import { html, render, useState } from "../lib/html.js";
 import { Refusal } from "../lib/rest.js";
@@ -14,15 +15,15 @@ const PROXIES = {
   caddy: "Caddy",
   traefik: "Traefik",
 };
-const EXAMPLE = { servers: "10", rate_per_s: "140", service_ms: "50", workers: "1", proxy: "" };
+const EXAMPLE = { servers: 10, rate_per_s: 140, service_ms: 50, workers: 1, proxy: "" };
 
 /** The ranges are those of simulator/answers/stress/pool.py. */
 function listFields() {
   return [
-    { name: "servers", label: t("Servers"), min: 2, max: 1000, step: 1 },
-    { name: "rate_per_s", label: t("Requests per second"), min: 0.01, max: 1e6, step: "any" },
-    { name: "service_ms", label: t("Mean service time (ms)"), min: 0.01, max: 6e5, step: "any" },
-    { name: "workers", label: t("Workers per server"), min: 1, max: 1000, step: 1 },
+    { name: "servers", label: t("Servers"), type: "integer", minimum: 2, maximum: 1000 },
+    { name: "rate_per_s", label: t("Requests per second"), minimum: 0.01, maximum: 1e6 },
+    { name: "service_ms", label: t("Mean service time (ms)"), minimum: 0.01, maximum: 6e5 },
+    { name: "workers", label: t("Workers per server"), type: "integer", minimum: 1, maximum: 1000 },
   ];
 }
 
@@ -35,14 +36,13 @@ function PoolForm() {
   const [typed, setTyped] = useState(EXAMPLE);
   const [{ isBusy, error }, setState] = useState({});
   const fields = listFields();
-  const numbers = Object.fromEntries(fields.map(({ name }) => [name, Number(typed[name])]));
-  const change = ({ target: { name, value } }) =>
-    setTyped((before) => ({ ...before, [name]: value }));
+  const { proxy, ...numbers } = typed;
+  const change = (name, value) => setTyped((before) => ({ ...before, [name]: value }));
   const submit = async (event) => {
     event.preventDefault();
     setState({ isBusy: true });
     try {
-      await startStressTest({ pool: { ...numbers, ...(typed.proxy && { proxy: typed.proxy }) } });
+      await startStressTest({ pool: { ...numbers, ...(proxy && { proxy }) } });
       setState({}); // the browser's Back button may restore this page
     } catch (refusal) {
       setState({ error: refusal.message });
@@ -51,20 +51,19 @@ function PoolForm() {
   };
   return html`<form class="pool-form" aria-labelledby="stress-test-title" onSubmit=${submit}>
     ${fields.map(
-      ({ label, ...field }) => html`<div class="field" key=${field.name}>
-        <label for=${`pool-${field.name}`}>${label}</label>
-        <input
-          class="input"
-          id=${`pool-${field.name}`}
-          type="number"
+      ({ name, label, ...node }) => html`<div class="field" key=${name}>
+        <label for=${`pool-${name}`}>${label}</label>
+        <${NumberBox}
+          id=${`pool-${name}`}
+          name=${name}
           required
-          ...${field}
-          value=${typed[field.name]}
-          onInput=${change}
+          node=${node}
+          value=${typed[name]}
+          change=${(value) => change(name, value)}
         />
       </div>`,
     )}
-    <${ProxyField} chosen=${typed.proxy} change=${change} />
+    <${ProxyField} chosen=${proxy} change=${({ target }) => change("proxy", target.value)} />
     <button class="button primary" aria-disabled=${isBusy}>${t("Run the stress test")}</button>
     ${
       error

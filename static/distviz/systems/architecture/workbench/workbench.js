@@ -1,6 +1,7 @@
 // Connects the diagram editor to the stage: the draft follows the run on the stage, and an edit of
 // the draft starts a new run.
 
+import { withFieldNames } from "../../../controls/field_names.js";
 import { moment } from "../../../lib/format.js";
 import { computed, effect, signal } from "../../../lib/html.js";
 import { backend } from "../../../lib/rest.js";
@@ -287,9 +288,10 @@ export class Workbench {
     // the draft may have more items than the document that ran
     const keyOf = ({ name, source, target }) => name ?? `${source}->${target}`;
     const position = item && form.get(list).findIndex((other) => keyOf(other) === keyOf(item));
-    form.refused.value = new Map([
-      [item ? `${list}.${position}${rest}` : "config", message.replace(`${field}: `, "")],
-    ]);
+    const path = item ? `${list}.${position}${rest}` : "config";
+    const sentence = message.replace(`${field}: `, "");
+    const inDraft = item ? sentence.replace(field, path) : sentence;
+    form.refused.value = new Map([[path, withFieldNames(inDraft, "", form)]]);
   }
 
   /** Selects something, and opens the inspector on it. */

@@ -1,0 +1,26 @@
+"""What Python and the browser must both read from a typed number: (text, whether an integer is expected, the value or None)."""
+
+READINGS = [
+    ("0,5", False, 0.5),
+    ("0,500", False, 0.5),
+    ("0,500", True, 0.5),
+    (" -1,25 ", False, -1.25),
+    (",5", False, 0.5),
+    ("1234,567", False, 1234.567),
+    ("０，５", False, 0.5),
+    ("1.500", False, 1.5),
+    ("2e-3", False, 0.002),
+    ("007", True, 7),
+    ("1,234.5", False, 1234.5),
+    ("1,234,567", False, 1234567),
+    ("1,500", True, 1500),
+    ("1,500", False, None),
+    ("1.234,5", False, None),
+    ("1.234.567", True, None),
+    ("1,2,3", True, None),
+    ("1 500", True, None),
+    ("0x10", False, None),
+    ("1e999", False, None),
+    ("nan", False, None),
+    ("", False, None),
+]
