@@ -97,7 +97,7 @@ def test_the_options_are_read_as_people_write_them():
     ("field", "value"),
     [
         *(("sampling_rate", text) for text in ("0", 0.0, "10", "101%", "-0.1", "nan", "1/0", "half")),
-        *(("cores", text) for text in ("0", 0, "1.5", "1,000", "orders=", "nobody=2", "{", '{"orders": true}', "1000000")),
+        *(("cores", text) for text in ("0", 0, "1.5", "1,5", "orders=", "nobody=2", "{", '{"orders": true}', "1000000")),
     ],
 )
 def test_invalid_options_are_refused_by_name(field, value):
