@@ -10,7 +10,9 @@ from simulator.runs.challenges.presentation import action_kinds, challenge_json,
 from simulator.runs.challenges.secret import attempt_of, hides_bug
 from simulator.runs.challenges.repository import change_challenge, delete_challenge, export_challenge, save_challenge
 from simulator.runs.challenges.attempts import start_attempt, check_run, option_of, solved
+from simulator.scenarios.content import MAX_TITLE
 from simulator.scenarios.stories import inherited_texts
+from simulator.scenarios.typed_numbers import read_field, read_number
 from simulator.stage.codec import version as version_of_segment
 from simulator.stage.codec import written_out
 from simulator.runs.privacy.confirmations import needs_consent, deletion_warning, account_deletion_warnings, sharing_warning
@@ -41,6 +43,7 @@ from simulator.runs.shelf import change_scenario, delete, load_builtin, parsed, 
 from simulator.stage.systems import system, systems
 
 __all__ = [
+    "MAX_TITLE", "read_field", "read_number",
     "Forbidden", "Mistake", "Hints", "adopt", "identical_submissions", "start_attempt", "branch", "branch_comparison", "cancel", "cancel_experiment",
     "cancel_hunt", "bundle_of", "cell_json", "challenge_json", "challenge_of", "change_challenge", "change_scenario", "compute_anew",
     "create_comparison", "create_experiment", "create_hunt", "create_run", "delete", "delete_assignment", "delete_challenge", "described",

@@ -26,7 +26,6 @@ from django.utils.translation import override
 from simulator.runs import Mistake, access, service
 from simulator.runs.gallery import catalogue
 from simulator.runs.models import Recording, Scenario
-from simulator.scenarios.content import MAX_TITLE
 from simulator.stage.systems import first_config
 from simulator.web import shown
 from simulator.web.pages import data_of, proposed
@@ -107,7 +106,7 @@ def _mark_as_copy(title: str, language: str) -> str:
     """A title that has no room for the mark stays as it is."""
     with override(language):
         marked = _("{title} (my copy)").format(title=title)
-    return marked if len(marked) <= MAX_TITLE else title
+    return marked if len(marked) <= service.MAX_TITLE else title
 
 
 def _card(text: str, scenario: Scenario | None, who: access.Who) -> dict[str, Any] | None:

@@ -14,7 +14,6 @@ from simulator.challenges.types import OptionJson
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who
 from simulator.runs.models import Challenge, Run
-from simulator.scenarios.typed_numbers import read_field
 from simulator.web.api.parsers import parse
 
 MAX_BYTES = 512 * 1024
@@ -112,7 +111,7 @@ def _typed(text: str, option: OptionJson) -> object:
     for choice in option["choices"]:
         if str(choice["value"]) == text:
             return choice["value"]
-    return read_field(text)
+    return service.read_field(text)
 
 
 def _written(text: object, language: str) -> str:
