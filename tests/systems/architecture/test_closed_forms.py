@@ -141,16 +141,17 @@ def fork_join(rng):
 
 
 def layered_retries(rng):
-    """An attempt at the last layer fails by an error or by its timeout."""
+    """An attempt at the last layer fails by an error of its own, or by its timeout, as all attempts of that request then do."""
     tries, errors, timeout_ms = [rng.randint(1, 2), 2, 2], rng.uniform(0.6, 0.7), rng.uniform(5, 10)
     back = {"kind": "service", "name": "back", "endpoints": [{"steps": [{"do": "pause", "time": at_rate(100)}], "errors": errors}]}
     config = in_a_row(clients(RATE / 2), service("front", None, "middle"), service("middle", None, "back"), back, backoff_ms=1)
     for each, count in zip(config["links"], tries, strict=True):
         each["tries"] = count
     config["links"][-1]["timeout_ms"] = timeout_ms
-    attempt = 1 - (1 - errors) * (1 - exp(-timeout_ms / 10))
-    failed = attempt ** prod(tries)
-    return config, {"failed/ok": failed / (1 - failed), "back.answered/ok": (1 - errors) / (1 - attempt)}
+    late, attempts = exp(-timeout_ms / 10), prod(tries)
+    ok = (1 - late) * (1 - errors**attempts)
+    answered = ok + late * attempts * (1 - errors)
+    return config, {"failed/ok": (1 - ok) / ok, "back.answered/ok": answered / ok}
 
 
 def deadline(rng):
