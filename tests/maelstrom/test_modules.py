@@ -185,6 +185,33 @@ def test_memory_limit(tmp_path, memory_mb, kinds):
         assert [found.kind for found in host.send()] == kinds
 
 
+def exit_of(tmp_path, definitions, condition, memory_mb):
+    """How a module ends that exits with the value of `condition`."""
+    source = f"""(module (import "wasi_snapshot_preview1" "proc_exit" (func $exit (param i32))) (memory (export "memory") 1)
+        {definitions} (func (export "_start") (call $exit {condition})))"""
+    with hosted(replace(named(wasm_file(tmp_path, source)), memory_mb=memory_mb), 1) as host:
+        problem = host.send()[-1]
+    return problem.values.get("status", problem.kind)
+
+
+@pytest.mark.parametrize(("memory_mb", "status"), [(16, "0"), (22, "1")])
+def test_the_memory_limit_is_for_all_memories_together(tmp_path, memory_mb, status):
+    first, second = (f"(i32.ge_s (memory.grow {index} (i32.const 160)) (i32.const 0))" for index in range(2))
+    assert exit_of(tmp_path, "(memory 1)", f"(i32.and {first} {second})", memory_mb) == status
+
+
+@pytest.mark.parametrize(("memory_mb", "status"), [(16, "memory_limit"), (64, "1")])
+def test_the_memory_limit_includes_a_garbage_collected_heap(tmp_path, memory_mb, status):
+    both = "(drop (array.new_default $bytes (i32.const 10000000))) (i32.ge_s (memory.grow (i32.const 160)) (i32.const 0))"
+    assert exit_of(tmp_path, "(type $bytes (array i8))", both, memory_mb) == status
+
+
+@pytest.mark.parametrize(("tables", "status"), [(1, "1"), (2, "0")])
+def test_the_limit_of_tables_is_for_all_together(tmp_path, tables, status):
+    grow = "(i32.ge_s (table.grow 0 (ref.null func) (i32.const 600000)) (i32.const 0))"
+    assert exit_of(tmp_path, "(table 0 funcref)" * tables, grow, 100) == status
+
+
 def test_a_test_records_its_module_and_again_notices_another(tmp_path):
     command = module(tmp_path, f"(if (i32.eqz (i32.load {RESULT})) (then {write(1, len(INIT_OK))})) (drop {WALL})", INIT_OK)
     config = Config(workload="echo", nodes=("n0",), time_limit_s=0.2, rate_per_s=50, deterministic=True)

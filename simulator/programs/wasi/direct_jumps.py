@@ -8,7 +8,8 @@ there directly. Only the label of its `br` changes, and every offset in the modu
 import re
 from collections.abc import Iterator
 
-HEADER_BYTES, CODE_SECTION = 8, 10
+from simulator.programs.wasi.sections import CODE_SECTION, find_section, read_number
+
 _NUMBER = rb"[\x80-\xff]*+[\x00-\x7f]"
 _DISPATCH = re.compile(rb"(?:\x23\x00\x21\x01)?(?:\x02\x40)?\x03\x40((?:\x02\x40)+)\x20\x00\x0e")
 _CONTROL = re.compile(
@@ -39,25 +40,22 @@ def with_direct_jumps(module: bytes) -> bytes:
 
 def _functions(module: bytes) -> Iterator[int]:
     """The offset of each function's first instruction."""
-    at = HEADER_BYTES
-    while at < len(module) and module[at] != CODE_SECTION:
-        at = sum(_number(module, at + 1))
-    count, following = _number(module, _number(module, at + 1)[1]) if at < len(module) else (0, 0)
+    count, following = find_section(module, CODE_SECTION)
     for _function in range(count):
-        size, at = _number(module, following)
+        size, at = read_number(module, following)
         following = at + size
-        groups, at = _number(module, at)
+        groups, at = read_number(module, at)
         for _locals in range(groups):
-            at = _number(module, at)[1] + 1
+            at = read_number(module, at)[1] + 1
         yield at
 
 
 def _forward_jumps(module: bytes, at: int, blocks: int) -> Iterator[tuple[int, int, int]]:
     """The start, end and new value of each label. `at` is in the br_table. Depths count from the loop, so they are also its label."""
-    count, at = _number(module, at)
+    count, at = read_number(module, at)
     target_depths = []
     for _case in range(count + 1):
-        label, at = _number(module, at)
+        label, at = read_number(module, at)
         target_depths.append(blocks - label)
     depth = open_blocks = blocks
     while open_blocks and (found := _CONTROL.match(module, at)):
@@ -67,15 +65,7 @@ def _forward_jumps(module: bytes, at: int, blocks: int) -> Iterator[tuple[int, i
             depth -= 1
         elif kind == "begin":
             depth += 1
-        elif _number(module, label_at := found.start("label"))[0] == depth and not found["case"][-1] & 0x40:  # the sign
-            target = target_depths[min(count, _number(module, found.start("case"))[0])]
+        elif read_number(module, label_at := found.start("label"))[0] == depth and not found["case"][-1] & 0x40:  # the sign
+            target = target_depths[min(count, read_number(module, found.start("case"))[0])]
             if 0 < target <= open_blocks:
                 yield label_at, at, depth - target
-
-
-def _number(module: bytes, at: int) -> tuple[int, int]:
-    """An unsigned LEB128, and its end."""
-    value = shift = 0
-    while (byte := module[at]) & 0x80:
-        value, shift, at = value | (byte & 0x7F) << shift, shift + 7, at + 1
-    return value | byte << shift, at + 1

@@ -9,6 +9,8 @@ from simulator.programs.wasi.instance import Instance
 OUT_OF_MEMORY = re.compile(r"^(fatal error: (runtime: )?(out of|cannot allocate) memory|memory allocation of \d+ bytes failed)", re.M)
 NO_THREADS = "failed to spawn thread"
 """What the runtimes of Go and Rust print."""
+OVER_LIMIT = ("exceeds memory limits", "GC heap out of memory")
+"""What Wasmtime reports."""
 GO_LIBRARY = re.compile(
     r"(runtime|internal|sync|time|syscall|context|os|fmt|log|math|sort|reflect|encoding|strconv|strings|bytes|slices|maps|errors|wasm|_rt0|python)[._]"
     r"|github.com_jepsen_io_maelstrom_demo_go\."
@@ -27,10 +29,10 @@ def busy_loop(node: str, stack: list[str]) -> Problem:
     return problem("busy_loop", node=node, function=method)
 
 
-def ending(node: str, instance: Instance, status: int | None, tail: str, memory_mb: int) -> Problem:
+def ending(node: str, instance: Instance, status: int | None, tail: str) -> Problem:
     """The problem for a module that exited with `status`, returned or trapped."""
-    if OUT_OF_MEMORY.search(tail) or "exceeds memory limits" in instance.error:
-        return problem("memory_limit", node=node, most=min(memory_mb, 4096))
+    if OUT_OF_MEMORY.search(tail) or any(words in instance.error for words in OVER_LIMIT):
+        return problem("memory_limit", node=node, most=instance.limit_bytes // 2**20)
     if NO_THREADS in tail:
         return problem("no_threads", node=node, stderr=tail)
     if status is not None or not instance.error:

@@ -16,7 +16,6 @@ from simulator.programs.wasi.module import Module
 
 CHECK_S, SHORTEST_CHECK_S = 0.05, 0.0005
 PYTHON_STACK_BYTES = 8 << 20
-MAX_TABLE_ELEMENTS = 1_000_000
 MAX_FRAMES = 50
 
 
@@ -24,12 +23,14 @@ class Instance:
     """`prepare` is called once `box` exists, and `serve` for each call into Python, both on the module's thread.
 
     Once it `has_ended`, `error` is Wasmtime's message, if any, and `stack` has the functions that were running, innermost first.
+    `limit_bytes` is that of each memory.
     """
 
-    def __init__(self, module: Module, memory_bytes: int, prepare: Callable[[], None], serve: Callable[[], None]) -> None:
+    def __init__(self, module: Module, memory_mb: int, prepare: Callable[[], None], serve: Callable[[], None]) -> None:
         self._module, self._prepare, self._serve = module, prepare, serve
         self._store = wasmtime.Store(module.engine)
-        self._store.set_limits(memory_size=min(memory_bytes, 1 << 32), table_elements=MAX_TABLE_ELEMENTS)
+        self.limit_bytes = module.allocations.bytes_per_memory(memory_mb)
+        self._store.set_limits(memory_size=self.limit_bytes, table_elements=module.allocations.elements_per_table())
         self.box, self._view = Mailbox(), memoryview(b"")
         self.has_started = self.has_ended = self.was_interrupted = self._is_running = self._is_closing = False
         self.error = ""

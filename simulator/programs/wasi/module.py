@@ -17,6 +17,7 @@ from simulator.programs.command import ProgramError
 from simulator.programs.wasi import compiler, direct_jumps
 from simulator.programs.wasi.abi import NAMESPACE, PARAMETERS
 from simulator.programs.wasi.compiler import CRANELIFT, WINCH
+from simulator.programs.wasi.limits import Allocations, count_allocations
 
 BUILD = "For Go, use --go DIR, or build with GOOS=wasip1 GOARCH=wasm."
 THREADS = (
@@ -35,6 +36,7 @@ class Module:
     engine: wasmtime.Engine
     compiled: wasmtime.Module
     imports: tuple[str, ...]
+    allocations: Allocations
 
 
 LOADED: dict[str, Module] = {}
@@ -56,7 +58,7 @@ def load(content: bytes, label: str, optimize: bool) -> str:
             raise ProgramError(f"{label} {THREADS}" if uses_threads else f"{label} could not be compiled: {reason}") from None
         if reason := _unsupported(compiled):
             raise ProgramError(f"{label} {reason}")
-        LOADED[digest] = Module(engine, compiled, tuple(wanted.name or "" for wanted in compiled.imports))
+        LOADED[digest] = Module(engine, compiled, tuple(wanted.name or "" for wanted in compiled.imports), count_allocations(content))
     return digest
 
 

@@ -35,9 +35,9 @@ class ModuleNode:
 
     def __init__(self, index: int, starts: int, command: Command, config: Config, log: StderrLines, disk: files.FileSystem) -> None:
         self._name, self._starts, self._log, self._disk = config.nodes[index], starts, log, disk
-        self._limit_s, self._memory_mb = config.init_timeout_s, command.memory_mb
+        self._limit_s = config.init_timeout_s
         self._lines, self._clock = StdoutLines(self._name, config), Clock(index)
-        self._instance = Instance(LOADED[command.module], command.memory_mb * 2**20, self._prepare, self._serve)
+        self._instance = Instance(LOADED[command.module], command.memory_mb, self._prepare, self._serve)
         variables = dict.fromkeys(("PWD", "HOME", VARIABLE), files.HOME)
         variables["DISTVIZ_PID"] = str(FIRST_PID + starts * len(config.nodes) + index)
         argv = (command.name, *command.argv[1:])
@@ -155,7 +155,7 @@ class ModuleNode:
         if instance.has_ended:
             if instance.was_interrupted or self._spun_ns > MAX_SPIN_NS:
                 return endings.busy_loop(self._name, instance.stack)
-            return endings.ending(self._name, instance, self._calls.status, self._log.tail, self._memory_mb)
+            return endings.ending(self._name, instance, self._calls.status, self._log.tail)
         if len(self._unread) > MAX_UNREAD_MB * 1_000_000:
             return problem("input_limit", node=self._name, most=MAX_UNREAD_MB)
         return self._lines.unterminated() if self._lines.partial and instance.box.deadline_ns == NEVER else None
