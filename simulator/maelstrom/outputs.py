@@ -80,8 +80,9 @@ class Provenance(NamedTuple):
     """What is known only after a run. `repeatable`: whether a second deterministic run agreed, or None if there was none.
 
     `diagnosis` explains missing replies, such as output that appeared only when the program exited.
-    `shared_directory`: the nodes could not run in their own directories. `module`: the SHA-256 of a WebAssembly program.
-    `hidden_files`: the user's files that the nodes opened in a first attempt, and then ran without.
+    `module`: the SHA-256 of a WebAssembly program. `changed_files`: some of the user's files whose copies the nodes changed.
+    Only recordings of 0.4.0 and 0.5.0 have `shared_directory` (the nodes could not run in their own directories) and `hidden_files`
+    (they ran without these).
     """
 
     lag: Lag | None = None
@@ -91,6 +92,7 @@ class Provenance(NamedTuple):
     shared_directory: bool = False
     module: str | None = None
     hidden_files: tuple[str, ...] = ()
+    changed_files: tuple[str, ...] = ()
 
 
 class Programs(Protocol):

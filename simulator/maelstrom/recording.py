@@ -55,6 +55,7 @@ class Header(BaseModel):
     shared_directory: bool = False
     module: str | None = Field(default=None, pattern="^[0-9a-f]{64}$")
     hidden_files: tuple[str, ...] = ()
+    changed_files: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -127,7 +128,14 @@ class ProgramRecording:
             raise RecordingError(FIXED)
         diagnosis = Problem(*header.diagnosis) if header.diagnosis else None
         provenance = Provenance(
-            header.lag, header.repeatable, diagnosis, header.starved, header.shared_directory, header.module, header.hidden_files
+            header.lag,
+            header.repeatable,
+            diagnosis,
+            header.starved,
+            header.shared_directory,
+            header.module,
+            header.hidden_files,
+            header.changed_files,
         )
         return Replay(self.entries(), config.deterministic, provenance)
 

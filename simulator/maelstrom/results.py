@@ -26,6 +26,10 @@ MAX_SPANS = 50
 HIGH_LAG_MS = 100
 DEPEND_ON_SPEED = (PROGRESS, AVAILABILITY, "median_latency", "max_latency", *EXPLAINED, "init_unread", "no_done", "forgot_done")
 OUTCOMES = ("ok", "fail", "info")
+CHANGED_FILES = N_(
+    "The nodes changed their copies of your {files}. If that is state from an earlier run, the verdict may be wrong: "
+    "move it out of the current directory, and test again."
+)
 HIDDEN_FILES = N_(
     "The nodes ran without your {files}, which may be state from an earlier run. If they need it as input, pass --shared-dir."
 )
@@ -160,6 +164,8 @@ def _warnings(facts: Facts) -> Iterator[Cause]:
         yield facts.log.extra_field
     if facts.provenance.starved:
         yield _starvation(facts.provenance.starved)
+    if facts.provenance.changed_files:
+        yield Cause(CHANGED_FILES, {"files": ", ".join(facts.provenance.changed_files)})
     if facts.provenance.shared_directory:
         yield Cause(SHARED_DIRECTORY, {})
     if facts.provenance.hidden_files:

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from simulator.programs.local_files import LocalFile
+from simulator.programs.local_files import NO_FILES, LocalFiles, choose_local_files
 
 DEFAULT_MEMORY_MB = 2048
 MAX_NAME = 100
@@ -21,17 +21,17 @@ class ProgramError(Exception):
 class Command:
     """`name` is for display, and has no directory in it. `memory_mb` limits each node with its child processes.
 
-    shares_directory: the nodes run in the user's directory instead of their own. None: only if they cannot run in their own.
+    shares_directory: the nodes run in the user's directory instead of their own.
     """
 
     argv: tuple[str, ...]
     name: str
     memory_mb: int = DEFAULT_MEMORY_MB
-    shares_directory: bool | None = None
+    shares_directory: bool = False
     module: str = ""
     """The SHA-256 of a WebAssembly module, which runs instead of a process; see wasi/."""
-    local_files: tuple[LocalFile, ...] | None = None
-    """What the nodes see of the user's directory in their own. None: a test finds out; see directory_choice.py."""
+    files: LocalFiles = NO_FILES
+    """What each node's own directory starts with."""
 
 
 def is_module(program: str) -> bool:
@@ -45,10 +45,15 @@ def is_module(program: str) -> bool:
 
 def display_name(path: str) -> str:
     """The `name` of a command."""
-    return "".join(character if character.isprintable() else "?" for character in os.path.basename(path))[:MAX_NAME]
+    return display_path(os.path.basename(path))
 
 
-def find_command(program: str, arguments: Sequence[str] = (), memory_mb: int = DEFAULT_MEMORY_MB) -> Command:
+def display_path(path: str) -> str:
+    """A path that is safe to print and to store."""
+    return "".join(character if character.isprintable() else "?" for character in path)[:MAX_NAME]
+
+
+def find_command(program: str, arguments: Sequence[str] = (), memory_mb: int = DEFAULT_MEMORY_MB, copies_files: bool = True) -> Command:
     """The command for a file or, if there is none of that name, a program on the PATH. No shell is involved."""
     path = Path(os.path.expanduser(program))
     on_path = None if os.path.exists(path) or os.sep in program else shutil.which(program)
@@ -56,7 +61,9 @@ def find_command(program: str, arguments: Sequence[str] = (), memory_mb: int = D
         _check(program, path)
     script = next((word for word in arguments if on_path and os.path.isfile(word)), program)  # as in --bin python3 node.py
     name = display_name(script)
-    return Command((on_path or os.path.abspath(path), *arguments), name, memory_mb)
+    return Command(
+        (on_path or os.path.abspath(path), *arguments), name, memory_mb, files=choose_local_files() if copies_files else NO_FILES
+    )
 
 
 def _check(program: str, path: Path) -> None:

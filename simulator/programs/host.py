@@ -16,15 +16,11 @@ from simulator.programs.recorder import Recorder
 from simulator.programs.stderr_lines import StderrLines
 
 
-def _ignore(text: str) -> None:
-    """Not a lambda, because a hunt pickles its trials."""
-
-
 @dataclass(frozen=True)
 class Logging:
     """`folder` gets a file for each node's standard error. `write` gets the lines of whatever else is switched on.
 
-    `files` gets what the nodes wrote in their directories, and `note` the reason why a test starts over.
+    `files` gets what the nodes wrote in their directories.
     """
 
     folder: Path | None = None
@@ -33,7 +29,6 @@ class Logging:
     sends: bool = False
     receives: bool = False
     files: Path | None = None
-    note: Callable[[str], None] = _ignore
 
 
 class Host:
@@ -41,16 +36,18 @@ class Host:
 
     def __init__(self, command: Command, config: Config, recorder: Recorder, logging: Logging) -> None:
         self.command, self.config, self.recorder, self._logging = command, config, recorder, logging
+        self.directories = NodeDirectories(command, config.nodes)
         self.logs = [StderrLines(node, config, logging.folder, logging.write if logging.stderr else None) for node in config.nodes]
         self.processes: dict[int, NodeProcess] = {}
         self.provenance = Provenance()
-        self.directories = NodeDirectories(command)
 
     def launch(self, node: int) -> Problem | None:
         """Start the node's process, or return why that failed."""
         name = self.config.nodes[node]
         try:
-            self.processes[node] = NodeProcess(name, self.command, self.config, self.logs[node], self.directories.launch(name))
+            launch = self.directories.launch(name)
+            self.logs[node].directory = launch.cwd
+            self.processes[node] = NodeProcess(name, self.command, self.config, self.logs[node], launch)
         except OSError as error:
             return start_failure(name, error)
         return None

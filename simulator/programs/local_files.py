@@ -1,135 +1,125 @@
-"""Shows the files of the user's directory to a node as private copies, and finds out what it did with them.
-
-The node's directory gets a link to each copy. Access times tell which links the node followed, and whether it listed the directory.
-"""
+"""Lists the files of the current directory of which each node gets a copy."""
 
 import os
-import shutil
+import re
 import stat
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass, field
 from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
 
-MAX_ENTRIES = 2000
-MAX_COPIED_PATHS = 200
-MAX_COPIED_BYTES = 4_000_000
-"""For each node. Most programs read no file, so copying must be cheap."""
+MAX_FILES = 2000
+MAX_MB = 100
+"""Of one node's copy. Folders count as files."""
+KEPT = "node-files"
+LOGS = "node-logs"
+"""In the folder of a test's results."""
+SCRATCH_PREFIX = "distviz-nodes-"
+BYTECODE = "__pycache__"
+_TIME = re.compile(r"\d{8}T\d{6}")
 
 
-class LocalFile(NamedTuple):
-    """A file or folder of the user's directory. `paths` are copied. Without any, its link leads nowhere, or to the original."""
+class LocalFiles(NamedTuple):
+    """Entries of the current directory. A folder is copied whole or not at all, because part of one would pass for all of it."""
 
-    name: str
-    paths: tuple[str, ...] = ()
-    is_original: bool = False
+    copied: tuple[str, ...] = ()
+    too_large: tuple[str, ...] = ()
 
-
-@dataclass
-class FileUse:
-    """What the nodes of a run did, by the names in their directories. `used` has the local files that they looked up or wrote."""
-
-    used: set[str] = field(default_factory=set)
-    written: set[str] = field(default_factory=set)
-    listed: bool = False
+    def includes(self, path: str) -> bool:
+        """Whether a relative path leads into the copy."""
+        first = os.path.normpath(path).partition(os.sep)[0]
+        return bool(self.copied) if first == os.curdir else first in self.copied
 
 
-def find_local_files() -> tuple[LocalFile, ...]:
-    """The entries of the current directory. The smallest are to be copied, as far as the limits allow."""
-    try:
-        names = sorted(os.listdir())[:MAX_ENTRIES]
-    except OSError:
-        return ()
-    sizes = {name: _sizes(name) for name in names}
-    shares = {name: max(len(found) / MAX_COPIED_PATHS, sum(found.values()) / MAX_COPIED_BYTES) for name, found in sizes.items()}
-    files, total = [], 0.0
-    for name in sorted(names, key=shares.__getitem__):
+class Version(NamedTuple):
+    """What a file has in common with its copy. `link` is the target of a symbolic link."""
+
+    mode: int
+    size: int = 0
+    modified_ns: int = 0
+    link: str = ""
+
+
+NO_FILES = LocalFiles()
+FOLDER = Version(stat.S_IFDIR)
+
+
+def choose_local_files() -> LocalFiles:
+    """The smallest entries are copied, as far as the limits allow. No folder is read beyond the limit."""
+    shares = {name: share for name in _list_folder(os.curdir) if (share := _measure(name))}
+    copied: list[str] = []
+    too_large: list[str] = []
+    total = 0.0
+    for name in sorted(shares, key=lambda name: (shares[name], name)):
         total += shares[name]
-        files.append(LocalFile(name, tuple(sizes[name]) if total <= 1 else ()))
-    return tuple(files)
+        (copied if total <= 1 else too_large).append(name)
+    return LocalFiles(tuple(sorted(copied)), tuple(sorted(too_large)))
 
 
-class LocalCopies:
-    """Links `files` into a node's directory, except for names that it already has. The copies are made in `folder`."""
-
-    def __init__(self, files: Sequence[LocalFile], directory: Path, folder: Path) -> None:
-        self._directory, self._folder = directory, folder
-        self._named_by_command = os.listdir(directory)
-        self._files = [file for file in files if file.name not in self._named_by_command]
-        folder.mkdir(parents=True)
-        for file in self._files:
-            self._copy(file)
-        self._versions = {file.name: _versions(folder / file.name) for file in self._files}
-        for path in (directory, folder, *(path for file in self._files for path in self._watched(file))):
-            _mark_unread(path)
-
-    def withdraw(self, use: FileUse) -> None:
-        """Add to `use` what the node did, and leave in its directory only what it wrote."""
-        os.listdir(self._folder)
-        is_unknown = not _was_read(self._folder)  # mounted with noatime
-        use.listed |= is_unknown or _was_read(self._directory)
-        for file in self._files:
-            if (is_unknown and file.paths) or any(map(_was_read, self._watched(file))):
-                use.used.add(file.name)
-            self._unlink(file.name)
-        for name in self._named_by_command:
-            if (self._directory / name).is_symlink():
-                (self._directory / name).unlink()
-        use.written.update(os.listdir(self._directory))
-        use.used.update(use.written.intersection(self._versions))
-
-    def _copy(self, file: LocalFile) -> None:
-        for path in file.paths:
-            with suppress(OSError):  # the node could not have read it either
-                if os.path.isdir(path):
-                    (self._folder / path).mkdir()
-                else:
-                    shutil.copy2(path, self._folder / path)
-        (self._directory / file.name).symlink_to((Path.cwd() if file.is_original else self._folder) / file.name)
-
-    def _watched(self, file: LocalFile) -> list[Path]:
-        """The copies too, because not every system records that a link was followed."""
-        return [self._directory / file.name, *(self._folder / path for path in file.paths)]
-
-    def _unlink(self, name: str) -> None:
-        link, copy = self._directory / name, self._folder / name
-        if not link.is_symlink():
-            return
-        link.unlink()
-        if copy.exists() and _versions(copy) != self._versions[name]:
-            copy.rename(link)
+def read_originals(names: Iterable[str]) -> dict[str, Version]:
+    """The entries and all that is in them, by relative path. A folder comes before its contents."""
+    return {path: version for name in names for path, version in _walk(name)}
 
 
-def _walk(path: Path) -> Iterator[tuple[Path, os.stat_result]]:
+def version_of(path: str, status: os.stat_result) -> Version:
+    """The version of the file at `path`, which has `status`."""
+    if stat.S_ISLNK(status.st_mode):
+        return Version(stat.S_IFLNK, link=os.readlink(path))
+    return FOLDER if stat.S_ISDIR(status.st_mode) else Version(status.st_mode, status.st_size, status.st_mtime_ns)
+
+
+def is_output_link(name: str) -> bool:
+    """Whether `name` leads to what the nodes of an earlier test wrote; see output_files.py."""
+    return os.path.islink(name) and Path(os.readlink(name)).parent.parent.name == KEPT
+
+
+def _measure(name: str) -> float:
+    """The share of the limits that an entry takes."""
+    sizes = [version.size for _path, version in islice(_walk(name), MAX_FILES + 1)]
+    return max(len(sizes) / MAX_FILES, sum(sizes) / (MAX_MB * 1_000_000))
+
+
+def _walk(path: str) -> Iterator[tuple[str, Version]]:
+    version = _read_version(path)
+    if version is None:
+        return
+    yield path, version
+    if version == FOLDER:
+        for name in _list_folder(path):
+            yield from _walk(os.path.join(path, name))
+
+
+def _read_version(path: str) -> Version | None:
+    """None for what is not copied, such as a socket, or a file that the user cannot read."""
     with suppress(OSError):
-        status = path.stat()
-        yield path, status
-        for child in path.iterdir() if stat.S_ISDIR(status.st_mode) else ():
-            if child.name != "__pycache__":  # an import is not a write
-                yield from _walk(child)
+        status = os.stat(path)
+        is_folder = stat.S_ISDIR(status.st_mode)
+        is_content = not _holds_only_results(path) if is_folder else stat.S_ISREG(status.st_mode)
+        if is_content and os.access(path, os.R_OK):
+            return _follow_link(path, status) if os.path.islink(path) else version_of(path, status)
+    return None
 
 
-def _sizes(name: str) -> dict[str, int]:
-    """By path, up to just over the limit. Empty for what is never copied: pipes, devices, and hidden folders such as .git."""
-    if name.startswith(".") and os.path.isdir(name):
-        return {}
-    found = dict(islice(_walk(Path(name)), MAX_COPIED_PATHS + 1))
-    if not all(stat.S_ISREG(status.st_mode) or stat.S_ISDIR(status.st_mode) for status in found.values()):
-        return {}
-    return {str(path): status.st_size for path, status in found.items()}
+def _follow_link(path: str, status: os.stat_result) -> Version | None:
+    """No link may lead out of the copy. One within the current directory stays a link, and any other becomes what it leads to."""
+    target, current = Path(path).resolve(), Path.cwd()
+    if is_output_link(path) or target in current.parents:
+        return None
+    if target.is_relative_to(current):
+        return Version(stat.S_IFLNK, link=os.path.relpath(target, current / os.path.dirname(path)))
+    return version_of(path, status)
 
 
-def _versions(top: Path) -> dict[Path, tuple[int, int] | None]:
-    found = islice(_walk(top), MAX_COPIED_PATHS + 1)
-    return {path: (status.st_mtime_ns, status.st_size) if stat.S_ISREG(status.st_mode) else None for path, status in found}
-
-
-def _mark_unread(path: Path) -> None:
+def _list_folder(folder: str) -> list[str]:
     with suppress(OSError):
-        os.utime(path, ns=(0, path.lstat().st_mtime_ns), follow_symlinks=False)
+        return [name for name in os.listdir(folder) if name not in (".git", BYTECODE) and not name.startswith(SCRATCH_PREFIX)]
+    return []
 
 
-def _was_read(path: Path) -> bool:
-    return os.path.lexists(path) and path.lstat().st_atime_ns > 0
+def _holds_only_results(folder: str, depth: int = 2) -> bool:
+    """A test's results are in STORE/WORKLOAD/TIME. The name does not tell, because `store` may also be a package of the program."""
+    if os.path.isdir(os.path.join(folder, LOGS)) and _TIME.match(Path(folder).resolve().name):
+        return True
+    names = _list_folder(folder) if depth else []
+    return bool(names) and all(_holds_only_results(os.path.join(folder, name), depth - 1) for name in names)

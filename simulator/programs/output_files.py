@@ -7,7 +7,8 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from simulator.programs.directories import KEPT, is_output_link, names_in, paths_in
+from simulator.programs.local_files import KEPT, is_output_link
+from simulator.programs.relocation import names_in, paths_in
 
 JOINED = "all-nodes"
 SHARED_FILES = (
@@ -41,7 +42,7 @@ def _read_versions(arguments: Sequence[str]) -> dict[str, tuple[int, int]]:
 
 
 def _link_named(kept: Path, arguments: Sequence[str], note: Callable[[str], None]) -> None:
-    """A real file would be shared by all nodes of the next test, although the argument may name each node's state."""
+    """A real file would be copied to all nodes of the next test, although the argument may name each node's state."""
     named = {name for word in arguments for name in names_in(word)}
     written = sorted(kept.glob("*/*"))
     for name in sorted(named.intersection(path.name for path in written)):

@@ -12,6 +12,8 @@ from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
+from simulator.programs.local_files import SCRATCH_PREFIX
+
 MARKER = "DISTVIZ_TEST_ID"
 PAGE_BYTES = os.sysconf("SC_PAGE_SIZE")
 MAX_DESCENDANTS = 200
@@ -105,8 +107,9 @@ def _family(pid: int) -> Iterator[str]:
 
 def _reaper() -> _Reaper:
     if not _reapers:
-        marker, scratch = secrets.token_hex(16), tempfile.mkdtemp(prefix="distviz-nodes-")
-        command = [sys.executable, "-I", "-S", str(Path(__file__).with_name("reaper.py")), f"{MARKER}={marker}", scratch]
+        marker, scratch = secrets.token_hex(16), tempfile.mkdtemp(prefix=SCRATCH_PREFIX)
+        script, created_ns = Path(__file__).with_name("reaper.py"), os.stat(scratch).st_mtime_ns
+        command = [sys.executable, "-I", "-S", str(script), f"{MARKER}={marker}", scratch, str(created_ns)]
         process = subprocess.Popen(command, bufsize=0, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, start_new_session=True)
         _reapers.append(_Reaper(process, marker, os.getpid(), scratch))
     return _reapers[0]

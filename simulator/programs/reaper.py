@@ -42,9 +42,10 @@ def main(marker: bytes) -> bool:
     return line == "end\n"
 
 
-def _clean_up(scratch: Path, is_orderly: bool) -> None:
-    """A node's directory is RUN/NODE, and all that distviz puts there is links."""
-    if is_orderly or all(path.is_symlink() for path in scratch.glob("*/[!.]*/*")):
+def _clean_up(scratch: Path, created_ns: int, is_orderly: bool) -> None:
+    """A copy keeps the time of its original, so a file that is newer than `scratch` was written by a node."""
+    files = (path for path in scratch.rglob("*") if path.is_file() and not path.is_symlink() and path.suffix != ".pyc")
+    if is_orderly or all(path.stat().st_mtime_ns < created_ns for path in files):
         shutil.rmtree(scratch, ignore_errors=True)
     else:
         print(f"The files that the nodes wrote are in {scratch}.", file=sys.stderr)
@@ -62,4 +63,4 @@ def _descends_from_node(pid: str, marker: bytes, pipes: set[str]) -> bool:
 
 
 if __name__ == "__main__":
-    _clean_up(Path(sys.argv[2]), is_orderly=main(sys.argv[1].encode()))
+    _clean_up(Path(sys.argv[2]), int(sys.argv[3]), is_orderly=main(sys.argv[1].encode()))

@@ -5,7 +5,6 @@ from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field, replace
-from functools import partial
 from typing import Protocol, cast
 
 from simulator.engine.action import Action, ActionRefused
@@ -20,11 +19,8 @@ from simulator.maelstrom.problems import DEPEND_ON_TIMING, EXPLAINED
 from simulator.maelstrom.recording import Header, ProgramRecording
 from simulator.maelstrom.simulation import MaelstromRun
 from simulator.maelstrom.system import SYSTEM
-from simulator.programs.command import Command, display_name
-from simulator.programs.directories import is_output_link
-from simulator.programs.directory_choice import Attempt, drop_unused_files, may_need_local_files, revise_command
+from simulator.programs.command import Command, display_path
 from simulator.programs.host import Host, Logging
-from simulator.programs.local_files import LocalFile, find_local_files
 from simulator.programs.lock_step import LockStepHost
 from simulator.programs.real_time import RealTimeHost
 from simulator.programs.recorder import Recorder
@@ -33,7 +29,7 @@ from simulator.python_api.cores import usable_cores
 from simulator.python_api.forked_workers import ForkedWorkers
 
 REPORT_NS = 50 * MS
-SHORT_CONTROL_S = 1.0
+MAX_NAMED_FILES = 5
 NewHost = Callable[[Command, Config, Recorder, Logging], LockStepHost]
 
 
@@ -64,22 +60,16 @@ class Observer(Protocol):
 
 def run_test(trial: Trial, observer: Observer | None = None) -> RecordedRun:
     """Run the test. A deterministic one runs twice, to find out whether it is repeatable; `observer` follows the first run."""
-    return run_and_choose_files(trial, observer)[0]
-
-
-def run_and_choose_files(trial: Trial, observer: Observer | None = None) -> tuple[RecordedRun, Command]:
-    """`run_test`, and the command that gives other seeds the same directories and files."""
     # Two runs of a module can share nothing, so the second may use another core.
     with closing(ForkedWorkers(int(bool(trial.command.module) and usable_cores() > 1))) as workers:
         if workers.has_room():
             workers.start("second", _run_again, (replace(trial, logging=Logging()),))
-        first, host = _run_with_local_files(trial, observer)
-        chosen = drop_unused_files(host.command, host.directories.use)
+        first, host = _run_once(trial, observer)
         if not isinstance(host, LockStepHost) or first.problem in DEPEND_ON_TIMING:
-            return first, chosen
+            return first
         forked = cast(tuple[RecordedRun, Steps] | None, workers.finished()[1].result if workers.running else None)
     second, other = forked or _run_again(same_faults(first, host.command))
-    return _compared(first, host, second, other), chosen
+    return _compared(first, host, second, other)
 
 
 def run_hosted(trial: Trial, new_host: NewHost, observers: tuple[Observer | None, Observer | None] = (None, None)) -> RecordedRun:
@@ -96,15 +86,6 @@ def same_faults(recorded: RecordedRun, command: Command) -> Trial:
     """A test of `command` with the options, seed and faults of an earlier one."""
     header = recorded.recording.header
     return Trial(command, header.config, header.seed, recorded.document.deeds(), header.start_ns)
-
-
-def with_directory_chosen(trial: Trial) -> Trial:
-    """`trial` for an observer that can follow only one attempt. A test without load finds out whether the nodes share a directory."""
-    if trial.command.shares_directory is not None:
-        return trial
-    idle = trial.config.model_copy(update={"workload": "echo", "rate_per_s": 0.0, "time_limit_s": 0.001})
-    probe, _host = _run_once(Trial(trial.command, idle, trial.seed), None)
-    return replace(trial, command=replace(trial.command, shares_directory=may_need_local_files(probe)))
 
 
 def drive(run: MaelstromRun, host: RealTimeHost | LockStepHost, trial: Trial, observer: Observer | None) -> list[Action]:
@@ -141,37 +122,6 @@ def _compared(first: RecordedRun, host: LockStepHost, second: RecordedRun, other
     return replace(first.with_header(repeatable=not difference), difference=difference)
 
 
-def _run_with_local_files(trial: Trial, observer: Observer | None) -> tuple[RecordedRun, Host]:
-    """Start over until the nodes have seen the right files. That ends, because each revision settles at least one file."""
-    given = command = trial.command
-    if given.local_files is None and not (given.shares_directory or given.module):
-        command = replace(given, local_files=tuple(file for file in find_local_files() if not is_output_link(file.name)))
-    opened: set[str] = set()
-    while True:
-        recorded, host = _run_once(replace(trial, command=command), observer)
-        opened |= host.directories.use.used
-        if recorded.recording.header.actions and not trial.actions:  # the observer injected them
-            trial = replace(trial, actions=recorded.document.deeds(), actions_start_ns=recorded.recording.header.start_ns)
-        command = revise_command(command, Attempt(recorded, host.directories.use), partial(_run_control, trial), trial.logging.note)
-        if command == host.command:
-            break
-        if given.shares_directory is not None:  # see with_directory_chosen
-            observer = None
-    if command.shares_directory and not given.shares_directory:
-        recorded = recorded.with_header(shared_directory=recorded.recording.header.start_ns is not None)
-    elif hidden := opened - {file.name for file in command.local_files or ()}:
-        recorded = recorded.with_header(hidden_files=tuple(map(display_name, sorted(hidden))))
-    return recorded, host
-
-
-def _run_control(trial: Trial, is_short: bool = False, files: tuple[LocalFile, ...] = ()) -> Attempt:
-    config = trial.config
-    if is_short:
-        config = config.model_copy(update={"time_limit_s": min(config.time_limit_s, SHORT_CONTROL_S), "recovery_s": 0.0})
-    recorded, host = _run_once(replace(trial, command=replace(trial.command, local_files=files), config=config, logging=Logging()), None)
-    return Attempt(recorded, host.directories.use)
-
-
 def _run_again(trial: Trial) -> tuple[RecordedRun, Steps]:
     recorded, host = _run_once(trial, None)
     assert isinstance(host, LockStepHost)
@@ -199,6 +149,7 @@ def _run_once(trial: Trial, observer: Observer | None, new_host: NewHost = LockS
         lag=host.lag.result() if isinstance(host, RealTimeHost) else None,
         diagnosis=(diagnosis.kind, dict(diagnosis.values)) if diagnosis else None,
         starved=host.provenance.starved if not config.deterministic or (problem and problem.kind in DEPEND_ON_TIMING) else None,
+        changed_files=tuple(map(display_path, sorted(host.directories.changed)[:MAX_NAMED_FILES])),
     )
     tails = {node: log.tail for node, log in zip(config.nodes, host.logs, strict=True)}
     return RecordedRun(ProgramRecording(header, recorder.packed()), tails, problem=problem.kind if problem else ""), host

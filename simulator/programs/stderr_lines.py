@@ -1,5 +1,6 @@
 """Turns a node's standard error into log lines for the run, reported state, and its log file."""
 
+import os
 from collections import deque
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -21,10 +22,14 @@ GO_CRASH = (b"panic: ", b"fatal error: ")
 
 
 class StderrLines:
-    """The log of one node, over all its restarts. `echo` gets every line."""
+    """The log of one node, over all its restarts. `echo` gets every line.
+
+    Paths in `directory`, as in a stack trace, become relative. It differs in each run, and so would the digest.
+    """
 
     def __init__(self, node: str, config: Config, folder: Path | None, echo: Callable[[str], None] | None) -> None:
         self._node, self._echo = node, echo
+        self.directory: str | None = None
         self._file = (folder / f"{node}.log").open("wb") if folder else None
         self._file_room = MAX_FILE_BYTES // len(config.nodes)
         self._per_ns = LINES_PER_RUN / len(config.nodes) / ((config.time_limit_s + config.recovery_s) * S)
@@ -41,7 +46,10 @@ class StderrLines:
     def feed(self, chunk: bytes, now_ns: int) -> Iterator[Output]:
         """The output in the lines that `chunk` completes."""
         self._save(chunk)
-        *lines, self._partial = (self._partial + chunk).split(b"\n")
+        unread = self._partial + chunk
+        if self.directory:
+            unread = unread.replace(os.fsencode(self.directory + os.sep), b"./")
+        *lines, self._partial = unread.split(b"\n")
         if len(self._partial) > MAX_PARTIAL:
             lines, self._partial = [*lines, self._partial], b""
         self._allowance, self._at_ns = min(BURST, self._allowance + (now_ns - self._at_ns) * self._per_ns), now_ns

@@ -15,10 +15,11 @@ from simulator.programs.command import ProgramError
 from simulator.programs.jepsen_files.history import history_entries, text_line
 from simulator.programs.jepsen_files.layout import flat
 from simulator.programs.jepsen_files.results import CLOSING_LINES, results_edn
+from simulator.programs.local_files import LOGS as LOGS
 from simulator.programs.replay import Replayed
 from simulator.reports.program import verdict_of
 
-RUN, PAGE, RESULTS, HISTORY, LOGS, LATEST = "run.json", "run.html", "results.json", "history.edn", "node-logs", "latest"
+RUN, PAGE, RESULTS, HISTORY, LATEST = "run.json", "run.html", "results.json", "history.edn", "latest"
 RESULTS_EDN, HISTORY_TEXT, JEPSEN_LOG, CURRENT = "results.edn", "history.txt", "jepsen.log", "current"
 
 

@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING
 
 from simulator.inputs.recorded_run import RecordedRun, scenario_of
 from simulator.maelstrom.phases import longest_ns
-from simulator.maelstrom.results import HIDDEN_FILES, SHARED_DIRECTORY
+from simulator.maelstrom.results import CHANGED_FILES
 from simulator.programs.command import ProgramError
 from simulator.programs.host import Logging
 from simulator.programs.hunt import Found, hunt
-from simulator.programs.runner import Trial, run_and_choose_files, run_test
+from simulator.programs.runner import Trial, run_test
 from simulator.programs.search.space import Space, has_targets, with_faults
 from simulator.python_api.pool import MAX_JOBS
 from simulator.reports.program import HIDDEN_RACES, program_hunt_report, with_shrunk_test
@@ -20,6 +20,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.hunts.search import check_seeds
 from simulator.scenarios.mistake import Mistake
 from simulator.terminal import maelstrom_options as flags
+from simulator.terminal.maelstrom_files import describe_copied
 from simulator.terminal.maelstrom_report import EXIT_CODES, VALID, HuntAddition, validity_of
 from simulator.terminal.page import Page
 from simulator.terminal.process import command_line
@@ -49,12 +50,11 @@ def run_hunt(command: "Command") -> int:
     with command.start() as progress, command.forking():
         progress.step(f"Running seed {PROBE_SEED} twice")
         with command.keep_files(Logging(), None) as logging:
-            probe, program = run_and_choose_files(replace(trial, seed=PROBE_SEED, config=space.plain(trial.config), logging=logging))
+            probe = run_test(replace(trial, seed=PROBE_SEED, config=space.plain(trial.config), logging=logging))
         if logging.files and logging.files.exists():
             command.note(f"They are those of seed {PROBE_SEED}. Of the other seeds, only a reported test keeps its files.")
-        remarks = [SHARED_DIRECTORY] * probe.recording.header.shared_directory
-        if hidden := probe.recording.header.hidden_files:
-            remarks.append(HIDDEN_FILES.format(files=", ".join(hidden)))
+        changed = probe.recording.header.changed_files
+        remarks = [CHANGED_FILES.format(files=", ".join(changed))] if changed else []
         if probe.difference:
             why = " ".join([*remarks, probe.difference])
             raise ProgramError(f"A hunt needs a deterministic program, but two runs of seed {PROBE_SEED} differed. {why}")
@@ -62,8 +62,10 @@ def run_hunt(command: "Command") -> int:
             replayed, results = command.check_and_save(probe, None)
             progress.close()
             command.report(replayed, results, None)
+            if note := describe_copied(trial.command):
+                command.say(note)
             return EXIT_CODES[validity_of(replayed)]
-        found = _search(command, replace(trial, command=program), range(first, first + count), space, probe)
+        found = _search(command, trial, range(first, first + count), space, probe)
     if found.warned and (folder := _run_and_save(command, found.warned)):
         remarks.append(f"To see the wrong reply of seed {found.warned.seed}: {command_line(['maelstrom', 'serve', str(folder)])}")
     if count == 1 and options["strategy"] == "guided" and has_targets(trial.config) and space.variant(trial.config, first):

@@ -16,7 +16,7 @@ from simulator.programs.live.branches import Branch, plan_branch
 from simulator.programs.live.messages import KEPT_TESTS, Began, Finished, Request, Response, Stored
 from simulator.programs.live.viewer_link import OVER, Forwarder, ViewerLink
 from simulator.programs.replay import Replayed, replay
-from simulator.programs.runner import Observer, Trial, run_test, same_faults, with_directory_chosen
+from simulator.programs.runner import Observer, Trial, run_test, same_faults
 from simulator.python_api.errors import DistvizError
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.terminal.maelstrom_report import HuntAddition, validity_of
@@ -66,7 +66,7 @@ class LivePage:
         if trial.config.deterministic:
             return run_test(trial, observer)
         forwarder = Forwarder(self._link, self._number, observer)
-        recorded = run_test(with_directory_chosen(trial), forwarder)
+        recorded = run_test(trial, forwarder)
         forwarder.end(recorded.recording.header.duration_ns, recorded.recording.header.start_ns)
         return recorded
 

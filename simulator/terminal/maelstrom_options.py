@@ -94,11 +94,13 @@ def add_program(parser: ArgumentParser) -> None:
         type=program_flags.positive,
         default=DEFAULT_MEMORY_MB,
         metavar="MB",
-        help="for each node, on Linux (default: %(default)s)",
+        help="for each node; a process is limited only on Linux (default: %(default)s)",
     )
     directory = parser.add_mutually_exclusive_group()
-    directory.add_argument("--shared-dir", action="store_true", help="run all nodes in the current directory, not each in its own")
-    directory.add_argument("--empty-dir", action="store_true", help="give the nodes no copies of the current directory's files")
+    directory.add_argument(
+        "--shared-dir", action="store_true", help="run all nodes in the current directory itself, where they can change your files"
+    )
+    directory.add_argument("--empty-dir", action="store_true", help="give each node an empty directory, not a copy of the current one")
     parser.add_argument("arguments", nargs="*", metavar="ARGUMENT", help="for the program; put -- before any that begins with a dash")
 
 
@@ -107,10 +109,9 @@ def command_of(options: Options) -> Command:
     flag, program = program_flag(options)
     arguments, memory_mb = options["arguments"], round(options["memory_limit"])
     if not names_module(options):
-        command = find_command(program, arguments, memory_mb)
-        if options.get("empty_dir"):
-            return replace(command, shares_directory=False, local_files=())
-        return replace(command, shares_directory=True) if options.get("shared_dir") else command
+        is_shared, is_empty = bool(options.get("shared_dir")), bool(options.get("empty_dir"))
+        command = find_command(program, arguments, memory_mb, copies_files=not (is_shared or is_empty))
+        return replace(command, shares_directory=is_shared)
     if options.get("shared_dir"):
         raise ProgramError("--shared-dir: a WebAssembly module has only its node's files.")
     operations = prod(factor or 1 for factor in (options.get("rate"), options.get("time_limit"), options.get("test_count")))

@@ -45,7 +45,7 @@ def main() -> None:
         return
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run(["go", "build", "-buildvcs=false", "-o", f"{folder}/node"], cwd=PROGRAM, check=True)
-        commands = go_command(str(PROGRAM), (), DEFAULT_MEMORY_MB, optimize=True), find_command(f"{folder}/node")
+        commands = go_command(str(PROGRAM), (), DEFAULT_MEMORY_MB, optimize=True), find_command(f"{folder}/node", copies_files=False)
         print("Batched broadcast with a write-ahead log: one run with 20 s of load, seed 1, without compiling and checking")
         for case in CASES:
             (wall_s, cpu_s, messages), (native_wall_s, native_cpu_s, _messages) = (measured(command, *case) for command in commands)

@@ -41,6 +41,7 @@ def commands() -> None:
             "hunt",
             "--no-store",
             "--json",
+            "--empty-dir",
             "--bin",
             sys.executable,
             *planted_words(bug),

@@ -27,7 +27,7 @@ def measured(program: Path, topology: str, latency_ms: float, deterministic: boo
         }
     )
     began = time.perf_counter()
-    recorded = run_test(Trial(find_command(str(program)), config, 1))
+    recorded = run_test(Trial(find_command(str(program), copies_files=False), config, 1))
     seconds = (time.perf_counter() - began) / (2 if deterministic else 1)  # a deterministic test runs twice
     return replay(recorded, with_trace=False).results, seconds
 

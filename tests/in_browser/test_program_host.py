@@ -58,7 +58,7 @@ raise AssertionError("not reached")
 def in_subprocesses(folder, source, flags):
     (folder / "node.py").write_text(source)
     (folder / "distviz_node.py").write_text(KIT["distviz_node.py"])
-    command = Command((sys.executable, "-S", str(folder / "node.py")), "node.py", shares_directory=False)
+    command = Command((sys.executable, "-S", str(folder / "node.py")), "node.py")
     return run_test(Trial(command, deterministic_config(flags), 1)).recording
 
 

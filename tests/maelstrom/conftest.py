@@ -1,4 +1,4 @@
-"""Keeps the load of the machine out of the results of programs that are hosted in this process."""
+"""Keeps the load of the machine and the files of the checkout out of the results of programs that this process hosts."""
 
 from time import monotonic_ns
 
@@ -19,6 +19,12 @@ class SteadyClock:
         before_ns, self._read_ns = self._read_ns, monotonic_ns()
         self._now_ns += min(self._read_ns - before_ns, MAX_TICK_NS)
         return self._now_ns
+
+
+@pytest.fixture(autouse=True)
+def _leave_checkout(tmp_path_factory, monkeypatch):
+    """Each node gets a copy of the current directory."""
+    monkeypatch.chdir(tmp_path_factory.mktemp("current"))
 
 
 @pytest.fixture(autouse=True)

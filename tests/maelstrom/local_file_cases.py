@@ -29,10 +29,11 @@ OPTIONS = "-w unique-ids --bin ./node --node-count 2 --time-limit 0.5 --rate 40 
 
 
 class Case(NamedTuple):
-    """`statement` runs for each request. `files` are in the user's directory."""
+    """`statement` runs for each request. `files` are in the user's directory, and the nodes change their copies of `changed`."""
 
     statement: str
     files: dict[str, str]
+    changed: tuple[str, ...] = ()
 
     def write(self, folder: Path) -> None:
         program(folder, HANDLER.format(statement=self.statement), SETUP)
@@ -44,29 +45,20 @@ class Case(NamedTuple):
 CONFIG = "assert read('node.ini') == 'on'"
 STATE = "write('state', 'x'); assert read('state') == 'x' * count"
 
-OF_0_3 = {
+CASES = {
     "optional-config": Case(CONFIG, {"node.ini": "on"}),
-    "caught-error": Case("open('field.txt')", {"field.txt": ""}),
     "computed-name": Case("assert read(f'conf/{me}') == me", {"conf/n0": "n0", "conf/n1": "n1"}),
+    "hidden-folder": Case("assert read('.config/node') == 'on'", {".config/node": "on"}),
     "pattern": Case("assert any(name.endswith('.ini') for name in os.listdir())", {"node.ini": ""}),
-    "config-and-old-log": Case(f"write('debug.log', me); {CONFIG}", {"node.ini": "on", "debug.log": "old"}),
-    "output-folder": Case("write(f'logs/{me}', 'x')", {"logs/README": ""}),
-    "large-input": Case("assert read('data/7') == '7'", {f"data/{number}": str(number) for number in range(250)}),
+    "sibling-module": Case("import store.keys", {"store/keys.py": ""}),
+    "many-files": Case("assert read('data/7') == '7'", {f"data/{number}": str(number) for number in range(250)}),
+    "large-file": Case("assert os.path.getsize('data') == 5_000_000", {"data": "x" * 5_000_000}),
+    "state": Case(f"{STATE}; {CONFIG}", {"node.ini": "on"}),
+    "empty-file": Case(STATE, {"state": ""}, ("state",)),
+    "overwriting": Case("open('words'); open('notes', 'w').write(me)", {"words": "", "notes": "mine"}, ("notes",)),
+    "appending": Case("write('log', 'x'); assert read('log') == 'old' + 'x' * count", {"log": "old"}, ("log",)),
+    "renaming": Case("count > 1 or os.replace('a', 'b'); assert read('b') == 'a'", {"a": "a", "b": "b"}, ("a", "b")),
+    "deleting": Case("count > 1 or __import__('shutil').rmtree('data')", {"data/a": "mine"}, ("data", "data/a")),
+    "adding-to-a-folder": Case("open(f'wal/{count}', 'x')", {"wal/old": ""}, ("wal",)),
+    "beside-the-script": Case("write(os.path.dirname(os.path.realpath(__file__)) + '/notes', me)", {"notes": "mine"}, ("notes",)),
 }
-OF_0_4 = {
-    "state": Case(STATE, {}),
-    "stale-state": Case(STATE, {"state": "old"}),
-    "large-stale-state": Case(STATE, {"state": "x" * 5_000_000}),
-    "written-once": Case("read('id') or write('id', me); assert read('id') == me", {"id": "n0"}),
-    "written-late": Case("assert 'old' not in read('snapshot'); count > 3 and write('snapshot', 'x')", {"snapshot": "old"}),
-    "stale-folder": Case("os.makedirs('wal', exist_ok=True); assert not os.listdir('wal')", {"wal/1": "old"}),
-    "exclusive": Case("open(str(count), 'x')", {"1": "old"}),
-    "name-of-a-folder": Case(STATE, {"state/README": ""}),
-    "listing": Case("write(str(count), ''); assert len(os.listdir()) == count", {"notes": ""}),
-    "deleting": Case("[*map(os.remove, os.listdir())]; write('a', '')", {"notes": "mine"}),
-}
-OF_BOTH = {
-    "config-and-state": Case(f"{STATE}; {CONFIG}", {"node.ini": "on", "state": "old"}),
-    "config-enables-state": Case(f"{CONFIG}; {STATE}", {"node.ini": "on", "state": "old"}),
-}
-CASES = OF_0_3 | OF_0_4 | OF_BOTH

@@ -1,5 +1,6 @@
-"""Nodes written for the user's directory (0.3.0) and for an empty one (0.4.0) get their verdicts, and no file is lost."""
+"""Nodes read the user's files and never change them, and what they write is kept."""
 
+import json
 import os
 import re
 import subprocess
@@ -8,7 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from simulator.programs import local_files, reaper, runner
+from simulator.maelstrom.results import CHANGED_FILES
+from simulator.programs import local_files, reaper, runner, store
 from simulator.terminal.commands.maelstrom import Command
 from tests.maelstrom.commands import maelstrom
 from tests.maelstrom.hosting import ECHO, program, trial
@@ -24,33 +26,46 @@ def in_project(tmp_path, tmp_path_factory, monkeypatch):
     monkeypatch.setattr(Command, "save_page", lambda *_: None)
 
 
-@pytest.fixture
-def access_times(tmp_path):
-    link = tmp_path / "link"
-    link.symlink_to("nothing")
-    os.utime(link, (0, 1), follow_symlinks=False)
-    if link.exists() or not link.lstat().st_atime:
-        pytest.skip("this file system does not record that a link was followed")
-
-
 def run(*words):
     return maelstrom("test", *OPTIONS.split(), "--seed", 1, "--deterministic", *words)
 
 
+def read_project():
+    return {path: path.read_bytes() for path in Path().rglob("*") if path.is_file() and "unique-ids" not in path.parts}
+
+
+def changed_files():
+    return store.load(Path("store/latest")).recording.header.changed_files
+
+
 @pytest.mark.parametrize("name", CASES)
-def test_a_node_sees_its_inputs_and_no_stale_state(tmp_path, access_times, name):
+def test_each_node_has_its_own_fresh_copy(tmp_path, name):
     case = CASES[name]
     case.write(tmp_path)
+    before = read_project()
     code, output = run()
     assert code == 0 and "Repeat it exactly" in output, output
-    assert {path: Path(path).read_text() for path in case.files} == case.files
+    assert read_project() == before and changed_files() == case.changed
 
 
-@pytest.mark.parametrize("name", ["optional-config", "stale-state", "written-once", "listing"])
-def test_without_access_times(tmp_path, monkeypatch, name):
-    monkeypatch.setattr(local_files, "_was_read", lambda _path: False)
-    CASES[name].write(tmp_path)
-    assert run()[0] == 0
+def test_state_from_an_earlier_run_is_named_in_the_result(tmp_path):
+    Case(STATE, {"state": "old", "notes": ""}).write(tmp_path)
+    assert run()[0] == 1
+    assert json.loads(Path("store/latest/results.json").read_text())["warnings"] == [CHANGED_FILES.format(files="state")]
+    assert run("--empty-dir")[0] == 0 and Path("state").read_text() == "old"
+
+
+def test_a_failure_names_the_files_that_the_nodes_could_read(tmp_path):
+    Case("assert not read('snapshot')", {"snapshot": "old"}).write(tmp_path)
+    code, output = run()
+    assert code == 1 and "your snapshot." in output
+
+
+def test_what_is_left_out_is_named_and_can_be_passed(tmp_path, monkeypatch):
+    monkeypatch.setattr(local_files, "MAX_MB", 1)
+    Case("assert read(sys.argv[1]) and not read('big.db')", {"big.db": "x" * 1_000_001}).write(tmp_path)
+    code, output = run("--", "big.db")
+    assert code == 0 and "without big.db" in output and "--shared-dir" in output
 
 
 def test_a_bug_that_a_config_enables_is_found(tmp_path):
@@ -58,29 +73,24 @@ def test_a_bug_that_a_config_enables_is_found(tmp_path):
     assert (run()[0], run("--empty-dir")[0]) == (1, 0)
 
 
-def test_a_python_module_reads_its_config_and_keeps_its_state(tmp_path, access_times):
-    CASES["config-and-state"].write(tmp_path)
-    os.rename("node", "main.py")
-    code, output = run("--bin", sys.executable, "--", "-S", "-m", "main")
-    assert code == 0 and "create their own state," in output
-
-
-def test_a_node_that_touches_no_local_file_starts_once(tmp_path, access_times):
-    node = program(tmp_path, ECHO, f"open('state', 'w'); open({str(tmp_path / 'starts')!r}, 'a').write('x')")
+def test_a_node_starts_once(tmp_path, tmp_path_factory):
+    starts = tmp_path_factory.mktemp("outside") / "starts"
+    Path("notes").touch()
+    node = program(tmp_path, ECHO, f"open('notes', 'r+').write('x'); open({str(starts)!r}, 'a').write('x')")
     runner.run_test(trial(node, time_limit_s=0.01))
-    assert Path("starts").read_text() == "x"
+    assert starts.read_text() == "x"
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("name", ["config-and-state", "written-late", "listing"])
-def test_real_time_and_hunts_see_the_same_files(tmp_path, access_times, monkeypatch, name):
-    monkeypatch.setattr(runner, "SHORT_CONTROL_S", 0.01)
-    CASES[name].write(tmp_path)
+def test_real_time_hunts_and_again_get_fresh_copies_too(tmp_path):
+    CASES["appending"].write(tmp_path)
     assert maelstrom("test", *OPTIONS.split(), "--seed", 1)[0] == 0
-    assert maelstrom("hunt", *OPTIONS.split(), "--seeds", 3, "--jobs", 2)[0] == 0
+    assert maelstrom("again", "--bin", "./node")[0] == 0
+    code, output = maelstrom("hunt", *OPTIONS.split(), "--seeds", 3, "--jobs", 2, "--strategy", "uniform", "--json")
+    assert code == 0 and CHANGED_FILES.format(files="log") in output
+    assert Path("log").read_text() == "old"
 
 
-def test_inputs_and_state_survive_kills(tmp_path, access_times):
+def test_inputs_and_state_survive_kills(tmp_path):
     Case(f"write('state', 'x'); count = len(read('state')); {CONFIG}", {"node.ini": "on"}).write(tmp_path)
     assert run("--nemesis", "kill", "--nemesis-interval", 0.1)[0] == 0
 
@@ -105,12 +115,13 @@ def test_written_files_are_kept_after_ctrl_c(tmp_path, monkeypatch):
     assert Path("state").read_text()
 
 
-@pytest.mark.parametrize(("sent", "file", "is_kept"), [("", "n0/log", True), ("end\n", "n0/log", False), ("", ".copies/n0/a", False)])
-def test_written_files_outlive_a_killed_command(tmp_path, sent, file, is_kept):
-    path = tmp_path / "scratch/run" / file
+@pytest.mark.parametrize(("sent", "modified_ns", "is_kept"), [("", 6, True), ("end\n", 6, False), ("", 4, False)])
+def test_written_files_outlive_a_killed_command(tmp_path, sent, modified_ns, is_kept):
+    path = tmp_path / "scratch/run/n0/log"
     path.parent.mkdir(parents=True)
     path.touch()
-    command = [sys.executable, "-I", "-S", reaper.__file__, f"UNUSED_MARKER={tmp_path}", "scratch"]
+    os.utime(path, ns=(modified_ns, modified_ns))
+    command = [sys.executable, "-I", "-S", reaper.__file__, f"UNUSED_MARKER={tmp_path}", "scratch", "5"]
     errors = subprocess.run(command, input=sent, capture_output=True, text=True, check=True).stderr
     assert path.exists() == ("are in scratch" in errors) == is_kept
 
@@ -120,7 +131,7 @@ def test_a_file_named_by_an_argument_appears_but_is_not_shared_by_the_next_test(
     Case(STATE.replace("'state'", "sys.argv[1].split('=')[-1]"), {}).write(tmp_path)
     for seed in (1, 2):
         code, output = run("--seed", seed, "--", argument)
-        assert code == 0 and "starts over without" not in output
+        assert code == 0 and not changed_files(), output
         assert Path("state").read_text() == "".join(Path("store/latest/node-files", node, "state").read_text() for node in ("n0", "n1"))
 
 
@@ -133,13 +144,11 @@ def test_a_shared_directory_does_not_change_an_earlier_tests_files(tmp_path):
     assert saved.read_text() == before < Path("node.log").read_text()
 
 
-@pytest.mark.parametrize(("also", "is_hidden"), [("write('node.ini', ' ')", True), ("os.listdir(); write('a', '')", True), ("", False)])
-def test_the_result_names_a_file_that_the_nodes_ran_without(tmp_path, access_times, also, is_hidden):
-    Case(f"read('node.ini'); {also}", {"node.ini": "on", "notes": ""}).write(tmp_path)
-    texts = run()[1], Path("store/latest/results.json").read_text()
-    assert ["ran without your node.ini, which" in text for text in texts] == [is_hidden] * 2
+def test_a_relative_argument_names_each_nodes_own_copy(tmp_path):
+    Case(STATE.replace("'state'", "sys.argv[1]"), {"data/state.txt": ""}).write(tmp_path)
+    assert run("--", "data/state.txt")[0] == 0 and Path("data/state.txt").read_text() == ""
 
 
-def test_changing_an_existing_file_that_an_argument_names_gets_a_warning(tmp_path):
-    Case("read(sys.argv[1]); write(sys.argv[2], 'x')", {"node.ini": "on", "state.txt": "old"}).write(tmp_path)
-    assert "shared and changed state.txt, which" in run("--", "node.ini", "state.txt")[1]
+def test_an_absolute_argument_names_the_original(tmp_path):
+    Case("write(sys.argv[1], 'x')", {"state.txt": ""}).write(tmp_path)
+    assert f"shared and changed {tmp_path / 'state.txt'}, which" in run("--", tmp_path / "state.txt")[1]

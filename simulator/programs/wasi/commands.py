@@ -7,8 +7,6 @@ from pathlib import Path
 from simulator.programs.command import Command, display_name
 from simulator.programs.wasi.go_build import build
 
-"""As in pyproject.toml."""
-
 
 def module_command(program: str, arguments: Sequence[str], memory_mb: int, optimize: bool = False) -> Command:
     """The command for a module's file. Raises ProgramError."""
@@ -27,4 +25,4 @@ def _command(
 
     path = Path(os.path.expanduser(given))
     absolute, module = os.path.abspath(path), load(content_of(path), f"{flag}: {given}", optimize)
-    return Command((absolute, *arguments), display_name(absolute), memory_mb, shares_directory=False, module=module)
+    return Command((absolute, *arguments), display_name(absolute), memory_mb, module=module)

@@ -21,6 +21,7 @@ from simulator.scenarios.exercises.starter_kit import BUILD, LANGUAGES, PROGRAM,
 from simulator.scenarios.mistake import Mistake
 from simulator.terminal import maelstrom_options as flags
 from simulator.terminal.command import CommandError, TerminalCommand
+from simulator.terminal.maelstrom_files import describe_copied, describe_left_out
 from simulator.terminal.page import Page
 from simulator.terminal.process import command_line
 from simulator.terminal.progress import Progress
@@ -115,7 +116,10 @@ class Command(TerminalCommand):
     def program(self) -> Program:
         """The program that the options name. A first build takes a while, so it shows progress."""
         if not flags.names_module(self.options):
-            return flags.command_of(self.options)
+            program = flags.command_of(self.options)
+            if note := describe_left_out(program):
+                self.say(note)
+            return program
         with self.start() as progress:
             progress.step("Compiling")
             return flags.command_of(self.options)
@@ -133,6 +137,8 @@ class Command(TerminalCommand):
             recorded = run(prepared, _Bar(self.progress, prepared))
             replayed, results = self.check_and_save(recorded, folder)
         self.report(replayed, results, folder)
+        if validity_of(replayed) is not True and (note := describe_copied(trial.command)):
+            self.say(note)
         if self.options["open"]:
             self.live.finish(replayed, folder)
         self.save_page(replayed, folder)
@@ -163,7 +169,7 @@ class Command(TerminalCommand):
         from simulator.programs.output_files import keep_outputs
 
         with keep_outputs(folder, self.options["arguments"], self.note) as files:
-            yield replace(logging, files=files, note=self.note)
+            yield replace(logging, files=files)
 
     def note(self, line: str) -> None:
         """`say`, after which the progress bar goes on."""

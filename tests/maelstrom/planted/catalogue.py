@@ -33,7 +33,7 @@ class PlantedBug(NamedTuple):
 
     def command(self, correct: bool = False) -> Command:
         """The command that starts a node."""
-        return find_command(sys.executable, ["-S", str(FOLDER / self.file), *([] if correct else [self.name])])
+        return find_command(sys.executable, ["-S", str(FOLDER / self.file), *([] if correct else [self.name])], copies_files=False)
 
     def config(self, **options: object) -> Config:
         """A deterministic test of the task, on the nodes n0, n1 and so on."""
