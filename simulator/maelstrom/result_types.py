@@ -83,7 +83,7 @@ class Figures(WorkloadFigures, total=False):
     net: dict[str, Traffic]  # "all", "clients" and "servers"
     host_lag_ms: dict[str, float] | None  # "mean", "p99" and "max"; None in virtual time
     faults: list[Fault]
-    warnings: list[VerdictRow | Remark]  # that of a wrong reply is a verdict with a counterexample
+    warnings: list[VerdictRow | Remark]  # that of a suspicious reply is a verdict with a counterexample
     exercised: Exercised  # only of a test that ran to its end
 
 

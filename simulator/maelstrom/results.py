@@ -19,6 +19,7 @@ from simulator.maelstrom.progress import PROGRESS, failure_counts, progress_verd
 from simulator.maelstrom.result_types import CheckRow, Fault, Figures, Output, VerdictRow
 from simulator.maelstrom.workloads.base import Record, Workload
 from simulator.maelstrom.workloads.counterexamples import Sentence
+from simulator.maelstrom.wrong_replies import with_replies_checked
 
 PROTOCOL, WORKLOAD, AVAILABILITY, TARGETS = "protocol", "workload", "availability", "targets"
 """With PROGRESS, the groups of checks."""
@@ -99,7 +100,8 @@ def results_of(facts: Facts) -> Results:
         ended = _unless_starved(_problem_check(facts.problem, facts.provenance), facts)._replace(spans_ns=[(facts.end_ns, facts.end_ns)])
         return Results([ended], _with_lag_warning(figures, facts), faults=log.faults)
     progress = Check(PROGRESS, N_("Operations succeed"), progress_verdict(facts.workload, log, facts.provenance.diagnosis))
-    checked, coverage = facts.workload.check(log.history), exercised(facts.config, log, facts.peer_messages)
+    checked = with_replies_checked(facts.workload.check(log.history))
+    coverage = exercised(facts.config, log, facts.peer_messages)
     checks = [Check(WORKLOAD, checked.titles[verdict.model], verdict) for verdict in checked.verdicts]
     checks = [progress, *checks] if progress.verdict.verdict != YES else [*checks, progress]  # it is the cause of the others
     figures = {**figures, **checked.figures, "exercised": coverage}

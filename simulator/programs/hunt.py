@@ -42,7 +42,7 @@ class Found:
     time_limit_s: float = 0.0
     is_minimal: bool = True
     warned: Trial | None = None
-    """If no seed failed, the first with a wrong reply."""
+    """If no seed failed, the first with a suspicious reply."""
 
 
 def hunt(

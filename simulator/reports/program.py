@@ -29,7 +29,7 @@ HEADLINES = {YES: N_("Valid: {claim}."), NO: N_("Invalid: {claim}."), UNKNOWN: N
 TITLES = {YES: N_("Passed: {title}"), NO: N_("Failed: {title}"), UNKNOWN: N_("Undecided: {title}")}
 OPERATIONS = (N_("{count} operation"), N_("{count} operations"))
 HIDDEN_RACES = N_("WebAssembly runs on one thread, so data races stay hidden: also test a native build (go build -race) in real time.")
-WRONG_REPLIES = N_("{claim}, but some replies were wrong")
+WRONG_REPLIES = N_("{claim}, but some replies are suspicious")
 MIN_SEEDS_FOR_BOUND = 10
 """With a few seeds, Wilson's interval is narrower than the exact one."""
 FIGURES = (

@@ -67,7 +67,7 @@ def run_hunt(command: "Command") -> int:
             return EXIT_CODES[validity_of(replayed)]
         found = _search(command, trial, range(first, first + count), space, probe)
     if found.warned and (folder := _run_and_save(command, found.warned)):
-        remarks.append(f"To see the wrong reply of seed {found.warned.seed}: {command_line(['maelstrom', 'serve', str(folder)])}")
+        remarks.append(f"To see the suspicious reply of seed {found.warned.seed}: {command_line(['maelstrom', 'serve', str(folder)])}")
     if count == 1 and options["strategy"] == "guided" and has_targets(trial.config) and space.variant(trial.config, first):
         remarks.append("Availability and targets were not checked, because they apply only to odd seeds.")
     tally = found.tally

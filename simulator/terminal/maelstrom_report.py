@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 from typing import NamedTuple, TypedDict
 
+from simulator.maelstrom import wrong_replies
 from simulator.maelstrom.problems import STDERR
 from simulator.maelstrom.result_types import OperationRow, VerdictRow
 from simulator.maelstrom.results import PROGRESS, PROTOCOL
@@ -70,6 +71,7 @@ def results_document(replayed: Replayed, folder: Path | None) -> dict[str, objec
         }
         for check in checks_of(replayed.summary)
     ]
+    reply_checks: list[VerdictRow] = [check for check in checks_of(replayed.summary) if check["model"] == wrong_replies.MODEL]
     return {
         **replayed.results,
         "valid": validity_of(replayed),
@@ -77,12 +79,12 @@ def results_document(replayed: Replayed, folder: Path | None) -> dict[str, objec
         "warnings": [*map(str, warnings_of(replayed.summary))],
         "wrong_replies": [
             {
-                "kind": warning["model"],
-                "message": str(restored(dict(warning))),
-                "counterexample": _counterexample(replayed, warning),
-                "decisive": warning.get("decisive"),
+                "kind": reply.get("anomaly", reply["model"]),
+                "message": str(restored(dict(reply))),
+                "counterexample": _counterexample(replayed, reply),
+                "decisive": reply.get("decisive"),
             }
-            for warning in _wrong_replies(replayed)
+            for reply in (*reply_checks, *_suspicious_replies(replayed))
         ],
         "difference": replayed.recorded.difference or None,
         "program": header.program,
@@ -97,7 +99,7 @@ def write_test_report(page: Page, replayed: Replayed, report: Report) -> None:
     write_report(page, report, [*_context(replayed)], tables=False)
     if check := deciding_check(replayed.summary):
         _write_evidence(page, replayed, check)
-    for warning in _wrong_replies(replayed):
+    for warning in _suspicious_replies(replayed):
         _write_counterexample(page, f"Counterexample of the warning ({warning['model'].replace('_', ' ')})", replayed, warning)
     for table in report.tables:
         write_table(page, table)
@@ -105,7 +107,8 @@ def write_test_report(page: Page, replayed: Replayed, report: Report) -> None:
 
 def _counterexample(replayed: Replayed, check: VerdictRow) -> list[_LocatedOperation]:
     nodes = replayed.recorded.recording.header.config.nodes
-    rows = [replayed.history[number] for number in sorted(check["conflict"] or ()) if check["verdict"] == "no"]
+    has_evidence = check["verdict"] == "no" or check["model"] == wrong_replies.MODEL
+    rows = [replayed.history[number] for number in sorted(check["conflict"] or ()) if has_evidence]
     # The workload's clients are c1, c2 and so on, and are assigned to the nodes in turn.
     return [{**row, "node": nodes[(int(row["client"][1:]) - 1) % len(nodes)]} for row in rows]
 
@@ -134,7 +137,7 @@ def _write_evidence(page: Page, replayed: Replayed, check: Check) -> None:
         _write_counterexample(page, "Counterexample", replayed, check)
 
 
-def _wrong_replies(replayed: Replayed) -> list[VerdictRow]:
+def _suspicious_replies(replayed: Replayed) -> list[VerdictRow]:
     """The warnings that have a counterexample."""
     warnings = replayed.results["warnings"] if replayed.results else []
     return [warning for warning in warnings if "model" in warning and warning["conflict"]]

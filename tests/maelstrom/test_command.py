@@ -155,12 +155,12 @@ def test_exactly_one_program_is_needed(options):
 
 
 @pytest.mark.proof
-def test_hunt_saves_a_seed_with_a_wrong_reply(tmp_path):
+def test_hunt_fails_on_a_wrong_reply(tmp_path):
     node = program(tmp_path, "reply(**({'txn': body['txn']} if kind == 'txn' else {}))")
     words = ("-w", "txn-rw-register", "--consistency-models", "read-committed", "--node-count", "1", "--seeds", "2", "--store", tmp_path)
     result = processes.run("maelstrom", "hunt", "--bin", node, *words)
-    assert result.code == 0 and "but some replies were wrong" in result.out
-    assert json.loads((tmp_path / "latest/results.json").read_text())["wrong_replies"]
+    assert result.code == 1
+    assert json.loads((tmp_path / "latest/results.json").read_text())["wrong_replies"][0]["kind"] == "own_write_missed"
 
 
 @pytest.mark.proof

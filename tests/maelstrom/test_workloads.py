@@ -16,7 +16,7 @@ from simulator.maelstrom.config import WORKLOADS
 from simulator.maelstrom.workloads import INVARIANTS, workload_class
 from simulator.maelstrom.workloads.histories import history_of
 from simulator.maelstrom.workloads.topologies import neighbours
-from tests.maelstrom.workload_driver import answers, complaint, drive, records, sentence, workload
+from tests.maelstrom.workload_driver import answers, complaint, drive, records, workload
 from tests.maelstrom.workload_models import BUGS, MODELS, Log, Registers
 
 pytestmark = pytest.mark.slow
@@ -160,13 +160,6 @@ def test_lin_kv_has_readers_and_writers_on_each_key_and_retires_keys():
     assert max(Counter(record.key for record in history if record.outcome == "info").values()) <= 11
     kinds = Counter(record.f for record in history)
     assert kinds["cas"] / kinds["write"] == pytest.approx(2, rel=0.15)
-
-
-def test_a_key_that_is_wrongly_reported_missing_is_mentioned_but_not_rejected():
-    history = records((0, "write", "0", 1, None, 0, 1), (1, "read", "0", None, None, 2, 3, {"outcome": "fail", "error": 20}))
-    (verdict,) = workload("lin-kv").check(history).verdicts
-    assert verdict.verdict == "yes"
-    assert "n1 replied that key 0 does not exist" in sentence(verdict.template, verdict.values)
 
 
 def test_a_failed_commit_does_not_make_the_consumer_skip_records():

@@ -1,16 +1,22 @@
-"""Wrong replies that Maelstrom accepts keep their verdict and get a warning. Correct clusters get none."""
+"""Wrong replies that Maelstrom accepts fail the test, unless the specification permits them. Correct clusters give none."""
 
 import json
 import re
+import sys
 
 import pytest
 
+import distviz
 from simulator.maelstrom.config import WORKLOADS
 from simulator.maelstrom.workloads.kafka_offsets import CommittedOffsets
+from simulator.maelstrom.wrong_replies import MODEL, with_replies_checked
 from tests.maelstrom.hosting import program
+from tests.maelstrom.in_process import KIT
 from tests.maelstrom.workload_driver import answers, drive, records, sentence, workload
 from tests.maelstrom.workload_models import MODELS, Database, Log, Registers
-from tests.terminal.screens import as_json, shown
+from tests.regressions import CASES
+from tests.regressions.commands import run_command
+from tests.terminal.screens import shown
 
 pytestmark = pytest.mark.slow
 
@@ -29,7 +35,8 @@ class Commits(Log):
 
     def list_committed_offsets(self, node, body):
         found = {key: offset for key, offset in self.committed(node).items() if key in body["keys"]}
-        variants = {"junk": dict.fromkeys(body["keys"], 999), "discards": {}, "zero": dict.fromkeys(body["keys"], 0) | found}
+        variants = {"junk": dict.fromkeys(body["keys"], 10**13), "discards": {}, "zero": dict.fromkeys(body["keys"], 0) | found}
+        variants["next"] = {key: offset + 1 for key, offset in found.items()}
         return {"offsets": variants.get(self.bug, found)}
 
     def committed(self, node):
@@ -82,12 +89,12 @@ def test_other_ways_to_keep_commits_are_accepted(variant):
     assert warnings_of("kafka", Commits(variant), 500, timeouts=0.05, pause_ms=500, rate_per_s=1) == {}
 
 
-@pytest.mark.parametrize(("bug", "kind"), [("junk", "uncommitted_offset"), ("discards", "lost_commit"), ("local", "unshared_commits")])
+@pytest.mark.parametrize(("bug", "kind"), [("discards", "lost_commit"), ("local", "unshared_commits")])
 def test_wrong_committed_offsets(bug, kind):
     found = warnings_of("kafka", Commits(bug), 600, pause_ms=2000, rate_per_s=1)
     text, listing, commits = found.pop(kind)
     key = re.search(r"for key (\d+)", text)[1]
-    assert not found and key in listing.value and f"{listing.node} listed" in text and len(commits) == (bug != "junk")
+    assert not found and key in listing.value and f"{listing.node} listed" in text and len(commits) == 1
     for poll in commits:
         assert f"a commit of offset {poll.result[0][1][key][-1][0]} at {poll.completed_ns / 1e9:.3f} s" in text
         assert poll.completed_ns < listing.invoked_ns and (poll.node == listing.node) == (bug == "discards")
@@ -112,10 +119,10 @@ def test_an_omitted_offset_is_not_quoted_as_null():
     assert committed.warnings()[0].more["excerpts"] == {"0": 'commit_offsets {"9": 5}', "1": 'list_committed_offsets without "9"'}
 
 
-@pytest.mark.parametrize("code", [20, 22])
-def test_errors_that_no_linearization_explains(code):
+@pytest.mark.parametrize(("code", "kind"), [(20, "existing_key_denied"), (22, "wrong_error")])
+def test_errors_that_no_linearization_explains(code, kind):
     for seed in range(5):
-        text, wrong, (witness,) = warnings_of("lin-kv", WrongErrors(code), seed=seed, pause_ms=500)["wrong_error"]
+        text, wrong, (witness,) = warnings_of("lin-kv", WrongErrors(code), seed=seed, pause_ms=500)[kind]
         assert text.startswith(f"{wrong.node} replied with error {code}") and wrong.error == code
         assert witness.outcome == "ok" and witness.completed_ns < wrong.invoked_ns
         held = witness.value[1] if witness.f == "cas" else witness.value if witness.f == "write" else witness.result
@@ -173,22 +180,65 @@ def call(f, value, at, **more):
     ],
 )
 def test_small_histories(name, rows, expected):
-    assert {kind: found[1].id for kind, found in warned(workload(name, **WEAK), records(*rows)).items()} == expected
+    load, history = workload(name, **WEAK), records(*rows)
+    assert {kind: found[1].id for kind, found in warned(load, history).items()} == expected
+    assert answers(with_replies_checked(load.check(history))).get(MODEL) == ("no" if expected else None)
 
 
-def test_the_command_shows_the_counterexample_of_a_valid_test(tmp_path):
+@pytest.mark.parametrize(
+    ("name", "model", "kind", "verdict"),
+    [
+        ("lin-kv", WrongErrors(20), "existing_key_denied", "no"),
+        ("lin-kv", WrongErrors(22), "wrong_error", None),
+        ("kafka", Commits("junk"), "skipping_offset", "no"),
+        ("kafka", Commits("next"), "uncommitted_offset", None),
+        ("kafka", Commits("discards"), "lost_commit", None),
+        ("kafka", Commits("local"), "unshared_commits", None),
+        ("txn-rw-register", Forgetful(None), "own_write_missed", "no"),
+        ("txn-rw-register", Forgetful("per transaction"), "nothing_stored", "unknown"),
+        ("txn-rw-register", Database("unreplicated"), "nothing_replicated", "unknown"),
+    ],
+)
+def test_only_a_violation_of_the_specification_fails(name, model, kind, verdict):
+    load = workload(name, 1, rate_per_s=1, **WEAK)
+    checked = with_replies_checked(load.check(drive(load, model, 600 if name == "kafka" else 200, pause_ms=2000)))
+    assert answers(checked).get(MODEL) == verdict
+    assert kind in ([checked.verdicts[-1].more["anomaly"]] if verdict else [warning.model for warning in checked.warnings])
+
+
+@pytest.mark.parametrize(("listed", "skipped"), [(10, []), (11, []), (20, []), (21, [(1, 3)])])
+def test_a_listed_offset_may_be_that_of_the_next_record(listed, skipped):
+    sends = [(0, "send", "9", offset, offset, 0, 1) for offset in (10, 20)]
+    history = records(*sends, (0, "poll", None, None, None, 2, 3), (0, "assign", None, None, None, 4, 5))
+    committed = CommittedOffsets()
+    for record, offset in zip(history[2:], (10, listed), strict=True):
+        committed.note(0, {"9": offset})
+        committed.ended(0, record)
+    assert [found.conflict for found in committed.skipping(history)] == skipped
+
+
+@pytest.mark.parametrize(("outcome", "denied_at", "verdict"), [("ok", 2, "no"), ("ok", 1, None), ("info", 2, None)])
+def test_a_key_may_be_missing_until_its_write_is_acknowledged(outcome, denied_at, verdict):
+    write = (0, "write", "0", 3, None, 0, 1, {"outcome": outcome})
+    read = (1, "read", "0", None, None, denied_at, 3, {"outcome": "fail", "error": 20})
+    assert answers(with_replies_checked(workload("lin-kv").check(records(write, read)))).get(MODEL) == verdict
+
+
+def test_the_command_and_python_report_a_wrong_reply_as_the_reason(tmp_path):
     node = program(tmp_path, "reply(**({'txn': body['txn']} if kind == 'txn' else {}))")
     flags = "-w txn-rw-register --node-count 1 --rate 100 --time-limit 0.3 --consistency-models read-committed --deterministic --seed 1"
-    words = ("maelstrom", "test", "--bin", str(node), "--no-store", *flags.split())
-    results = as_json(*words)
-    wrong = results["wrong_replies"][0]
-    assert results["valid"] is True and wrong["message"] in results["warnings"]
-    assert f"T{wrong['decisive']} {json.dumps(wrong['counterexample'][0]['result'])} → ok" in shown(*words, columns=140)
+    words = ("maelstrom", "test", "--bin", str(node), "--store", str(tmp_path / "store"), *flags.split())
+    finished = run_command(*words)
+    results = json.loads((tmp_path / "store/latest/results.json").read_text())
+    wrong, (failed,) = results["wrong_replies"][0], [check for check in results["checks"] if not check["valid"]]
+    assert (finished.exit_code, results["valid"], wrong["kind"]) == (1, False, "own_write_missed")
+    assert (failed["check"], failed["counterexample"]) == (MODEL, wrong["counterexample"]) and "Maelstrom" in failed["message"]
+    assert [found.message for found in distviz.simulate(tmp_path / "store/latest/run.json").violations] == [wrong["message"]]
 
 
 @pytest.mark.proof
-def test_a_hunt_saves_a_wrong_reply_with_its_page(tmp_path):
-    node = program(tmp_path, "reply(**({'txn': body['txn']} if kind == 'txn' else {}))")
-    flags = "-w txn-rw-register --node-count 1 --rate 100 --time-limit 0.3 --consistency-models read-committed --seeds 1"
-    text = shown("maelstrom", "hunt", "--bin", str(node), "--store", str(tmp_path / "store"), *flags.split())
-    assert "To see the wrong reply of seed 1" in text and (tmp_path / "store/latest/run.html").stat().st_size
+def test_a_hunt_saves_a_suspicious_reply_with_its_page(tmp_path, monkeypatch):
+    monkeypatch.setenv("PYTHONPATH", str(KIT))
+    flags = ["-w", "lin-kv", "--node-count", "3", "--rate", "100", "--time-limit", "5", "--seeds", "1", "--store", str(tmp_path / "store")]
+    text = shown("maelstrom", "hunt", *flags, "--bin", sys.executable, str(CASES / "programs/kv.py"), "cached_cas")
+    assert "To see the suspicious reply of seed 1" in text and (tmp_path / "store/latest/run.html").stat().st_size

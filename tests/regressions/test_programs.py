@@ -14,7 +14,7 @@ pytestmark = pytest.mark.slow
 
 PROGRAMS = CASES / "programs"
 KAFKA = "-w kafka --node-count 1 --rate 100 --time-limit 2 --seed 1"
-# Program and its arguments: flags, exit code, excerpts of the report. A wrong reply that Maelstrom accepts is only a warning.
+# Program and its arguments: flags, exit code, excerpts of the report.
 REPORTS = {
     "durable_counter.py": ("-w g-counter --node-count 1 --rate 20 --time-limit 3 --seed 2", 0, ["gave the same output"]),
     "ids_in_memory.py": (
@@ -28,16 +28,16 @@ REPORTS = {
         ["message loss from", "Counting one of these adds twice"],
     ),
     "bad_log.py phantom": (KAFKA, 1, ["Record 0, which no client sent"]),
-    "bad_log.py junk_commits": (KAFKA, 0, ["some replies were wrong", "listed the committed offset 999999"]),
+    "bad_log.py junk_commits": (KAFKA, 1, ["skips the record", "listed the committed offset 999999"]),
     "kv.py cached_cas": (
         "-w lin-kv --node-count 3 --rate 100 --time-limit 5 --seed 1",
         0,
-        ["some replies were wrong", "replied with error 22"],
+        ["some replies are suspicious", "replied with error 22"],
     ),
     "forgetful_txn.py": (
         "-w txn-rw-register --node-count 2 --rate 100 --time-limit 3 --consistency-models read-committed --availability total --seed 1",
-        0,
-        ["some replies were wrong", "misses its own write"],
+        1,
+        ["misses its own write"],
     ),
 }
 

@@ -97,7 +97,7 @@ class Checked:
     """The checker's result. The run is valid if every verdict is "yes".
 
     titles: for each verdict's `model`, marked with N_.
-    warnings: wrong replies that Maelstrom accepts, each with its counterexample. They do not change the verdict.
+    warnings: suspicious replies that Maelstrom accepts, each with its counterexample. wrong_replies.py decides which become a verdict.
     """
 
     verdicts: Sequence[Verdict]

@@ -89,7 +89,7 @@ def possible_sums(certain: int, indeterminate: Sequence[int]) -> Sums:
 
 
 def _impossible_read(history: Sequence[Record]) -> list[Verdict]:
-    """A warning of the first read during the load that is wrong, however stale it may be."""
+    """The first read during the load that is wrong, however stale it may be."""
     waiting = [record for record in reversed(history) if record.f == "add" and record.outcome != "fail"]
     reads = [record for record in history if record.f == "read" and record.outcome == "ok" and not record.final]
     sums = Sums(0, 1)

@@ -91,7 +91,7 @@ class Kafka(Workload):
     def check(self, history: Sequence[Record]) -> Checked:
         """See Workload."""
         warnings = self._committed.warnings() or ([] if self.faults else self._committed.unshared(self.replication_lag_ns))
-        return replace(check_log(history), warnings=warnings)
+        return replace(check_log(history), warnings=self._committed.skipping(history) or warnings)
 
     def _note_sent(self, key: str, offset: int) -> None:
         self._highest[key] = max(offset, self._highest.get(key, offset))

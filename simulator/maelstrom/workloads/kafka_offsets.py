@@ -1,10 +1,10 @@
-"""Warns of wrong committed offsets, which Maelstrom does not check.
+"""Finds wrong committed offsets, which Maelstrom does not check.
 
 A consumer that starts again commits lower offsets, and a node may keep either the highest or the latest. Both are accepted. So are 0 or a
 negative offset for a key without a commit, a failed commit that took effect for some keys, and a node that lags behind the others.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from simulator.engine.words import N_
@@ -17,6 +17,7 @@ MIN_MISSED = 3
 LISTED = N_("{node} listed the committed offset {offset} for key {key} at {time}")
 OMITTED = N_("{node} listed no committed offset for key {key} at {time}")
 UNCOMMITTED = N_("{observation}, but no client had committed that offset.")
+SKIPPING = N_("{observation}, but no client had committed that offset. A consumer that resumes there skips the record at offset {offset}.")
 LOST = N_("Lost commit: {observation}, but it had acknowledged a commit of offset {offset} at {time}.")
 WENT_BACK = N_("A committed offset went back: {observation}, but it had listed {offset} at {time}.")
 UNSHARED = N_(
@@ -50,6 +51,22 @@ class CommittedOffsets:
         entries = self._commits if record.f == "poll" else self._listings
         for key, offset in self._open.pop(client, {}).items():
             entries.setdefault(key, []).append(Entry(record, key, offset))
+
+    def skipping(self, history: Sequence[Record]) -> list[Verdict]:
+        """The first listed offset that lies beyond a record that no commit covers.
+
+        The specification allows any lower one, including Kafka's convention of the next offset to read.
+        """
+        sends: dict[str, list[Entry]] = {}
+        for record in history:
+            match record:
+                case Record(f="send", outcome="ok", key=str(key), result=int(offset)):
+                    sends.setdefault(key, []).append(Entry(record, key, offset))
+        for listing, sources in self._with_sources():
+            if not sources and (skipped := self._skipped(listing, sends.get(listing.key, []))):
+                fact = sentence(SKIPPING, observation=_about(LISTED, listing), offset=excerpt(skipped.offset, 40))
+                return [counterexample("skipping_offset", fact, listing.record, [skipped.record], {listing.record.id: _quoted(listing)})]
+        return []
 
     def warnings(self) -> list[Verdict]:
         """One warning of each kind at most."""
@@ -86,6 +103,13 @@ class CommittedOffsets:
         """The commits that it may have come from."""
         commits = self._commits.get(listing.key, ())
         return [commit for commit in commits if commit.offset == listing.offset and not precedes(listing.record, commit.record)]
+
+    def _skipped(self, listing: Entry, sends: list[Entry]) -> Entry | None:
+        """A record below the listed offset, and above all that clients may have committed by then."""
+        committed = [commit.offset for commit in self._commits.get(listing.key, ()) if not precedes(listing.record, commit.record)]
+        committed += [offsets.get(listing.key) for offsets in self._open.values()]
+        highest = max((offset for offset in committed if offset is not None), default=-1)
+        return next((send for send in sends if highest < (send.offset or 0) < (listing.offset or 0)), None)
 
     def _forgotten(self, listing: Entry, sources: list[Entry]) -> Entry | None:
         """A newer offset that the same node had acknowledged or listed."""

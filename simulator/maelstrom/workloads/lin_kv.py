@@ -4,17 +4,16 @@ from collections import Counter
 from collections.abc import Sequence
 
 from simulator.engine.chance import Stream
-from simulator.engine.words import N_
 from simulator.judges.consistency import by_key
 from simulator.judges.consistency.evidence import Evidence
 from simulator.judges.consistency.history import History
 from simulator.judges.consistency.judging import STEPS
-from simulator.judges.consistency.verdict import TITLES, YES
+from simulator.judges.consistency.verdict import NO, TITLES
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.adaptive_registers import AdaptiveRegisters
 from simulator.maelstrom.workloads.base import Call, Checked, Record, Workload
-from simulator.maelstrom.workloads.histories import call_notation, completion, extended, history_of, with_operations
+from simulator.maelstrom.workloads.histories import call_notation, completion, history_of, with_operations
 from simulator.maelstrom.workloads.lin_kv_errors import KEY_DOES_NOT_EXIST, wrong_errors
 from simulator.maelstrom.workloads.lin_kv_explanation import explained
 from simulator.maelstrom.workloads.replies import acknowledged, fetched
@@ -28,8 +27,8 @@ STEPS_PER_OPERATION = 50
 class LinKv(Workload):
     """Each group of 2n clients shares a key, and the first n of them only read. Clients of an incomplete group both read and update.
 
-    As in Maelstrom, an operation that fails with error 20 or 22 had no effect and observed nothing: programs also pass on these
-    codes from a service, where they refer to another key. An error that is untrue of the client's key only gets a warning.
+    As in Maelstrom, the search takes an operation that fails with error 20 or 22 to have had no effect and observed nothing.
+    lin_kv_errors.py checks whether those errors are true.
     """
 
     invariant = INVARIANTS["lin-kv"]
@@ -74,17 +73,11 @@ class LinKv(Workload):
         verdict = with_operations(by_key.judge(converted, STEPS + STEPS_PER_OPERATION * len(history)), history, call_notation)
         denied = _denied_keys(converted, history)
         verdict = Evidence.of(converted.operations).applied(verdict)
-        if verdict.verdict == YES and denied:
-            template = N_(
-                "{sentence} Failed requests are not checked, but {node} replied that key {key} does not exist after a write to "
-                "it had been acknowledged."
-            )
-            verdict = extended(verdict, template, node=denied[0].node, key=denied[0].key)
         return Checked(
             [explained(verdict, history)],
             {by_key.MODEL: TITLES[by_key.MODEL]},
             {"keys": len({record.key for record in history}), "written_keys_reported_missing": len(denied)},
-            wrong_errors(converted, history) if verdict.verdict == YES else (),
+            () if verdict.verdict == NO else wrong_errors(converted, history),
         )
 
 

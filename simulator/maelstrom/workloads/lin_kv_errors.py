@@ -1,4 +1,4 @@
-"""Warns of errors 20 and 22 that no linearization explains. Maelstrom takes them only to mean that the request had no effect."""
+"""Finds errors 20 and 22 that no linearization explains. Maelstrom takes them only to mean that the request had no effect."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -26,15 +26,32 @@ ADVICE = N_("To reject a request for another reason, reply with error 11.")
 
 
 def wrong_errors(converted: History, history: Sequence[Record]) -> list[Verdict]:
-    """At most one warning for a history that is linearizable without its failed operations."""
+    """At most one, for a history that is linearizable without its failed operations.
+
+    Error 22 is a kind of its own, because a node may pass it on when its own cas against a service fails: a spurious failure.
+    """
+    if denial := _first_false_denial(history):
+        return [_counterexample("existing_key_denied", denial, [denial], history)]
     if not any(map(_is_observation, history)):
         return []
     strict = History(tuple(map(_as_observation, converted.operations, history)))
     conflict = [history[number] for number in by_key.judge(strict, STEPS + STEPS_PER_OPERATION * len(history)).conflict or ()]
     errors = [*filter(_is_observation, conflict)]
-    if not errors:
-        return []
-    wrong = last_completed(errors)
+    return [_counterexample("wrong_error", last_completed(errors), conflict, history)] if errors else []
+
+
+def _first_false_denial(history: Sequence[Record]) -> Record | None:
+    """Keys are never deleted, so error 20 is wrong exactly if an earlier operation showed the key. That needs no search."""
+    shown = [record for record in history if record.outcome == "ok" and value_after(record) is not None]
+    earliest: dict[str | None, Record] = {}
+    for record in sorted(shown, key=lambda record: (record.completed_ns, record.id)):
+        earliest.setdefault(record.key, record)
+    denials = (record for record in history if record.error == KEY_DOES_NOT_EXIST and _is_observation(record))
+    return next((denial for denial in denials if denial.key in earliest and precedes(earliest[denial.key], denial)), None)
+
+
+def _counterexample(kind: str, wrong: Record, conflict: list[Record], history: Sequence[Record]) -> Verdict:
+    excerpts = {record.id: f"error {record.error}" for record in filter(_is_observation, conflict)}
     assert wrong.error is not None
     observation = sentence(
         REPLIES[wrong.error], node=wrong.node, f=wrong.f, key=wrong.key, value=value_before(wrong), time=completed_at(wrong)
@@ -43,9 +60,8 @@ def wrong_errors(converted: History, history: Sequence[Record]) -> list[Verdict]
         fact, conflict = sentence(CONTRADICTIONS[wrong.error], observation=observation, evidence=evidence(witness)), [witness]
     else:
         fact = sentence(UNEXPLAINED, observation=observation)
-    excerpts = {record.id: f"error {record.error}" for record in errors}
     advice = [sentence(ADVICE)] if wrong.error == PRECONDITION_FAILED else []  # a missing key is more often lost data
-    return [counterexample("wrong_error", joined([fact, *advice]), wrong, conflict, excerpts)]
+    return counterexample(kind, joined([fact, *advice]), wrong, conflict, excerpts)
 
 
 def _is_observation(record: Record) -> bool:

@@ -1,4 +1,4 @@
-"""Quotes reads of a set around the element in question, and warns of elements that should not be there yet, or at all."""
+"""Quotes reads of a set around the element in question, and finds elements that should not be there yet, or at all."""
 
 from collections.abc import Sequence
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Warns of reads that no working store returns, although weak isolation levels allow them."""
+"""Finds reads that no working store returns, although weak isolation levels allow them."""
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple

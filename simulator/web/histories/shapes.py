@@ -12,7 +12,7 @@ MODELS = ("linearizable", "sequential", "causal", "read_your_writes", "monotonic
 LEVELS = ("strict-serializable", "serializable", "snapshot-isolation", "repeatable-read", "read-committed", "read-uncommitted")
 PROMISES = ("exactly_once", "at_least_once", "at_most_once", "in_order", "one_log")
 PROGRAM_CHECKS = ("protocol", "echo", "unique_ids", "set_full", "counter", "txn_replies", "progress", "availability", "msgs_per_op",
-                  "median_latency", "max_latency", *(name for name in PROGRAM_MODELS if name not in MODELS))
+                  "median_latency", "max_latency", "correct_replies", *(name for name in PROGRAM_MODELS if name not in MODELS))
 OBJECTS = ("register", "text", "lock", "set", "counter", "queue", "unordered-queue", "log")
 INITIAL = N_("The initial value. If omitted, it is null, unless the history is consistent with exactly one other initial value.")
 OBJECT = N_("The data type that the operations act on. If omitted, it is inferred from the operation names.")

@@ -68,7 +68,7 @@ export function checksOf({ summary }) {
 export function wrongReplies({ summary }) {
   return (summary?.output?.warnings ?? [])
     .filter(({ conflict }) => conflict?.length)
-    .map((warning) => ({ ...warning, verdict: "warning", title: t("Wrong reply") }));
+    .map((warning) => ({ ...warning, verdict: "warning", title: t("Suspicious reply") }));
 }
 
 /** The verdict of a finished run: "yes", "no" or "unknown". */
