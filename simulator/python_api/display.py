@@ -41,7 +41,7 @@ def as_frame(title: str, page: str, height_px: int) -> str:
 
 
 def report_text(report: Report, tables: bool = False) -> str:
-    """A report for `repr`, with its main table if that is wanted."""
+    """A report for `repr`, with its main tables if that is wanted."""
     return as_text(report.headline, _parts(report, tables))
 
 
@@ -52,7 +52,8 @@ def report_html(report: Report, tables: bool = False) -> str:
 
 def _parts(report: Report, tables: bool) -> Iterator[str | Table]:
     yield from list_parts(report)
-    yield from map(tabulate, report.tables[:1] if tables else ())
+    main = [report.table("measures"), *report.tables[:1]] if tables else []
+    yield from (tabulate(table) for table in main if table)
 
 
 def list_parts(report: Report) -> Iterator[str | Table]:

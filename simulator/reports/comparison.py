@@ -12,7 +12,7 @@ from simulator.reports import assumptions
 from simulator.reports.headline import headline
 from simulator.reports.lane_findings import explain_distribution, merge_findings, summarise
 from simulator.reports.lanes import Lanes
-from simulator.reports.measures import VIOLATION, Measured, define_late, late_limit_ms
+from simulator.reports.measures import VIOLATION, define_late, late_limit_ms
 from simulator.reports.model import Cell, Chart, Report, ReportFinding, Row, Series, Severity, Table, worst_first
 from simulator.reports.repeated_charts import without_repeated_charts
 from simulator.reports.replayed_log import NO_PREDICTION, has_no_prediction, with_log_verdict
@@ -32,7 +32,7 @@ def comparison_report(results: Mapping[str, Result] | Lanes) -> Report:
     general, faults = _shared_assumptions(lanes.results)
     is_sound = [facts[0].severity.rank > Severity.FAILURE.rank for facts in lanes.facts]
     findings = [*merge_findings(lanes), *explain_distribution(lanes)]
-    tables = [totals_table(lanes.results, lanes.titles, is_sound)]
+    tables = [totals_table(lanes.results, lanes.titles)]
     if doubt := _find_doubt(lanes):
         claims, caveats, outcome = [doubt], [], UNDECIDED
     else:
@@ -139,22 +139,21 @@ def _list_caveats(lanes: Lanes) -> Iterator[str]:
 
 
 def _tabulate_measures(lanes: Lanes) -> Table:
-    """Best first. A measure that is 0 in every lane is left out, unless it is the first."""
+    """Best first, with the winners marked. A measure that is 0 in every lane is left out, unless it is the first."""
     contest = lanes.contest
-    measures = [measured for measured in contest.measures if measured.measure != VIOLATION or any(measured.scores.values)]
-    measures = [measured for measured in measures if measured is measures[0] or any(measured.scores.values)]
+    known = [index for index, measured in enumerate(contest.measures) if measured.measure != VIOLATION or any(measured.scores.values)]
+    shown = [index for index in known if index == known[0] or any(contest.scores[index].values)]
+
+    def build_cell(lane: int, index: int) -> Cell:
+        return Cell(_finite(contest.scores[index].values[lane]), contest.measures[index].text(lane), (lane, index) in contest.stars)
 
     def list_cells(lane: int) -> tuple[Cell, ...]:
-        return tuple(_cell(measured, lane) for measured in measures)
+        return tuple(build_cell(lane, index) for index in shown)
 
     rows = [Row(lanes.titles[lane], list_cells(lane)) for lane in contest.standing.order]
     rows += [Row(Phrase(N_("{name} (ideal baseline)"), name=lanes.titles[lane]), list_cells(lane)) for lane in contest.baselines]
-    columns = tuple(measured.column for measured in measures)
+    columns = tuple(contest.measures[index].column for index in shown)
     return Table("measures", Phrase(N_("Measures, best lane first")), columns, tuple(rows), Phrase(N_("Lane")))
-
-
-def _cell(measured: Measured, lane: int) -> Cell:
-    return Cell(_finite(measured.scores.values[lane]), measured.text(lane))
 
 
 def _finite(value: float | None) -> float | None:

@@ -1,10 +1,10 @@
 """Puts the order of several setups into words: which is better, or why none is. Lanes, experiments and repeats share these sentences."""
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import product
-from statistics import multimode
 from typing import Literal, NamedTuple
 
 from simulator.engine.client_measure import FAILED_OR_LATE
@@ -44,6 +44,12 @@ WINS = {
     ],
 }
 """Each for one winner, and for several that are about the same. A winner only *leads* if it is not clearly better than all others."""
+BRIEF_LEADS = ((N_("{winner} leads: {figure}"), N_("{winner} lead: {figure}")), (N_("{winner} leads"), N_("{winner} lead")))
+TRADE_OFFS = (
+    N_("trade-off: {first} has {cost}, but {second} has {price}"),
+    N_("trade-off: {second} has {gain} instead of {other}, but {price}"),
+    N_("there is a trade-off between {first} and {second}"),
+)
 
 
 class Setup(NamedTuple):
@@ -114,8 +120,16 @@ class Contest:
         if rivals:
             return self._conclude_trade_off(min(rivals, key=lambda rival: standing.relations[rival].won or 0))
         if standing.others(Verdict.BETTER):
-            return self._conclude_win()
+            return self._conclude_lead()
         return self._conclude_draw()
+
+    @cached_property
+    def stars(self) -> set[tuple[int, int]]:
+        """(setup, measure) of the cells that a table marks: the winners in the deciding measure. Each side of a trade-off has its own."""
+        verdict, _claims, winners, evidence = self.conclusion
+        if verdict is Verdict.TRADE_OFF:
+            return {(setup, index) for setup, index in zip(winners, evidence, strict=True) if not self._list_ahead(index, [setup])}
+        return set(product(winners, evidence)) if self.standing.relations else set()
 
     @property
     def concession(self) -> str:
@@ -182,45 +196,75 @@ class Contest:
         values |= {"gain": won.figure(leader), "other": won.text(rival)}
         if lost.measure.worse:
             values["price"] = Phrase(lost.measure.worse)
-        templates = (
-            N_("trade-off: {first} has {cost}, but {second} has {price}"),
-            N_("trade-off: {second} has {gain} instead of {other}, but {price}"),
-            N_("there is a trade-off between {first} and {second}"),
-        )
-        claims = [Phrase(template, **values) for template in templates]
+        claims = [Phrase(template, **values) for template in TRADE_OFFS]
         return Conclusion(Verdict.TRADE_OFF, claims, [leader, rival], [relation.won, relation.lost])
 
-    def _conclude_win(self) -> Conclusion:
-        """Its evidence is the measure of the first tier in which the leader beats most others, and the setup that is worst in it."""
-        standing = self.standing
-        beaten = standing.others(Verdict.BETTER)
-        won = [standing.relations[setup].won or 0 for setup in beaten]
-        tier = min(self.scores[index].tier for index in won)
-        index = min(multimode(index for index in won if self.scores[index].tier == tier))
-        measured = self.measures[index]
-        # The leader was first in an earlier tier, if only within the noise, so this measure cannot be its evidence.
-        if rivals := [setup for setup in standing.others(Verdict.NOISY) if self._is_ahead(measured, setup, standing.leader)]:
-            names = {"leader": self.named([standing.leader]), "others": self.named(rivals[:1])}
-            return Conclusion(Verdict.NOISY, [Phrase(N_("it is too noisy to separate {leader} from {others}"), **names)], evidence=[index])
-        loser = max(beaten, key=measured.cost)
+    def _conclude_lead(self) -> Conclusion:
+        """The leader beats some setups. It wins by a measure in which only other winners have a better value, if there is one."""
+        indices = self._list_won_measures()
+        for index in indices:
+            winners = self._list_winners(index)
+            if not self._list_ahead(index, winners):
+                return self._conclude_win(index, winners)
+        index = indices[0]
+        rival = self._list_ahead(index, self._list_winners(index))[0]
+        if rival in self.standing.others(Verdict.BETTER):
+            return self._conclude_split(index, rival)
+        names = {"leader": self.named([self.standing.leader]), "others": self.named([rival])}
+        return Conclusion(Verdict.NOISY, [Phrase(N_("it is too noisy to separate {leader} from {others}"), **names)], evidence=[index])
+
+    def _list_won_measures(self) -> list[int]:
+        """Those in which the leader beats another setup: by tier, and then by how many it beats in them."""
+        counts = Counter(self.standing.relations[setup].won or 0 for setup in self.standing.others(Verdict.BETTER))
+        return sorted(counts, key=lambda index: (self.scores[index].tier, -counts[index], index))
+
+    def _find_loser(self, index: int) -> int:
+        """The worst in this measure of those that the leader beats."""
+        return max(self.standing.others(Verdict.BETTER), key=self.measures[index].cost)
+
+    def _list_winners(self, index: int) -> list[int]:
+        """The leader, and those that beat the loser too and are about the same as the leader, or ahead of it within the noise."""
+        standing, loser = self.standing, self._find_loser(index)
+        ahead = self._list_ahead(index, [standing.leader])
         level = [setup for setup in standing.others(Verdict.SAME) if not is_dominated(self.scores, setup, standing.order)]
-        winners = [standing.leader, *(setup for setup in level if relate(self.scores, setup, loser).verdict is Verdict.BETTER)]
+        unbeaten = [*standing.others(Verdict.SAME), *standing.others(Verdict.NOISY)]
+        close = [setup for setup in unbeaten if setup in ahead and not self._is_ahead(self.measures[index], setup, standing.leader)]
+        peers = [setup for setup in standing.order if setup in level or setup in close]
+        return [standing.leader, *(setup for setup in peers if relate(self.scores, setup, loser).verdict is Verdict.BETTER)]
+
+    def _list_ahead(self, index: int, setups: Sequence[int]) -> list[int]:
+        """The other ranked setups for which a table shows a better value than for the first of `setups`, the best first."""
+        measured, first = self.measures[index], setups[0]
+        known = [setup for setup in self.standing.order if setup not in setups and measured.scores.values[setup] is not None]
+        ahead = [setup for setup in known if measured.cost(setup) < measured.cost(first) and measured.text(setup) != measured.text(first)]
+        return sorted(ahead, key=measured.cost)
+
+    def _conclude_split(self, index: int, rival: int) -> Conclusion:
+        """The rival has the better value in this measure, and is clearly behind the leader in another."""
+        leader, won = self.standing.leader, self.standing.relations[rival].won or 0
+        measured = self.measures[index]
+        values = {"first": self.named([leader]), "second": self.named([rival]), "price": self.measures[won].figure(rival)}
+        values |= {"gain": measured.figure(rival), "other": measured.text(leader)}
+        templates = (N_("trade-off: {second} has {gain}, against {other} for {first}, but {price}"), *TRADE_OFFS[1:])
+        return Conclusion(Verdict.TRADE_OFF, [Phrase(template, **values) for template in templates], [leader, rival], [won, index])
+
+    def _conclude_win(self, index: int, winners: Sequence[int]) -> Conclusion:
+        measured, loser, is_plural = self.measures[index], self._find_loser(index), len(winners) > 1
         values = {"figure": measured.figure(*winners), "other": measured.text(loser), "loser": self.named([loser])}
         claims = [
-            Phrase(forms[len(winners) > 1], winner=names, **values)
+            Phrase(forms[is_plural], winner=names, **values)
             for key in self._list_wins(winners, loser)
             for forms in WINS[key]
             for names in self._list_names(winners)
         ]
-        leader = self.named([standing.leader])
-        briefs = [
-            Phrase(N_("{winner} leads: {figure}"), winner=leader, figure=measured.figure(standing.leader)),
-            Phrase(N_("{winner} leads"), winner=leader),
-        ]
-        if harm := self._find_common_harm(tier):
-            whole, short = Phrase(N_("all have {harm}"), harm=harm.figure(*standing.order)), harm.text(*standing.order)
-            full = Phrase(WINS["leads"][1][0], winner=leader, figure=measured.figure(standing.leader), other=values["other"])
-            pairs = product((full, *briefs), (whole, Phrase(N_("{share} failed or late"), share=short)))
+        *_longer, names = self._list_names(winners)
+        briefs = [Phrase(forms[is_plural], winner=names, **values) for forms in BRIEF_LEADS]
+        if harm := self._find_common_harm(self.scores[index].tier):
+            order = self.standing.order
+            whole = Phrase(N_("all have {harm}"), harm=harm.figure(*order))
+            short = Phrase(N_("{share} failed or late"), share=harm.text(*order))
+            full = Phrase(WINS["leads"][1][is_plural], winner=names, **values)
+            pairs = product((full, *briefs), (whole, short))
             claims, briefs = [Phrase(N_("{first}; {second}"), first=first, second=second) for second, first in pairs], [whole]
         return Conclusion(Verdict.BETTER, [*claims, *briefs], winners, [index])
 

@@ -61,7 +61,7 @@ def rank_of(contest: Contest, setup: int) -> str:
     if setup not in standing.order:
         return "baseline"
     verdict = standing.relations[setup].verdict if setup != standing.leader else None
-    if conclusion.verdict is Verdict.BETTER and setup in conclusion.winners and verdict in (None, Verdict.SAME):
+    if conclusion.verdict is Verdict.BETTER and setup in conclusion.winners and (conclusion.evidence or verdict in (None, Verdict.SAME)):
         return "best" if {*standing.order} <= {*conclusion.winners, *standing.others(Verdict.BETTER)} else "leads"
     if verdict is Verdict.BETTER or (verdict is Verdict.TRADE_OFF and is_dominated(contest.scores, setup, standing.order)):
         return "worse"

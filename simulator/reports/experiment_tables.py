@@ -5,7 +5,6 @@ from dataclasses import replace
 from itertools import islice
 
 from simulator.engine.words import N_
-from simulator.judges.ordering import Verdict
 from simulator.reports import columns
 from simulator.reports.columns import column
 from simulator.reports.experiment_grid import Configuration, Grid, dotted
@@ -121,11 +120,8 @@ def _list_in_order(grid: Grid, lines: Sequence[Line]) -> Iterator[tuple[Configur
     if not lines:
         yield from ((cell, "", []) for cell in sorted(grid.cells, key=lambda cell: (cell.at, cell.servers or 0)))
     for line in lines:
-        conclusion, deciding = line.contest.conclusion, [criterion.column.key for criterion in line.deciding]
         for setup in line.order:
-            wins = deciding if setup in conclusion.winners and conclusion.evidence else []
-            if wins and conclusion.verdict is Verdict.TRADE_OFF:  # each side wins one
-                wins = [deciding[conclusion.winners.index(setup)]]
+            wins = [line.criteria[index - 1].column.key for starred, index in line.contest.stars if starred == setup]
             yield line.cells[setup], rank_of(line.contest, setup), wins
 
 

@@ -41,26 +41,23 @@ def invariants(result: Result) -> list[Property]:
 
 def run_tables(result: Result) -> list[Table]:
     """The totals, then the details."""
-    tables = [totals_table([result], [""], [True]), *_checks(result), *_list_breakdowns(result), _output(result)]
+    tables = [totals_table([result], [""]), *_checks(result), *_list_breakdowns(result), _output(result)]
     return [table for table in tables if table.rows]
 
 
-def totals_table(results: Sequence[Result], titles: Sequence[str], is_sound: Sequence[bool]) -> Table:
-    """A row for each lane. Fast responses to fewer requests are no better, so only lanes that are sound can have the best latency."""
+def totals_table(results: Sequence[Result], titles: Sequence[str]) -> Table:
+    """A row for each lane. It marks no best value, because only the measures decide which lane is better."""
     first, (main, more) = results[0], _figures(results)
     figures = [figure for figure in more if figure.column not in [other.column for other in main]]
     figures = _distinct([*main, *figures])
     is_rising = [result.summary.get("stable") is False and _delays_responses(result) for result in results]
-    by_column = []
-    for figure in figures:
-        cells = [_cell(figure, result, rising) for result, rising in zip(results, is_rising, strict=True)]
-        by_column.append(_ranked(figure.column, cells, is_sound))
+    lanes = zip(titles, results, is_rising, strict=True)
     template = N_("After the warm-up, {start} to {end}") if first.start_ns else N_("The whole run, {start} to {end}")
     return Table(
         "totals",
         Phrase(template, **interval(first.start_ns, first.end_ns)),
         tuple(figure.column for figure in figures),
-        tuple(Row(title, tuple(cells[lane] for cells in by_column)) for lane, title in enumerate(titles)),
+        tuple(Row(title, tuple(_cell(figure, result, rising) for figure in figures)) for title, result, rising in lanes),
         note=_left_out(first),
         transposed=True,
         main=len(main),
@@ -168,22 +165,6 @@ def _delays_responses(result: Result) -> bool:
     """Whether the growing queue is one that responses wait in. No client waits for a message queue, and none is served in an outage."""
     found = growth(result)
     return not (found and found.queue.get("holds_messages")) and not any(fact.outcome == "lasting outage" for fact in client_facts(result))
-
-
-def _ranked(of: Column, cells: list[Cell], is_sound: Sequence[bool]) -> list[Cell]:
-    """Marks the best cells, if their text differs from that of another. A few failures more or less are chance."""
-    rivals = [
-        (of.better * entry.value, entry.text)
-        for entry, sound in zip(cells, is_sound, strict=True)
-        if isinstance(entry.value, int | float) and (sound or of.unit != "ms")
-    ]
-    if not of.better or of.unit == "yes" or len({text for _score, text in rivals}) < 2:
-        return cells
-    best = max(rivals)
-    texts = {text for score, text in rivals if text == best[1] or (not of.unit and is_chance(abs(best[0]), abs(score)))}
-    if texts == {text for _score, text in rivals}:
-        return cells
-    return [replace(entry, best=entry.text in texts and (sound or of.unit != "ms")) for entry, sound in zip(cells, is_sound, strict=True)]
 
 
 def _checks(result: Result) -> Iterator[Table]:

@@ -62,7 +62,7 @@ def write_table(page: Page, table: Table, max_rows: int = ROWS_SHOWN) -> None:
         if len(rows) > max_rows:
             page.prose(Styled(f"{counted(len(rows) - max_rows, 'more row')} in --json.", "dim"))
     if marked and any(cell.best for row in table.rows for cell in row.cells):
-        page.prose(Styled("* The best value in this run. One seed cannot show whether a difference is significant.", "dim"))
+        page.prose(Styled("* The winners, in the measure that decides. One seed cannot show whether a difference is significant.", "dim"))
     if table.note:
         page.prose(Styled(table.note, "dim"))
 

@@ -197,6 +197,15 @@ def one_sided_trade_off(lanes: Lanes, own: list[int], gain: str, other: str, pri
     lost.require_better(min(rivals, key=lambda lane: -lost.measure.better * lost.ranges[lane][0]), own[0])
 
 
+@lane_claim("trade-off: {LANES} has {TEXT}, against {TEXT} for {LANES}, but {TEXT}")
+def split_trade_off(lanes: Lanes, own: list[int], gain: str, other: str, rival: list[int], price: str) -> None:
+    """The rival has that other value, and is better in the price."""
+    won, lost = _require_figure(lanes, own, gain), _require_figure(lanes, own, price)
+    won.require_values(rival, other)
+    won.require_better(own[0], rival[0])
+    lost.require_better(rival[0], own[0])
+
+
 @lane_claim("trade-off: {LANES} has {TEXT}, but {LANES} has {TEXT}")
 def trade_off(lanes: Lanes, first: list[int], cost: str, second: list[int], price: str) -> None:
     """Each is worse than the other in what it is said to have."""

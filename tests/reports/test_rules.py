@@ -43,7 +43,6 @@ def test_requests_lost_to_a_crash_are_not_an_overload():
         ok, failed, pending, sent = (cell.value for cell in row.cells[:4])
         assert ok + failed + pending == sent == 6406
     assert [row.cells[5].text for row in totals.rows] == ["keeps rising", "555 ms"]
-    assert not any(row.cells[1].best for row in totals.rows), "5 failures against 8 are chance"
 
 
 def test_a_comparison_is_undecided_if_one_lane_measured_nothing():

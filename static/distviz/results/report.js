@@ -46,11 +46,15 @@ export function Report({
 }) {
   const lanes = lanesOfReport(report, colours);
   const totals = beside && report.tables.find(({ transposed }) => transposed);
+  // The headline's numbers are in the measures, so they come before the totals.
+  const measures = beside && report.tables.find(({ key }) => key === "measures");
+  const others = report.tables.filter((table) => table !== totals && table !== measures);
   return html`<div class="report">
     <${VerdictCard} report=${report} lanes=${lanes} changeLimit=${changeLimit} />
     ${next}
     <${Findings} report=${report} lanes=${lanes} show=${show} linkOf=${linkOf} />
     ${afterFindings}
+    ${measures && html`<${Tables} tables=${[measures]} lanes=${lanes} />`}
     ${
       beside &&
       html`<div class="report-totals" data-lanes=${lanes.length}>
@@ -58,7 +62,7 @@ export function Report({
         ${beside}
       </div>`
     }
-    <${Tables} tables=${report.tables.filter((table) => table !== totals)} lanes=${lanes} />
+    <${Tables} tables=${others} lanes=${lanes} />
   </div>`;
 }
 

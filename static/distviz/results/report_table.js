@@ -126,7 +126,7 @@ function Cell({ cell: { value, text, best, severity }, column }) {
         class="report-best"
         role="img"
         aria-label=${t("best:")}
-        title=${t("The best value in this row")}
+        title=${t("A winner, in the measure that decides")}
       ></span>`
     }
     ${text}
