@@ -64,7 +64,8 @@ def _write_table(page: Page, result: FixResult) -> None:
     if not (result.tests and result.rows):
         return
     page.section(result.measure.heading)
-    write_cells(page, result.tests, result.rows, result.measure)
+    write = write_turned_cells if result.subject == "diagram" else write_cells  # a diagram has a test for each component and fault
+    write(page, result.tests, result.rows, result.measure)
     slo = f"{result.slo.text}." if result.slo else ""
     locks = f"Keys for --lock: {', '.join(lock.key for lock in result.locks)}." if result.locks and result.fixes else ""
     withheld = [permission.key.replace("_", "-") for permission in result.permissions if not permission.is_chosen]

@@ -4,13 +4,15 @@ import numpy as np
 import pytest
 
 from simulator.answers.fix import balancer, steps
+from simulator.answers.stress.subjects import plan_stress
 from simulator.engine.clock import MS
 from simulator.importers.proxies.read_back import read_back
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.fix.balancer.runs import read_scale
-from simulator.scenarios.fix.tasks import SETUP
+from simulator.scenarios.fix.tasks import SETUP, Task
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.recording import Recording
+from simulator.scenarios.stress.tasks import Limits
 from simulator.systems.load_balancer.remedies import list_remedies
 from simulator.systems.load_balancer.remedies.base import Scale
 from simulator.systems.load_balancer.remedies.retries import repeats_more
@@ -40,6 +42,15 @@ def test_the_rows_are_the_stress_tests_of_the_scenario_and_of_the_fixed_ones(ref
         table = compute(reference.document if row.is_own else reference.fixed(row.key), "none", "hang", "errors", "spike", fault_s=30)
         assert [table.share("own", test.key) for test in table.result.tests] == reference.shares(row.key)
         assert table.row("own").passed == row.passed
+
+
+def test_the_tests_get_all_seeds_of_the_stress_test_and_only_the_checks_fewer():
+    document, limits = pool(70, 5), Limits(seeds=5, cell_requests=50_000)
+    stress, plan = plan_stress(document, {}, {}, limits), steps.plan_fix(document, {}, {}, limits)
+    assert plan["details"]["stress"] == stress["details"]
+    setup = steps.perform_task(document, plan, SETUP, None, {}).result
+    test, check = steps.perform_task(document, plan, Task("confirm", (), (0, len(setup["tests"]) - 1)), setup, {}).result
+    assert len(test["counted"]) == stress["details"]["seeds"] > len(check["counted"])
 
 
 def test_the_search_has_seeds_of_its_own(reference):

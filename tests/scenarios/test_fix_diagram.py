@@ -7,17 +7,18 @@ from typing import NamedTuple
 import numpy as np
 import pytest
 
-from simulator.answers.fix import diagram
+from simulator.answers.fix import diagram, steps
+from simulator.answers.stress import subjects
 from simulator.scenarios import library
 from simulator.scenarios.document import ScenarioDocument, bare, parse
 from simulator.scenarios.fix.request import read_request
-from simulator.scenarios.fix.tasks import Plan, Setup, Task
+from simulator.scenarios.fix.tasks import SETUP, Plan, Setup, Task
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.recording import Recording
+from simulator.scenarios.stress.tasks import SETUP as STRESS_SETUP
 from simulator.scenarios.stress.tasks import Limits
 from tests.bench.fix_diagrams import search_fix
 from tests.quick import outcome
-from tests.scenarios.stressed_diagrams import stress
 from tests.systems.architecture.diagrams import at_rate, clients, constant, link, service
 
 
@@ -69,15 +70,38 @@ def test_every_measurement_agrees_with_an_ordinary_run_of_the_watched_scenario(n
         assert shares == pytest.approx([harmed / counted for harmed, counted in zip(measured["harmed"], measured["counted"], strict=True)])
 
 
-def test_the_goals_include_the_cells_that_the_stress_test_fails_with_its_numbers():
-    prepared, table = prepare_builtin("retry-storm"), stress(builtin("retry-storm"))
-    cells = {f"{test.key}:checkout": table.cell("checkout", test.key) for test in table.result.tests}
-    goals = tuple(key for key, role in prepared.roles.items() if role == "goal")
-    assert set(goals) >= {key for key, cell in cells.items() if cell.state in ("near", "fail")} != set()
-    for key, measured in zip(goals, prepared.measure(tests=goals), strict=True):
-        assert measured["passes"] == (cells[key].state == "pass")
-        assert sum(measured["harmed"]) / sum(measured["counted"]) == pytest.approx(cells[key].values["failed_or_late"].value, rel=0.02)
-    assert not set(prepared.plan["seeds"]["search"]) & set(prepared.plan["seeds"]["confirm"])
+CHAIN = (clients(20), service("web", constant(1), "shop"), service("shop", constant(1), "stock"), service("stock", constant(1)))
+CURVE = {"kind": "clients", "arrivals": {"law": "curve", "points": [[0, 5], [10, 30], [20, 5]]}}
+CRASH = {"at_ns": 5 * 10**9, "kind": "crash", "target": "shop-0"}
+
+
+@pytest.mark.parametrize(
+    ("raw", "choices"),
+    [
+        (scenario(*CHAIN), {}),
+        (scenario(*CHAIN), {"tests": ["all_down"]}),
+        (scenario(CURVE, service("shop", constant(1), instances=2)) | {"actions": [CRASH]}, {"tests": ["none", "own"]}),
+    ],
+)
+def test_the_table_has_every_cell_of_the_stress_test_with_its_numbers(raw, choices):
+    document, limits = parse(raw), Limits(seeds=4)
+    plan = subjects.plan_stress(document, choices, {}, limits)
+    results = {}
+    while tasks := subjects.list_next_tasks(document, plan, results):
+        results |= {task: subjects.perform_task(document, plan, task, results.get(STRESS_SETUP), {}).as_stored() for task in tasks}
+    shown = subjects.describe_stress(document, plan, results)
+    cells = {(test.key, row.key): cell for row in shown.rows for test, cell in zip(shown.tests, row.cells, strict=True) if cell.values}
+
+    plan = steps.plan_fix(document, choices, {}, limits)
+    found = {SETUP: steps.perform_task(document, plan, SETUP, None, {}).as_stored()}
+    found |= {task: steps.perform_task(document, plan, task, found[SETUP], {}).as_stored() for task in steps.find_next_stage(found).tasks}
+    result = steps.describe_fix(document, plan, found)
+    own = {test.key: cell for test, cell in zip(result.tests, result.rows[0].cells, strict=True)}
+    for (test, row), cell in cells.items():
+        same = own[{"none": "none", "own": "own:steady"}.get(test, f"{test}:{row}")]
+        share, expected = same.values["failed_or_late"], cell.values["failed_or_late"]
+        assert (share.value, share.text, same.state == "pass") == (expected.value, expected.text, cell.state == "pass")
+    assert result.seeds == shown.seeds and not set(plan["seeds"]["search"]) & set(plan["seeds"]["confirm"])
 
 
 def test_the_own_test_keeps_a_varying_load_and_the_nemesis():

@@ -50,8 +50,9 @@ def measure(system, task):
     return measured
 
 
-def run(system, menu, load=0.7, outcomes=None, selected=TESTS, **setup):
+def run(system, menu, load=0.7, outcomes=None, selected=TESTS, rest=(), **setup):
     tests = [{"key": key, "role": role if key in selected else "check", "suite_role": role} for key, role in TESTS.items()]
+    tests = [{"key": test["key"], "role": "rest"} if test["key"] in rest else test for test in tests]
     setup |= {"menu": menu, "tests": tests, "objective": {"below_ms": 100, "failure_share": 0.01}, "load": load, "details": {}}
     results = {SETUP: setup}
     while (outcome := search(results)).tasks:
@@ -75,6 +76,24 @@ def test_a_fix_has_only_the_changes_that_a_test_needs():
     outcome = run(two_faults, [item("idle"), item("least"), item("useless"), item("retry"), *ladder(3)])
     assert outcome.settings.candidate == ("least", "retry") and outcome.servers is None
     assert outcome.settings.needs == {"least": ("fails", (2,)), "retry": ("fails", (1,))}
+
+
+def test_a_cell_that_is_not_searched_on_is_still_confirmed_and_counted():
+    outcome = run(two_faults, [item("retry")], rest=["hang"])
+    whole = outcome.evidence.cover_table()
+    assert (whole.goals, whole.list_passed("confirm", outcome.settings.candidate)) == ([0, 1, 2, 3], [0, 1, 3])
+    assert outcome.evidence.find("search", ("retry",), 2) is None
+
+
+def test_harm_in_such_a_cell_withdraws_the_fix():
+    def system(remedies, _phase):
+        return {"crash": FINE if "retry" in remedies else 0.05, "spike": 0.3 if "retry" in remedies else FINE}
+
+    assert run(system, [item("retry")], rest=["spike"]).settings is None
+
+
+def test_such_a_cell_is_searched_on_if_nothing_else_fails():
+    assert run(two_faults, [item("least"), item("retry")], rest=["crash", "hang"]).settings.candidate == ("least", "retry")
 
 
 def test_of_equal_remedies_the_first_on_the_menu_wins():

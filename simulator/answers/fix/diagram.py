@@ -21,7 +21,7 @@ from simulator.reports.units import number
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.diagram.candidates import Changed, apply_candidate, with_all_links
 from simulator.scenarios.fix.diagram.planning import plan_diagram
-from simulator.scenarios.fix.diagram.records import DiagramPlan, DiagramSetup
+from simulator.scenarios.fix.diagram.records import DiagramPlan, DiagramSetup, get_details
 from simulator.scenarios.fix.diagram.trials import Trials
 from simulator.scenarios.fix.request import FixRequest, read_request
 from simulator.scenarios.fix.tasks import Candidate, Task
@@ -57,8 +57,8 @@ def measure(document: ScenarioDocument, plan: DiagramPlan, setup: DiagramSetup, 
     changed = apply_candidate(document, read_request(plan["request"]), findings["observed"], task.candidate)
     if changed is None:
         return Performed(None, 0, 0)
-    tester = Tester(lab, changed.document, plan, findings["stress"], beat)
-    measured = [tester.measure(findings["columns"][test], task.phase) for test in task.tests]
+    tester = Tester(lab, changed.document, plan, findings["stress"], task.phase, beat)
+    measured = [tester.measure(findings["columns"][test]) for test in task.tests]
     return Performed(measured, lab.events, lab.requests)
 
 
@@ -71,7 +71,7 @@ def describe_setup(document: ScenarioDocument, plan: DiagramPlan, setup: Diagram
     assumed = (
         inferred_assumption(config),
         findings["stress"]["rates"] and Phrase(N_("a varying load replaced by its mean, except in your scenario")),
-        layout["stress"]["is_reduced"] and Phrase(N_("shorter faults than usual, to save time")),
+        get_details(layout, "confirm")["is_reduced"] and Phrase(N_("fewer or shorter runs than usual, to save time")),
     )
     return SetupTexts(
         tests=tuple(describe_search_test(layout, column) for column in findings["columns"]),
@@ -103,7 +103,7 @@ def describe_candidate(document: ScenarioDocument, plan: DiagramPlan, setup: Dia
 
 def watch(document: ScenarioDocument, plan: DiagramPlan, setup: DiagramSetup, candidate: Candidate, test: int) -> Watched:
     """See subjects.Subject."""
-    details, findings = plan["details"]["stress"], setup["details"]
+    details, findings = get_details(plan["details"], "confirm"), setup["details"]
     column, request = findings["columns"][test], read_request(plan["request"]).as_stress()
     trial = Trials(_apply(document, plan, setup, candidate).document, request, details, findings["stress"]).build(column)
     overrides = {name: value for name, value in trial.overrides().items() if name != "seed"}

@@ -2,19 +2,20 @@
 
 from collections.abc import Sequence
 from statistics import fmean
+from typing import get_args
 
 from simulator.judges.objective import Objective
 from simulator.reports.stress.components.verdicts import FAULTY, Judged, Loss, judge_cell
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.diagram.candidates import build_menu, list_unlocked
 from simulator.scenarios.fix.diagram.checks import CHECKS
-from simulator.scenarios.fix.diagram.columns import Scouted, choose_cells, list_cells, list_whole_tests
+from simulator.scenarios.fix.diagram.columns import Scouted, choose_cells, list_cells, list_rest, list_whole_tests
 from simulator.scenarios.fix.diagram.observation import Observation, find_target
-from simulator.scenarios.fix.diagram.records import Column, DiagramPlan, DiagramSetup, Findings
+from simulator.scenarios.fix.diagram.records import Column, DiagramPlan, DiagramSetup, Findings, get_details
 from simulator.scenarios.fix.diagram.trials import Trials
 from simulator.scenarios.fix.request import read_request
-from simulator.scenarios.fix.tasks import Flaw, Measured, Phase, SetupTest
-from simulator.scenarios.questions.trials import Lab, Trial
+from simulator.scenarios.fix.tasks import Flaw, Measured, Phase, Role, SetupTest
+from simulator.scenarios.questions.trials import Lab, Trial, get_diagram
 from simulator.scenarios.stress.components import records as stress
 from simulator.scenarios.stress.components.runs import Runner, are_stable
 from simulator.scenarios.stress.suite import NO_FAULT
@@ -22,16 +23,16 @@ from simulator.scenarios.stress.tasks import Beat
 
 
 class Tester:
-    """Runs one diagram in the tests of a plan: the user's, or a candidate. healthy: the stress test's setup of the user's."""
+    """Runs one diagram in one phase of a plan: the user's, or a candidate. healthy: the stress test's setup of the user's."""
 
-    def __init__(self, lab: Lab, document: ScenarioDocument, plan: DiagramPlan, healthy: stress.Setup, beat: Beat) -> None:
-        self._lab, self._plan, self._beat = lab, plan, beat
-        self._details, self._slo = plan["details"]["stress"], Objective.model_validate(healthy["slo"])
+    def __init__(self, lab: Lab, document: ScenarioDocument, plan: DiagramPlan, healthy: stress.Setup, phase: Phase, beat: Beat) -> None:
+        self._lab, self._phase, self._seeds, self._beat = lab, phase, plan["seeds"][phase], beat
+        self._details, self._slo = get_details(plan["details"], phase), Objective.model_validate(healthy["slo"])
         self.trials = Trials(document, read_request(plan["request"]).as_stress(), self._details, healthy)
 
-    def measure(self, column: Column, phase: Phase) -> Measured:
+    def measure(self, column: Column) -> Measured:
         """Following a recovery is expensive, and a run that meets the SLO has nearly always recovered, so only the confirmation does."""
-        judged = self._judge(column, phase, phase == "confirm" and column["role"] != "check")
+        judged = self._judge(column, self._phase == "confirm" and column["role"] != "check")
         runs = judged.record["runs"]
         latencies_ms = [run["p99_ms"] for run in runs if run["stable"] and run["p99_ms"] is not None]
         return Measured(
@@ -42,19 +43,20 @@ class Tester:
             attempts=fmean(run["attempts"] for run in runs),
             p99_ms=fmean(latencies_ms) if latencies_ms and are_stable(runs) else None,
             flaw=_find_flaw(judged),
+            share=judged.share,
         )
 
     def scout(self, column: Column) -> Scouted:
-        """On one seed."""
-        judged = self._judge(column, "screen", False)
+        """What the choice of the goals needs."""
+        judged = self._judge(column, False)
         is_grave = bool(judged.violated or judged.never_recovers or judged.lost)
         found = judged.run["bottleneck"]
         bottleneck = found["component"] if found and found["saturated"] and found["resource"] not in FAULTY else ""
         return Scouted(column, judged.passes, judged.share + is_grave, bottleneck)
 
-    def _judge(self, column: Column, phase: Phase, follows: bool) -> Judged:
+    def _judge(self, column: Column, follows: bool) -> Judged:
         test, baseline = self._details["tests"][column["test"]], self.trials.baseline
-        record = self.trials.run(self._lab, column, self._plan["seeds"][phase], self._beat, follows)
+        record = self.trials.run(self._lab, column, self._seeds, self._beat, follows)
         baseline = baseline | {"cell": record} if test["key"] == NO_FAULT else baseline
         return judge_cell(self._details, column["row"], test, record, baseline, self._slo)
 
@@ -62,21 +64,21 @@ class Tester:
 def find_setup(lab: Lab, plan: DiagramPlan, beat: Beat) -> DiagramSetup:
     """Run the stress test of the user's diagram on a seed of the search, and choose the tests and the menu from it."""
     request, layout = read_request(plan["request"]), plan["details"]
-    healthy = Runner(lab, request.as_stress(), layout["stress"], beat).set_up(finds_capacity=False)
-    tester, whole = Tester(lab, lab.document, plan, healthy, beat), list_whole_tests(layout)
+    healthy = Runner(lab, request.as_stress(), get_details(layout, "confirm"), beat).set_up(finds_capacity=False)
+    tester, whole = Tester(lab, lab.document, plan, healthy, "screen", beat), list_whole_tests(layout)
     observation = Observation(lab, tester.trials.build(next(column for column in whole if column["key"] == NO_FAULT)))
     utilisations = observation.list_utilisations()
     cells = list(list_cells(layout, healthy, utilisations))
     scouted = [tester.scout(column) for column in cells[: layout["scouted"]]]
     wanted = [column for column in whole if column["role"] != "check"]
     chosen, left_out = choose_cells(layout, scouted, needs_goal=not wanted)
-    columns = sorted([*whole, *chosen], key=lambda column: (("first", "goal", "check").index(column["role"]), column["key"] not in CHECKS))
+    columns = [*whole, *chosen, *list_rest(layout, get_diagram(lab.document), cells, [*whole, *chosen])]
+    columns.sort(key=lambda column: (get_args(Role).index(column["role"]), column["key"] not in CHECKS))
     goals = [cell for column in chosen for cell in scouted if cell.column == column and column["role"] == "goal"]
     failed = [(cell, tester.trials.build(cell.column)) for cell in (*map(tester.scout, wanted), *goals) if not cell.passes]
     troubled = _list_troubled(failed, sorted(utilisations, key=lambda name: -utilisations[name]))
     observed = observation.sum_up(troubled, [action for _cell, trial in failed for action in trial.actions])
-    unscouted = sum(column["role"] == "goal" for column in cells[layout["scouted"] :])
-    findings = Findings(stress=healthy, observed=observed, columns=columns, left_out=left_out, unscouted=unscouted)
+    findings = Findings(stress=healthy, observed=observed, columns=columns, left_out=left_out)
     return DiagramSetup(
         menu=build_menu(list_unlocked(lab.document, request, observed), request),
         tests=[SetupTest(key=column["key"], role=column["role"]) for column in columns],

@@ -30,6 +30,7 @@ CHANGES = (N_("{count} change"), N_("{count} changes"))
 OTHER_CHANGES = (N_("{count} other change"), N_("{count} other changes"))
 BASIS = N_("Each cell pools {count} runs; all rows get the same requests.")
 FEW_RUNS = N_("Your setup has {count} runs in each cell. A fix has fewer, and other requests, until it is confirmed.")
+CHECK_RUNS = N_("A further check has at least {count} runs.")
 TITLES = {SETTINGS: N_("{letter}. Settings only"), SERVERS: N_("{letter}. With more servers"), ALTERNATIVE: N_("Alternative")}
 
 
@@ -52,7 +53,7 @@ def describe_search(start: FixResult, outcome: Outcome, texts: SetupTexts, descr
     """start: from `describe_start`."""
     if texts.gap:
         return start if outcome.tasks else _refuse_log(start, texts.gap, texts.warnings)
-    sheet, own = Sheet(outcome.evidence, texts), Entry(OWN, "", ORIGINAL, describe(ORIGINAL), {})
+    sheet, own = Sheet(outcome.evidence.cover_table(), texts), Entry(OWN, "", ORIGINAL, describe(ORIGINAL), {})
     evidence, locks = sheet.evidence, read_request(start.request).locks
     found = [(key, fix) for key, fix in ((SETTINGS, outcome.settings), (SERVERS, outcome.servers)) if fix]
     fixes = [Entry(key, letter, fix.candidate, describe(fix.candidate), fix.needs) for letter, (key, fix) in zip("AB", found, strict=False)]
@@ -75,7 +76,7 @@ def describe_search(start: FixResult, outcome: Outcome, texts: SetupTexts, descr
         alternative=describe_fix(sheet, alternative) if alternative else None,
         slo=texts.slo,
         legend=LEGEND,
-        basis=Phrase(FEW_RUNS if any(entry.needs is None for entry in fixes) else BASIS, count=number(start.seeds)),
+        basis=_state_basis(sheet, fixes, checks, start.seeds),
         locks=(
             *(Choice(kind, title, kind in locks) for kind, title in texts.kinds.items()),
             *(Choice(lock, lock, True) for lock in dict.fromkeys(locks) if lock not in texts.kinds),
@@ -92,6 +93,14 @@ def describe_search(start: FixResult, outcome: Outcome, texts: SetupTexts, descr
     if texts.refusal:
         return _refuse(result, texts)
     return _add_verdict(replace(result, rejected=rejected), sheet, own, fixes, alternative)
+
+
+def _state_basis(sheet: Sheet, fixes: Sequence[Entry], checks: Sequence[int], seeds: int) -> str:
+    if any(entry.needs is None for entry in fixes):
+        return Phrase(FEW_RUNS, count=number(seeds))
+    scores = (sheet.evidence.find("confirm", ORIGINAL, test) for test in checks)
+    fewest = min((len(score.shares) for score in scores if score), default=seeds)
+    return joined(Phrase(BASIS, count=number(seeds)), Phrase(CHECK_RUNS, count=number(fewest)) if fewest < seeds else "")
 
 
 def _build_rows(sheet: Sheet, entries: Sequence[Entry], tests: Sequence[int], best: Entry | None) -> tuple[StressRow, ...]:

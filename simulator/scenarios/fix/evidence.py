@@ -53,7 +53,9 @@ class Score:
     @cached_property
     def share(self) -> float:
         """Of the requests that failed or were late. Without any outcome, nothing was served."""
-        return sum(self.measured["harmed"]) / self.counted if self.counted else 1.0
+        if not self.counted:
+            return 1.0
+        return self.measured.get("share", sum(self.measured["harmed"]) / self.counted)
 
     @property
     def error_share(self) -> float:
@@ -81,15 +83,17 @@ class Score:
 class Evidence:
     """The results by phase, candidate and test. The search is deterministic, so it asks for the same ones each time.
 
+    goals, checks: what the search runs. rest: see Role. table: the cells of the user's stress test.
     losses: a cache for loss.py, which may come from earlier stages of the same search.
     """
 
     def __init__(self, results: Results, losses: Losses | None = None) -> None:
         self.setup = get_setup(results)
         self.objective = Objective.model_validate(self.setup["objective"])
-        self.tests = range(len(self.setup["tests"]))
-        self.goals = [test for test in self.tests if self.setup["tests"][test]["role"] != "check"]
-        self.checks = [test for test in self.tests if test not in self.goals]
+        self.goals = self._list_tests("first", "goal")
+        self.checks = self._list_tests("guard", "check")
+        self.rest = self._list_tests("rest")
+        self.table = self._list_tests("first", "goal", "guard", "rest")
         self.losses = {} if losses is None else losses
         self._invalid = {task.candidate for task, result in results.items() if result is None}
         self._scores = {
@@ -99,12 +103,26 @@ class Evidence:
             for test, measured in zip(task.tests, cast(list[Measured], result), strict=True)
         }
 
+    @property
+    def tests(self) -> list[int]:
+        """The goals and the checks."""
+        return sorted([*self.goals, *self.checks])
+
+    def add_goals(self, tests: Iterable[int]) -> "Evidence":
+        """The same measurements, with these tests as further goals."""
+        wider = copy(self)
+        wider.goals = sorted({*self.goals, *tests})
+        wider.checks = [test for test in self.checks if test not in wider.goals]
+        wider.rest = [test for test in self.rest if test not in wider.goals]
+        return wider
+
+    def cover_table(self) -> "Evidence":
+        """The same measurements, with every cell of the user's stress test as a goal. Every verdict is about these."""
+        return self.add_goals(self.table)
+
     def widen(self) -> "Evidence":
         """The same measurements, with the goals that the search has if the user selects no tests."""
-        whole = copy(self)
-        whole.goals = [test for test in self.tests if self.is_in_suite(test)]
-        whole.checks = [test for test in self.tests if not self.is_in_suite(test)]
-        return whole
+        return self.add_goals(test for test in self.tests if self.is_in_suite(test))
 
     def require(self, phase: Phase, candidates: Iterable[Candidate], tests: Sequence[int]) -> list[Candidate]:
         """Those of `candidates` whose remedies go together. Raises Pending until all have been measured in `tests`."""
@@ -132,7 +150,7 @@ class Evidence:
 
     def is_in_suite(self, test: int) -> bool:
         """Whether it is a goal, or would be one if the user had not left it out."""
-        return self._find_suite_role(test) != "check"
+        return self._find_suite_role(test) in ("first", "goal")
 
     def list_states(self, candidate: Candidate) -> list[Candidate]:
         """What the user can end up with: the candidate, and if its servers are added by hand, its settings alone."""
@@ -146,6 +164,9 @@ class Evidence:
     def count_candidates(self) -> int:
         """Those that have been simulated, without the user's setup."""
         return len({candidate for _phase, candidate, _test in self._scores} - {ORIGINAL})
+
+    def _list_tests(self, *roles: Role) -> list[int]:
+        return [test for test, planned in enumerate(self.setup["tests"]) if planned["role"] in roles]
 
     def _find_suite_role(self, test: int) -> Role:
         planned = self.setup["tests"][test]

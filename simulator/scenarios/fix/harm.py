@@ -42,7 +42,8 @@ def find_harm(evidence: Evidence, phase: Phase, candidate: Candidate, test: int)
         if new > old + allowed + STANDARD_ERRORS * _estimate_error(before, max(old, allowed), count):
             return Harm(test, kind, old, new)
     # The search's few seeds cannot decide a narrow verdict, and a check need not meet the SLO.
-    is_decisive = bool(after.measured.get("flaw")) or (phase == "confirm" and evidence.is_in_suite(test))
+    has_verdict = evidence.is_in_suite(test) or test in evidence.table
+    is_decisive = bool(after.measured.get("flaw")) or (phase == "confirm" and has_verdict)
     return Harm(test, "verdict", before.share, after.share) if is_decisive and before.passes and not after.passes else None
 
 
@@ -54,8 +55,11 @@ def require_harm(evidence: Evidence, phase: Phase, candidate: Candidate, tests: 
 
 
 def require_any_harm(evidence: Evidence, phase: Phase, candidate: Candidate) -> list[Harm]:
-    """Empty if it makes nothing worse. The checks are not run if a goal already shows harm."""
-    return require_harm(evidence, phase, candidate, evidence.goals) or require_harm(evidence, phase, candidate, evidence.checks)
+    """Empty if it makes nothing worse. Once a group of tests shows harm, the later ones are not run."""
+    for tests in (evidence.goals, evidence.checks, evidence.rest if phase == "confirm" else []):
+        if harms := require_harm(evidence, phase, candidate, tests):
+            return harms
+    return []
 
 
 def _list_shares(evidence: Evidence, before: Score, after: Score) -> Iterator[tuple[HarmKind, float, float, int, float]]:

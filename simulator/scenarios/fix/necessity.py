@@ -50,14 +50,15 @@ def prune(evidence: Evidence, candidate: Candidate) -> tuple[Candidate, Suspects
 
 def confirm(evidence: Evidence, candidate: Candidate, suspects: Suspects) -> tuple[Candidate, dict[str, Need]]:
     """`candidate` without what the fresh seeds do not need, and why it has each remaining change."""
-    evidence.require("confirm", [ORIGINAL, candidate], evidence.tests)
+    whole = evidence.cover_table()
+    whole.require("confirm", [ORIGINAL, candidate], whole.tests)
     lesser, needs = _measure_lesser(evidence, "confirm", candidate, suspects), {}
     for key in candidate:
         other = remove(candidate, key)
         need = _find_need(evidence, "confirm", candidate, other, suspects[key]) if key in lesser else Need("invalid")
         if need is None:  # the suspects were the wrong tests, or there is no need
-            evidence.require("confirm", [other], evidence.tests)
-            need = _find_need(evidence, "confirm", candidate, other, evidence.tests)
+            whole.require("confirm", [other], whole.tests)
+            need = _find_need(whole, "confirm", candidate, other, whole.tests)
         if need is None:
             return confirm(evidence, other, suspects)
         needs[key] = need

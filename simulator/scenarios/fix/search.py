@@ -74,7 +74,10 @@ class _Search:
 
     def run(self) -> None:
         evidence = self._evidence
-        evidence.require("confirm", [ORIGINAL], evidence.goals)
+        evidence.require("confirm", [ORIGINAL], evidence.table)
+        if self._passes_all(ORIGINAL):  # the goals were chosen on one seed, which can miss a failure
+            failed = [test for test in evidence.table if not evidence.get("confirm", ORIGINAL, test).passes]
+            evidence = self._evidence = evidence.add_goals(failed)
         if self._passes_all(ORIGINAL) or not evidence.setup["menu"]:
             return
         self._find_fixes()
@@ -188,7 +191,7 @@ class _Search:
 
     def _drop_needless_servers(self) -> None:
         """Servers cost money, so they have to pass more tests, or one that is certain to happen."""
-        evidence, outcome = self._evidence, self._outcome
+        evidence, outcome = self._evidence.cover_table(), self._outcome
         if outcome.servers is None:
             return
         with_them, without = (evidence.list_passed("confirm", row) for row in (outcome.servers.candidate, self._cheapest))

@@ -13,8 +13,11 @@ Candidate = tuple[str, ...]
 Phase = Literal["setup", "screen", "search", "confirm", "conclusion"]
 """screen: one seed, and perhaps shorter runs, to rank many candidates. search: a few more seeds. confirm: the seeds of the table."""
 
-Role = Literal["first", "goal", "check"]
-"""first: the usual load or the scenario's own faults, which matter most. goal: another test to pass. check: it must not get worse."""
+Role = Literal["first", "goal", "guard", "rest", "check"]
+"""first: the usual load or the scenario's own faults, which matter most. goal: another test to pass. check: it must not get worse.
+
+guard, rest: the other cells of the user's stress test. The search treats a guard as a check, and runs the rest only to confirm a fix.
+"""
 
 Flaw = Literal["", "unstable", "no_recovery", "violation", "single_point", "messages", "hanging"]
 """What fails a test, however few requests fail or are late. messages: some are lost or overdue. hanging: users wait for ever."""
@@ -104,6 +107,7 @@ class Measured(TypedDict):
 
     passes: by the rule of the stress test, for all seeds together. attempts: the calls to servers for each request, retries included.
     unrepeatable: [counted, harmed] of the requests that must not be repeated, over all seeds. Missing if they fare like the others.
+    share: the number in the stress test's cell, where that does not pool the seeds.
     """
 
     counted: list[int]
@@ -113,6 +117,7 @@ class Measured(TypedDict):
     attempts: float
     p99_ms: float | None
     flaw: NotRequired[Flaw]
+    share: NotRequired[float]
     unrepeatable: NotRequired[list[int]]
 
 

@@ -16,6 +16,9 @@ from simulator.scenarios.stress.components import suite
 from simulator.scenarios.stress.suite import OWN
 
 MAX_NAMED = 4
+NOT_PURSUED = N_("To save time, the search did not look for changes that pass {tests}.")
+NOT_RUN = N_("To save time, the search leaves out other tests that your diagram fails: {tests}. Run the stress test on the fix.")
+"""For a search that an earlier release stored."""
 CELL_TITLES = {
     suite.ONE_DOWN: N_("{name}: one down"),
     suite.ALL_DOWN: N_("{name}: all down"),
@@ -36,24 +39,23 @@ def describe_search_test(layout: Layout, column: Column) -> StressTest:
     test = layout["stress"]["tests"][column["test"]]
     if test["key"] in checks.CHECKS:
         return describe_test(checks.CHECKS[test["key"]], {}, CHECK_DETAILS.get(test["key"], ""))
-    if test["key"] == OWN:
+    if column["key"] == OWN:
         reason = N_("The scenario as it is: with its load, its actions and its nemesis.")
         return StressTest(OWN, Phrase(N_("Your scenario")), reason=Phrase(reason))
     described = describe_column(test, suite.SUITE)
     if test["key"] not in CELL_TITLES or test["actions"]:
-        return described
+        return replace(described, key=column["key"])
     title = Phrase(CELL_TITLES[test["key"]], name=layout["stress"]["rows"][column["row"]]["name"])
     return replace(described, key=column["key"], title=title, params=())
 
 
 def list_omissions(layout: Layout, findings: Findings) -> Iterator[str]:
-    """Sentences on the tests of the stress test that the search says nothing about."""
+    """Sentences on the tests of the stress test that the search did not try to pass."""
     if left_out := findings["left_out"]:
         titles: list[str] = [quoted(describe_search_test(layout, column).title) for column in left_out[:MAX_NAMED]]
         titles += [Phrase(N_("{count} more"), count=len(left_out) - MAX_NAMED)] if left_out[MAX_NAMED:] else []
-        sentence = N_("To save time, the search leaves out other tests that your diagram fails: {tests}. Run the stress test on the fix.")
-        yield Phrase(sentence, tests=listed(titles))
-    if findings["unscouted"]:
+        yield Phrase(NOT_PURSUED if "table" in layout else NOT_RUN, tests=listed(titles))
+    if findings.get("unscouted"):
         forms = (
             N_("To save time, {count} test of a less busy component was not run."),
             N_("To save time, {count} tests of less busy components were not run."),

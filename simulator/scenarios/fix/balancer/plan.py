@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from math import ceil, floor
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.fix.balancer.checks import build_condition, choose_frame, is_check
@@ -18,20 +18,24 @@ from simulator.scenarios.stress.suite import PlannedTest
 from simulator.scenarios.stress.tasks import Limits
 from simulator.systems.load_balancer.remedies.base import KINDS
 
-RUNS, CONFIRMED_CELLS = {"screen": 300, "search": 400}, 45
+RUNS, CONFIRMED_TESTS, CONFIRMED_CHECKS = {"screen": 300, "search": 400}, 21, 24
 """What a search usually takes: the runs of the first two phases, and the cells of the last."""
 SHARES = {"screen": 1 / 200, "search": 1 / 75, "confirm": 1 / 16}
 """The requests of a candidate in one test, as a share of those in a cell of a stress test, which has far fewer cells."""
 LATE_LIMITS = {"screen": 9, "search": 15}
 """A shortened fault still lasts this many late limits, and seconds. Otherwise no check or timeout would have the time to act."""
-MAX_SEARCH_SEEDS, MIN_CONFIRM_SEEDS = 3, 3
+MAX_SEARCH_SEEDS, MIN_CHECK_SEEDS = 3, 3
 
 
 class Details(TypedDict):
-    """stress: those of the stress test, with the seeds that confirm. fault_s: how long a fault lasts in each phase."""
+    """stress: those of the stress test, whose seeds confirm a fix. fault_s: how long a fault lasts in each phase.
+
+    check_seeds: how many of these seeds a check gets. No stress test shows it, so it may have fewer.
+    """
 
     stress: stress_plan.Details
     fault_s: dict[str, float]
+    check_seeds: NotRequired[int]  # not in the plans of earlier releases
 
 
 BalancerPlan = PlanOf[Details]
@@ -44,19 +48,20 @@ def plan_search(
     check_locks(request.locks, KINDS, document.options)
     details, run_requests = tested["details"], max(1.0, suite["requests"] / suite["runs"])
     fault_s, affordable = details["fault_s"], {phase: share * limits.cell_requests / run_requests for phase, share in SHARES.items()}
-    seeds = request.seeds or min(details["seeds"], max(MIN_CONFIRM_SEEDS, floor(affordable["confirm"])))
+    check_seeds = request.seeds or min(details["seeds"], max(MIN_CHECK_SEEDS, floor(affordable["confirm"])))
+    confirming_runs = CONFIRMED_TESTS * details["seeds"] + CONFIRMED_CHECKS * check_seeds
     faults_s = {phase: _shorten(document, details, affordable[phase], least) for phase, least in LATE_LIMITS.items()}
     # Small runs are noisy and cheap, so they get more seeds. One that could not be shortened enough has little noise.
     is_large = affordable["search"] < faults_s["search"] / fault_s / 2
     searching = 1 if is_large else min(MAX_SEARCH_SEEDS, max(MIN_SEEDS, floor(affordable["search"])))
-    full_runs = CONFIRMED_CELLS * seeds + sum(runs * faults_s[phase] / fault_s for phase, runs in RUNS.items())
-    planned = Details(stress=details | {"seeds": seeds}, fault_s={**faults_s, "confirm": fault_s})
+    full_runs = confirming_runs + sum(runs * faults_s[phase] / fault_s for phase, runs in RUNS.items())
+    planned = Details(stress=details, fault_s={**faults_s, "confirm": fault_s}, check_seeds=check_seeds)
     return BalancerPlan(
         subject="balancer",
         request=request.model_dump(mode="json", exclude_unset=True),
-        runs=CONFIRMED_CELLS * seeds + sum(RUNS.values()),
+        runs=confirming_runs + sum(RUNS.values()),
         requests=full_runs * max(run_requests, tested["requests"] / tested["runs"]),
-        seeds=list_seeds(request, seeds, searching),
+        seeds=list_seeds(request, details["seeds"], searching),
         details=planned,
     )
 

@@ -87,10 +87,13 @@ def measure_test(
 ) -> Measured:
     """document: with the candidate's options. Until a fix is confirmed, a long check is only to reveal large harm, which one seed does."""
     planned = setup["details"]["tests"][test]
-    is_rough = phase != "confirm" and is_check(planned) and planned["key"] not in BRIEF
+    if is_check(planned) and phase == "confirm":
+        seeds = seeds[: details.get("check_seeds")]
+    elif is_check(planned) and planned["key"] not in BRIEF:
+        seeds = seeds[:1]
     scenario = build_scenario(document, details, phase, planned, setup["details"]["pilot"]["victims"])
     is_custom = bool(planned["actions"])  # the user's actions may lack their defaults
-    runs = runner.count(scenario if is_custom else _adopt(document, scenario), seeds[:1] if is_rough else seeds)
+    runs = runner.count(scenario if is_custom else _adopt(document, scenario), seeds)
     cell = runner.add_up(runs)
     measured = Measured(
         counted=cell["counted"],

@@ -7,9 +7,14 @@ from typing import NamedTuple
 from simulator.scenarios.fix.diagram.checks import CHECKS
 from simulator.scenarios.fix.diagram.records import Column, Layout
 from simulator.scenarios.fix.tasks import Role
+from simulator.scenarios.questions import edits
+from simulator.scenarios.questions.trials import is_steady
 from simulator.scenarios.stress.components.records import SYSTEM_ROW, Setup
 from simulator.scenarios.stress.components.runs import has_cell
 from simulator.scenarios.stress.suite import NO_FAULT, OWN
+from simulator.systems.architecture.config import Config
+
+OWN_STEADY = f"{OWN}:steady"
 
 
 class Scouted(NamedTuple):
@@ -42,20 +47,36 @@ def list_cells(layout: Layout, setup: Setup, utilisations: Mapping[str, float]) 
     whole = {column["test"] for column in list_whole_tests(layout)}
     for role in ("goal", "check"):
         tests = [index for index, test in enumerate(details["tests"]) if (test["key"] in layout["selected"]) == (role == "goal")]
-        for row, test in ((row, test) for row in rows for test in tests if test not in whole and has_cell(details, setup, row, test)):
+        # Which cells a stress test has depends on its tests.
+        shown = details | {"tests": [details["tests"][test] for test in tests]} if role == "goal" else details
+        cells = [(row, test) for row in rows for test in tests if test not in whole]
+        for row, test in cells:
+            if not has_cell(shown, setup, row, shown["tests"].index(details["tests"][test])):
+                continue
             key = f"{details['tests'][test]['key']}:{details['rows'][row]['name']}"
             yield Column(key=key, role="goal" if role == "goal" else "check", row=row, test=test)
 
 
 def choose_cells(layout: Layout, cells: Sequence[Scouted], needs_goal: bool) -> tuple[list[Column], list[Column]]:
-    """(the columns, the cells that fail but are left out). needs_goal: there is no other test to pass."""
+    """(the columns to search on, the cells that fail but are no goal). needs_goal: there is no other test to pass."""
     ranked = _rank(cells)
     selected = [cell for cell in ranked if cell.column["role"] == "goal"]
     failing = [cell.column for cell in selected if not cell.passes]
     goals = (failing or [cell.column for cell in selected if needs_goal])[: layout["goals"]]
     others = [cell.column for cell in ranked if cell.column not in goals and (cell.passes or cell.column["role"] == "check")]
     spare = layout["spare_checks"] + (layout["goals"] - len(goals)) // 2
-    return [*goals, *(column | {"role": "check"} for column in others[:spare])], failing[layout["goals"] :]
+    checks = [column | {"role": "guard"} if column["role"] == "goal" else column for column in others[:spare]]
+    return [*goals, *checks], failing[layout["goals"] :]
+
+
+def list_rest(layout: Layout, config: Config, cells: Sequence[Column], searched: Sequence[Column]) -> list[Column]:
+    """The cells of the user's stress test that are not searched on. Its test of their own faults may differ from the scenario itself."""
+    taken = {column["key"] for column in searched}
+    rest = [column for column in cells if column["role"] == "goal" and column["key"] not in taken]
+    if config.nemesis.rate_per_s or not is_steady(config) or edits.autoscales(config):
+        own = [column for column in searched if column["key"] == OWN and column["role"] == "first"]
+        rest += [column | {"key": OWN_STEADY} for column in own if layout["stress"]["tests"][column["test"]]["actions"]]
+    return [column | {"role": "rest"} for column in sorted(rest, key=lambda column: (column["row"], column["test"]))]
 
 
 def _rank(cells: Sequence[Scouted]) -> list[Scouted]:

@@ -1,8 +1,8 @@
 """What the search for a diagram's fix stores in its plan and its setup. All of it is plain JSON."""
 
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
-from simulator.scenarios.fix.tasks import PlanOf, Role, SetupOf
+from simulator.scenarios.fix.tasks import Phase, PlanOf, Role, SetupOf
 from simulator.scenarios.stress.components import records as stress
 from simulator.systems.architecture.remedies.observed import Observed
 
@@ -11,7 +11,7 @@ class Layout(TypedDict):
     """The details of the plan. stress: its rows and tests, with the checks after those of the suite, and the seeds of the search.
 
     selected: the keys of the tests to pass. goals, spare_checks: for how many cells of the stress test there is time in each role.
-    scouted: how many cells are run to choose these.
+    scouted: how many cells are run to choose these. table: the same tests with the seeds and times of the stress test, to confirm a fix.
     """
 
     stress: stress.Details
@@ -19,6 +19,7 @@ class Layout(TypedDict):
     goals: int
     spare_checks: int
     scouted: int
+    table: NotRequired[stress.Details]  # not in the plans of earlier releases
 
 
 class Column(TypedDict):
@@ -31,14 +32,22 @@ class Column(TypedDict):
 
 
 class Findings(TypedDict):
-    """The details of the setup. left_out: the selected cells that fail but are no column. unscouted: how many were not even run."""
+    """The details of the setup. left_out: the selected cells that failed on one seed, but are no goal.
+
+    unscouted: only from earlier releases, which did not run every cell: how many they left out.
+    """
 
     stress: stress.Setup
     observed: Observed
     columns: list[Column]
     left_out: list[Column]
-    unscouted: int
+    unscouted: NotRequired[int]
 
 
 DiagramPlan = PlanOf[Layout]
 DiagramSetup = SetupOf[Findings]
+
+
+def get_details(layout: Layout, phase: Phase) -> stress.Details:
+    """The tests with the times that they have in a phase."""
+    return layout.get("table", layout["stress"]) if phase == "confirm" else layout["stress"]

@@ -30,7 +30,7 @@ class Trials:
         test = self._details["tests"][column["test"]]
         if test["key"] in CHECKS:
             return add_check(settle(self._steady, self.baseline["busy_cores"], test["timing"]), test)
-        if test["key"] != OWN:
+        if column["key"] != OWN:
             return build_cell_trial(self._document, self._request, self._details, self._setup, Task(column["row"], column["test"]))
         # Unlike the stress test, it keeps a varying load, the nemesis, and the instances that an autoscaler starts with.
         config = edits.with_load(get_diagram(self._document), self._request.load)
