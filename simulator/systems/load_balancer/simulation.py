@@ -260,7 +260,7 @@ class LoadBalancer:
     def columns(self, table: str, rows: np.ndarray) -> dict[str, list]:
         """Requests with their times in ns (None: not reached), the server's id or None, and how they ended."""
         assert table == "requests"
-        return export.columns(rows)
+        return export.columns(rows, self.warm_ns)
 
     def unfinished(self, table: str) -> np.ndarray:
         """The requests in the system, by number: int64[n, 13]."""
