@@ -185,6 +185,12 @@ CASES = {
         "failed",
         r"Blocked: 3 participants are in doubt and hold their locks; coordinator-0 is down\.",
     ),
+    "in doubt": (
+        "commit-crash-all-voted-yes",
+        2.75,
+        "unknown",
+        r"Degraded: 3 participants are in doubt and hold their locks; coordinator-0 is down\.",
+    ),
     "last consumer": (
         log(30, {}, *crash(8, "consumer-0")),
         25,

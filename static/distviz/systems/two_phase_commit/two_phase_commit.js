@@ -6,10 +6,12 @@ import { DEGRADED, OUTAGE, finding, named } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { reachable } from "../consensus/quorum.js";
 import { TRANSACTIONS } from "../consensus/transactions.js";
+import { doubtsOf } from "./transactions.js";
 
 export { Picture } from "./picture.js";
 
 /**
+ * Participants in doubt are named as soon as a fault keeps the decision from them.
  * Blocked: in doubt for far longer than a transaction takes, or, in 2PC, without its coordinator
  * after asking the other participants has had time to help. 3PC and Paxos Commit decide without
  * the coordinator.
@@ -22,37 +24,38 @@ function findings({
   faults,
 }) {
   const asking_ns = Math.min(latency_limit_ns, 1.5e6 * config.doubt_timeout_ms);
-  const isBlocked = (node) =>
-    Object.entries(node.fields.in_doubt ?? {}).some(([txn, since_ns]) => {
-      const age_ns = t_ns + node.skew_ms * 1e6 - since_ns;
-      const alone = !reachable(node, nodes, cut).some(
-        ({ id }) => id === node.fields.branches[txn]?.coordinator,
-      );
-      return (
-        age_ns >= asking_ns + (alone && config.protocol.name === "two_phase" ? 0 : latency_limit_ns)
-      );
-    });
-  const blocked = nodes.filter((node) => node.state === "up" && isBlocked(node));
-  if (!blocked.length) return [...service, ...faults];
-  blocked.push(...nodes.filter((node) => node.state === "paused" && isBlocked(node)));
-  const who =
-    blocked.length > 2
-      ? t("{count} participants", { count: number(blocked.length) })
-      : named(blocked);
+  const isAlone = ({ node, coordinator }) =>
+    !reachable(node, nodes, cut).some(({ id }) => id === coordinator);
+  const isBlocked = (doubt) => {
+    const isHopeless = isAlone(doubt) && config.protocol.name === "two_phase";
+    return doubt.age_ns >= asking_ns + (isHopeless ? 0 : latency_limit_ns);
+  };
+  const isHeldUp = (doubt) => isAlone(doubt) || (doubt.overdue && faults.length > 0);
+  const participants = nodes.filter(({ fields }) => fields.in_doubt);
+  const having = (state, fits) =>
+    participants.filter((node) => node.state === state && doubtsOf(node, t_ns, config).some(fits));
+  const blocked = having("up", isBlocked);
+  if (!blocked.length) {
+    const heldUp = having("up", isHeldUp);
+    return [heldUp.length > 0 && finding(DEGRADED, inDoubt(heldUp)), ...service, ...faults];
+  }
   return [
-    finding(
-      OUTAGE,
-      tn(
-        "{nodes} is in doubt and holds its locks",
-        "{nodes} are in doubt and hold their locks",
-        blocked.length,
-        { nodes: who },
-      ),
-      { label: t("Blocked") },
-    ),
+    finding(OUTAGE, inDoubt([...blocked, ...having("paused", isBlocked)]), { label: t("Blocked") }),
     ...service.filter(({ level }) => level > DEGRADED),
     ...faults,
   ];
+}
+
+function inDoubt(participants) {
+  const count = participants.length;
+  const nodes =
+    count > 2 ? t("{count} participants", { count: number(count) }) : named(participants);
+  return tn(
+    "{nodes} is in doubt and holds its locks",
+    "{nodes} are in doubt and hold their locks",
+    count,
+    { nodes },
+  );
 }
 
 /** See stage/adapters.js. */
