@@ -10,7 +10,7 @@ from simulator.reports.experiment_grid import Claim, Grid
 from simulator.reports.experiment_latency import latency_claims
 from simulator.reports.experiment_metrics import describe_mean, metric_claims
 from simulator.reports.experiment_ranking import claims_by, ranking_claims
-from simulator.reports.experiment_sizing import lost_servers, sizing_claims
+from simulator.reports.experiment_sizing import list_sizing_assumptions, sizing_claims
 from simulator.reports.experiment_standings import Criterion, Line, list_criteria, list_metrics, main_position, rank_lines
 from simulator.reports.experiment_tables import experiment_tables
 from simulator.reports.headline import headline
@@ -122,7 +122,7 @@ def _assumptions(grid: Grid) -> tuple[list[str], list[assumptions.Fault]]:
     general = assumptions.conditions(result)
     if result.declared.has_unknown_limits(grid.document.options, result.origin):
         general.append(Phrase(assumptions.AMPLE_LIMITS))
-    return [*dict.fromkeys(general), *lost_servers(grid)], _list_shared_faults(grid)
+    return [*dict.fromkeys(general), *list_sizing_assumptions(grid)], _list_shared_faults(grid)
 
 
 def _list_shared_faults(grid: Grid) -> list[assumptions.Fault]:

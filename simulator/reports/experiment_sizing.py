@@ -16,11 +16,13 @@ NONE_PROVEN = N_("no tested value was shown to meet the SLO: the result for {val
 TOTAL = N_("This counts only server group {group}. With the other groups, the total is {total} (now: {today}).")
 
 
-def lost_servers(grid: Grid) -> list[str]:
-    """The assumption of a sizing with failed servers."""
+def list_sizing_assumptions(grid: Grid) -> list[str]:
+    """The load that a number of servers is sized for, and those of them that are down."""
     target = grid.plan["sizing"]
+    if not target or target.get("largest"):
+        return []
     forms = N_("one of the {what} down"), N_("{count} of the {what} down")
-    return [counted(target["lost"], forms, what=_sized(grid, target))] if target and target["lost"] else []
+    return [*_describe_load(grid), *([counted(target["lost"], forms, what=_sized(grid, target))] if target["lost"] else [])]
 
 
 def sizing_claims(grid: Grid, target: SizingTarget) -> Iterator[Claim]:
@@ -44,6 +46,16 @@ def sizing_claims(grid: Grid, target: SizingTarget) -> Iterator[Claim]:
 def size_sentence(target: SizingTarget, size: Size) -> str:
     """What has been found for one combination of the axes' values."""
     return joined(sentence(_result(target, size)), _notes(target, size))
+
+
+def _describe_load(grid: Grid) -> Iterator[str]:
+    """As it was measured at the answers, or else at every tested size. A recording or a closed loop states no rate."""
+    answers = [(list(size["at"]), size["servers"]) for size in grid.sizes]
+    cells = [cell for cell in grid.cells if (list(cell.at), cell.servers) in answers] or grid.cells
+    if rates := [offered["mean"] for cell in cells if (offered := cell.latency.get("offered_per_s"))]:
+        least, most = number(min(rates), 2), number(max(rates), 2)
+        rate = least if least == most else Phrase(N_("{least} to {most}"), least=least, most=most)
+        yield Phrase(N_("a mean load of about {rate} requests per second"), rate=rate)
 
 
 def _describe_goal(target: SizingTarget) -> Phrase:

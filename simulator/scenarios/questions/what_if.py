@@ -50,7 +50,7 @@ def slower(lab: Lab, trial: Trial, name: str) -> Answer:
 
 
 def down(lab: Lab, trial: Trial, name: str) -> Answer:
-    """The effect of losing all instances of a component, and of losing one if it has several."""
+    """The effect of losing all instances of a component, and of losing the one that hurts most if it has several."""
     now = tested(lab, trial)
     trial, ids = trial.with_config(now.trial.config), edits.instances(edits.component(now.trial.config, name))
     crashed = {action.target for action in trial.actions if action.kind == "crash"}
@@ -62,7 +62,8 @@ def down(lab: Lab, trial: Trial, name: str) -> Answer:
         return answer
     answer = _compared(lab, DOWN, name, now, tested(lab, _crashed(trial, running)), Phrase(N_("All down") if ids[1:] else N_("Down")))
     if len(running) > 1:
-        single = tested(lab, _crashed(trial, running[:1]))
+        critical = now.measured.critical[name]
+        single = tested(lab, _crashed(trial, [critical if critical in running else running[0]]))
         answer["cases"].insert(1, single.case(Phrase(N_("One down"))))
         answer["notes"].append(Phrase(ONE_DOWN[single.measured.meets_slo], count=len(running)))
         if answer["result"]["kind"] == "failing":  # no limit or service time changes that

@@ -15,7 +15,6 @@ from simulator.systems.architecture.bottlenecks.diagnosis import describe, diagn
 from simulator.systems.architecture.bottlenecks.usage import Snapshot, snapshot
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.invariants import INVARIANTS, violations
-from simulator.systems.architecture.kernel.layout import nodes_of
 from simulator.systems.architecture.probe import Limiter, Probe
 from simulator.systems.architecture.results.backlog import current_backlog
 from simulator.systems.architecture.results.verdicts import Requests, assess, hanging_users, message_results, unanswered
@@ -73,16 +72,6 @@ class FaultProbe(Probe):
             self._advance(self._end_ns, self.accepts)
         assert self.totals, "they are taken at the end"
         return self.totals
-
-    def find_critical_instances(self) -> dict[str, str]:
-        """By component, the instance whose loss hurts most: the primary of a database, or else the one that has responded most often."""
-        state, found = self._run.state, {}
-        for number, part in enumerate(self._run.config.parts):
-            nodes = nodes_of(state, number)
-            initial = state.nodes["responses"][nodes][: getattr(part, "instances", 1)]
-            index = int(state.components[number].leader) - nodes.start if part.kind == "store" else int(initial.argmax())
-            found[part.name] = f"{part.name}-{index}"
-        return found
 
     def list_idle_components(self) -> list[str]:
         """The components that have received no call since the warm-up, such as one behind a cache that never misses."""

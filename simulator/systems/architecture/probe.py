@@ -16,6 +16,7 @@ from simulator.systems.architecture.bottlenecks.pool_usage import PoolUsage, poo
 from simulator.systems.architecture.bottlenecks.usage import Snapshot, Usage, calls, snapshot
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.facts import ARCHITECTURE
+from simulator.systems.architecture.kernel.layout import nodes_of
 from simulator.systems.architecture.results.backlog import current_backlog
 from simulator.systems.architecture.results.summary import cost_per_h
 from simulator.systems.architecture.results.verdicts import Requests, verdicts
@@ -56,6 +57,7 @@ class Measurement:
     pools: dict[tuple[str, str], PoolUsage] = field(default_factory=dict)  # by the ends of each pooled link
     in_progress: dict[tuple[str, str], float] = field(default_factory=dict)  # the mean calls on each link; see also `Usage.present`
     longest_ms: tuple[float, ...] = ()  # the highest latency of each request type
+    critical: dict[str, str] = field(default_factory=dict)  # see `Probe.find_critical_instances`
 
 
 class Sample(NamedTuple):
@@ -134,6 +136,16 @@ class Probe:
                 before = snapshot(run.state, current_backlog(run.state))
         return self._measurement(before, snapshot(run.state, current_backlog(run.state)))
 
+    def find_critical_instances(self) -> dict[str, str]:
+        """By component, the instance whose loss hurts most: the primary of a database, or else the one that has responded most often."""
+        state, found = self._run.state, {}
+        for number, part in enumerate(self._run.config.parts):
+            nodes = nodes_of(state, number)
+            initial = state.nodes["responses"][nodes][: getattr(part, "instances", 1)]
+            index = int(state.components[number].leader) - nodes.start if part.kind == "store" else int(initial.argmax())
+            found[part.name] = f"{part.name}-{index}"
+        return found
+
     def _measurement(self, before: Snapshot, now: Snapshot) -> Measurement:
         run, nodes = self._run, self._run.state.nodes
         usage, diagnosis = diagnose(run, before, now)
@@ -165,4 +177,5 @@ class Probe:
                 (names[call.source], names[call.target]): call.awaited for call in calls(run.state, run.config.parts, before, now)
             },
             longest_ms=tuple((run.state.request_types["latency_max"] / MS).tolist()),
+            critical=self.find_critical_instances(),
         )

@@ -22,6 +22,7 @@ from simulator.systems.load_balancer.config.ignored import ignored_settings
 from simulator.systems.load_balancer.config.presets import PRESETS
 from simulator.systems.load_balancer.costs import costs
 from simulator.systems.load_balancer.findings import FINDINGS
+from simulator.systems.load_balancer.losses import choose_lost_servers
 from simulator.systems.load_balancer.measures import MEASURES
 from simulator.systems.load_balancer.suspects import list_suspects
 
@@ -44,13 +45,13 @@ def replicate(config: Config, seed: int, order):
 
 
 def losing(config: Config, path: str, count: int) -> list[dict] | None:
-    """Actions that crash the first `count` servers of the group that `path` counts, at time 0; None where it counts none."""
+    """Actions that crash the `count` servers whose loss hurts most, at time 0; None where `path` counts no servers."""
     head, _dot, rest = path.partition(".")
     group, _dot, tail = rest.partition(".")
     if (head, tail) != ("servers", "count") or not group.isdecimal() or int(group) >= len(config.servers):
         return None
-    first = sum(group.count for group in config.servers[: int(group)])
-    return [{"at_ns": 0, "kind": "crash", "target": f"server-{first + number}", "params": {}} for number in range(count)]
+    lost = choose_lost_servers(config, int(group), count)
+    return [{"at_ns": 0, "kind": "crash", "target": f"server-{server}", "params": {}} for server in lost]
 
 
 def settles(config: Config) -> bool:

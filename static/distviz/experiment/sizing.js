@@ -17,7 +17,7 @@ const PERCENTILES = { 0.5: "p50", 0.9: "p90", 0.95: "p95", 0.99: "p99", 0.999: "
 const NODES = {
   percentile: { type: "number", title: t("Percentile"), unit: "", enum: Object.keys(PERCENTILES).map(Number).sort((a, b) => a - b), labels: PERCENTILES, description: t("The fraction of requests that must meet the latency threshold: p99 means 99 %.") },
   below_ms: { type: "number", title: t("Latency threshold"), unit: "ms", exclusiveMinimum: 0, maximum: 86400000, description: t("The latency at the chosen percentile must stay below this threshold.") },
-  lost: { type: "integer", title: t("Failed servers"), unit: "", minimum: 0, maximum: 100, description: t("Number of servers that are down throughout the measurement.") },
+  lost: { type: "integer", title: t("Failed servers"), unit: "", minimum: 0, maximum: 100, description: t("Number of servers that are down throughout the measurement: those of any group whose loss hurts most.") },
   low: { type: "integer", title: t("From"), unit: t("servers"), minimum: 1, maximum: 1000, description: t("The lowest server count to test.") },
   high: { type: "integer", title: t("To"), unit: t("servers"), minimum: 1, maximum: 1000, description: t("The highest server count to test.") },
 };

@@ -62,6 +62,10 @@ function deeds({ data, form, tools }) {
       storeDraft(form, data);
       window.location.assign(`${scenario.experiment_url}&draft=1`);
     }),
+    size: () => ready(t("Opening the experiment"), async () => {
+      storeDraft(form, data);
+      window.location.assign(`${scenario.experiment_url}&draft=1&kind=sizing`);
+    }),
     keep: () => ready(t("Saving"), async ({ signal }) => {
       const { beats, summary } = form.document.value; // the server decides about a stored scenario's story
       const document = { ...submitted(form, data), ...(beats && { beats }), ...(summary && !data.inherited.includes("summary") && { summary }) };
@@ -121,6 +125,7 @@ function Buttons({ data, form, does, tools, save }) {
     <button type="submit" class="button primary" disabled=${!may || Boolean(tools.task)}>${icon("play")}${t("Run")}</button>
     ${data.scenario.compare_url && html`<button type="button" class="button" disabled=${!may} onClick=${does.compare}>${t("Compare…")}</button>`}
     ${data.scenario.experiment_url && html`<button type="button" class="button" disabled=${!may} onClick=${does.experiment} title=${t("Compare many configurations over many seeds, with confidence intervals")}>${t("Experiment…")}</button>`}
+    ${data.scenario.experiment_url && !data.system.studied?.length && html`<button type="button" class="button" disabled=${!may} onClick=${does.size} title=${t("How many servers are needed?")}>${t("Sizing…")}</button>`}
     ${data.scenario.hunt_url && html`<a class="button" href=${huntOf(data, form)} title=${t("Run this scenario with many seeds and random faults to find an invariant violation")}>${t("Hunt…")}</a>`}
     ${data.scenario.mine && !data.scenario.builtin && html`<button type="button" class="button" disabled=${unchanged(form)} onClick=${does.keep}>${t("Save")}</button>`}
     ${data.urls.scenarios && html`<button type="button" class="button" disabled=${!may} onClick=${save}>${t("Save as scenario…")}</button>`}

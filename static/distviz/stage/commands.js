@@ -67,7 +67,7 @@ export function commands(desk, acting) {
   return (desk.local?.commands(offered) ?? offered).map(([key, keys, title, run, reason = ""]) => ({ key, keys, title, run, reason }));
 }
 
-/** The pages that start from what is shown: {configure, experiment, hunt}, each {title, hint, href} if it applies. */
+/** The pages that start from what is shown: {configure, experiment, sizing, hunt}, each {title, hint, href} if it applies. */
 export function pagesOf({ system, scenario, configureUrl, lanes, comparison, reader, challenge, workbench }) {
   const page = (href, title, hint) => (href && !reader ? { title, hint, href } : null);
   const served = (href, title, hint) => (backend.local ? page(href && backend.installation, title, t("Needs an installed distviz")) : page(href, title, hint));
@@ -75,6 +75,7 @@ export function pagesOf({ system, scenario, configureUrl, lanes, comparison, rea
   return {
     configure: page(!challenge && !workbench && form && filledIn(form, lanes.value[0].run, comparison.value, scenario), t("Configure"), t("Change the scenario's options and run it again")),
     experiment: served(system.experiments && `/experiments/new/?run=${lanes.value[0].run.id}`, t("Experiment"), t("Compare configurations over many seeds")),
+    sizing: served(system.experiments && !system.studied?.length && `/experiments/new/?run=${lanes.value[0].run.id}&kind=sizing`, t("Sizing"), t("How many servers are needed?")),
     hunt: served(scenario?.hunt_url, t("Hunt"), t("Search other seeds for violations")),
   };
 }

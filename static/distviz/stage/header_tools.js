@@ -103,7 +103,7 @@ function hasStressButton(desk) {
 
 /** On a small screen, the menu also stands in for the buttons that the head has no room for. */
 function moreCommands(desk, acting) {
-  const { configure, experiment, hunt } = pagesOf(desk);
+  const { configure, experiment, sizing, hunt } = pagesOf(desk);
   const isSmall = matchMedia(SMALL).matches;
   const isFolded = isSmall && !desk.moreControls.value;
   const toggle = (flag) => () => (flag.value = !flag.value);
@@ -124,6 +124,7 @@ function moreCommands(desk, acting) {
     (isFolded || !hasStressButton(desk)) && stressCommand(desk),
     fixCommand(desk),
     experiment,
+    sizing,
     hunt,
     cutAllowed(desk) && {
       title: desk.cutting.value
