@@ -288,7 +288,7 @@ def test_lanes_are_compared_by_readings_not_operations(page, stage):
     expect(page.locator(".verdict-strip")).to_contain_text("0 in “Large”.")
     page.get_by_role("tab", name="Results").click()
     expect(page.locator(".report-verdict")).to_contain_text(re.compile(r"“Large” is better: 0 dropped readings instead of \d+"))
-    expect(page.get_by_role("row", name=re.compile("^Dropped readings")).locator("td:has(.report-best)")).to_have_text("0")
+    expect(page.get_by_role("row", name=re.compile("^Large")).locator("td:has(.report-best)")).to_have_text("0")
 
 
 @pytest.mark.proof
