@@ -109,11 +109,11 @@ def test_a_cell_is_the_scenario_that_its_config_makes(document):
         assert (made.document(), made.options, made.replays()) == (again.document(), again.options, again.replays())
 
 
-def test_lost_servers_are_those_of_the_group_that_is_sized(document):
+def test_lost_servers_are_the_fastest_whichever_group_is_sized(document):
     plan = planned(document, {"kind": "sizing", "sizing": {**SIZING, "low": 3, "servers": "servers.1.count", "lost": 2}})
     made = cell_document(document, plan, (), 7)
     assert made.config["servers"][1]["count"] == 7
-    assert [(action.at_ns, action.kind, action.target) for action in made.actions] == [(0, "crash", "server-4"), (0, "crash", "server-5")]
+    assert [(action.at_ns, action.kind, action.target) for action in made.actions] == [(0, "crash", "server-0"), (0, "crash", "server-1")]
 
 
 def test_what_is_asked_for_is_counted(document):
