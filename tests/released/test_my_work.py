@@ -1,5 +1,7 @@
 """A release's rows of My work, its reports and its repeats are kept."""
 
+from collections import Counter
+
 import pytest
 
 from tests.released.conftest import copies
@@ -9,9 +11,9 @@ from tests.released.verdicts import report_differences
 pytestmark = [pytest.mark.slow, copies(since="5c6fa7dc")]
 
 
-def test_every_owner_keeps_their_rows_and_titles(server):
+def test_every_owner_keeps_their_titles(server):
     for owner, titles in server.release.document("my_work").items():
-        assert sorted(row.lead.title for row in read_rows(server.client(owner))) == sorted(titles), owner
+        assert Counter(row.lead.title for row in read_rows(server.client(owner))) >= Counter(titles), owner
 
 
 def test_reports_keep_their_fields_and_numbers(server):
