@@ -197,3 +197,25 @@ def test_the_stage_reports_a_link_of_another_version_and_full_storage(reader):
     notice.get_by_role("button", name="Close").click()
     expect(notice).to_have_count(0)
     expect(reader.get_by_role("heading", name=MARKUP, level=1)).to_be_visible()
+
+
+def test_runs_that_only_share_a_title_have_their_own_rows(reader):
+    def entry(seed: int, count: int) -> tuple[str, str]:
+        card = {"system": "load_balancer", "config": {"servers": [{"count": count}]}, "duration_s": 1}
+        stored = {"format": "distviz-work/1", "row": "scenario:load_balancer:Pool", "title": "Pool", "touched": seed, "card": card}
+        return f"distviz.work.{link_with(seed=seed)}", json.dumps(stored)
+
+    listing = reader.context.new_page()
+    listing.goto("work.html")
+    listing.evaluate("items => void Object.assign(localStorage, items)", dict([entry(1, 2), entry(2, 2), entry(3, 5)]))
+    listing.reload()
+    expect(listing.locator(".work-toggle")).to_have_text(["1 run", "2 runs"])
+    for rows in (3, 4):
+        reader.goto("new-load_balancer.html")
+        reader.locator("#field-duration_s").fill(str(rows))
+        reader.locator("#form").get_by_role("button", name="Run", exact=True).click()
+        expect(listing.get_by_role("article")).to_have_count(rows)
+    reader.get_by_role("link", name="Configure").click()
+    reader.locator("#field-duration_s").fill("1")
+    reader.locator("#form").get_by_role("button", name="Run", exact=True).click()
+    expect(listing.locator(".work-toggle")).to_have_text(["2 runs", "1 run", "1 run", "2 runs"])

@@ -3,18 +3,23 @@
 import pytest
 
 from simulator.runs import service
+from simulator.runs.models import Run
 from tests.web.conftest import DOCUMENT, who_of
 
 pytestmark = pytest.mark.django_db
 
 
-def test_the_form_of_the_scenario_with_its_title_begins_with_the_run(visitor, scenario_of, client_of, person):
+def test_a_run_returns_to_the_form_that_it_came_from_whatever_its_title(visitor, scenario_of, client_of, person):
     who = who_of(visitor)
-    scenario = scenario_of(who)
-    edited, other = (service.create_run(DOCUMENT | change, who) for change in ({"duration_s": 3}, {"title": "Another"}))
+    _namesake, scenario = scenario_of(who), scenario_of(who)
+    body, page = {"document": DOCUMENT | {"duration_s": 3}}, {"referer": f"/scenarios/{scenario.key}/"}
+    first = Run.objects.get(pk=visitor.post("/api/runs/", body, content_type="application/json", headers=page).json()["id"])
+    service.cancel(first, who)
+    edited = service.branch(first, 1000, {"kind": "crash", "target": "server-0", "params": {}}, who)
+    other = service.create_run(DOCUMENT, who)
     url, blank = (visitor.get(f"/runs/{run.pk}/").context["page_data"]["configure_url"] for run in (edited, other))
     assert (url, blank) == (f"/scenarios/{scenario.key}/?run={edited.pk}", f"/new/load_balancer/?run={other.pk}")
-    assert visitor.get(blank).context["scenario"]["title"] == "Another"
+    assert visitor.get(blank).context["scenario"]["unsaved"]
     data = visitor.get(url).context["page_data"]
     assert (data["edited"]["duration_s"], data["scenario"]["document"]["duration_s"]) == (3, DOCUMENT["duration_s"])
 

@@ -4,6 +4,7 @@ import io
 import uuid
 from copy import deepcopy
 from html import unescape
+from unittest import mock
 
 import pytest
 from django.db import connection
@@ -12,6 +13,7 @@ from django.test.utils import CaptureQueriesContext
 from simulator.rendering.series_colours import series_colours
 from simulator.runs import service
 from simulator.runs.challenges import repository
+from simulator.runs.experiments.stress_results import Opened
 from simulator.runs.models import Challenge, Comparison, Experiment, Recording, Run, Scenario, WorkItem
 from simulator.runs.my_work import changes
 from simulator.runs.runs.worker import execute
@@ -74,7 +76,7 @@ def test_a_scenario_has_one_row_for_everything_made_from_it(visitor, scenario_of
     key = scenario_of(who_of(visitor)).key
     run = post(visitor, "runs", {"scenario": key})
     crash(visitor, crash(visitor, run), "server-2")
-    post(visitor, "runs", {"document": DOCUMENT | {"seed": 8}})
+    post(visitor, "runs", {"document": DOCUMENT | {"seed": 8, "title": "Edited"}}, f"/scenarios/{key}/")
     comparison = post(visitor, "comparisons", {"scenario": key, "lanes": LANES})
     crash(visitor, comparison)
     crash(visitor, comparison["runs"][1])
@@ -86,24 +88,38 @@ def test_a_scenario_has_one_row_for_everything_made_from_it(visitor, scenario_of
     ]
 
 
-@pytest.mark.parametrize("looks_between", [False, True])
-def test_stored_diagrams_are_grouped_by_title_and_components(visitor, looks_between):
-    for document in (
-        diagram("api"),
-        diagram("api", "cart"),
-        diagram("search", "index"),
-        diagram("api", "cart", "pay"),
-        diagram("api", title="My"),
-    ):
-        post(visitor, "runs", {"document": document})
-        if looks_between:
-            rows(visitor)
-    post(visitor, "questions", {"document": diagram("search", "index"), "question": "capacity"})
-    assert listed(visitor) == [
-        ("My system", "diagram", "1 run, 1 question"),
-        ("My", "diagram", "1 run"),
-        ("My system", "diagram", "3 runs"),
-    ]
+@pytest.mark.parametrize("document", [DOCUMENT, diagram("api")], ids=["scenario", "diagram"])
+def test_work_that_only_shares_a_title_is_shared_and_deleted_separately(visitor, document):
+    whole = service.parsed(document).document()
+    Scenario.objects.create(key="built-in", builtin=True, document=whole)
+    saved = [service.save_scenario(whole, who_of(visitor)) for _ in range(2)]
+    sources = [{"scenario": "built-in"}, {"scenario": saved[0].key}, {"document": document}, {"document": document}]
+    runs = [post(visitor, "runs", source)["id"] for source in sources]
+    assert [contents for *_, contents in listed(visitor)] == ["1 run", "1 run", "1 run, 1 saved scenario", "1 run", "1 saved scenario"]
+    first, second = (f"/runs/rows/{row.key}/" for row in rows(visitor)[:2])
+    visitor.patch(first, {"visibility": "public"}, content_type=JSON)
+    visitor.delete(second)
+    remaining = {str(key): visibility for key, visibility in Run.objects.values_list("pk", "visibility")}
+    assert remaining == {runs[0]: "private", runs[1]: "private", runs[3]: "public"} and Scenario.objects.count() == 3
+
+
+def test_each_edit_of_a_built_in_scenario_begins_a_row(visitor):
+    Scenario.objects.create(key="ten", builtin=True, document=service.parsed(DOCUMENT).document())
+    first, _second = (post(visitor, "runs", {"document": DOCUMENT | {"seed": seed}}, "/scenarios/ten/") for seed in (1, 2))
+    post(visitor, "runs", {"document": DOCUMENT | {"seed": 3}}, f"/new/load_balancer/?run={first['id']}")
+    assert [contents for *_, contents in listed(visitor)] == ["2 runs", "1 run"]
+
+
+def test_a_row_opens_the_diagram_and_not_a_cell_of_its_stress_test(visitor):
+    drawn = post(visitor, "runs", {"document": diagram("api")}, "/draw/")
+    stress = post(visitor, "stress-tests", {"run": drawn["id"], "seeds": 2}, drawn["url"])
+    visitor.get(stress["url"])
+    cell = service.create_run(diagram("api") | {"duration_s": 9}, who_of(visitor))
+    with mock.patch("simulator.runs.experiments.stress_results.open_cell", return_value=Opened(cell, 0)):
+        watched = post(visitor, f"stress-tests/{stress['id']}/watch", {"row": "api", "test": "crash"})
+    visitor.get(watched["url"])
+    crash(visitor, {"id": cell.pk}, "api-0", 1)
+    assert [(row.lead.url, row.contents) for row in rows(visitor)] == [(drawn["url"], ["2 runs", "1 branch", "1 stress test"])]
 
 
 def test_a_drawing_keeps_its_row_through_any_edit_and_a_new_one_gets_its_own(visitor):
@@ -280,7 +296,8 @@ def test_work_follows_its_owner(visitor, person, client_of):
 
 
 def test_the_number_of_queries_does_not_grow_with_the_runs(visitor):
-    original = Run.objects.get(pk=post(visitor, "runs", {"document": DOCUMENT})["id"])
+    Scenario.objects.create(key="ten", builtin=True, document=service.parsed(DOCUMENT).document())
+    original = Run.objects.get(pk=post(visitor, "runs", {"scenario": "ten"})["id"])
 
     def queries_with(count: int) -> int:
         copies = [deepcopy(original) for _ in range(count)]

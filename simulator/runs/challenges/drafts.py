@@ -13,7 +13,8 @@ from simulator.runs.challenges.evidence import evidence_of
 from simulator.runs.challenges.repository import save_challenge
 from simulator.runs.challenges.types import Draft
 from simulator.runs.jobs import web_jobs
-from simulator.runs.models import Challenge, Run, Scenario
+from simulator.runs.models import Challenge, Run
+from simulator.runs.my_work.grouping import find_base
 from simulator.scenarios.challenges.document import FORMAT
 from simulator.scenarios.challenges.goal_checks import describe_goal
 from simulator.scenarios.challenges.goals import Goal
@@ -32,7 +33,7 @@ def draft(run: Run, who: Who) -> Draft:
     """The candidate goals, actions and options for a challenge. Raises Mistake (409) if the run has not finished."""
     evidence = evidence_of(run)
     document, facts = evidence.document, evidence.document.facts
-    base, free = _base(run, document)
+    base, free = _base(run, document, who)
     goals: list[Goal] = [*bug_goal(document.config), *web_jobs.call(propose_goals, document, evidence.journal, base)][:MAX_GOALS]
     applied = {action.kind for action in evidence.journal}
     bugs = sorted(facts.twins.items()) if bug_goal(document.config) else []
@@ -60,7 +61,7 @@ def challenge_of(run: Run, who: Who, texts: Mapping[str, object], goals: Sequenc
     if not goals:
         raise Mistake("goals", N_("Choose at least one goal."))
     document = evidence_of(run).document
-    base, free = _base(run, document)
+    base, free = _base(run, document, who)
     solution = {"journal": run.journal, "options": {option.path: value_at(document.config, option.path) for option in free}}
     if document.config.get("faulty", "none") != "none":
         solution["answer"] = document.config["faulty"]
@@ -75,11 +76,10 @@ def challenge_of(run: Run, who: Who, texts: Mapping[str, object], goals: Sequenc
     return save_challenge(content, who, solved_by=run)
 
 
-def _base(run: Run, document: ScenarioDocument) -> tuple[ScenarioDocument, list[EditableOption]]:
+def _base(run: Run, document: ScenarioDocument, who: Who) -> tuple[ScenarioDocument, list[EditableOption]]:
     """The initial setup, and the options that players may change: those in which the run differs from its scenario."""
-    named = Scenario.objects.filter(builtin=True, document__system=document.system, document__title=run.document["title"])
-    original = run.scenario or named.first()
-    if original is None:
+    original = run.scenario or find_base(run, who)
+    if original is None or original.document["system"] != document.system:
         return document, []
     before = parse(original.document).config
     free = editable_options(document.facts, before, document.config)

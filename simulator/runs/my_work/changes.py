@@ -57,7 +57,7 @@ def standing(key: UUID, who: Who) -> Standing:
 def rename(key: UUID, title: object, who: Who) -> UUID:
     """Retitle all results of a row, and its saved scenario. Returns its key from now on.
 
-    A later run of a built-in scenario has the old title, so the row moves out of its way. The row of a saved scenario or a log stays.
+    A later run of a built-in scenario is other work, so the row moves out of its way. The row of a saved scenario or a log stays.
     """
     needs_create(who)
     title, results = checked_title(title), _results(key, who)

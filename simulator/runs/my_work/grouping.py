@@ -1,15 +1,14 @@
 """Decides to which row of My work an object belongs.
 
 A branch, a repeat, a stress test, a search for a fix and a hunt's run follow their origin, like all that the browser creates from an
-object's page (`join`). The rest is grouped by its recording, its scenario or its title.
-Diagrams of the same title must also share half their components.
+object's page (`join`). The rest is grouped by its scenario, challenge or recording, or begins a row. Titles play no part.
 """
 
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
-from functools import cached_property, partial
+from functools import cached_property
 from typing import NamedTuple
 from uuid import NAMESPACE_URL, UUID, uuid4, uuid5
 
@@ -18,33 +17,25 @@ from django.db.models import Q, QuerySet
 
 from simulator.engine.system import find_system
 from simulator.runs.access import Who, mine
-from simulator.runs.models import Comparison, Experiment, Hunt, Recording, Run, Scenario
+from simulator.runs.models import Comparison, Experiment, Hunt, Recording, Run, Scenario, Try
 from simulator.runs.my_work.models import Category, Role, WorkItem
 from simulator.runs.owners.owned import Owned
 from simulator.runs.privacy.private_sources import recording_keys
 from simulator.runs.write_turns import write_turn
-from simulator.scenarios.document_json import ScenarioJson, list_parts
 
 DIAGRAMS = "architecture"
-COMPARED_VERSIONS = 200
-"""How many earlier diagrams a diagram is compared with."""
 
 Key = tuple[str, object]
 """One of models.SUBJECTS, and a primary key."""
 
 
 class Place(NamedTuple):
-    """A row of My work."""
+    """The fields of a WorkItem that those who follow it inherit."""
 
     row: UUID
     category: str
-
-
-class Version(NamedTuple):
-    """What tells whether two diagrams are versions of one drawing."""
-
-    title: str
-    components: frozenset[str]
+    based_on_id: int | None = None
+    is_derived: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,7 +48,6 @@ class _Loose:
     words: str
     origin: Key | None
     place: Place
-    version: Version | None = None
 
 
 def subjects(who: Who) -> dict[str, QuerySet]:
@@ -88,19 +78,29 @@ def group(who: Who) -> None:
             return
 
 
-def join(made: Owned, source: Owned | None, who: Who) -> None:
-    """Put the new object `made` into the row of `source`, from whose page it was created. None: it begins a new diagram."""
-    if made.document["system"] != (source.document["system"] if source else DIAGRAMS) or (source and not who.made(source)):
-        return
-    if getattr(made, "scenario_id", None) not in (None, source and source.scenario_id):
+def join(made: Owned, source: Owned, who: Who) -> None:
+    """Put the new object `made` into the row of `source`, from which it was created."""
+    scenario_id = source.pk if isinstance(source, Scenario) else source.scenario_id
+    if made.document["system"] != source.document["system"] or made.scenario_id not in (None, scenario_id):
         return
     with suppress(DatabaseError):  # `made` exists, so its request must succeed
-        if source and not place_of(source):
-            group(who)
-        if place := place_of(source) if source else Place(uuid4(), Category.DIAGRAM):
+        if place := _place_beside(source, made, who):
+            is_derived = isinstance(source, Experiment | Hunt) and isinstance(made, Run | Comparison)
+            place = place._replace(based_on_id=scenario_id or place.based_on_id, is_derived=is_derived)
             fields = {**place._asdict(), "role": _role(made), "touched": made.created, "words": _words(made)}
             with write_turn():
                 WorkItem.objects.update_or_create(fields, **{made._meta.model_name: made})
+
+
+def find_base(run: Run, who: Who) -> Scenario | None:
+    """The scenario of which the user's `run` is an edit."""
+    if not who.made(run):
+        return None
+    if run.parent_id and not place_of(run):  # a branch inherits it when it is grouped
+        with suppress(DatabaseError):
+            group(who)
+    base: Scenario | None = Scenario.objects.filter(pk__in=item_of(run).values("based_on")).first()
+    return base
 
 
 def retitled(subject: Owned) -> None:
@@ -122,11 +122,6 @@ def place_of(subject: Owned) -> Place | None:
     return next((Place(*found) for found in item_of(subject).values_list(*Place._fields)), None)
 
 
-def translations(title: object) -> list[str]:
-    """A title in each of its languages, English first."""
-    return sorted(title.values(), key=lambda text: text != title.get("en")) if isinstance(title, dict) else [str(title)]
-
-
 def _role(subject: Owned) -> Role:
     if getattr(subject, "branch_at_ns", None) is not None:
         return Role.BRANCH
@@ -146,16 +141,34 @@ def _find_origin(row: Experiment) -> Key | None:
 
 def _words(subject: Owned) -> str:
     """The title of a replay may contain another user's name for the log, so it is searched only once it has been redacted."""
-    return "" if recording_keys(subject) else "\n".join(translations(subject.document["title"])).casefold()
+    title = subject.document["title"]
+    translations = title.values() if isinstance(title, dict) else [title]
+    return "" if recording_keys(subject) else "\n".join(translations).casefold()
 
 
 def _named(category: Category, *identity: object) -> Place:
     return Place(uuid5(NAMESPACE_URL, "distviz:" + "\n".join(map(str, identity))), category)
 
 
-def _version(document: ScenarioJson) -> Version:
-    parts = list_parts(document)
-    return Version(translations(document["title"])[0], frozenset(part["name"] for part in parts if part["kind"] != "clients"))
+def _begin_row(subject: Owned, key: Key) -> Place:
+    """The row of the recording that `subject` replays, or else the row of the object `key`."""
+    system = subject.document["system"]
+    if (facts := find_system(system)) and facts.replays_program:
+        return _named(Category.PROGRAM, *key)
+    if recordings := recording_keys(subject):
+        return _named(Category.LOG, recordings[0])
+    return _named(Category.DIAGRAM if system == DIAGRAMS else Category.SCENARIO, *key)
+
+
+def _place_beside(source: Owned, made: Owned, who: Who) -> Place | None:
+    """A built-in scenario is only a template, so each edit of it begins a row. None: grouping decides."""
+    if isinstance(source, Scenario) and source.builtin:
+        return None if made.scenario_id else _begin_row(made, (made._meta.model_name, made.pk))
+    if not who.made(source):
+        return None
+    if not place_of(source):
+        group(who)
+    return place_of(source)
 
 
 class _Grouping:
@@ -169,9 +182,10 @@ class _Grouping:
         """The new items, unsaved. An origin is older than what follows it."""
         items = []
         for loose in sorted(self._loose(), key=lambda loose: loose.created):
-            place = self.places[loose.key] = self._of_origin(loose.origin) or self._of_earlier_version(loose.version) or loose.place
-            if loose.version:
-                self._versions.setdefault(loose.version.title, []).append((loose.version, place))
+            place = self._of_origin(loose.origin) or loose.place
+            if loose.role == Role.RUN and loose.key[1] in self._hunts:
+                place = place._replace(is_derived=True)
+            self.places[loose.key] = place
             kind, key = loose.key
             items.append(WorkItem(**place._asdict(), role=loose.role, touched=loose.created, words=loose.words, **{f"{kind}_id": key}))
         return items
@@ -194,21 +208,16 @@ class _Grouping:
             yield self._described(row, row.scenario_id, None)
 
     def _described(self, subject: Owned, scenario: int | None, origin: Key | None) -> _Loose:
-        system, title = subject.document["system"], translations(subject.document["title"])[0]
-        key, scenario = (subject._meta.model_name, subject.pk), scenario or self._scenarios.get((system, title))
-        loose = partial(_Loose, key, _role(subject), subject.created, _words(subject))
+        key = subject._meta.model_name, subject.pk
         if scenario in self._builtin:  # those of a custom system get new primary keys when they are loaded again
-            return loose(origin, _named(Category.SCENARIO, "built-in", self._builtin[scenario]))
-        if scenario and not origin and not isinstance(subject, Scenario):
-            origin = "scenario", scenario
-        if (facts := find_system(system)) and facts.replays_program:
-            return loose(origin, _named(Category.PROGRAM, title))
-        if recordings := recording_keys(subject):
-            return loose(origin, _named(Category.LOG, recordings[0]))
-        if system == DIAGRAMS:
-            place = _named(Category.DIAGRAM, "scenario", scenario) if scenario else Place(uuid4(), Category.DIAGRAM)
-            return loose(origin, place, _version(subject.document))
-        return loose(origin, _named(Category.SCENARIO, system, title))
+            place = _named(Category.SCENARIO, "built-in", self._builtin[scenario])
+        elif subject.pk in self._attempts:
+            place = _named(Category.SCENARIO, "challenge", self._attempts[subject.pk])
+        else:
+            place = _begin_row(subject, ("scenario", scenario) if scenario else key)
+            if scenario and not origin and not isinstance(subject, Scenario):
+                origin = "scenario", scenario
+        return _Loose(key, _role(subject), subject.created, _words(subject), origin, place)
 
     def _of_origin(self, origin: Key | None) -> Place | None:
         if origin and origin not in self.places:
@@ -220,14 +229,6 @@ class _Grouping:
             )
         return origin and self.places[origin]
 
-    def _of_earlier_version(self, version: Version | None) -> Place | None:
-        """The row of the most similar earlier diagram, and of equally similar ones the latest."""
-        if version is None:
-            return None
-        own, earlier = version.components, reversed(self._versions.get(version.title, [])[-COMPARED_VERSIONS:])
-        similar = [(names, place) for (_title, names), place in earlier if 2 * len(own & names) >= max(1, min(len(own), len(names)))]
-        return min(similar, key=lambda found: len(own ^ found[0]))[1] if similar else None
-
     @cached_property
     def _hunts(self) -> dict[UUID, UUID]:
         return {run: hunt for hunt, *runs in self.subjects["hunt"].values_list("pk", "worst_run", "shrunk_run") for run in runs}
@@ -237,18 +238,6 @@ class _Grouping:
         return dict(Scenario.objects.filter(builtin=True).values_list("pk", "key"))
 
     @cached_property
-    def _scenarios(self) -> dict[tuple[str, str], int]:
-        """The built-in scenarios by system and title, for an object that was made from an edited copy."""
-        found = Scenario.objects.filter(builtin=True).values_list("pk", "document__system", "document__title")
-        return {(system, title): key for key, system, titles in found for title in translations(titles)}
-
-    @cached_property
-    def _versions(self) -> dict[str, list[tuple[Version, Place]]]:
-        """The diagrams by title, oldest first. It begins with the latest that have a row already."""
-        items = items_of(self.who).filter(category=Category.DIAGRAM, role__in=(Role.RUN, Role.BRANCH, Role.SCENARIO), comparison=None)
-        latest = items.order_by("-touched").values_list("run__document", "scenario__document", *Place._fields)[:COMPARED_VERSIONS]
-        found: dict[str, list[tuple[Version, Place]]] = {}
-        for of_run, of_scenario, *place in reversed(list(latest)):
-            version = _version(of_run or of_scenario)
-            found.setdefault(version.title, []).append((version, Place(*place)))
-        return found
+    def _attempts(self) -> dict[UUID, int]:
+        """The challenge of each run that attempts one."""
+        return dict(Try.objects.filter(run__in=self.subjects["run"]).values_list("run", "challenge"))

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
+from typing import NamedTuple
 from uuid import UUID
 
 from django.db import DatabaseError
@@ -14,19 +15,26 @@ from django.utils import timezone
 from simulator.runs.access import Who
 from simulator.runs.gallery.search import MAX_WORDS
 from simulator.runs.my_work.grouping import item_of, items_of
-from simulator.runs.my_work.models import LEADING, SUBJECTS, WorkItem
+from simulator.runs.my_work.models import LEADING, SUBJECTS, Category, Role, WorkItem
 from simulator.runs.owners.owned import Owned
 from simulator.runs.write_turns import write_turn
 
 
+class Kind(NamedTuple):
+    """What decides, besides the time, whether an item stands for its row."""
+
+    role: str
+    is_derived: bool
+
+
 @dataclass(slots=True)
 class Row:
-    """counts: its items by role. latest: when an item of each role was last touched."""
+    """counts: its items by role. latest: when an item of each kind was last touched."""
 
     key: UUID
     category: str
     counts: Counter[str] = field(default_factory=Counter)
-    latest: dict[str, datetime] = field(default_factory=dict)
+    latest: dict[Kind, datetime] = field(default_factory=dict)
 
     @property
     def touched(self) -> datetime:
@@ -34,18 +42,23 @@ class Row:
         return max(self.latest.values())
 
     @property
-    def lead_role(self) -> str:
-        """The role of the item that stands for the row: the latest stress test, search or item with a stage, or else the latest."""
-        return max(self.latest, key=lambda role: (role in LEADING, self.latest[role]))
+    def lead_kind(self) -> Kind:
+        """The kind of the item that stands for the row: the user's diagram, else their latest stress test, search or item with a stage."""
+        return max(self.latest, key=self._rank)
+
+    def _rank(self, kind: Kind) -> tuple[bool, bool, bool, datetime]:
+        is_diagram = self.category == Category.DIAGRAM and kind.role in (Role.RUN, Role.BRANCH)
+        return not kind.is_derived, is_diagram, kind.role in LEADING, self.latest[kind]
 
 
 def rows_of(who: Who, words: str = "") -> list[Row]:
     """The rows of `who`, newest first, in which each of `words` is found in some item."""
     items, rows = items_of(who), dict[UUID, Row]()
-    for key, category, role, count, latest in items.values_list("row", "category", "role").annotate(Count("pk"), Max("touched")):
-        row = rows.setdefault(key, Row(key, category))
+    groups = items.values_list("row", "category", *Kind._fields).annotate(Count("pk"), Max("touched"))
+    for key, category, role, is_derived, count, latest in groups:
+        row, kind = rows.setdefault(key, Row(key, category)), Kind(role, is_derived)
         row.counts[role] += count
-        row.latest[role] = max(latest, row.latest.get(role, latest))
+        row.latest[kind] = max(latest, row.latest.get(kind, latest))
     keys = set(rows)
     for word in search_words(words):
         keys &= set(items.filter(words__contains=word).values_list("row", flat=True).distinct())
@@ -59,7 +72,7 @@ def search_words(words: str) -> list[str]:
 
 def leads(rows: Sequence[Row], who: Who) -> dict[UUID, WorkItem]:
     """The item that stands for each row."""
-    wanted = Q(*(Q(row=row.key, role=row.lead_role, touched=row.latest[row.lead_role]) for row in rows), _connector=Q.OR)
+    wanted = Q(*(Q(row=row.key, touched=row.latest[row.lead_kind], **row.lead_kind._asdict()) for row in rows), _connector=Q.OR)
     return {item.row: item for item in loaded(items_of(who).filter(wanted).order_by("pk"))} if rows else {}
 
 

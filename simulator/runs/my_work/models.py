@@ -49,6 +49,9 @@ SAVED = (Role.SCENARIO, Role.RECORDING)
 class WorkItem(models.Model):
     """`row` is unique only among one owner's items. `touched`: when the subject was created or last opened.
 
+    `based_on`: the scenario of which the subject is an edit. `is_derived`: whether the subject only shows a result of an experiment or a
+    hunt, such as a cell of a stress test, so that its setup is not the user's.
+
     `verdict`, `severity`, `chart` and `words` (what search matches) are a cache of the subject's report, valid for the language and code
     in `stamp`.
     """
@@ -57,6 +60,8 @@ class WorkItem(models.Model):
     category = models.CharField(max_length=8)
     role = models.CharField(max_length=10)
     touched: datetime = models.DateTimeField()
+    based_on = models.ForeignKey("runs.Scenario", models.SET_NULL, null=True, related_name="+")
+    is_derived = models.BooleanField(default=False)
 
     run = models.OneToOneField("runs.Run", models.CASCADE, null=True, related_name="work_item")
     comparison = models.OneToOneField("runs.Comparison", models.CASCADE, null=True, related_name="work_item")

@@ -1,14 +1,15 @@
-"""Finds the run, comparison, experiment or hunt on whose page a request was made, from its Referer."""
+"""Finds the work from which a request was made: the object in its path, or else the one on the page in its Referer."""
 
 from collections.abc import Mapping
-from urllib.parse import parse_qs, urlsplit
+from urllib.parse import parse_qsl, urlsplit
 from uuid import UUID
 
+from django.core.validators import slug_re
 from django.http import HttpRequest
-from django.urls import Resolver404, resolve, reverse
+from django.urls import Resolver404, resolve
 
 from simulator.runs.access import Who
-from simulator.runs.models import Comparison, Experiment, Hunt, Run
+from simulator.runs.models import Comparison, Experiment, Hunt, Run, Scenario
 from simulator.runs.my_work.grouping import join
 from simulator.runs.owners.owned import Owned
 
@@ -23,20 +24,40 @@ def referring(request: HttpRequest) -> Owned | None:
 
 def file_created(request: HttpRequest, created: object, who: Who) -> None:
     """Put what a REST request has `created` into the row of My work that the user is working in."""
-    referer = request.headers.get("Referer")
-    if not (referer and isinstance(created, Mapping)) or created.get("parent"):
+    if not isinstance(created, Mapping) or created.get("parent"):
         return
-    source = _subject(referer)
-    if (source or referer.partition("?")[0].endswith(reverse("draw"))) and (made := _subject(str(created.get("url", "")))):
+    source = _addressed(request) or referring(request) or _scenario(request.headers.get("Referer", ""))
+    if source and (made := _subject(str(created.get("url", "")))):
         join(made, source, who)
 
 
+def _addressed(request: HttpRequest) -> Owned | None:
+    key = request.resolver_match.kwargs.get("id")
+    found = (model.objects.filter(pk=key).first() for model in MODELS.values())
+    return next(filter(None, found), None) if key else None
+
+
 def _subject(url: str) -> Owned | None:
+    named = _read_keys(url)
     try:
-        address = urlsplit(url)
-        page, query = resolve(address.path), parse_qs(address.query)
-        named = {page.url_name: [str(page.kwargs["id"])]} if "id" in page.kwargs else query
-        found = [(MODELS[name], UUID(keys[0])) for name, keys in named.items() if name in MODELS]
-    except (Resolver404, ValueError):
+        found = [(model, UUID(named[name])) for name, model in MODELS.items() if name in named]
+    except ValueError:
         return None
     return next((model.objects.filter(pk=key).first() for model, key in found), None)
+
+
+def _scenario(url: str) -> Scenario | None:
+    key = _read_keys(url).get("scenario", "")
+    return Scenario.objects.filter(key=key).first() if slug_re.match(key) else None
+
+
+def _read_keys(url: str) -> dict[str, str]:
+    """The keys that the address of a page names, by the kind of object."""
+    try:
+        address = urlsplit(url)
+        page, query = resolve(address.path), dict(parse_qsl(address.query))
+    except (Resolver404, ValueError):
+        return {}
+    if "id" in page.kwargs:
+        return {page.url_name: str(page.kwargs["id"])}
+    return query | {page.url_name: page.kwargs["key"]} if "key" in page.kwargs else query

@@ -3,23 +3,22 @@
 from django.http import HttpRequest
 from django.urls import reverse
 
-from simulator.runs import access, service
+from simulator.runs import service
 from simulator.runs.access import Who
-from simulator.runs.models import Run, Scenario
+from simulator.runs.models import Run
+from simulator.runs.my_work.grouping import find_base
 from simulator.runs.program_runs.storage import is_recorded
 from simulator.stage.run_setup import RunSetup, setup_of
 from simulator.web import lookup
 
 
 def configure_url(run: Run, who: Who) -> str | None:
-    """For a run without a scenario: the form of the user's own or built-in one with the run's title, or else that of a new scenario."""
+    """For a run without a scenario: the form of the user's own scenario of which it is an edit, or else that of a new scenario."""
     if not _is_configurable(run, who):
         return None
-    system = run.document["system"]
-    for scenarios in (access.mine(who, Scenario.objects.all()), access.visible(who, Scenario.objects.filter(builtin=True))):
-        for key, title in scenarios.filter(document__system=system).values_list("key", "document__title"):
-            if title == run.document["title"]:
-                return f"{reverse('scenario', args=[key])}?run={run.pk}"
+    system, base = run.document["system"], find_base(run, who)
+    if base and who.made(base) and base.document["system"] == system:
+        return f"{reverse('scenario', args=[base.key])}?run={run.pk}"
     return f"{reverse('scenario-new', args=[system])}?run={run.pk}"
 
 

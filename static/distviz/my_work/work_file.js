@@ -30,7 +30,7 @@ const TEXTS = {
  * An ENTRY, or null: a run's or comparison's `link`, the time in ms at which it was last `touched`,
  * and TEXTS, which may be empty.
  * `row` groups entries, `label` is the reader's title for the row, and `name` tells the entry from
- * the others in it.
+ * the others in it. `is_derived`: it shows a cell of a stress test, not the reader's own setup.
  */
 export function asEntry(value) {
   if (typeof value?.link !== "string" || !LINK.test(value.link)) return null;
@@ -45,6 +45,7 @@ export function asEntry(value) {
     row: texts.row || value.link.slice(-20),
     title: texts.title || t("Untitled"),
     touched: asTime(value.touched),
+    ...(value.is_derived === true && { is_derived: true }),
     link: value.link,
   };
 }

@@ -7,6 +7,8 @@ import { backend } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 
 const USED = "distviz-engine-used";
+const ORIGIN = "distviz-origin";
+const CREATES_A_STAGE = /\/(runs|comparisons|lanes|watch)\/$/;
 
 class LocalBackend {
   /**
@@ -124,7 +126,7 @@ export function useEngine(system, files = null) {
         (async () =>
           (await import("../engine/files.js")).siteFiles(new URL("../engine/", location.href))),
     );
-    backend.fetch = (...request) => backend.local.fetch(...request);
+    backend.fetch = fetchAndNoteOrigin;
     backend.pageOf = (run, comparison) =>
       `${new URL(files ? "" : "run.html", location.href).pathname}#run=${comparison ?? run}`;
     backend.installation = files ? null : "server.html";
@@ -138,8 +140,30 @@ export function useEngine(system, files = null) {
  * The id of the run or comparison in the URL's fragment, or "".
  * Punctuation that a message added after it is dropped.
  */
-export function linkedId() {
-  return new URLSearchParams(location.hash.slice(1)).get("run")?.match(/^[\w.-]*[\w-]/)?.[0] ?? "";
+export function linkedId(hash = location.hash) {
+  return new URLSearchParams(hash.slice(1)).get("run")?.match(/^[\w.-]*[\w-]/)?.[0] ?? "";
+}
+
+/**
+ * {from: the id on the page that made it, isDerived: whether it shows a cell of a stress test},
+ * if `id` is what this tab made last.
+ */
+export function originOf(id) {
+  const noted = tabStorage((storage) => JSON.parse(storage.getItem(ORIGIN)));
+  return noted?.id === id ? noted : null;
+}
+
+/** A server learns from the Referer which work a new run continues. */
+async function fetchAndNoteOrigin(path, options) {
+  const from = linkedId();
+  const response = await backend.local.fetch(path, options);
+  if (response.ok && options?.method === "POST" && CREATES_A_STAGE.test(path)) {
+    const { url } = await response.clone().json();
+    const id = linkedId(new URL(url, location.href).hash);
+    const noted = { id, from, isDerived: path.endsWith("/watch/") };
+    tabStorage((storage) => storage.setItem(ORIGIN, JSON.stringify(noted)));
+  }
+  return response;
 }
 
 function unavailable(error) {

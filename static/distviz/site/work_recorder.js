@@ -3,9 +3,9 @@
 
 import { t } from "../lib/text.js";
 import { actionAt } from "../stage/actions.js";
+import { originOf } from "./backend.js";
 import { loadEntry, newRow, removeEntry, saveEntry, sitePath, updateEntry } from "./work_store.js";
 
-const LAST = "distviz-last-work";
 const DIAGRAMS = "architecture";
 const SKETCHED_NODES = 100;
 const MAX_CARD_LENGTH = 20000;
@@ -15,7 +15,7 @@ export class Recorder {
   #headline = "";
   /**
    * The entry that an edit on this page made.
-   * The next edit replaces it, unless the reader has gone elsewhere meanwhile.
+   * The next edit replaces it, unless the reader has gone elsewhere or opened it in another tab.
    */
   #transient = null;
   /** What Undo and Back lead to is no new work. */
@@ -65,8 +65,8 @@ export class Recorder {
     this.#passed.add(parent);
     const known = loadEntry(entry.link);
     if (!known && wasPassed) return;
-    const { row, label, category } =
-      known ?? this.#placed(entry, loadEntry(parent) ?? this.#previous(entry, before));
+    const { row, label, category, is_derived } = known ?? this.#placed(entry, parent, before);
+    const touched = Date.now();
     // viewing it in the other language does not rename it
     const wording = known?.name && { title: known.title, name: known.name };
     saveEntry({
@@ -77,7 +77,8 @@ export class Recorder {
       row,
       label,
       category,
-      touched: Date.now(),
+      is_derived,
+      touched,
     });
     if (
       !known &&
@@ -85,40 +86,31 @@ export class Recorder {
       entry.link !== this.first?.id &&
       parent !== (before ?? this.first?.id ?? "")
     ) {
-      if (transient && loadEntry(transient)?.row === row) removeEntry(transient);
-      this.#transient = entry.link;
+      const replaced = transient && loadEntry(transient.link);
+      if (replaced?.row === row && replaced.touched === transient.touched)
+        removeEntry(transient.link);
+      this.#transient = { link: entry.link, touched };
     }
-    sessionStorage.setItem(LAST, entry.link);
   }
 
-  /**
-   * The entry from which the reader came here.
-   * Comparing and changing options lead to another page, and keep the title.
-   */
-  #previous({ link, title }, before) {
-    const last = loadEntry(sessionStorage.getItem(LAST));
-    const isContinued =
-      this.first?.id && last?.title === title && last.link.split(".")[0] === link.split(".")[0];
-    return loadEntry(before) ?? (isContinued && (before || !this.desk.scenario?.key) ? last : null);
-  }
-
-  #placed({ title, challenge, card }, origin) {
+  /** A new entry joins its parent, the one `before` it on this page, or the one that made it. */
+  #placed({ link, title, challenge, card }, parent, before) {
     const { scenario, system } = this.desk;
-    const key = title === this.first?.title ? scenario?.key : null;
+    const made = originOf(link);
+    const parentEntry = loadEntry(parent);
+    const origin = parentEntry ?? loadEntry(before) ?? loadEntry(made?.from);
+    const is_derived = Boolean(parentEntry?.is_derived || made?.isDerived);
+    // only an unchanged built-in scenario has that address
+    const key = scenario?.compare_url ? scenario.key : null;
     const category = challenge
       ? "challenge"
       : system.key === DIAGRAMS && !key
         ? "diagram"
         : "scenario";
-    if (origin?.category === category && isSimilar(origin.card, card))
-      return { ...origin, label: origin.title === title ? origin.label : "" };
-    return {
-      category,
-      row:
-        category === "diagram"
-          ? newRow()
-          : `${category}:${challenge || key || `${system.key}:${title}`}`,
-    };
+    if (origin && (is_derived || (origin.category === category && isSimilar(origin.card, card))))
+      return { ...origin, is_derived, label: origin.title === title ? origin.label : "" };
+    const shared = challenge || key;
+    return { category, is_derived, row: shared ? `${category}:${shared}` : newRow() };
   }
 
   #described(runs, comparison) {

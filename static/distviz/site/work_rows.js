@@ -18,7 +18,7 @@ const SYMBOLS = {
 export function RunRow({ row, isOpen, setOpen, change }) {
   const [dialog, setDialog] = useState(null);
   const { entries, isSolved } = row;
-  const [lead] = entries;
+  const lead = entries.find(({ is_derived }) => !is_derived) ?? entries[0];
   const [title, contents] = [lead.label || lead.title, contentsOf(entries)];
   const tag =
     row.category === "diagram"

@@ -8,6 +8,8 @@ import { requestPersistence } from "../lib/persistent_storage.js";
 import { FORMAT, asEntry } from "../my_work/work_file.js";
 
 const PREFIX = "distviz.work.";
+/** Earlier releases named a row after a system and a title. */
+const ROW_OF_A_TITLE = /^scenario:[^:]+:/;
 
 /** The folder of this site on its host. */
 export function sitePath() {
@@ -23,10 +25,17 @@ export function loadEntry(link) {
   try {
     const stored = JSON.parse(text);
     const entry = stored?.format === FORMAT ? asEntry({ ...stored, link }) : null;
-    return entry && { ...entry, card: stored.card };
+    return entry && { ...entry, card: stored.card, row: rowOf(entry, stored.card) };
   } catch {
     return null;
   }
+}
+
+/** Of the entries that shared a title, only a run and its branches have the same options. */
+function rowOf({ row, link }, card) {
+  if (!ROW_OF_A_TITLE.test(row)) return row;
+  const text = row + (card ? JSON.stringify([card.config, card.duration_s]) : link);
+  return `setup-${[...text].reduce((hash, letter) => (hash * 31 + letter.codePointAt(0)) % 2 ** 47, 0)}`;
 }
 
 export function saveEntry({ link, ...entry }) {
@@ -68,7 +77,7 @@ export function newRow() {
 }
 
 /**
- * A later run of the same scenario has the old title, so the row moves out of its way,
+ * A later run of the same scenario is other work, so the row moves out of its way,
  * as on a server.
  */
 export function renameRow(row, label) {
