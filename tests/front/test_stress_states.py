@@ -170,7 +170,7 @@ def test_an_edited_scenario_is_sent_with_the_same_choices(page: Page, site: Site
     page.wait_for_url("**/experiments/2/")
     document = parse(bodies[0].pop("document")).document()
     assert (document["title"], document["config"]["arrivals"]["rate_per_s"]) == ("Black Friday", 321)
-    assert bodies == [{"load": 2}]
+    assert bodies == [{"load": 2, "seeds": None, "proxy": None, "strategies": []}]
 
 
 @pytest.mark.parametrize(

@@ -22,10 +22,11 @@ class FixRequest(Part):
     """tests: those to pass. The other tests of the suite must not get worse. seeds: how many confirm a fix.
 
     locks: what must stay as it is: kinds of remedy such as "timeouts", or options by their dotted path.
-    allow: what a fix may do although it can break an application.
+    allow: what a fix may do although it can break an application. disabled_tests: as in a StressRequest.
     """
 
     tests: list[ChosenTest] | None = Field(None, min_length=1, max_length=MAX_TESTS)
+    disabled_tests: list[ChosenTest] = Field(default_factory=list, max_length=2 * MAX_TESTS)
     objective: Objective | None = None
     load: float = Field(1.0, ge=0.001, le=1000)
     fault_s: Annotated[float, Field(ge=0.1, le=86_400)] | None = None

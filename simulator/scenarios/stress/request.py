@@ -28,9 +28,11 @@ class StressRequest(Part):
 
     all_strategies: also compute the folded rows. proxy: recommend only what this product offers; by default that of the scenario.
     objective: instead of the scenario's SLO. load: a factor for the scenario's load. fault_s: how long a fault lasts.
+    disabled_tests: not run; the form keeps the settings of unticked tests here.
     """
 
     tests: list[ChosenTest] | None = Field(None, min_length=1, max_length=MAX_TESTS)
+    disabled_tests: list[ChosenTest] = Field(default_factory=list, max_length=2 * MAX_TESTS)
     strategies: list[Annotated[str, Field(max_length=100)]] = Field(default_factory=list, max_length=100)
     all_strategies: bool = False
     proxy: ProductKey | None = None

@@ -45,7 +45,8 @@ def _inherit_choices(wanted: StressSource, who: Who) -> dict[str, object]:
     """The tests, SLO, load and seeds of the source, if it has any."""
     for key, find in ((wanted.stress_test, find_stress_test), (wanted.fix, find_search)):
         if key:
-            return select_shared(get_request(find(key, who)))
+            request = get_request(find(key, who))
+            return select_shared(request) | {name: value for name, value in request.items() if name == "disabled_tests"}
     return {}
 
 

@@ -28,6 +28,7 @@ class SharedChoices(serializer_of(StressSource)):  # type: ignore[misc]
     tests = s.ListField(
         child=s.JSONField(), required=False, help_text=N_("The columns: keys of the suite, or objects with key, params, title and actions.")
     )
+    disabled_tests = s.ListField(child=s.JSONField(), required=False, help_text=N_("Tests that are not run, but whose settings are kept."))
     objective = shapes.Free(required=False, allow_null=True, help_text=N_("An SLO that replaces the scenario's."))
     load = field_of(CHOICES, "load", N_("A factor for the scenario's load."))
     fault_s = field_of(CHOICES, "fault_s", N_("The duration of each fault."))

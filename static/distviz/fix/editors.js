@@ -27,8 +27,8 @@ function SettingsForm({ result: { request, locks, permissions }, startAgain, fra
     locks: request.locks ?? [],
     allow: request.allow ?? [],
   });
-  const submit = (signal) => startAgain(form.document.value, { signal });
-  return html`<${Settings} ...${{ form, fields, submit, frame, open }}>
+  const change = form.document.value;
+  return html`<${Settings} ...${{ form, fields, change, startAgain, frame, open }}>
     <${Choices}
       form=${form}
       path="locks"

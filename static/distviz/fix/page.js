@@ -93,7 +93,6 @@ function Page({ first, suite, mayCreate }) {
           transport: server,
           startAgain,
           close,
-          open: setDialog,
         }}
       />`
     }

@@ -26,21 +26,26 @@ function describeStressTest() {
 /**
  * name: a key of EDITORS. result: the table. startAgain(change of the request, options of
  *   `transport.startAgain`).
- * open(name): shows another dialog. labels, editors: replace those of a stress test.
+ * labels, editors: replace those of a stress test.
  */
 export function Editor({
-  name,
+  name: first,
   test,
   result,
   transport,
   startAgain,
   close,
-  open,
   labels = describeStressTest(),
   editors = {},
 }) {
+  // a form may lead to another, which then also sends what was typed into the first
+  const [{ name, typed }, setShown] = useState({ name: first, typed: {} });
   const { Form, title, size, needsSystem } = { ...EDITORS[name], ...editors[name] };
   const [{ system, refusal }, setLoaded] = useState({});
+  const actions = {
+    startAgain: (change, options) => startAgain({ ...typed, ...change }, options),
+    open: (next, change) => setShown({ name: next, typed: change }),
+  };
   useEffect(() => {
     if (!needsSystem) return;
     transport.getSystem(test).then(
@@ -50,16 +55,16 @@ export function Editor({
         setLoaded({ refusal: error.message });
       },
     );
-  }, []);
+  }, [needsSystem]);
   if (needsSystem && !system && !refusal) return null;
-  return html`<${Dialog} title=${title()} size=${size} close=${close}>
+  return html`<${Dialog} key=${name} title=${title()} size=${size} close=${close}>
     ${
       refusal
         ? html`<div class="stress-dialog-body">
             <p class="note error" role="alert">${refusal}</p>
           </div>`
         : html`<${Form}
-            ...${{ test, result, system, startAgain, open }}
+            ...${{ test, result, system, ...actions }}
             frame=${{ close, ...labels }}
           />`
     }

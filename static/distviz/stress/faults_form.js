@@ -55,19 +55,40 @@ function describeDuration({ fault_s }) {
  * Others are sent only if edited, so that they keep scaling.
  */
 function draftTest(column, request, isOn) {
-  const chosen = request.tests?.find((test) => test.key === column.key) ?? {};
+  const chosen = request[isOn ? "tests" : "disabled_tests"]?.find(({ key }) => key === column.key);
+  const given = chosen?.params ?? {};
   const params = Object.fromEntries(
-    column.params.map((param) => [param.key, toShown(param, param.value)]),
+    column.params.map((param) => [param.key, toShown(param, given[param.key] ?? param.value)]),
   );
   return {
     key: column.key,
     isOn,
     column,
     params,
-    given: chosen.params ?? {},
+    given,
     title: column.title,
     actions: column.is_custom ? chosen.actions : null,
   };
+}
+
+/** The columns, the rest of the suite, and the custom tests that are off. */
+function draftTests({ tests, unused_tests, request }) {
+  const custom = (request.disabled_tests ?? []).filter(({ actions }) => actions?.length);
+  return [
+    ...tests.map((column) => draftTest(column, request, true)),
+    ...unused_tests.map((column) => draftTest(column, request, false)),
+    ...custom.map(({ key, title, actions }) => ({
+      key,
+      isOn: false,
+      title: title || key,
+      actions,
+    })),
+  ];
+}
+
+/** A test that is off is still sent if the user has put something into it. */
+function isSent(test) {
+  return test.isOn || Boolean(test.actions) || Object.keys(toChosenTest(test).params).length > 0;
 }
 
 function toChosenTest({ key, column, params, given, title, actions }) {
@@ -99,14 +120,14 @@ function findTestProblems({ column, params, title, actions }, path, specs) {
 
 function findProblems({ tests, fault_s }, duration, specs) {
   const found = tests.flatMap((test, index) =>
-    test.isOn ? findTestProblems(test, `tests.${index}`, specs) : [],
+    isSent(test) ? findTestProblems(test, `tests.${index}`, specs) : [],
   );
   if (!tests.some(({ isOn }) => isOn))
     found.push({ path: "tests", sentence: t("Select at least one test.") });
   return fault_s === null ? found : [...found, ...problems(duration, {}, fault_s, "fault_s")];
 }
 
-/** The server counts only the tests that were sent; the form also has those that are off. */
+/** The server counts only the tests that are on. */
 function renumber(error, tests) {
   const sent = tests.flatMap(({ isOn }, index) => (isOn ? [index] : []));
   const inForm = (text) => text.replace(/\btests\.(\d+)/g, (_, index) => `tests.${sent[index]}`);
@@ -121,16 +142,18 @@ export function FaultsForm({ test: { document }, result, system, startAgain, fra
   const form = useForm(() => ({
     document: {
       fault_s: result.request.fault_s ?? null,
-      tests: [...result.tests, ...result.unused_tests].map((column) =>
-        draftTest(column, result.request, result.tests.includes(column)),
-      ),
+      tests: draftTests(result),
     },
     check: (now) => findProblems(now, duration, specs),
   }));
   const { tests, fault_s } = form.document.value;
   const submit = (signal) =>
     startAgain(
-      { fault_s, tests: tests.filter(({ isOn }) => isOn).map(toChosenTest) },
+      {
+        fault_s,
+        tests: tests.filter(({ isOn }) => isOn).map(toChosenTest),
+        disabled_tests: tests.filter((test) => !test.isOn && isSent(test)).map(toChosenTest),
+      },
       { signal },
     ).catch((error) => {
       throw renumber(error, tests);
@@ -176,6 +199,13 @@ function ErrorAt({ form, path }) {
   return form.errorAt(path) && html`<p class="field-error" role="alert">${form.errorAt(path)}</p>`;
 }
 
+/** A test that is off shows its fields only if one has an error. They stay while it is corrected. */
+function isExpanded(form, test, path) {
+  const hasError = form.problems().some((problem) => problem.path.startsWith(`${path}.`));
+  if (!test.isOn && hasError) form.revealed.add(test.key);
+  return test.isOn || form.revealed.has(test.key);
+}
+
 function Switch({ form, test, path }) {
   return html`<label class="check">
     <input
@@ -195,7 +225,7 @@ function SuiteTest({ form, test, path }) {
       <p class="field-help">${test.column.reason}</p>
     </div>
     ${
-      test.isOn &&
+      isExpanded(form, test, path) &&
       test.column.params.length > 0 &&
       html`<div class="stress-params" role="group" aria-label=${test.title}>
         ${test.column.params.map(
@@ -215,6 +245,11 @@ function SuiteTest({ form, test, path }) {
 function CustomTest({ form, test, path, specs, targets }) {
   const { actions, title } = test;
   const setActions = (next) => form.set(`${path}.actions`, next);
+  const remove = () =>
+    form.set(
+      "tests",
+      form.get("tests").filter(({ key }) => key !== test.key),
+    );
   const add = () =>
     setActions([
       ...actions,
@@ -228,9 +263,12 @@ function CustomTest({ form, test, path, specs, targets }) {
     <div>
       <${Switch} form=${form} test=${test} path=${path} />
       <p class="field-help">${t("Times count from the start of the run.")}</p>
+      <button type="button" class="link-button small" onClick=${remove}>
+        ${t("Delete this test")}
+      </button>
     </div>
     ${
-      test.isOn &&
+      isExpanded(form, test, path) &&
       html`
         <div class="stress-params">
           <${Field}

@@ -109,7 +109,6 @@ function Page({ first, transport, mayCreate }) {
           transport,
           startAgain,
           close,
-          open: setDialog,
         }}
       />`
     }

@@ -13,15 +13,15 @@ export function useForm(describe) {
 }
 
 /**
- * submit(signal): sends the form once it has no errors. extra: a further button. frame: {close,
- * label, busyLabel}.
+ * submit(signal, name of the button): sends the form once it has no errors. extra: a further
+ * button. frame: {close, label, busyLabel}.
  */
 export function RequestForm({ form, submit, frame: { close, label, busyLabel }, extra, children }) {
   const { task, refusal, attempt } = useAttempt(form);
   const send = (event) => {
     event.preventDefault();
     attempt(busyLabel, async ({ signal }) => {
-      await submit(signal);
+      await submit(signal, event.submitter?.name);
       close(); // the browser's Back button may restore this page
     });
   };

@@ -26,15 +26,13 @@ export function SloForm({ result, startAgain, frame }) {
         ? []
         : problems(fields.below_ms, {}, objective.below_ms, "objective.below_ms"),
   }));
-  const restore = () => form.set("isRestored", true);
-  const submit = (signal) => {
-    const objective = form.get("isRestored") ? null : form.get("objective");
-    form.set("isRestored", false);
-    return startAgain({ objective }, { signal });
-  };
+  // what was typed must not fail validation when it is not sent
+  const restore = () => form.replace(form.base.value);
+  const submit = (signal, button) =>
+    startAgain({ objective: button === "restore" ? null : form.get("objective") }, { signal });
   const extra =
     result.request.objective &&
-    html`<button type="submit" class="button quiet" onClick=${restore}>
+    html`<button type="submit" name="restore" class="button quiet" onClick=${restore}>
       ${t("Use the original SLO")}
     </button>`;
   return html`<${RequestForm} form=${form} submit=${submit} frame=${frame} extra=${extra}>
@@ -89,9 +87,17 @@ export function useSettings(fields, request, others) {
   }));
 }
 
-/** "Configure": the `fields`, then the children, and the way to the scenario. */
-export function Settings({ form, fields, submit, frame, open, children }) {
-  const extra = html`<button type="button" class="button quiet" onClick=${() => open("scenario")}>
+/**
+ * "Configure": the `fields`, then the children, and the way to the scenario.
+ * change: what the form makes of the request.
+ */
+export function Settings({ form, fields, change, startAgain, frame, open, children }) {
+  const submit = (signal) => startAgain(change, { signal });
+  const editScenario = () => {
+    form.tried.value = true;
+    if (form.problems().length === 0) open("scenario", change);
+  };
+  const extra = html`<button type="button" class="button quiet" onClick=${editScenario}>
     ${t("Edit the scenario…")}
   </button>`;
   return html`<${RequestForm} form=${form} submit=${submit} frame=${frame} extra=${extra}>
@@ -141,9 +147,8 @@ export function SettingsForm({
     proxy: request.proxy ?? "",
     strategies: request.strategies ?? [],
   });
-  const submit = (signal) =>
-    startAgain({ ...form.document.value, proxy: form.get("proxy") || null }, { signal });
-  return html`<${Settings} ...${{ form, fields, submit, frame, open }}>
+  const change = { ...form.document.value, proxy: form.get("proxy") || null };
+  return html`<${Settings} ...${{ form, fields, change, startAgain, frame, open }}>
     ${
       subject === "strategies" &&
       html`<${Strategies} form=${form} schema=${system.schema} rows=${rows} />`
