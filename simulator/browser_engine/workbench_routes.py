@@ -19,7 +19,7 @@ class _Renaming(Request):
 def layout(call: Call) -> RunJson:
     """The RUN with another title or other positions. They are part of its link, so it has another id; see `rename`."""
     run = linked_run(call.key, {})
-    changes = checked_layout(call.read(LayoutChange).model_dump(exclude_unset=True))
+    changes = checked_layout(call.read(LayoutChange).model_dump(exclude_unset=True, exclude={"replaces"}))
     link = link_to(parsed({**run.data.document, **changes}), run.link.seed, run.link.scenario)
     return HOLDER.run(linked_run(link.but(actions=run.link.actions).encoded(), {}).data)
 

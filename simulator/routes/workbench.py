@@ -12,5 +12,8 @@ class LayoutChange(Request):
 
     title: Omittable[Text] = Field(None, min_length=1, max_length=200)
     positions: Omittable[JsonObject] = Field(None, description=N_("The position [x, y] of each component on the canvas, by name."))
+    replaces: Omittable[JsonObject] = Field(
+        None, description=N_("The title and positions that you read. If others are stored, the response is 409 and nothing changes.")
+    )
 
     example = {"title": "Another title"}

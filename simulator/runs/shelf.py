@@ -1,7 +1,6 @@
 """Scenarios that people keep, the built-in ones, who may see a thing, and how it is forgotten."""
 
 from django.db import IntegrityError, transaction
-from django.utils.crypto import get_random_string
 from django.utils.text import slugify
 
 from simulator.engine.words import N_
@@ -11,15 +10,15 @@ from simulator.runs.access import Who, needs_change, needs_create
 from simulator.runs.disk.failures import with_reserve
 from simulator.runs.disk.space import needs_space
 from simulator.runs.privacy.confirmations import needs_consent, deletion_warning, sharing_warning, disclosure_warning
+from simulator.runs.keys import make_key, vacate_keys
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Hunt, Recording, Run, Scenario
 from simulator.runs.my_work.grouping import retitled
 from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.privacy.private_sources import recording_keys
+from simulator.runs.revisions import lock, require_revision
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.library import builtin, builtin_index
 from simulator.scenarios.program_replay import refuse_program
-
-KEY_LENGTH = 60
 
 
 def parsed(document: Scenario | dict) -> ScenarioDocument:
@@ -39,6 +38,7 @@ def load_builtin() -> int:
     documents = builtin()
     with transaction.atomic():
         Scenario.objects.filter(builtin=True).exclude(key__in=documents).delete()
+        vacate_keys(Scenario, documents)
         for key, document in documents.items():
             Scenario.objects.update_or_create(key=key, defaults={
                 "document": document.document(), "builtin": True, "visibility": Visibility.PUBLIC})
@@ -77,23 +77,29 @@ def save_scenario(document: dict, who: Who, key: str | None = None, visibility: 
 
 
 def change_scenario(scenario: Scenario, who: Who, document: dict | None = None, visibility: str | None = None,
-                    confirmed: bool = False) -> Scenario:
-    """Replace the document, who may see it, or both. Runs made from it keep what they were made from."""
+                    confirmed: bool = False, revision: str | None = None) -> Scenario:
+    """Replace the document, who may see it, or both. Runs made from it keep what they were made from.
+
+    Mistake (409) where the stored document is no longer that of `revision`.
+    """
     needs_change(who, scenario)
     if scenario.builtin:
         raise Mistake("key", N_("Built-in scenarios are read-only. Save a copy under a different key."), status=409)
-    before, replayed = scenario.document, recording_keys(scenario)
-    if document is not None:
-        scenario.document = parsed_scenario(document).document()
-    if visibility is not None:
-        needs_consent(sharing_warning(scenario, _visibility(visibility)), confirmed)
-        scenario.visibility = visibility
-    if scenario.visibility != Visibility.PRIVATE:
-        needs_consent(disclosure_warning(scenario, already=replayed), confirmed)
+    checked = None if document is None else parsed_scenario(document).document()
     with transaction.atomic():
+        lock(scenario)
+        require_revision(revision, scenario.document)
+        before, replayed = scenario.document, recording_keys(scenario)
+        scenario.document = checked or before
+        if visibility is not None:
+            needs_consent(sharing_warning(scenario, _visibility(visibility)), confirmed)
+            scenario.visibility = visibility
+        if scenario.visibility != Visibility.PRIVATE:
+            needs_consent(disclosure_warning(scenario, already=replayed), confirmed)
         scenario.save()
         versions.record_change(scenario, before, who)
         retitled(scenario)
+        scenario.refresh_from_db()  # PostgreSQL respells some numbers, which would change the revision
     return scenario
 
 
@@ -142,5 +148,5 @@ def _visibility(visibility: str) -> str:
 
 def _key(document: ScenarioDocument) -> str:
     # The title of a replay contains the name of its recording, which may be private; an address cannot be hidden later.
-    stem = "replay" if document.recordings() else slugify(document.told("en")["title"])[:KEY_LENGTH] or "scenario"
-    return f"{stem}-{get_random_string(6, 'abcdefghjkmnpqrstuvwxyz23456789')}"
+    stem = "replay" if document.recordings() else slugify(document.told("en")["title"]) or "scenario"
+    return make_key(stem)

@@ -37,6 +37,7 @@ class ScenarioDocument(Part):
     `summary` is its line in the gallery, `concepts` its tags for the search (keys of the glossary, or any words).
     `order` is the place in the gallery, `compare` the lanes of a Comparison that the Scenario suggests, `objective` its
     SLO, against which its load is checked. `beats` tell its story, in order of time; the last may ask for something.
+    `compare_by_default`: it was saved from a comparison, so its form begins with those lanes.
     `keep_beats` keeps the beats of a built-in Scenario although the setup differs from the one that they were written for.
     `proxy` describes the proxy configuration that the options were read from. `positions` places a diagram's components.
     `calibration` compares the latencies of a diagram, as it was imported, with those in its traces.
@@ -58,6 +59,7 @@ class ScenarioDocument(Part):
     actions: list[ScheduledAction] = Field(default_factory=list, max_length=MAX_ACTIONS)
     order: int = Field(default=1000, ge=0, le=1000)
     compare: list[Lane] | None = Field(default=None, min_length=2, max_length=4)
+    compare_by_default: bool | None = None
     objective: Objective | None = None
     beats: list[Beat] | None = Field(default=None, min_length=1, max_length=MAX_BEATS)
     keep_beats: bool | None = None
@@ -192,7 +194,7 @@ def merged(config: dict, overrides: dict) -> dict:
 
 def bare(raw: dict[str, Any]) -> dict[str, Any]:
     """A Scenario as JSON without what holds for it alone, and for nothing that is made from it: its lanes and its story."""
-    return {name: value for name, value in raw.items() if name not in ("compare", "beats", "keep_beats", "summary")}
+    return {name: value for name, value in raw.items() if name not in ("compare", "compare_by_default", "beats", "keep_beats", "summary")}
 
 
 def with_config(document: ScenarioDocument, overrides: dict, prefix: str = "config") -> ScenarioDocument:

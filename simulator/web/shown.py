@@ -14,6 +14,7 @@ from simulator.rendering import told
 from simulator.answers.advice.changes import comparison_changes
 from simulator.answers.advice.warnings import scenario_notes
 from simulator.runs.models import Comparison, Recording, Run, Scenario
+from simulator.runs.revisions import revision_of
 from simulator.runs.recordings.uploads import NO_SETUP, LogSetup
 from simulator.stage.systems import chosen_of, nodes_of
 from simulator.runs.runs import timelines
@@ -86,7 +87,8 @@ def whole_card(scenario: Scenario, who) -> dict:
     parsed = service.parsed(scenario)
     document = parsed.document()
     whole = {"document": document, "recording": told.told_reading(service.traffic_of(document, scenario)), **scenario_notes(parsed)}
-    return {**card(scenario, who), **service.redact(whole, scenario, who)}
+    brief = card(scenario, who)
+    return {**brief, **service.redact(whole, scenario, who), "revision": revision_of(scenario.document) if brief["mine"] else None}
 
 
 def missing(document, who) -> str | None:

@@ -274,11 +274,11 @@ def test_a_file_that_is_too_large_is_refused_before_it_is_sent(shown):
 
 def test_a_scenario_of_ones_own_is_kept_as_changed(shown):
     given = pages.data()
-    given["scenario"] |= {"mine": True, "builtin": False, "visibility": "private"}
+    given["scenario"] |= {"mine": True, "builtin": False, "visibility": "private", "revision": "first"}
     page, asked = shown("scenario", given, {"/api/scenarios/one-slow/": (200, {})})
     save = page.get_by_role("button", name="Save", exact=True)
     expect(save).to_be_disabled()
     page.get_by_label("Seed", exact=True).fill("7")
     save.click()
     expect(page.get_by_text("No changes")).to_be_visible()
-    assert asked == [("PATCH", "/api/scenarios/one-slow/", {"document": pages.document(seed=7)})]
+    assert asked == [("PATCH", "/api/scenarios/one-slow/", {"document": pages.document(seed=7), "revision": "first"})]

@@ -4,7 +4,6 @@ from functools import lru_cache
 
 import orjson
 from django.db import IntegrityError, transaction
-from django.utils.crypto import get_random_string
 from django.utils.text import slugify
 
 from simulator.engine.words import N_
@@ -12,14 +11,15 @@ from simulator.runs import Forbidden, Mistake, Phrase
 from simulator.runs.access import Who, can_change, needs_change, needs_create
 from simulator.runs.challenges.evidence import evidence_of
 from simulator.runs.jobs import web_jobs
+from simulator.runs.keys import make_key, vacate_keys
 from simulator.runs.models import Challenge, Run
 from simulator.runs.owners.owned import Visibility
+from simulator.runs.revisions import lock, require_revision
 from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.scenarios.challenges.document import ChallengeDocument, parse
 from simulator.scenarios.challenges.grading import grade_run, require_solved, validate_solution
 from simulator.scenarios.challenges.library import challenges
 
-KEY_LENGTH = 60
 CACHE_SIZE = 64
 """The number of parsed documents cached per process."""
 
@@ -39,6 +39,7 @@ def load_builtin() -> int:
     documents = challenges()
     with transaction.atomic():
         Challenge.objects.filter(builtin=True).exclude(key__in=documents).delete()
+        vacate_keys(Challenge, documents)
         for key, document in documents.items():
             Challenge.objects.update_or_create(
                 key=key, defaults={"document": document.document(), "builtin": True, "visibility": Visibility.PUBLIC}
@@ -62,11 +63,16 @@ def save_challenge(document: dict[str, object], who: Who, key: str | None = None
     return challenge
 
 
-def change_challenge(challenge: Challenge, who: Who, document: dict[str, object]) -> Challenge:
-    """Replace the document. Existing submissions keep their verdicts."""
+def change_challenge(challenge: Challenge, who: Who, document: dict[str, object], revision: str | None = None) -> Challenge:
+    """Replace the document. Existing submissions keep their verdicts. Raises Mistake (409) if `revision` is outdated."""
     _needs_own(challenge, who)
-    challenge.document = _validated(document, None).document()
-    challenge.save(update_fields=["document"])
+    checked = _validated(document, None).document()
+    with transaction.atomic():
+        lock(challenge)
+        require_revision(revision, challenge.document)
+        challenge.document = checked
+        challenge.save(update_fields=["document"])
+        challenge.refresh_from_db()  # PostgreSQL respells some numbers, which would change the revision
     return challenge
 
 
@@ -108,5 +114,4 @@ def _prove(challenge: ChallengeDocument, solved_by: Run | None) -> None:
 
 
 def _key(document: ChallengeDocument) -> str:
-    stem = slugify(document.localized("en")["title"])[:KEY_LENGTH] or "challenge"
-    return f"{stem}-{get_random_string(6, 'abcdefghjkmnpqrstuvwxyz23456789')}"
+    return make_key(slugify(document.localized("en")["title"]) or "challenge")

@@ -14,6 +14,7 @@ from simulator.runs.course.outlines import course_outline
 from simulator.runs.models import Course, CourseClass, Membership, Run
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.owner_keys import same_owner
+from simulator.runs.revisions import read_fields, require_revision
 
 MAX_LEARNERS = 2000
 """Per class."""
@@ -28,9 +29,17 @@ def require_teacher(course_class: CourseClass, who: Who) -> None:
 
 
 def save_class(
-    who: Who, title: str, course: Course | None, assigned: Mapping[str, date | None], existing: CourseClass | None = None
+    who: Who,
+    title: str,
+    course: Course | None,
+    assigned: Mapping[str, date | None],
+    existing: CourseClass | None = None,
+    revision: str | None = None,
 ) -> CourseClass:
-    """Create a class, or change `existing`. `assigned` maps chapters of the course to their optional due dates."""
+    """Create a class, or change `existing`. `assigned` maps chapters of the course to their optional due dates.
+
+    Raises Mistake (409) if `existing` is no longer that of `revision`.
+    """
     needs_create(who)
     if existing:
         require_teacher(existing, who)
@@ -42,11 +51,13 @@ def save_class(
     if not assigned.keys() <= {chapter.key for chapter in course_outline(course).chapters}:
         raise Mistake("chapters", N_("Only chapters of the class's course can be assigned."))
     saved = existing or CourseClass(visibility=Visibility.UNLISTED, **who.marks())
-    saved.title, saved.course = title, course
-    saved.assigned = {key: due.isoformat() if due else None for key, due in assigned.items()}
     with transaction.atomic():
         if existing:
             _lock(existing)
+            existing.refresh_from_db()
+            require_revision(revision, read_fields(existing))
+        saved.title, saved.course = title, course
+        saved.assigned = {key: due.isoformat() if due else None for key, due in assigned.items()}
         saved.save()
     return saved
 

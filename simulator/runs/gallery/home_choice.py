@@ -3,16 +3,30 @@
 import logging
 from collections.abc import Container, Iterable
 
+from django.db import transaction
+
 from simulator.engine.words import N_
 from simulator.runs import Forbidden, Mistake
 from simulator.runs.access import Who
 from simulator.runs.gallery import versions
 from simulator.runs.gallery.catalogue import Line
 from simulator.runs.models import Version
+from simulator.runs.revisions import require_revision
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.home import PLACES, Choice, Featured, Picture, home
 
-__all__ = ["Choice", "Picture", "choice", "choose", "default_choice", "featured", "in_default_order", "parse_choice", "system_rank"]
+__all__ = [
+    "Choice",
+    "Picture",
+    "choice",
+    "choose",
+    "default_choice",
+    "dump_choice",
+    "featured",
+    "in_default_order",
+    "parse_choice",
+    "system_rank",
+]
 log = logging.getLogger(__name__)
 
 
@@ -38,11 +52,19 @@ def default_choice() -> Choice:
     return Choice(featured=home().featured)
 
 
-def choose(document: dict[str, object] | None, who: Who) -> None:
-    """Store a new choice. None restores the default. Raises Mistake for an invalid field."""
+def choose(document: dict[str, object] | None, who: Who, revision: str | None = None) -> None:
+    """Store a new choice. None restores the default. Raises Mistake for an invalid field, or if `revision` is outdated."""
     if who.role != "staff":
         raise Forbidden(N_("Only staff can change the home page."))
-    versions.record(None if document is None else _parsed(document).model_dump(mode="json", by_alias=True), who)
+    chosen = None if document is None else dump_choice(_parsed(document))
+    with transaction.atomic():
+        require_revision(revision, dump_choice(choice()))
+        versions.record(chosen, who)
+
+
+def dump_choice(chosen: Choice) -> dict[str, object]:
+    """The JSON that is stored and edited."""
+    return chosen.model_dump(mode="json", by_alias=True)
 
 
 def featured(chosen: Choice, available: Container[str]) -> list[Featured]:

@@ -17,7 +17,7 @@ PROGRAM = str(Path(__file__).resolve().parents[2])
 PAGES = f"{PROGRAM}/web"
 IGNORED_FIELDS = (
     *("title", "summary", "concepts", "text", "watch_for", "beats", "order", "compare", "positions"),
-    *("calibration", "import_report", "seed"),
+    *("compare_by_default", "calibration", "import_report", "seed"),
 )
 """Scenario fields that are not part of the key: display text, the layout, and the seed, which is taken from the run."""
 

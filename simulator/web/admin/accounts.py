@@ -17,13 +17,14 @@ from simulator.runs import service
 from simulator.runs.models import UNFINISHED, Experiment, Hunt, Run
 from simulator.web.accounts import admin_pages
 from simulator.web.admin import work_actions
+from simulator.web.admin.revisions import RevisionAdmin
 from simulator.web.who import who_of
 
 admin.site.unregister([User, Group])
 
 
 @admin.register(User)
-class AccountAdmin(UserAdmin):
+class AccountAdmin(RevisionAdmin, UserAdmin):
     """Adds class import and password setup links, and shows groups and permissions as checkboxes."""
 
     filter_horizontal = ()
@@ -75,7 +76,7 @@ class AccountAdmin(UserAdmin):
 
 
 @admin.register(Group)
-class AccountGroupAdmin(GroupAdmin):
+class AccountGroupAdmin(RevisionAdmin, GroupAdmin):
     """Shows permissions as checkboxes."""
 
     filter_horizontal = ()

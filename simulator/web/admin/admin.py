@@ -17,7 +17,7 @@ from django.utils.translation import gettext_lazy as __
 from simulator.runs import Mistake, service
 from simulator.runs.gallery import search, versions
 from simulator.runs.models import Comparison, Experiment, Hunt, Recording, Run, Scenario
-from simulator.web.admin import accounts, challenges, courses, editor, home_page, story, version_history, work_actions  # noqa: F401  accounts register themselves
+from simulator.web.admin import accounts, challenges, courses, editor, home_page, revisions, story, version_history, work_actions  # noqa: F401  accounts register themselves
 from simulator.web.admin.admin_import import documents
 from simulator.web.admin.lists import ByMaker, BySystem, maker, system_of, titled
 from simulator.rendering.slo_text import format_slo
@@ -74,7 +74,7 @@ class ImportForm(Form):
 
 
 @admin.register(Scenario)
-class ScenarioAdmin(admin.ModelAdmin):
+class ScenarioAdmin(revisions.RevisionAdmin):
     """Edited in the set-up form, or as JSON; built-in ones come from files and are only looked at."""
 
     form = ScenarioForm

@@ -18,6 +18,7 @@ from simulator.runs.course import content, service
 from simulator.runs.course.service import ChapterEntry
 from simulator.runs.models import Course, CourseClass
 from simulator.web.admin.challenges import Listed
+from simulator.web.admin.revisions import RevisionAdmin
 
 
 class ChaptersWidget(forms.Widget):
@@ -83,7 +84,7 @@ def _concept_rows(chapter: str, selected: Sequence[str], builtin: Sequence[str])
 
 
 @admin.register(Course)
-class CourseAdmin(admin.ModelAdmin):
+class CourseAdmin(RevisionAdmin):
     """A new course starts as a copy of the built-in one."""
 
     form = CourseForm

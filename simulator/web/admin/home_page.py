@@ -1,6 +1,7 @@
 """The admin's editor for the home page: featured scenarios, the order of the others, and the version history.
 
 admin_home.html
+    revision    see form_revision.py. After a refused POST, page_data has the posted choice
     versions    [{"id" ("" for the default), "author", "created", "usual": whether it is the default,
                  "titles": of the scenarios, "now": whether it is current}, ...]
     page_data   {"who", "socket", "urls", "choice": {"featured", "order"}, "pictures": [name, ...], "moments": their file,
@@ -23,6 +24,7 @@ from simulator.runs.gallery import catalogue, home_choice
 from simulator.runs.gallery.home_choice import Picture
 from simulator.runs.models import Version
 from simulator.web import shown
+from simulator.web.form_revision import describe_revision, read_revision
 from simulator.web.pages import data_of
 from simulator.web.who import who_of
 
@@ -36,25 +38,27 @@ def view(request: HttpRequest) -> HttpResponse:
         raise PermissionDenied
     if request.method == "POST":
         try:
-            home_choice.choose(_posted_choice(request), who_of(request))
+            home_choice.choose(_posted_choice(request), who_of(request), read_revision(request))
         except Mistake as error:
             messages.error(request, error.say(_))
         else:
             messages.success(request, _("The home page has been updated."))
-        return HttpResponseRedirect(request.path)
+            return HttpResponseRedirect(request.path)
+    stored, typed = home_choice.dump_choice(home_choice.choice()), _typed_choice(request)
     lines = catalogue.lines(who_of(request))
     return render(
         request,
         "admin_home.html",
         {
+            "revision": describe_revision(request, stored),
             "versions": _versions({line.key: line.title for line in lines}),
             "page_data": data_of(
                 request,
-                choice=home_choice.choice().model_dump(mode="json", by_alias=True),
+                choice=typed or stored,
                 pictures=get_args(Picture),
                 moments=static("distviz/home/moments.svg"),
                 groups=_groups(lines),
-                put=request.GET.get("put", ""),
+                put="" if typed else request.GET.get("put", ""),
             ),
         },
     )
@@ -70,6 +74,15 @@ def _posted_choice(request: HttpRequest) -> dict[str, object] | None:
     if not version_id:
         return None
     return version_of(Version.objects.filter(scenario=None), version_id).document
+
+
+def _typed_choice(request: HttpRequest) -> dict[str, object] | None:
+    """The refused choice, if it has the shape that the editor sends."""
+    try:
+        typed = _posted_choice(request) if "choice" in request.POST else None
+    except Mistake:
+        return None
+    return typed if typed and all(isinstance(typed.get(name), list) for name in ("featured", "order")) else None
 
 
 def version_of(rows: QuerySet[Version], version_id: str) -> Version:

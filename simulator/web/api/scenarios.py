@@ -61,7 +61,8 @@ class OneScenario(Api):
     def patch(self, request, key):
         scenario = lookup.scenario(key, self.who)
         wanted = checked(shapes.ChangedScenario, request)
-        changed = service.change_scenario(scenario, self.who, wanted.get("document"), wanted.get("visibility"), confirmed(request))
+        changed = service.change_scenario(scenario, self.who, wanted.get("document"), wanted.get("visibility"), confirmed(request),
+                                          wanted.get("revision"))
         return Response(shown.whole_card(changed, self.who))
 
     @operation(N_("Delete one of your scenarios. Its runs are kept."), None, status=204)

@@ -20,6 +20,8 @@ Branching = serializer_of(runs.Branching)
 DocumentOnly = serializer_of(runs.DocumentOnly)
 Lane = serializer_of(runs.Lane)
 NewComparison = serializer_of(runs.NewComparison)
+REVISION = N_("Identifies this version of the document; null if you cannot change it.")
+SEEN_REVISION = N_("The revision that you read. If a newer one is stored, the response is 409 and nothing changes.")
 
 
 class Error(s.Serializer):
@@ -73,6 +75,7 @@ class ChangedScenario(s.Serializer):
 
     document = Document(required=False, help_text=SCENARIO_DOCUMENT)
     visibility = s.ChoiceField(choices=VISIBILITIES, required=False)
+    revision = s.CharField(required=False, help_text=SEEN_REVISION)
 
 
 class Checked(s.Serializer):
@@ -213,6 +216,7 @@ class WholeScenario(ScenarioShape):
     document = Free()
     warnings = s.ListField(child=s.CharField(), help_text=WARNINGS)
     proxy = ProxyReportShape(allow_null=True)
+    revision = s.CharField(allow_null=True, help_text=REVISION)
 
 
 class ComparisonShape(AdviceFields):

@@ -15,6 +15,7 @@ from simulator.rendering.spreadsheet import cell
 from simulator.routes.challenges import Begin, Judging
 from simulator.runs import Mistake, access, service
 from simulator.runs.models import Assignment, Challenge
+from simulator.runs.revisions import revision_of
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
@@ -71,13 +72,13 @@ class Challenges(Played):
 class OneChallenge(Played):
     """One challenge."""
 
-    @operation(N_("Get a challenge."), challenge_serializers.ChallengeShape)
+    @operation(N_("Get a challenge."), challenge_serializers.ChallengeWithRevision)
     def get(self, request: Request, key: str) -> Response:
-        return Response(presentation.challenge(lookup.challenge(key, self.who), self.who))
+        return self._show(lookup.challenge(key, self.who))
 
     @operation(
         N_("Replace the document. Existing submissions keep their results."),
-        challenge_serializers.ChallengeShape,
+        challenge_serializers.ChallengeWithRevision,
         400,
         409,
         413,
@@ -86,13 +87,18 @@ class OneChallenge(Played):
     )
     def patch(self, request: Request, key: str) -> Response:
         row = lookup.challenge(key, self.who)
-        changed = service.change_challenge(row, self.who, checked(challenge_serializers.ChallengeDocumentOnly, request)["document"])
-        return Response(presentation.challenge(changed, self.who))
+        wanted = checked(challenge_serializers.ChallengeDocumentOnly, request)
+        return self._show(service.change_challenge(row, self.who, wanted["document"], wanted.get("revision")))
 
     @operation(N_("Delete one of your challenges. Its runs are kept."), None, 409, status=204)
     def delete(self, request: Request, key: str) -> Response:
         service.delete_challenge(lookup.challenge(key, self.who), self.who)
         return Response(status=204)
+
+    def _show(self, row: Challenge) -> Response:
+        """The revision is a digest of a document with the solution, so it could confirm a player's guess."""
+        revision = revision_of(row.document) if access.can_change(self.who, row) else None
+        return Response({**presentation.challenge(row, self.who), "revision": revision})
 
 
 class ChallengeFile(Api):

@@ -33,6 +33,7 @@ from simulator.runs.access import Who
 from simulator.runs.models import Assignment, Challenge
 from simulator.web import lookup
 from simulator.web.challenges import form, presentation
+from simulator.web.form_revision import describe_revision, read_revision
 from simulator.web.page import page
 from simulator.web.pages import data_of
 from simulator.web.refusals import check_commas, describe_refusal
@@ -195,7 +196,7 @@ def edit(request: HttpRequest, key: str) -> HttpResponse:
     if request.method == "POST":
         sender(request, who).throttle("heavy")  # the solution is checked again
         try:
-            service.change_challenge(row, who, row.document | form.texts(request.POST))
+            service.change_challenge(row, who, row.document | form.texts(request.POST), read_revision(request))
             return redirect("challenge", key=key)
         except Mistake as error:
             typed, refused = request.POST, describe_refusal(error, form.label_fields())
@@ -206,6 +207,7 @@ def edit(request: HttpRequest, key: str) -> HttpResponse:
             "title": presentation.challenge(row, who)["title"],
             "key": key,
             "typed": typed,
+            "revision": describe_revision(request, row.document),
             "refused": refused,
             "page_data": data_of(request),
         },

@@ -5,7 +5,7 @@ from rest_framework import serializers as s
 
 from simulator.routes import challenges
 from simulator.web.api.request_serializers import serializer_of
-from simulator.web.api.shapes import Document
+from simulator.web.api.shapes import REVISION, SEEN_REVISION, Document
 
 Begin = serializer_of(challenges.Begin)  # a released name
 
@@ -71,6 +71,13 @@ class ChallengeDocumentOnly(s.Serializer):
     """A replacement document for a challenge."""
 
     document = Document()
+    revision = s.CharField(required=False, help_text=SEEN_REVISION)
+
+
+class ChallengeWithRevision(ChallengeShape):
+    """One challenge."""
+
+    revision = s.CharField(allow_null=True, help_text=REVISION)
 
 
 class ChallengeFinding(s.Serializer):

@@ -25,10 +25,12 @@ from simulator.runs.access import Who
 from simulator.runs.course import content, service
 from simulator.runs.course.lesson_steps import lesson_steps
 from simulator.runs.models import Course, CourseClass
+from simulator.runs.revisions import read_fields
 from simulator.web import lookup
 from simulator.web.course import class_table, program_table
 from simulator.web.course.class_forms import ClassForm, JoinForm, RemovalForm, RunForm
 from simulator.web.course.links import ServerLinks
+from simulator.web.form_revision import describe_revision, read_revision
 from simulator.web.page import page
 from simulator.web.pages import data_of
 from simulator.web.sharing.reach import on_loopback
@@ -73,7 +75,8 @@ def edit(request: HttpRequest, id: UUID | None = None) -> HttpResponse:
         form.initial = {name: request.GET.get(name, "") for name in form.fields}
     if form.is_valid():
         try:
-            return redirect("class", id=service.save_class(who, form.cleaned_data["title"], course, form.assigned(), existing).pk)
+            saved = service.save_class(who, form.cleaned_data["title"], course, form.assigned(), existing, read_revision(request))
+            return redirect("class", id=saved.pk)
         except Mistake as error:
             form.add_error(None, error.say(_))
     return render(
@@ -82,6 +85,7 @@ def edit(request: HttpRequest, id: UUID | None = None) -> HttpResponse:
         {
             "form": form,
             "existing": existing,
+            "revision": existing and describe_revision(request, read_fields(existing)),
             "course": course,
             "courses": Course.objects.defer("chapters"),
             "page_data": data_of(request),

@@ -29,13 +29,15 @@ class Layout(Api):
         N_("Rename one of your runs, or move the components of its diagram. The results do not change."),
         shapes.RunShape,
         400,
+        409,
         415,
         body=workbench.LayoutChange,
     )
     def patch(self, request: Request, id: UUID) -> Response:
         """Save the fields that are given."""
         run = lookup.run(id, self.who)
-        set_layout(run, read_request(workbench.LayoutChange, request).model_dump(exclude_unset=True), self.who)
+        wanted = read_request(workbench.LayoutChange, request)
+        set_layout(run, wanted.model_dump(exclude_unset=True, exclude={"replaces"}), self.who, wanted.replaces)
         return Response(shown.run(run, self.who))
 
 

@@ -25,7 +25,7 @@ export function start(root) {
 /** Puts the form's fields into the query of a link to another course. */
 function carryInput(link) {
   const fields = [...new FormData(link.closest("form"))].filter(
-    ([name, value]) => name === "title" || (value && /^(assign|due)-/.test(name)),
+    ([name, value]) => name === "title" || (value && /^(assign-|due-|revision$)/.test(name)),
   );
   link.search = new URLSearchParams([
     ["course", new URLSearchParams(link.search).get("course")],

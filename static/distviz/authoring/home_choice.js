@@ -228,7 +228,7 @@ function HomeForm({ form, data }) {
     requestAnimationFrame(() => focusField(firstError.path));
   };
   const token = document.querySelector("input[name=csrfmiddlewaretoken]").value;
-  return html`<form class="stack" method="post" onSubmit=${check}>
+  return html`<form id="home_form" class="stack" method="post" onSubmit=${check}>
     <input type="hidden" name="csrfmiddlewaretoken" value=${token} />
     <input type="hidden" name="choice" value=${JSON.stringify(toDocument(form.document.value))} />
     <ol class="home-places">

@@ -52,16 +52,26 @@ export function keyOf(body) {
   return last.key;
 }
 
-/** Whether it was done: where the server names something to know before, the person may still say no. */
+/** The answer, or true if it has none. False where the server names something to know before, and the person says no. */
 export async function askSure(method, url, body, options) {
   try {
-    await ask(method, url, body, options);
+    return (await ask(method, url, body, options)) ?? true;
   } catch (error) {
     if (error.field !== "confirm") throw error;
     if (!window.confirm(error.message)) return false;
-    await ask(method, `${url}?confirm=true`, body, options);
+    return (await ask(method, `${url}?confirm=true`, body, options)) ?? true;
   }
-  return true;
+}
+
+/** Saves `body`, which is refused if `seen`, the fields that name the version that it began with, is outdated. The user may then replace
+ *  the newer version; otherwise the Refusal is thrown. save(body): sends the request. */
+export async function saveOver(seen, body, save) {
+  try {
+    return await save({ ...body, ...seen });
+  } catch (error) {
+    if (error.field !== "revision" || !window.confirm(`${error.message}\n\n${t("Replace the newer version with yours?")}`)) throw error;
+    return save(body);
+  }
 }
 
 /** Posts a form with files; `progress(share)` is called as it goes up. */

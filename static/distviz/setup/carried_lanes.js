@@ -1,9 +1,22 @@
-// The lanes of the comparison from which Configure was opened.
+// The lanes of the comparison from which Configure was opened, or that a scenario was saved from.
 
 import { html } from "../lib/html.js";
-import { unwrap } from "../lib/schema.js";
+import { same, unwrap } from "../lib/schema.js";
 import { seriesColours, strategyOf } from "../lib/series_colours.js";
 import { t } from "../lib/text.js";
+
+/** The lanes that `withLanes` has put into a document. */
+export function savedLanes({ compare, compare_by_default }) {
+  if (!compare || !compare_by_default) return [];
+  return compare.map(({ title, config }) => ({ title: title.en ?? title, config }));
+}
+
+/** `document` as it is saved with these lanes. Without any, its own remain as a suggestion. */
+export function withLanes(document, lanes) {
+  if (same(lanes, savedLanes(document))) return document;
+  const { compare_by_default: _dropped, ...single } = document;
+  return lanes.length ? { ...single, compare: lanes, compare_by_default: true } : single;
+}
 
 /** The options that the lanes set themselves. */
 export function variedOptions(lanes) {

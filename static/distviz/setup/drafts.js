@@ -59,10 +59,15 @@ function read(parts) {
   return Object.fromEntries(Object.entries(parts).map(([name, part]) => [name, part.value]));
 }
 
-/** A draft is only valid for the values that it started from. */
+/**
+ * A draft is only valid for the values that it started from. One with a `revision` outlasts a save
+ * in another tab, because Save asks before it replaces a newer one.
+ */
 function load(place, base) {
   const draft = JSON.parse(sessionStorage.getItem(place));
-  return draft && same(draft.base, base) ? draft.values : null;
+  return draft && (same(draft.base, base) || (draft.base.revision && base.revision))
+    ? draft.values
+    : null;
 }
 
 function restore(parts, values) {

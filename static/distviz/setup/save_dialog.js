@@ -11,15 +11,21 @@ function inLanguage(text = "") {
   return typeof text === "string" ? text : text[globalThis.document.documentElement.lang.toLowerCase()] || text.en;
 }
 
+/** What was typed when the dialog had to close over an error in the form behind it. */
+let interrupted = null;
+
 /** Saves `document` under a title of its own; `isCopy`: it has another scenario's. `fail` gets a refusal of anything but the title and text. */
 export function SaveDialog({ url, document, isCopy, close, fail }) {
   const dialog = useRef(null);
-  const [title, setTitle] = useState(isCopy ? t("{title} (my copy)", { title: inLanguage(document.title) }) : inLanguage(document.title));
-  const [text, setText] = useState(inLanguage(document.text));
-  const [visibility, setVisibility] = useState("private");
+  const [title, setTitle] = useState(interrupted?.title ?? (isCopy ? t("{title} (my copy)", { title: inLanguage(document.title) }) : inLanguage(document.title)));
+  const [text, setText] = useState(interrupted?.text ?? inLanguage(document.text));
+  const [visibility, setVisibility] = useState(interrupted?.visibility ?? "private");
   const [wrong, setWrong] = useState(null);
   const [task, start] = useTask();
-  useEffect(() => dialog.current.showModal(), []);
+  useEffect(() => {
+    interrupted = null;
+    dialog.current.showModal();
+  }, []);
   const save = (event) => {
     event.preventDefault();
     if (!title.trim()) return setWrong({ field: "title", message: t("This must not be empty.") });
@@ -34,6 +40,7 @@ export function SaveDialog({ url, document, isCopy, close, fail }) {
       } catch (error) {
         if (error.field === undefined) throw error;
         if (/^(document\.)?(title|text|visibility)$/.test(error.field) || !error.field) return setWrong(error);
+        interrupted = { title, text, visibility };
         close();
         fail(error);
       }

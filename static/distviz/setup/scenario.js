@@ -3,13 +3,13 @@
 import { effect, html, render, signal, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { visit } from "../lib/visit.js";
-import { ask, askSure } from "../lib/rest.js";
+import { ask, askSure, saveOver } from "../lib/rest.js";
 import { same } from "../lib/schema.js";
 import { icon } from "../lib/icons.js";
 import { useAttempt } from "../controls/submit.js";
 import { Busy, Refusal } from "../controls/progress_button.js";
 import { Changes } from "./changes.js";
-import { CarriedLanes, variedOptions } from "./carried_lanes.js";
+import { CarriedLanes, savedLanes, variedOptions, withLanes } from "./carried_lanes.js";
 import { withStoryOf, withoutInherited } from "./inherited_texts.js";
 import { documentProblems, inOrder, whole } from "./scenario_document.js";
 import { download, readJson } from "../controls/file_transfer.js";
@@ -29,7 +29,17 @@ function unchanged(form) {
   return same(form.document.value, form.base.value);
 }
 
-/** The form's document as it is run or saved. */
+/** Whether Save has nothing to do. */
+function isSaved(form) {
+  return unchanged(form) && same(form.lanes.value, savedLanes(form.base.value));
+}
+
+/** The form's document as it is saved or downloaded. */
+function stored(form, data) {
+  return withLanes(submitted(form, data), form.lanes.value);
+}
+
+/** The form's document as it is run. */
 function submitted(form, data) {
   return withoutInherited(inOrder(form.document.value), form.base.value, data);
 }
@@ -68,9 +78,11 @@ function deeds({ data, form, tools }) {
     }),
     keep: () => ready(t("Saving"), async ({ signal }) => {
       const { beats, summary } = form.document.value; // the server decides about a stored scenario's story
-      const document = { ...submitted(form, data), ...(beats && { beats }), ...(summary && !data.inherited.includes("summary") && { summary }) };
-      const hasLostTexts = !same(document, form.document.value);
-      if (!(await askSure("PATCH", `${urls.scenarios}${scenario.key}/`, { document }, { signal }))) return;
+      const document = { ...stored(form, data), ...(beats && { beats }), ...(summary && !data.inherited.includes("summary") && { summary }) };
+      const hasLostTexts = !same(document, withLanes(form.document.value, form.lanes.value));
+      const saved = await saveOver({ revision: form.revision.value }, { document }, (body) => askSure("PATCH", `${urls.scenarios}${scenario.key}/`, body, { signal }));
+      if (!saved) return;
+      form.revision.value = scenario.revision = saved.revision;
       form.base.value = form.document.value = document;
       if (hasLostTexts) window.location.assign(scenario.url); // the page around the form still shows them
     }),
@@ -78,7 +90,9 @@ function deeds({ data, form, tools }) {
       const [document, sentence] = await readJson(file);
       const other = document && document.system !== system.key && t("This file is not a scenario for {system}.", { system: system.title });
       tools.setRefusal(sentence || other || "");
-      if (document && !other) form.replace(whole(document, system));
+      if (!document || other) return;
+      form.replace(whole(document, system));
+      if (savedLanes(document).length) form.lanes.value = savedLanes(document);
     },
   };
 }
@@ -110,7 +124,7 @@ function Setup({ data, form, earlier }) {
         <${formOf(system).Load} config=${form.get("config")} recordings=${form.recordings} /></div>
       <${Changes} form=${form} system=${system} />
     </div>
-    ${saving && html`<${SaveDialog} url=${data.urls.scenarios} document=${submitted(form, data)} isCopy=${!data.scenario.unsaved && same(submitted(form, data).title, form.base.value.title)} close=${() => setSaving(false)} fail=${tools.refuse} />`}
+    ${saving && html`<${SaveDialog} url=${data.urls.scenarios} document=${stored(form, data)} isCopy=${!data.scenario.unsaved && same(submitted(form, data).title, form.base.value.title)} close=${() => setSaving(false)} fail=${tools.refuse} />`}
   </form>`;
 }
 
@@ -127,9 +141,9 @@ function Buttons({ data, form, does, tools, save }) {
     ${data.scenario.experiment_url && html`<button type="button" class="button" disabled=${!may} onClick=${does.experiment} title=${t("Compare many configurations over many seeds, with confidence intervals")}>${t("Experiment…")}</button>`}
     ${data.scenario.experiment_url && !data.system.studied?.length && html`<button type="button" class="button" disabled=${!may} onClick=${does.size} title=${t("How many servers are needed?")}>${t("Sizing…")}</button>`}
     ${data.scenario.hunt_url && html`<a class="button" href=${huntOf(data, form)} title=${t("Run this scenario with many seeds and random faults to find an invariant violation")}>${t("Hunt…")}</a>`}
-    ${data.scenario.mine && !data.scenario.builtin && html`<button type="button" class="button" disabled=${unchanged(form)} onClick=${does.keep}>${t("Save")}</button>`}
+    ${data.scenario.mine && !data.scenario.builtin && html`<button type="button" class="button" disabled=${isSaved(form)} onClick=${does.keep}>${t("Save")}</button>`}
     ${data.urls.scenarios && html`<button type="button" class="button" disabled=${!may} onClick=${save}>${t("Save as scenario…")}</button>`}
-    <button type="button" class="button quiet" onClick=${() => download(`${data.scenario.key}.json`, submitted(form, data))}>${t("Download JSON")}</button>
+    <button type="button" class="button quiet" onClick=${() => download(`${data.scenario.key}.json`, stored(form, data))}>${t("Download JSON")}</button>
     <label class="button quiet">${t("Upload JSON")}<input class="visually-hidden" type="file" accept=".json,application/json" onChange=${pick} /></label>
     ${!may && html`<a class="small" href="/accounts/login/?next=${encodeURIComponent(window.location.pathname)}">${t("Sign in to run and save")}</a>`}
   </div>`;
@@ -142,11 +156,14 @@ function huntOf({ scenario }, form) {
 }
 
 /** Returns the properties of an EarlierDraft, if the form is for a new scenario. */
-function keepSetup(form, { scenario, urls }) {
+function keepSetup(form, { scenario, urls, edited_lanes }) {
   const key = `setup/${scenario.key}${location.search}${urls.scenarios ? "" : location.hash}`;
-  const parts = { document: form.document, lanes: form.lanes };
-  const lanes = form.lanes.peek();
-  return scenario.unsaved ? keepNewDraft(parts, key) : keepDraft(parts, key, () => ({ document: form.base.value, lanes }));
+  const parts = { document: form.document, lanes: form.lanes, revision: form.revision };
+  if (scenario.unsaved) return keepNewDraft(parts, key);
+  keepDraft(parts, key, () => ({ document: form.base.value, lanes: edited_lanes ?? savedLanes(form.base.value), revision: scenario.revision }));
+  effect(() => {
+    if (unchanged(form)) form.revision.value = scenario.revision; // "Undo all" takes the newer version
+  });
 }
 
 /** Makes a link to a comparison or an experiment start from the form's unsaved changes. */
@@ -161,7 +178,8 @@ export function start(root, data) {
     root: data.system.schema, document: whole(data.scenario.document, data.system), recordings: data.recordings,
     check: (now) => documentProblems(now, data.system, data.scenario.nodes),
   });
-  form.lanes = signal(data.edited_lanes ?? []);
+  form.lanes = signal(data.edited_lanes ?? savedLanes(form.base.value));
+  form.revision = signal(data.scenario.revision); // the one that the edit began with
   if (data.edited) form.document.value = withStoryOf(form.base.value, whole(data.edited, data.system));
   const earlier = keepSetup(form, data);
   const own = root.querySelector("#own");

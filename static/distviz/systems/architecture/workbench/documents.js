@@ -7,7 +7,14 @@ import { rename } from "../editor/edits.js";
 
 const DURATION_S = 60;
 /** Fields that describe one particular setup, and would be wrong after an edit. */
-const OUTDATED_BY_EDITS = ["beats", "keep_beats", "compare", "summary", "order"];
+const OUTDATED_BY_EDITS = [
+  "beats",
+  "keep_beats",
+  "compare",
+  "compare_by_default",
+  "summary",
+  "order",
+];
 const DRAFT_KEY = "distviz-diagram";
 
 /**
@@ -144,18 +151,30 @@ export function differOnlyInNames(...runs) {
   );
 }
 
-/**
- * Keeps a draft in this browser, so that components that cannot run yet survive a reload.
- * `id`: of the run on the stage, or null.
- */
-export function keepDraft(id, document) {
-  withStorage((storage) => storage.setItem(DRAFT_KEY, JSON.stringify({ id, document })));
+/** The fields of a run that are saved without running it again. */
+export function layoutOf({ title, positions }) {
+  return { title, positions: positions ?? {} };
 }
 
-/** The draft that belongs to the run `id`, or null. */
-export function keptDraft(id) {
+/**
+ * Keeps a draft in this browser, so that components that cannot run yet survive a reload.
+ * `run`: the one on the stage.
+ */
+export function keepDraft(run, document) {
+  const draft = { id: run.id, layout: layoutOf(run), document };
+  withStorage((storage) => storage.setItem(DRAFT_KEY, JSON.stringify(draft)));
+}
+
+/**
+ * The draft that belongs to `run`, or null.
+ * It takes over a layout that was saved elsewhere meanwhile, which it would otherwise revert.
+ */
+export function keptDraft(run) {
   const kept = withStorage((storage) => JSON.parse(storage.getItem(DRAFT_KEY)));
-  return kept?.id === id ? kept.document : null;
+  if (kept?.id !== run.id) return null;
+  if (same(kept.layout, layoutOf(run))) return kept.document;
+  const positions = { ...kept.document.positions, ...run.positions };
+  return { ...kept.document, title: run.title, positions };
 }
 
 function withStorage(use) {

@@ -2,12 +2,12 @@
 // Moves and renames are saved without a rerun.
 
 import { batch, signal } from "../../../lib/html.js";
-import { ask, backend } from "../../../lib/rest.js";
+import { ask, backend, saveOver } from "../../../lib/rest.js";
 import { same } from "../../../lib/schema.js";
 import { addressOf } from "../../../stage/branching.js";
 import { isGoing } from "../../../stage/run_progress.js";
 import { lanesOf } from "../../../stage/stage_state.js";
-import { setupOf } from "./documents.js";
+import { layoutOf, setupOf } from "./documents.js";
 
 /** The worker reaches earlier segments as soon as they could be computed ahead of it. */
 const FIRST_AHEAD = 15;
@@ -25,6 +25,8 @@ export class Runner {
    * The next edit deletes them, so that they do not pile up.
    */
   #transient = new Set();
+  /** By run id, the layout that this page began with or saved. News may bring another tab's. */
+  #layouts = new Map();
   #wanted = null;
   #coming = null;
   #sending = false;
@@ -81,9 +83,17 @@ export class Runner {
    * Those of somebody else's run are saved with the first edit.
    */
   async #saveLayout(run, document) {
-    const changes = layoutChanges(run, document);
+    const seen = this.#layouts.get(run.id) ?? layoutOf(run);
+    this.#layouts.set(run.id, seen);
+    const changes = layoutChanges(seen, document);
     if (!changes) return run;
-    if (run.mine) await ask("PATCH", `/api/runs/${run.id}/layout/`, changes);
+    if (run.mine) {
+      const replaces = Object.fromEntries(Object.keys(changes).map((name) => [name, seen[name]]));
+      await saveOver({ replaces }, changes, (body) =>
+        ask("PATCH", `/api/runs/${run.id}/layout/`, body),
+      );
+    }
+    this.#layouts.set(run.id, { ...seen, ...changes });
     return {
       ...([this.#coming?.lane.run, this.#run].find((known) => known?.id === run.id) ?? run),
       ...changes,

@@ -17,7 +17,7 @@ export function Title({ desk, acting }) {
   if (typing) return html`<div class="trail"><${TitleInput} title=${title} end=${end} /></div>`;
   const state = runner.busy.value
     ? t("running…")
-    : edited && !stale.value
+    : edited && !stale.value && form.refused.value.size === 0
       ? backend.local
         ? t("saved in the link")
         : t("saved")

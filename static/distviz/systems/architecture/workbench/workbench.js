@@ -67,7 +67,7 @@ export class Workbench {
     this.running = signal(this.#documentOf(run));
     this.form = new FormState({
       root: desk.system.schema,
-      document: keptDraft(run.id) ?? this.running.peek(),
+      document: keptDraft(run) ?? this.running.peek(),
       base: this.running.peek(),
       check: lastResultOf((document) => this.#problems(document)),
     });
@@ -151,7 +151,7 @@ export class Workbench {
     for (const type of ["copy", "cut", "paste"])
       document.addEventListener(type, onCanvas(transfer));
     effect(() => this.#schedule(this.wanted.value));
-    effect(() => keepDraft(desk.lanes.value[0].run.id, form.document.value));
+    effect(() => keepDraft(desk.lanes.value[0].run, form.document.value));
     desk.lanes.subscribe(([{ run }]) => run.id !== this.shown.id && this.#arrived(run));
     desk.selection.subscribe((selection) => selection && editor.choose(null));
     editor.selection.subscribe((selection) => selection && desk.select(null));
