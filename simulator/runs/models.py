@@ -111,7 +111,7 @@ class Run(Owned):
     Runs with the same Trace share its Segments. `lineage` says which Run stores them: [[first number, run id], ...],
     rising; `segment_count` says how many there are, without a gap. A Branch begins with those below `first_segment`.
 
-    `trace_key` stands for all that decides the Trace (runs/identity.py); null until a worker has begun, except in a Branch. Only
+    `trace_key` says which Runs may reuse the Trace (runs/identity.py); null until a worker has begun, except in a Branch. Only
     one Run of a key is computed at a time. Others are queued and running with it: they `follows` it.
 
     One engine computes all of a Run: `engine_version` says which. `older` is what one before it had made of the same:

@@ -12,7 +12,7 @@ from simulator.importers import logs
 from simulator.inputs.exported_fit import exported_fit
 from simulator.runs import Mistake, service
 from simulator.runs.models import Recording
-from simulator.runs.recordings.storage import inputs_of, keep, recording_from
+from simulator.runs.recordings.storage import inputs_for, inputs_of, keep, recording_from
 from simulator.runs.runs.exports import recordings_in
 from simulator.scenarios.document import parse
 from simulator.scenarios.recordings.prediction import predict
@@ -57,6 +57,16 @@ def test_imported_copy_does_not_replace_the_log_of_another_user(db, log, who, ot
 def test_export_has_the_fit_of_the_owner(db, log, who, other):
     keep(replace(log, fitted=log.fitted.model_copy(update={"work_error": 0.25})), other)
     assert recordings_in(exported(log, who))[log.key].fitted.document() == log.fitted.document()
+
+
+def test_work_never_uses_the_private_copy_of_another_user(db, log, who, other):
+    keep(replace(log, fitted=log.fitted.model_copy(update={"work_error": 0.25})), other)
+    own = keep(log, who)
+    document = parse(logs.replay(log))
+    assert inputs_for(document, who)[log.key].fitted.document() == log.fitted.document()
+    run = service.create_run(document.document(), who)
+    own.delete()
+    assert inputs_of(document, run) == {}
 
 
 def test_logged_errors_still_count_without_the_status_codes(log):

@@ -179,12 +179,12 @@ def test_supervisor_runs_without_its_pid_file(tmp_path):
 
 
 @pytest.mark.parametrize("sudden", [False, True])
-def test_run_ends_with_its_followers_and_keeps_its_segments(db, who, other, leave, monkeypatch, sudden):  # noqa: F811
+def test_run_ends_with_its_followers_and_keeps_its_segments(db, who, leave, monkeypatch, sudden):  # noqa: F811
     monkeypatch.setattr("simulator.runs.scheduling.leased_work.DISK_CHECK_S", 0)
     leader = service.create_run(PROTOCOL, who)
 
     def fill_the_disk() -> None:
-        service.create_run(PROTOCOL, other)
+        service.create_run(PROTOCOL, who)
         if sudden:
             raise OperationalError(FULL)
         leave(0.7)

@@ -17,8 +17,9 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture
-def precomputed(other):
-    """precomputed(seed) queues a run without an owner."""
+def precomputed(other, monkeypatch):
+    """precomputed(seed) queues a run without an owner, whose trace all users share as they did then."""
+    monkeypatch.setattr("simulator.runs.runs.identity._has_public_setup", lambda _run: True)
 
     def create(seed=DOCUMENT["seed"]):
         run = service.create_run(DOCUMENT | {"seed": seed}, other)

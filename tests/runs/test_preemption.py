@@ -93,7 +93,7 @@ def test_followers_are_queued_with_their_leader_and_finish_with_it(broker, paren
     leader = branch(parent, 0)
     broker.elsewhere = 1
     broker.step()
-    follower = branch(parent, 1)
+    follower = branch(parent, 0)
     assert (follower.state, follower.follows_id, follower.segment_count) == ("queued", leader.pk, now(leader).segment_count)
     assert broker.step() == (OTHER_SEGMENTS, leader.pk)
     assert (now(follower).state, now(follower).progress_ns) == ("queued", parent.duration_ns)
@@ -105,7 +105,7 @@ def test_a_follower_takes_over_from_a_queued_leader_that_is_cancelled(broker, pa
     leader = branch(parent, 0)
     broker.elsewhere = 1
     broker.step()
-    followers = [branch(parent, student) for student in (1, 2)]
+    followers = [branch(parent, 0) for _ in range(2)]
     service.cancel(now(leader), Who(None, "student-0", True))
     broker.drain()
     assert [now(run).state for run in (leader, *followers)] == ["cancelled", "done", "done"]
@@ -115,10 +115,10 @@ def test_a_follower_takes_over_from_a_queued_leader_that_is_cancelled(broker, pa
 def test_followers_of_a_run_that_becomes_a_follower_do_not_wait_for_their_lease(broker, parent, monkeypatch):
     monkeypatch.setattr(task_queue, "queue_again", lambda *_task: None)
     deferred = worker.take(branch(parent, 0).pk, "task", alone=False)
-    follower = branch(parent, 1)
+    follower = branch(parent, 0)
     requeue.requeue(deferred, "long")
     assert now(follower).state == "queued"
-    overtaking = branch(parent, 2)
+    overtaking = branch(parent, 0)
     broker.tasks.clear()
     worker.execute(overtaking.pk, "another task", alone=False)
     broker.queue(deferred.pk)

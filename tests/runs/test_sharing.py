@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from simulator.runs import reconcile, service
 from simulator.runs.access import BUDGETS, Who
-from simulator.runs.models import Loan, Run, Segment
+from simulator.runs.models import Loan, Run, Scenario, Segment
 from simulator.runs.runs import identity, worker
 from tests.runs.conftest import CRASH
 from tests.runs.stub_runs import DOCUMENT, WHOLE, assert_whole, at_once, quick, work
@@ -22,15 +22,21 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 MS = 1_000_000
 
 
+def start(who: Who, document: dict = DOCUMENT, **more) -> Run:
+    """A run of a public scenario, whose trace all users share."""
+    scenario, _is_new = Scenario.objects.get_or_create(key="public", defaults={"document": DOCUMENT, "visibility": "public"})
+    return service.create_run(document, who, scenario=scenario, **more)
+
+
 @pytest.fixture
 def run(who):
     """A queued Run."""
-    return service.create_run(DOCUMENT, who)
+    return start(who)
 
 
 def test_identical_run_reuses_stored_trace(run, other, queued):
     work(queued)
-    again = service.create_run(DOCUMENT | {"title": "Under another title", "text": "And with a text"}, other)
+    again = start(other, DOCUMENT | {"title": "Under another title", "text": "And with a text"})
     assert again.state == "done" and not queued
     assert_whole(run, again)
     assert Segment.objects.count() == WHOLE
@@ -49,20 +55,20 @@ def test_identical_run_reuses_stored_trace(run, other, queued):
 )
 def test_changed_inputs_are_recomputed(run, who, queued, change):
     work(queued)
-    assert service.create_run(DOCUMENT | change, who).state == "queued"
+    assert start(who, DOCUMENT | change).state == "queued"
 
 
 def test_new_seed_journal_or_code_is_recomputed(run, who, queued, monkeypatch):
     work(queued)
-    assert service.create_run(DOCUMENT, who, 8).state == "queued"
-    assert service.create_run(DOCUMENT, who, journal=[{"at_ns": MS, **CRASH}]).state == "queued"
+    assert start(who, seed=8).state == "queued"
+    assert start(who, journal=[{"at_ns": MS, **CRASH}]).state == "queued"
     monkeypatch.setattr(identity, "program", lambda: "a strategy was changed")
-    assert service.create_run(DOCUMENT, who).state == "queued"
+    assert start(who).state == "queued"
 
 
 def test_duplicate_follows_running_run_live(run, other, queued, announced, monkeypatch):
     followers = []
-    after(monkeypatch, 8, lambda: followers.append(service.create_run(DOCUMENT, other)))
+    after(monkeypatch, 8, lambda: followers.append(start(other)))
     work(queued)
     [follower] = followers
     assert (follower.state, follower.segment_count) == ("running", 8) and not queued
@@ -73,7 +79,7 @@ def test_duplicate_follows_running_run_live(run, other, queued, announced, monke
 
 
 def test_queued_duplicates_are_computed_once(run, other, queued, monkeypatch):
-    twin = service.create_run(DOCUMENT, other)
+    twin = start(other)
     assert queued == [run.pk, twin.pk]
     after(monkeypatch, 10, lambda: worker.execute(twin.pk, "another task", alone=False))
     worker.execute(run.pk, "task", alone=False)
@@ -83,7 +89,7 @@ def test_queued_duplicates_are_computed_once(run, other, queued, monkeypatch):
 
 @pytest.mark.parametrize("first", [0, 1])
 def test_follower_completes_after_worker_is_killed(run, other, queued, monkeypatch, first):
-    twins = [run, service.create_run(DOCUMENT, other)]
+    twins = [run, start(other)]
     queued.clear()
 
     def follow_and_die():
@@ -106,7 +112,7 @@ def test_followers_continue_after_cancellation(run, who, other, queued, monkeypa
     followers = []
 
     def cancel():
-        followers.extend(service.create_run(DOCUMENT, other) for _ in range(2))
+        followers.extend(start(other) for _ in range(2))
         service.cancel(Run.objects.get(pk=run.pk), who)
 
     with monkeypatch.context() as patch:
@@ -121,7 +127,7 @@ def test_followers_continue_after_cancellation(run, who, other, queued, monkeypa
 @pytest.mark.parametrize("order", list(itertools.permutations(range(3))))
 def test_shared_trace_is_deleted_only_with_last_run(run, who, other, queued, order):
     work(queued)
-    runs = [run, service.create_run(DOCUMENT, other), service.create_run(DOCUMENT, who)]
+    runs = [run, start(other), start(who)]
     for place, number in enumerate(order):
         service.delete(runs[number], Who(None, runs[number].session_key, True))
         assert_whole(*(runs[left] for left in order[place + 1 :]))
@@ -130,10 +136,10 @@ def test_shared_trace_is_deleted_only_with_last_run(run, who, other, queued, ord
 
 
 def test_account_deletion_keeps_shared_traces(member, other, queued):
-    runs = [service.create_run(DOCUMENT, member) for _ in range(3)]
+    runs = [start(member) for _ in range(3)]
     work(queued)
-    shown = service.create_run(DOCUMENT, other)
-    runs.append(service.create_run(DOCUMENT, member))
+    shown = start(other)
+    runs.append(start(member))
     member.user.delete()
     assert Run.objects.get() == shown
     assert_whole(shown)
@@ -147,11 +153,11 @@ def test_shared_trace_does_not_bypass_smaller_budget(staff, who, other, queued, 
             **{name: getattr(BUDGETS["visitor"], name) for name in BUDGETS["visitor"].__slots__} | {"events": 10_500}
         ),
     )
-    whole = service.create_run(DOCUMENT, staff)
+    whole = start(staff)
     waiting = []
-    after(monkeypatch, 15, lambda: waiting.append(service.create_run(DOCUMENT, who)))
+    after(monkeypatch, 15, lambda: waiting.append(start(who)))
     work(queued)
-    late = service.create_run(DOCUMENT, other)
+    late = start(other)
     assert late.state == "queued"
     work(queued)
     for run in (*waiting, late):
@@ -161,13 +167,13 @@ def test_shared_trace_does_not_bypass_smaller_budget(staff, who, other, queued, 
 
 
 def test_follower_with_larger_budget_runs_to_completion(staff, who, queued, monkeypatch):
-    small = service.create_run(DOCUMENT, who)
+    small = start(who)
     equal, large = [], []
     Run.objects.update(budget_events=10_500)
 
     def follow():
-        large.append(service.create_run(DOCUMENT, staff))
-        equal.append(service.create_run(DOCUMENT, staff))
+        large.append(start(staff))
+        equal.append(start(staff))
         Run.objects.filter(pk=equal[0].pk).update(budget_events=10_500, budget_bytes=small.budget_bytes)
 
     after(monkeypatch, 5, follow)
@@ -176,45 +182,25 @@ def test_follower_with_larger_budget_runs_to_completion(staff, who, queued, monk
         run.refresh_from_db()
         assert (run.state, run.segment_count, run.digest) == ("budget", 11, "")
     assert_whole(*large)
-    assert service.create_run(DOCUMENT, staff).state == "done"
+    assert start(staff).state == "done"
 
 
 def test_sharing_leaks_no_user_data(run, who, other, queued):
     work(queued)
     run.refresh_from_db()
-    again = service.create_run(DOCUMENT | {"title": "Mine"}, other)
+    again = start(other, DOCUMENT | {"title": "Mine"})
     told = str(service.run_json(again, other)) + str(service.export_document(again))
     assert str(run.pk) not in told and DOCUMENT["title"] not in told and who.session_key not in told
     assert again.created >= run.finished and again.started >= run.finished
 
 
-def test_with_private_traces_only_own_and_public_runs_are_reused(run, who, other, member, queued, settings):
-    settings.DISTVIZ_PRIVATE_TRACES = True
-    work(queued)
-    assert service.create_run(DOCUMENT, who).state == "done"
-    assert service.create_run(DOCUMENT, other).state == "queued"
-    Run.objects.filter(pk=run.pk).update(visibility="public")
-    assert service.create_run(DOCUMENT, member).state == "done"
-
-
-def test_with_private_traces_a_stranger_does_not_follow_a_run_that_is_being_computed(run, other, queued, monkeypatch, settings):
-    settings.DISTVIZ_PRIVATE_TRACES = True
-    second = service.create_run(DOCUMENT, other)
-    with monkeypatch.context() as patch:
-        after(patch, 10, lambda: (patch.undo(), worker.execute(second.pk, "another task", alone=False)))
-        worker.execute(run.pk, "task", alone=False)
-    assert_whole(run, second)
-    assert Segment.objects.count() == 2 * WHOLE
-
-
 @pytest.mark.proof
-def test_identical_branch_is_not_recomputed(run, who, other, queued):
+def test_identical_branch_is_not_recomputed(run, who, queued):
     work(queued)
     run.refresh_from_db()
-    service.set_visibility(run, "unlisted", who)
     branches = [service.branch(run, 4 * MS + 210_000, CRASH, who)]
     work(queued)
-    branches.append(service.branch(run, 4 * MS + 210_000, CRASH, other))
+    branches.append(service.branch(run, 4 * MS + 210_000, CRASH, who))
     assert branches[1].state == "done" and branches[1].parent == run
     service.delete(branches[0], who)
     assert_whole(run, branches[1])
@@ -228,7 +214,7 @@ def test_all_traces_complete_under_random_interleavings(who, other, queued, monk
     flush = worker.Store.flush
 
     def create():
-        made.append(service.create_run(DOCUMENT | {"seed": chance.choice((1, 2))}, chance.choice((who, other))).pk)
+        made.append(start(chance.choice((who, other)), seed=chance.choice((DOCUMENT["seed"], 2))).pk)
 
     def branch():
         run = Run.objects.get(pk=chance.choice(made))

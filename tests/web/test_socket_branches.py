@@ -14,6 +14,7 @@ from simulator.runs.models import Comparison, Run, Scenario, State
 from simulator.runs.runs import stream_queries, worker
 from simulator.web.socket import action_batches, actions, consumer, shared_state, subscription
 from simulator.web.socket.messages import Message
+from tests.runs.stub_runs import payloads
 from tests.web.browser import PATIENCE_S, Browser, announced, opened, story
 from tests.web.conftest import DOCUMENT, who_of
 
@@ -45,17 +46,19 @@ async def received(browser: Browser, run: str, count: int) -> list[bytes]:
 def test_identical_branches_of_different_students_are_read_once(visitor, monkeypatch):
     parent = computed(service.create_run(SHORT, who_of(visitor), visibility="public"))
     at_ns = 76 * parent.window_ns
-    first = computed(service.branch(parent, at_ns, CRASH, who_of(visitor)))
-    expected = [service.segment_payload(first, number) for number in range(76, first.segment_count)]
+    first = service.branch(parent, at_ns, CRASH, who_of(visitor))
     reads, read = [], stream_queries.payloads_from
     monkeypatch.setattr(stream_queries, "payloads_from", lambda *key: reads.append(key) or read(*key))
     browsers = [Browser(opened(student())) for _ in range(3)]
 
     async def whole():
+        branches = []
         for browser in browsers:
             assert (await browser.wire.connect(PATIENCE_S))[0]
             await browser.say(do="act", runs=[parent.pk], at_ns=at_ns, action=CRASH)
-            (branch,) = (await browser.hear_of("branch"))["runs"]
+            branches += (await browser.hear_of("branch"))["runs"]
+        expected = await database_sync_to_async(lambda: payloads(computed(first))[76:])()
+        for browser, branch in zip(browsers, branches, strict=True):
             await browser.say(do="watch", run=branch["id"], have=75, v=2)
             assert await received(browser, branch["id"], len(expected)) == expected
         await browsers[0].say(do="watch", run=branch["id"])
@@ -208,15 +211,20 @@ def test_a_copied_branch_is_its_owners_and_otherwise_equals_a_checked_one(copied
     pairs = [*zip(checked, copies, strict=True), (checked[0].comparison, copies[0].comparison)]
     for pair in pairs:
         one, other = (type(row).objects.values().get(pk=row.pk) for row in pair)
-        assert {name for name in one if one[name] != other[name]} - {"comparison_id"} == {"id", "created", "owner_id", "visibility"}
+        assert {name for name in one if one[name] != other[name]} - {"comparison_id", "trace_key"} == {
+            "id",
+            "created",
+            "owner_id",
+            "visibility",
+        }
         assert (other["owner_id"], one["visibility"], other["visibility"]) == (teacher.user.pk, "private", "public")
     assert set(Comparison.objects.get(pk=copies[0].comparison_id).runs.filter(state="done")) == set(copies)
     assert set(copies[0].borrowed.values_list("holder", flat=True)) == {parents[0].pk, leaders[0].pk}
 
 
-def test_private_traces_are_not_shared_through_copies(copied, settings):
-    settings.DISTVIZ_PRIVATE_TRACES = True
+def test_a_users_finished_branch_is_not_copied_for_others(copied):
     a, b = Who(None, "a", True), Who(None, "b", True)
     parent = computed(service.create_run(SHORT, Who(None, "teacher", True), visibility="public"))
-    (first,), (second,), (strangers,) = at_once([parent], [(who, "server-1") for who in (a, a, b)])
-    assert (second.follows_id, strangers.follows_id, copied) == (first.pk, None, [])
+    computed(at_once([parent], [(a, "server-1")])[0][0])
+    (own,), (strangers,) = at_once([parent], [(who, "server-1") for who in (a, b)])
+    assert (own.state, strangers.state, strangers.follows_id, copied) == ("done", "queued", None, [])

@@ -37,7 +37,7 @@ def next_tasks(row: Experiment, count: int) -> list[Task]:
 def perform(row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> dict[str, object]:
     """Compute a cell and return its record."""
     document = parse(row.document)
-    lab = Lab(document, inputs_of(document), beat)
+    lab = Lab(document, inputs_of(document, row), beat)
     result = plan.perform(lab, row.plan["question"], Task(*cell.at), setup_of(row))
     return {"seed": document.seed, "events": lab.events, "sent": lab.requests, "result": store_result(result)}
 

@@ -100,7 +100,7 @@ def perform(row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> 
     """Run all lanes with the seed of a cell, and return its record."""
     original, seed, results, has_skipped = _original(row), cell.at[0], [], False
     for before in original.results:
-        playing = play.prepare(before.document, seed, before.journal, inputs_of(before.document))
+        playing = play.prepare(before.document, seed, before.journal, inputs_of(before.document, row))
         playing.skip_refused()
         summary = play.finish(playing, beat) | {name: before.raw[name] for name in OF_LOG if name in before.raw}
         # Without a timeline the original's verdict rests on its totals, so the others must too.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from functools import lru_cache
 from typing import BinaryIO
 
@@ -10,7 +11,7 @@ from django.utils.translation import gettext
 
 from simulator.engine.clock import S
 from simulator.engine.words import N_
-from simulator.runs import Mistake, Phrase
+from simulator.runs import Mistake
 from simulator.runs.access import Who, can_see, mine, needs_create
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Recording, Scenario
@@ -18,7 +19,7 @@ from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.owners.owner_keys import same_owner, usable_by_owner
 from simulator.runs.owners.quota import needs_quota
 from simulator.inputs.exported_columns import ENDPOINTS_AT_MOST, LONGEST_NAME, MAX_ROWS, recording_from  # noqa: F401  released names
-from simulator.runs.recordings.fits import fits_of, row_with
+from simulator.runs.recordings.fits import Copy, find_copies, select_copies
 from simulator.runs.recordings.proxy_config import LogSetup, report_for
 from simulator.runs.shelf import save_scenario
 from simulator.rendering.told import kept
@@ -138,12 +139,17 @@ def traffic_of(document: dict, owner: Owned) -> dict | None:
 
 def inputs_for(document: ScenarioDocument, who: Who) -> dict[str, Requests]:
     """The Recordings that `document` names, by key; Mistake where `who` may see none with that key."""
+    inputs = {}
     for key in document.recordings():
-        if not any(can_see(who, row) for row in Recording.objects.defer("arrays").filter(key=key)):
-            sentence = N_("config.arrivals.recording: recording {key} does not exist, or you do not have access to it. Ask its owner to "
+        visible = [row for row in Recording.objects.defer("arrays").filter(key=key) if can_see(who, row)]
+        if not visible:
+            # Without the key, which is a hash over the names in the log.
+            sentence = N_("config.arrivals.recording: the recording does not exist, or you do not have access to it. Ask its owner to "
                           "share it, import the same log, or choose another recording.")
-            raise Mistake("config.arrivals.recording", Phrase(sentence, key=key))
-    return inputs_of(document)
+            raise Mistake("config.arrivals.recording", sentence)
+        preferred = [row for row in visible if who.made(row)] or visible
+        inputs |= _load_all(select_copies(Recording.objects.filter(pk__in=[row.pk for row in preferred])))
+    return inputs
 
 
 def has_large_inputs(document: ScenarioDocument) -> bool:
@@ -153,17 +159,25 @@ def has_large_inputs(document: ScenarioDocument) -> bool:
 
 
 def inputs_of(document: ScenarioDocument, owner: Owned | None = None) -> dict[str, Requests]:
-    """The Recordings that `document` names, by key: those that are there. Only their requests count: names may be somebody else's.
+    """The Recordings that `document` names, by key: those that are there.
 
-    owner: the Run or Experiment for which their fit matters, too.
+    owner: the Run or Experiment that needs them. Without one, they may be any user's private copies.
     """
-    return {key: _loaded(key, fit) for key, fit in fits_of(document.recordings(), owner).items()}
+    return _load_all(find_copies(document.recordings(), owner))
+
+
+def _load_all(copies: dict[str, Copy]) -> dict[str, Requests]:
+    loaded = {}
+    for key, copy in copies.items():
+        with suppress(Recording.DoesNotExist):  # it has just been deleted
+            loaded[key] = _loaded(key, copy)
+    return loaded
 
 
 @lru_cache(maxsize=KEPT_LOADED)
-def _loaded(key: str, fit: str) -> Requests:
-    # The key and the fit identify the content, so the cached value is valid for any owner and never goes stale.
-    return Requests.from_bytes(bytes(row_with(key, fit).arrays))
+def _loaded(key: str, copy: Copy) -> Requests:
+    # The row and its fit identify the content, so the cached value never goes stale.
+    return Requests.from_bytes(bytes(Recording.objects.get(pk=copy.pk, key=key).arrays))
 
 
 def _replay(recording: Requests, proxy: proxies.ProxySetup | None) -> dict:

@@ -8,13 +8,12 @@ from copy import copy
 from typing import TypeVar
 from uuid import uuid4
 
-from django.conf import settings
 from django.utils import timezone
 
 from simulator.runs import plain_sql
 from simulator.runs.access import Who, needs_create
 from simulator.runs.challenges.secret import secret_of
-from simulator.runs.models import Comparison, Run, State
+from simulator.runs.models import Comparison, Run
 from simulator.runs.privacy.private_sources import recording_keys
 from simulator.runs.runs.creation import check_room, inherited_visibility
 from simulator.runs.runs.sharing import loans
@@ -23,9 +22,9 @@ Row = TypeVar("Row", Run, Comparison)
 
 
 def can_be_copied(run: Run) -> bool:
-    """Whether the new branch `run` shares another run's trace, and is the same for every user with the same budget."""
-    is_personal = settings.DISTVIZ_PRIVATE_TRACES or recording_keys(run) or secret_of(run.parent)
-    return (run.follows_id is not None or run.state == State.DONE) and not is_personal
+    """Whether the new branch `run` follows one that no worker has begun, and is the same for every user with the same budget."""
+    is_personal = recording_keys(run) or secret_of(run.parent)
+    return run.follows is not None and run.follows.started is None and not is_personal
 
 
 def copy_branches(originals: Sequence[Run], who: Who) -> list[Run]:
@@ -39,6 +38,7 @@ def copy_branches(originals: Sequence[Run], who: Who) -> list[Run]:
     runs = [_copy(original, who) for original in originals]
     for run in runs:
         run.comparison = comparison
+        run.trace_key = None  # the original's is that of its owner
         plain_sql.insert(run)
         for loan in loans(run):
             plain_sql.insert(loan)

@@ -67,4 +67,4 @@ def _read_result(run: Run) -> Result:
 
 def _find(run: Run) -> Causes:
     result = _read_result(run)
-    return find_causes(result, run.seed, inputs_of(result.document), run.budget_events)
+    return find_causes(result, run.seed, inputs_of(result.document, run), run.budget_events)

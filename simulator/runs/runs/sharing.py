@@ -1,7 +1,10 @@
 """Trace sharing: a run identical to a finished one reuses its trace, and one identical to a running one follows it.
 
 A follower has the leader's state and lease, and the leader's worker updates its progress. If the leader is cancelled, deleted or stopped
-by a lower limit, one follower takes over from there and the others follow that one.
+by a lower limit, its followers are queued again, and reuse each other's work where they may.
+
+No run shows what another user has run before it (`reuse_key`). A class still shares its simultaneous branches: a new branch may follow
+another user's if no worker has begun that one, because it is then computed after it was asked for, like any other.
 """
 
 import math
@@ -10,19 +13,16 @@ from datetime import datetime
 from functools import partial
 from uuid import UUID
 
-from django.conf import settings
 from django.db import connection, transaction
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from simulator.runs import plain_sql
 from simulator.runs.models import UNFINISHED, Loan, Run, State
-from simulator.runs.owners.owned import Visibility
-from simulator.runs.owners.owner_keys import same_owner
 from simulator.runs.privacy.private_sources import recording_keys
 from simulator.runs.program_runs.storage import is_recorded, storable
 from simulator.runs.recordings.storage import traffic_of
-from simulator.runs.runs.identity import trace_key
+from simulator.runs.runs.identity import reuse_key, trace_key
 from simulator.runs.runs.lineage import joined, part
 from simulator.runs.scheduling import task_queue
 from simulator.runs.scheduling.leased_work import FinalState, lease
@@ -40,18 +40,19 @@ def share(run: Run) -> bool:
     if run.older and run.older["digest"]:
         return False  # it is recomputed for comparison with an older engine's result
     key, now = trace_key(run), timezone.now()
-    if finished := _find_finished(run, key):
+    own_key = reuse_key(run, key)
+    if finished := _find_finished(run, own_key):
         _attach(run, finished)
         run.state, run.follows, run.finished = State.DONE, None, now
         run.digest, run.summary = finished.digest, summary_for(run, finished.summary)
-    elif leader := _find_leader(run, key, now):
+    elif leader := _find_leader(run, own_key, now) or _find_waiting(run, key, now):
         _attach(run, leader)
         run.state, run.follows, run.lease_until = leader.state, leader, leader.lease_until
     else:
         if run.branch_at_ns is not None:
             run.trace_key = key  # a class makes the same branch many times before a worker begins the first
         return False
-    run.trace_key, run.started, run.runner = key, run.started or now, ""
+    run.trace_key, run.started, run.runner = own_key, run.started or now, ""
     return True
 
 
@@ -66,20 +67,18 @@ def _find_finished(run: Run, key: str) -> Run | None:
 
 def _find_leader(run: Run, key: str, now: datetime) -> Run | None:
     """The oldest identical run that is being computed, or is about to be."""
-    condition = LEADER
-    is_taken_by_worker = not run._state.adding
-    if is_taken_by_worker:  # that worker should not leave it to a run that nobody has begun
-        condition += " AND started IS NOT NULL"
     stored_now = connection.ops.adapt_datetimefield_value(now)
-    return _identical(run, key, f"{condition} ORDER BY created", stored_now, run.budget_events, run.budget_bytes)
+    return _identical(run, key, f"{LEADER} ORDER BY created", stored_now, run.budget_events, run.budget_bytes)
+
+
+def _find_waiting(run: Run, key: str, now: datetime) -> Run | None:
+    """The oldest identical branch of any user that no worker has begun. Only such a branch still has its plain `trace_key`."""
+    is_new_branch = run._state.adding and run.branch_at_ns is not None  # a worker should not leave its run to one that nobody has begun
+    return _find_leader(run, key, now) if is_new_branch else None
 
 
 def _identical(run: Run, key: str, condition: str, *parameters: object) -> Run | None:
-    """Another run with the trace `key` that meets the SQL `condition` and that `run` may share. It cannot change during the transaction."""
-    if settings.DISTVIZ_PRIVATE_TRACES:
-        allowed = Run.objects.filter(same_owner(run) | Q(visibility=Visibility.PUBLIC), trace_key=key)
-        subquery, values = allowed.order_by().values("pk").query.sql_with_params()
-        condition, parameters = f"id IN ({subquery}) AND {condition}", (*values, *parameters)
+    """Another run with the trace `key` that meets the SQL `condition`. It cannot change during the transaction."""
     lock = " FOR SHARE" if connection.features.has_select_for_update else ""
     found = plain_sql.load(Run, f"trace_key = %s AND id <> %s AND {condition} LIMIT 1{lock}", key, run.pk, *parameters)
     return found[0] if found else None

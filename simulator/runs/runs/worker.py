@@ -32,7 +32,7 @@ from simulator.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.program_runs import storage as program_storage
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.runs import long_runs
-from simulator.runs.runs.identity import trace_key
+from simulator.runs.runs.identity import reuse_key, trace_key
 from simulator.runs.runs.lineage import joined, part
 from simulator.runs.runs.preemption import Turn
 from simulator.runs.runs.recompute import renew
@@ -106,7 +106,7 @@ def _begun(run: Run, runner: str, alone: bool) -> bool:
     """Whether `run` is computed by this task from now on; otherwise it shows what another Run has of the same."""
     if not alone and _shared(run):
         return False
-    run.trace_key, run.follows = None if alone else trace_key(run), None
+    run.trace_key, run.follows = None if alone else reuse_key(run, trace_key(run)), None
     run.lineage = joined(part(run.lineage, 0, run.segment_count), [[run.segment_count, str(run.pk)]])
     run.state, run.runner, run.lease_until, run.attempts = State.RUNNING, runner, lease(), run.attempts + 1
     run.started = run.started or timezone.now()
@@ -187,7 +187,7 @@ def prepare(run: Run, inputs: Mapping[str, object] | None = None) -> play.Playin
     """An execution of `run` from its beginning, set up. inputs: its recordings, if they are not in the database."""
     check_loadable(run.document)
     document = parse_stored(run.document)
-    inputs = inputs or (program_storage.stored(run) if document.facts.replays_program else inputs_of(document))
+    inputs = inputs or (program_storage.stored(run) if document.facts.replays_program else inputs_of(document, run))
     playing = play.prepare(document, run.seed, [Action(**action) for action in run.journal], inputs)
     if run.engine_version != engine_of(run.document) or (run.older and run.older["digest"]):
         playing.spell_as_before()
@@ -223,7 +223,7 @@ def acted(run: Run, playing: play.Playing, store: "Store", until: float) -> dict
 
     document = parse_stored(run.document)
     try:
-        found = measure_effect(document, run.seed, [Action(**action) for action in run.journal], inputs_of(document), lived)
+        found = measure_effect(document, run.seed, [Action(**action) for action in run.journal], inputs_of(document, run), lived)
     except Limit:
         return {}
     return {CHANGE: found} if found else {}
