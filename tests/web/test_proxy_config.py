@@ -7,11 +7,13 @@ from dataclasses import replace
 import pytest
 from django.apps import apps
 
+from simulator.importers.proxies.nginx.selection import server_hash
 from simulator.runs import access
 from simulator.runs.models import Recording, Run, Scenario
 from simulator.runs.runs import worker
 from simulator.runs.scheduling import task_queue
 from tests.web.conftest import DOCUMENT, who_of
+from tests.web.every_route import read
 from tests.web.proxy_files import ENVOY, HAPROXY, NGINX, NGINX_DUMP, SECRET, TWO_UPSTREAMS, access_log
 from tests.web.proxy_uploads import CONFIG, LOG, LOG_PREVIEW, PREVIEW, created, experiment, file, with_log
 from tests.web.test_experiments import finish, post, steps  # noqa: F401  an autouse fixture
@@ -21,6 +23,8 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 FILES = {"nginx.conf": NGINX, "dump.txt": NGINX_DUMP, "haproxy.cfg": HAPROXY, "envoy.yaml": ENVOY}
 LANES = [{"title": "Today", "config": {}}, {"title": "Fewest", "config": {"strategy": {"name": "weighted_least_connections"}}}]
 WEIGHTED = {"servers": [{"count": 2, "weight": 3}, {"count": 2, "weight": 1}], "strategy": {"name": "round_robin"}}
+
+RING = NGINX.replace("shop {", "shop { hash $request_uri consistent;")
 
 
 def computed(client, url: str, body: dict) -> dict:
@@ -202,13 +206,30 @@ def test_the_warnings_of_a_log_accompany_its_runs(visitor):
 
 
 @pytest.mark.proof
-def test_hashed_client_addresses_are_exported_only_to_those_who_may_see_the_recording(visitor, client_of):
+def test_hashed_client_addresses_are_exported_only_to_the_importer(visitor, client_of):
     run = computed(visitor, "/api/runs/", {"scenario": with_log(visitor, NGINX.replace("shop {", "shop { ip_hash;"))["scenario"]})
     url = f"/api/runs/{run['id']}/"
     exported = json.loads(b"".join(visitor.get(f"{url}document.json")))
     assert computed_again(client_of(), exported) == run["digest"]
     visitor.patch(f"{url}?confirm=true", json.dumps({"visibility": "public"}), content_type="application/json")
     assert client_of().get(url).status_code == 200 and client_of().get(f"{url}document.json").status_code == 409
+
+
+def test_a_ring_without_a_log_stores_no_hash_of_an_address(visitor):
+    created(visitor.post("/api/recordings/proxy-config/", {"file": file(RING.encode(), "nginx.conf")}))
+    assert server_hash("10.0.0.1:80") not in json.dumps(Scenario.objects.get(builtin=False).document)
+
+
+@pytest.mark.parametrize("visibility", ["private", "public"])
+def test_hashes_of_paths_and_servers_stay_with_the_importer(visitor, client_of, visibility):
+    key, stranger = with_log(visitor, RING)["scenario"], client_of()
+    run = computed(visitor, "/api/runs/", {"scenario": key})
+    for model in (Run, Scenario):
+        model.objects.update(visibility="public")
+    Recording.objects.update(visibility=visibility)
+    for url in (f"/api/scenarios/{key}/", f"/scenarios/{key}/", f"/api/runs/{run['id']}/", f"/runs/{run['id']}/"):
+        assert [server_hash("10.0.0.1:80") in read(client, url)[1] for client in (visitor, stranger)] == [True, False], url
+    assert stranger.get(f"/api/runs/{run['id']}/document.json").status_code == 409
 
 
 def computed_again(client, exported: dict) -> str:

@@ -13,6 +13,7 @@ from simulator.runs.models import Assignment, Challenge, Comparison, Experiment,
 from simulator.runs.owners.ownership import owned_models
 from simulator.runs.runs import worker
 from simulator.scenarios.challenges.library import challenges
+from simulator.scenarios.recordings.recording import sealed
 from tests.scenarios.questions import single
 from tests.web import fixes, stress
 from tests.web.conftest import DOCUMENT, who_of
@@ -147,6 +148,10 @@ def test_no_route_leaks_names_or_endpoints(owner, things, client_of):
     stranger = client_of()
     answers = {address: read(stranger, address) for address in addresses(objects)}
     assert {address: secrets_in(text) for address, (_status, text) in answers.items() if secrets_in(text)} == {}
+    endpoints = service.endpoints_of(Recording.objects.get())
+    hashes = [*objects["recordings"], *map(sealed, endpoints), *Run.objects.values_list("digest", flat=True)]
+    echoed = {address: text for address, (_status, text) in answers.items() if any(word in text for word in hashes)}
+    assert [address for address in echoed if objects["recordings"][0] not in address] == []
     assert sum(status == 200 for status, _text in answers.values()) > 70
     assert ENDPOINTS[0] in read(owner, f"{address_of(things[1])}summary/")[1]
 
@@ -162,6 +167,23 @@ def test_redacted_export_reproduces_results_with_aliases(owner, client_of):
     classes = stranger.get(f"/api/runs/{copy['id']}/summary/").json()["classes"]
     assert classes == exported["summary"]["classes"] and [row["name"] for row in classes] == ["endpoint-1", "endpoint-2"]
     assert exported["digest"] is None and stranger.get(f"/api/runs/{copy['id']}/").json()["older"] is None
+
+
+@pytest.mark.parametrize("named", [0, 1])
+def test_an_export_for_others_confirms_no_guessed_endpoint(owner, client_of, named):
+    document, endpoints = owner.replay.document, service.endpoints_of(Recording.objects.get())
+    classes = [*({"endpoint": name} for name in endpoints[1 : 1 + named]), {"name": "rest"}, {"name": "more"}]
+    run = service.create_run(document | {"config": document["config"] | {"classes": classes}}, owner.who, visibility="unlisted")
+    worker.execute(run.pk, "here")
+    run.refresh_from_db()
+    stranger = client_of()
+    text = read(stranger, address_of(run))[1] + read(stranger, f"{address_of(run)}document.json")[1]
+    assert [word for word in (Recording.objects.get().key, run.digest, *map(sealed, endpoints), *ENDPOINTS) if word in text] == []
+    exported = json.loads(b"".join(stranger.get(f"{address_of(run)}document.json")))
+    copy = stranger.post("/api/runs/import/", exported, "application/json").json()
+    worker.execute(copy["id"], "here")
+    summary = Run.objects.get(pk=copy["id"]).summary
+    assert (summary["events"], summary["classes"]) == (run.summary["events"], exported["summary"]["classes"])
 
 
 @pytest.mark.proof

@@ -12,7 +12,7 @@ from simulator.importers.logs.endpoints import OTHER
 from simulator.scenarios.recordings.logged_setup import GRACEFUL_STOP_S as GRACEFUL_STOP_S  # a released name
 from simulator.scenarios.recordings.logged_setup import LOAD as LOAD  # a released name
 from simulator.scenarios.recordings.logged_setup import busy_workers, groups_of, guess_service_ms, replay_duration_s, replay_options
-from simulator.scenarios.recordings.recording import SEAL, Recording
+from simulator.scenarios.recordings.recording import SEAL, UNNAMED, Recording
 
 SERVERS_AT_MOST = 1000
 CLASSES = 8
@@ -64,7 +64,7 @@ def _classes(recording: Recording) -> list[dict]:
 
 def readable(endpoints: Iterable[str]) -> list[str]:
     """Those that a class of requests can be given."""
-    return [name for name in endpoints if name != OTHER and not name.startswith(SEAL)]
+    return [name for name in endpoints if name != OTHER and not name.startswith((SEAL, UNNAMED))]
 
 
 def _filled(recording: Recording, servers: int, load: float, mean_ms: float) -> dict:

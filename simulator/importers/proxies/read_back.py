@@ -105,7 +105,7 @@ def _gains_zone(origin: ProxyOrigin, derived: Derived) -> bool:
 
 
 def _list_hashes(origin: ProxyOrigin, count: int) -> str:
-    """NGINX places servers on its ring by their addresses. Their hashes are stored only if the file had a ring.
+    """NGINX places servers on its ring by their addresses. Their hashes are stored only if the file had a ring and the log its keys.
 
     The addresses of new servers are not known yet, so examples stand for them.
     """

@@ -169,6 +169,10 @@ REASONS = {
         N_("No scenario or log was given, so traffic and server capacities are examples: 100 ms per request at 70 % load."),
         True,
     ),
+    "random_ring": Reason(
+        "approximated",
+        N_("The servers have random points on the hash ring. With a log that has the hash key, they get the same points as in NGINX."),
+    ),
     "assumed_clients": Reason(
         "approximated",
         N_("Sticky sessions need clients that return, so {count} equally active ones were assumed. Set sources.population to change that."),

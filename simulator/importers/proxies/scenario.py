@@ -12,6 +12,7 @@ from pydantic import JsonValue
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Derived, Json, Server, first_choice, name_of, nested
 from simulator.importers.proxies.logged_traffic import add_logged_traffic
+from simulator.importers.proxies.nginx.selection import server_hash
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.responsibility import APPLICATION, BALANCER_SIDE, TRAFFIC
@@ -60,6 +61,7 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
         findings += [finding("sources.population", "assumed_clients", count=count)] if count else []
     derived = setup.derive(old.sources.population)
     has_keys = recording is not None and recording.hashed is not None
+    _place_servers(setup, derived, has_keys, findings)
     new = combine(old, derived, Clients(_client_timeout(document, old), has_keys), bool(document.actions), findings)
     if recording is not None:
         new = add_logged_traffic(new, setup, recording, document.proxy)
@@ -169,6 +171,17 @@ def _client_timeout(document: ScenarioDocument, old: Config) -> float | None:
     if document.proxy and document.proxy.product == "envoy":
         earlier.append(document.proxy.options)
     return None if any(options.get("timeout_ms") == old.timeout_ms for options in earlier) else old.timeout_ms
+
+
+def _place_servers(setup: ProxySetup, derived: Derived, has_keys: bool, findings: list[Finding]) -> None:
+    """Give NGINX's ring its real points if the log has real keys to look up. A hash confirms a guessed address, so it needs that reason."""
+    strategy = derived.options["strategy"]
+    if not (isinstance(strategy, dict) and strategy.get("method") == "consistent"):
+        return
+    if has_keys:
+        strategy["server_hashes"] = " ".join(map(server_hash, setup.selection.addresses))
+    else:
+        findings.append(finding("strategy.server_hashes", "random_ring"))
 
 
 def _fit_traffic(config: Json, old: Config, derived: Derived, has_keys: bool, findings: list[Finding]) -> None:

@@ -10,7 +10,6 @@ from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Derived, Json, name_of
 from simulator.importers.proxies.nginx.outline import find_position
 from simulator.importers.proxies.nginx.selection import Configuration as NginxConfiguration
-from simulator.importers.proxies.nginx.selection import server_hash
 from simulator.importers.proxies.products import PRODUCTS, Configuration
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS
@@ -73,11 +72,7 @@ class ProxySetup:
 
     def derive(self, clients: int = 0) -> Derived:
         """The options for a scenario with so many sources."""
-        derived = PRODUCTS[self.product].derive(self.selection.directives, clients)
-        strategy = derived.options["strategy"]
-        if isinstance(strategy, dict) and strategy.get("method") == "consistent":
-            strategy["server_hashes"] = " ".join(map(server_hash, self.selection.addresses))
-        return derived
+        return PRODUCTS[self.product].derive(self.selection.directives, clients)
 
     def origin(self, derived: Derived, options: Json | None = None, findings: Iterable[Finding] = ()) -> ProxyOrigin:
         """What a scenario keeps."""

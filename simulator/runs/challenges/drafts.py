@@ -15,7 +15,7 @@ from simulator.runs.challenges.types import Draft
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Challenge, Run
 from simulator.runs.my_work.grouping import find_base
-from simulator.scenarios.challenges.document import FORMAT
+from simulator.scenarios.challenges.document import FORMAT, NO_RECORDING
 from simulator.scenarios.challenges.goal_checks import describe_goal
 from simulator.scenarios.challenges.goals import Goal
 from simulator.scenarios.challenges.options import EditableOption, value_at
@@ -33,6 +33,8 @@ def draft(run: Run, who: Who) -> Draft:
     """The candidate goals, actions and options for a challenge. Raises Mistake (409) if the run has not finished."""
     evidence = evidence_of(run)
     document, facts = evidence.document, evidence.document.facts
+    if document.recordings():
+        raise Mistake("run", NO_RECORDING)
     base, free = _base(run, document, who)
     goals: list[Goal] = [*bug_goal(document.config), *web_jobs.call(propose_goals, document, evidence.journal, base)][:MAX_GOALS]
     applied = {action.kind for action in evidence.journal}

@@ -21,6 +21,11 @@ def named_endpoints(item: Owned) -> list[str]:
     return _values(item, "endpoint", within="classes")
 
 
+def server_hashes(item: Owned) -> list[str]:
+    """The checksums of server addresses that were stored to replay those recordings on NGINX's ring."""
+    return _values(item, "server_hashes")
+
+
 def recordings_of(item: Owned) -> list[Recording]:
     """The rows of those recordings for all owners, annotated with `listed`: their endpoints, [{"name", ...}] or None.
 

@@ -1,7 +1,8 @@
 """Redaction of objects that a viewer may see only in part.
 
-It hides the name and endpoints of a private recording, and the bug that a challenge grades. Every JSON representation of an object passes
-through this module. Sharing an object based on a private recording also needs a confirmation (confirmations.py).
+It hides the name and endpoints of a private recording, every hash that could confirm a guess of them or of a server's address, and the bug
+that a challenge grades. Every JSON representation of an object passes through this module.
+Sharing an object based on a private recording also needs a confirmation (confirmations.py).
 """
 
 import re
@@ -9,6 +10,7 @@ from copy import copy
 from dataclasses import dataclass
 from typing import TypeVar, cast
 
+from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext as _
 
 from simulator.challenges.hidden_bug import HIDDEN_BUG, WOULD_REVEAL
@@ -17,8 +19,7 @@ from simulator.runs.access import Who, can_see
 from simulator.runs.challenges.secret import hides_bug
 from simulator.runs.models import Recording, Run, Scenario
 from simulator.runs.owners.owned import Owned
-from simulator.runs.privacy.private_sources import named_endpoints, private_recordings, recording_keys, recordings_of
-from simulator.scenarios.recordings.recording import SEAL, sealed
+from simulator.runs.privacy.private_sources import named_endpoints, private_recordings, recording_keys, recordings_of, server_hashes
 
 Value = TypeVar("Value")
 
@@ -31,14 +32,28 @@ REPLAY_TITLE = re.compile(r"(.+)(?:: traffic replay|: keep-alive policies|, as r
 TEXT_KEYS = ("title", "text", "watch_for", "beats", "lane_title", "lane_label")
 """The JSON keys that hold user-written text."""
 
+ALIAS = re.compile(r"endpoint-\d+")
+"""An endpoint of a redacted export. It keeps its name when the imported run is shared again."""
+
 
 @dataclass(frozen=True, slots=True)
 class Hidden:
-    """The data to hide from one viewer in one object."""
+    """The data to hide from one viewer in one object. `recordings` are keys, which are hashes over a log's endpoints too."""
 
     names: tuple[str, ...] = ()
     endpoints: tuple[str, ...] = ()
     bug: bool = False
+    recordings: tuple[str, ...] = ()
+    server_hashes: tuple[str, ...] = ()
+
+    @property
+    def has_log(self) -> bool:
+        """Whether a part of a log is hidden. The run's digest covers it, and could be recomputed for a guess."""
+        return bool(self.endpoints or self.recordings)
+
+    def alias(self, endpoint: str) -> str:
+        """The name under which the viewer sees `endpoint`."""
+        return f"endpoint-{self.endpoints.index(endpoint) + 1}" if endpoint in self.endpoints else endpoint
 
 
 def redact(value: Value, item: Owned, who: Who) -> Value:
@@ -48,7 +63,7 @@ def redact(value: Value, item: Owned, who: Who) -> Value:
 
 
 def redacted_document(item: Owned, who: Who) -> dict[str, object]:
-    """The redacted document of `item`, still runnable. Raises Mistake (409) if running it needs a hidden bug."""
+    """The redacted document of `item`, still valid. Raises Mistake (409) if running it needs a hidden bug."""
     if isinstance(item, Run):
         needs_known_bug(item, who)
     return dict(redact(item.document, item, who))
@@ -58,7 +73,7 @@ def redacted_run(run: Run, who: Who) -> Run:
     """A redacted copy of `run` for export; never save it. The digest covers endpoint names, so it is removed with them."""
     seen = copy(run)
     seen.document, seen.summary = redacted_document(run, who), redact(run.summary, run, who)
-    if hidden_from(run, who).endpoints:
+    if hidden_from(run, who).has_log:
         seen.digest, seen.summary = "", seen.summary and {name: value for name, value in seen.summary.items() if name != "digest"}
     return seen
 
@@ -84,11 +99,14 @@ def hidden_from(item: Owned, who: Who) -> Hidden:
     orphaned = _is_orphaned(item, who)
     if orphaned:
         names = _replay_names(item)
+    is_importer = any(map(who.made, rows)) or not (rows or orphaned)
+    hashes = () if is_importer else tuple(server_hashes(item))  # sharing a log does not share its addresses
     if not orphaned and all(can_see(who, row) for row in rows):
-        return Hidden(bug=bug)
+        return Hidden(bug=bug, server_hashes=hashes)
     known = {endpoint["name"] for row in rows if can_see(who, row) for endpoint in row.listed or ()}
-    endpoints = (name for name in named_endpoints(item) if name not in known and not name.startswith(SEAL))
-    return Hidden(tuple(names), tuple(endpoints), bug)
+    endpoints = (name for name in named_endpoints(item) if name not in known and not ALIAS.fullmatch(name))
+    recordings = [key for key in recording_keys(item) if not any(row.key == key and can_see(who, row) for row in rows)]
+    return Hidden(tuple(names), tuple(endpoints), bug, tuple(recordings), hashes)
 
 
 def hidden_names(item: Owned, who: Who) -> list[str]:
@@ -133,26 +151,30 @@ def _redacted(value: object, hidden: Hidden, text: bool, key: str = "") -> objec
         return value
     if hidden.bug and key == "faulty":
         return HIDDEN_BUG
+    if hidden.has_log and key == "digest":
+        return _salted(value)
+    for recording in hidden.recordings:
+        value = value.replace(recording, _salted(recording))
+    for hashes in hidden.server_hashes:
+        value = value.replace(hashes, "")
     for name in hidden.names if text else ():
         value = re.sub(rf"(?<!\w){re.escape(name)}(?!\w)", _placeholder, value)
     if value.isidentifier() and key not in ("label", "value", "values"):  # a state or an option, even if an endpoint has the same name
         return value
     for endpoint in sorted(hidden.endpoints, key=len, reverse=True):
-        value = re.sub(rf"(?<![\w/]){re.escape(endpoint)}(?![\w/])", _alias(endpoint, hidden), value)
+        value = re.sub(rf"(?<![\w/]){re.escape(endpoint)}(?![\w/])", hidden.alias(endpoint), value)
     return value
 
 
 def _anonymous_class(row: dict[str, object], hidden: Hidden) -> dict[str, object]:
-    """A request class, or its results, under an alias. A sealed endpoint still selects the same requests."""
-    endpoint = row.get("endpoint")
-    if isinstance(endpoint, str) and endpoint in hidden.endpoints:
-        row = row | {"endpoint": sealed(endpoint), "name": row.get("name") or endpoint}
-    name = row.get("name")
-    return row | {"name": _alias(name, hidden)} if isinstance(name, str) and name in hidden.endpoints else row
+    """A request class, or its results, under an alias."""
+    names = {field: row.get(field) for field in ("name", "endpoint")}
+    return row | {field: hidden.alias(name) for field, name in names.items() if isinstance(name, str)}
 
 
-def _alias(endpoint: str, hidden: Hidden) -> str:
-    return f"endpoint-{hidden.endpoints.index(endpoint) + 1}"
+def _salted(digest: str) -> str:
+    """As many hex digits, which are equal for equal digests but which only this server can compute."""
+    return salted_hmac("distviz.redaction", digest, algorithm="sha256").hexdigest()[: len(digest)]
 
 
 def _placeholder(found: re.Match[str]) -> str:

@@ -11,7 +11,8 @@ from simulator.stage import codec
 from simulator.exports import contents
 from simulator.exports.run_document import parts_of
 from simulator.runs.access import Who, needs_create
-from simulator.runs.privacy.redaction import redacted_run
+from simulator.runs.privacy.exported_logs import alias_endpoints, check_hashes, replace_keys, seal_endpoints
+from simulator.runs.privacy.redaction import hidden_from, redacted_run
 from simulator.runs.models import Recording, Run
 from simulator.custom_systems.folder import engine_of
 from simulator.runs.owners.owned import Visibility
@@ -28,9 +29,7 @@ from simulator.inputs.documents import DIGEST, FORMAT, PARTS, check_document, re
 from simulator.runs.runs.presentation import operations, segment_payload
 from simulator.runs.runs.recompute import came_from
 from simulator.runs.runs.worker import prepare
-from simulator.importers.deferred import logs
 from simulator.scenarios.document import parse
-from simulator.scenarios.recordings.recording import sealed
 from simulator.stage.explanation import STORY_EVENTS_AT_MOST
 
 COMPUTED_ANEW = ("requests", "messages", "shiviz", "chrome-trace")
@@ -52,18 +51,20 @@ def export_document(run: Run, who: Who | None = None) -> dict:
 
 def document_parts(run: Run, who: Who | None = None) -> dict:
     """`export_document` with the columns of its recordings as arrays, and its series as an iterator."""
-    run = redacted_run(run, who) if who else run
-    recordings = {key: recording.document() for key, recording in stored(run).items()} if is_recorded(run) else _logs(run, who)
-    return parts_of(run, recordings, export_series(run))
-
-
-def _logs(run: Run, who: Who | None) -> dict:
-    document = parse(run.document)
-    inputs = inputs_of(document, run)
+    seen = redacted_run(run, who) if who else run
+    if is_recorded(run):
+        return parts_of(seen, {key: recording.document() for key, recording in stored(run).items()}, export_series(run))
+    inputs = inputs_of(parse(run.document), run)
     names = _names_of(run, list(inputs), who)
-    if any(key not in names and _reveals_addresses(recording) for key, recording in inputs.items()):
-        raise Mistake("run", N_("This run cannot be exported: its recording is private and contains hashes of client addresses."), status=409)
-    return {key: _arrays(recording, document) | {"name": names.get(key, key)} for key, recording in inputs.items()}
+    if who:
+        check_hashes(inputs, run, who)
+    if who and hidden_from(run, who).has_log:
+        aliased = {key: alias_endpoints(log, run, who) for key, log in inputs.items()}
+        seen.document = replace_keys(seen.document, aliased, run, who)
+        recordings = {log.key: _arrays(log) | {"name": names.get(key, log.key)} for key, log in aliased.items()}
+    else:
+        recordings = {key: _arrays(seal_endpoints(log, run)) | {"name": names.get(key, key)} for key, log in inputs.items()}
+    return parts_of(seen, recordings, export_series(run))
 
 
 def import_document(document: dict, who: Who) -> Run:
@@ -126,17 +127,10 @@ def _names_of(run: Run, keys: list[str], who: Who | None) -> dict[str, str]:
     return dict(shared.values_list("key", "name")) | dict(seen.values_list("key", "name"))
 
 
-def _reveals_addresses(recording: "logs.Recording") -> bool:
-    """Whether it may have hashes of client addresses, from which IPv4 addresses can be recovered."""
-    name = recording.reading and recording.reading.mapping.get("hash")
-    return recording.hashed is not None and (not name or logs.source_role(name) == "client")
-
-
-def _arrays(recording, document) -> dict:
-    """The requests of a Recording, for whoever may see the Run: of its endpoints, only the names that the document tells are readable."""
+def _arrays(recording) -> dict:
+    """The requests of a Recording, for whoever may see the Run."""
     demand, more = recording.demand_ns, {name: getattr(recording, name) for name in ("asked", "endpoint", "hashed")}
-    told = {one.get("endpoint") for one in document.config.get("classes", ())}
     return {"name": recording.name, "arrival_ns": recording.arrival_ns, "demand_ns": demand, **exported_fit(recording),
             **{name: column for name, column in more.items() if column is not None}, **exported_failures(recording),
             **exported_facts(recording),
-            **({"endpoints": [name if name in told else sealed(name) for name in recording.endpoints]} if recording.endpoints else {})}
+            **({"endpoints": list(recording.endpoints)} if recording.endpoints else {})}

@@ -32,6 +32,7 @@ from simulator.scenarios.program_replay import refuse_program
 from simulator.scenarios.wants import one_of
 
 FORMAT = "distviz-challenge/1"
+NO_RECORDING = N_("A challenge cannot use a recording, because players may not have access to it.")
 MAX_HINTS = 6
 
 
@@ -153,7 +154,7 @@ def _scenario(document: ChallengeDocument) -> ScenarioDocument:
         raise Mistake(f"scenario.{mistake.field}", Phrase(N_("Invalid scenario: {said}"), said=mistake.sentence), mistake.status) from None
     refuse_program(scenario)
     if scenario.recordings():
-        raise Mistake("scenario", N_("A challenge cannot use a recording, because players may not have access to it."))
+        raise Mistake("scenario", NO_RECORDING)
     return scenario
 
 

@@ -25,6 +25,8 @@ REPLAYED = ("arrival_ns", "demand_ns", "asked", "endpoint", "hashed")
 """Columns that a replay depends on, and so does the digest."""
 
 SEAL = "sha256:"
+UNNAMED = "unnamed:"
+"""With a number, it stands for an endpoint in an export for a viewer who may not see the log."""
 
 READ = ("format", "mapping", "time_is", "tick_ns", "duration_is")
 
@@ -33,7 +35,7 @@ FACTS = ("non_idempotent_share", "methods", "upgrades", "event_streams", "health
 
 
 def sealed(endpoint: str) -> str:
-    """An endpoint's name for people who may not see the log: it can be compared, not read."""
+    """An endpoint's name as it enters the digest. It confirms a guessed name, so it is only for those who may see the log."""
     return endpoint if endpoint.startswith(SEAL) else SEAL + sha256(endpoint.encode()).hexdigest()[:24]
 
 

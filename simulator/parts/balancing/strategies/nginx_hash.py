@@ -41,7 +41,7 @@ class NginxHash(Option):
         pattern=r"^([0-9a-f]{8}( |$))*$",
         about=N_(
             "The CRC-32 of each server's address, in hexadecimal, which decides its points on the ring. Set when a configuration file is "
-            "imported. Empty: random points."
+            "imported with a log. Empty: random points."
         ),
     )
 
