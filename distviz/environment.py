@@ -8,6 +8,8 @@ from urllib.parse import SplitResult, parse_qsl, quote, unquote, urlsplit
 
 from django.core.exceptions import ImproperlyConfigured
 
+from distviz.places import make_data_folder
+
 SQLITE_PRAGMAS = "PRAGMA journal_mode=WAL; PRAGMA synchronous=NORMAL; PRAGMA cache_size=-16000;"
 
 
@@ -92,7 +94,7 @@ def secret_key(var: Path) -> str:
     path = var / "secret_key"
     try:
         if not path.exists():
-            var.mkdir(parents=True, exist_ok=True)
+            make_data_folder(var)
             _write_once(path, secrets.token_urlsafe(64))
         return path.read_text().strip()
     except OSError as trouble:

@@ -9,7 +9,7 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
-from distviz.places import START
+from distviz.places import START, make_data_folder
 
 VALKEY_S = 10.0
 RELEASE_S = 1.0
@@ -24,7 +24,7 @@ class Refused(Exception):
 def alone(var: Path) -> Iterator[None]:
     """Hold the folder `var` for this process; Refused where another holds it."""
     try:
-        var.mkdir(parents=True, exist_ok=True)
+        make_data_folder(var)
         lock = open(var / "lock", "a+")
     except OSError as trouble:
         raise Refused(f"{var} must be a writable folder: {trouble}.") from trouble

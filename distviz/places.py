@@ -21,3 +21,8 @@ def data() -> Path:
     from platformdirs import user_data_path
 
     return user_data_path("distviz", appauthor=False)
+
+
+def make_data_folder(var: Path) -> None:
+    """Create `var` if it is missing, closed to other accounts: the database holds private work, session keys and password hashes."""
+    var.mkdir(mode=0o700, parents=True, exist_ok=True)

@@ -52,5 +52,5 @@ class Slot:
 
 @cache
 def _file() -> int:
-    Path(settings.VAR).mkdir(parents=True, exist_ok=True)
+    Path(settings.VAR).mkdir(mode=0o700, parents=True, exist_ok=True)
     return os.open(Path(settings.VAR) / "worker.slots", os.O_RDWR | os.O_CREAT, 0o666)
