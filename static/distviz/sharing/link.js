@@ -72,13 +72,14 @@ export async function share(desk) {
   const done = copy(desk); // before any await: browsers allow copying only shortly after the click
   const shown =
     visibilityOf(desk) === "private" && isOwn(desk) && (await setVisibility(desk, "unlisted"));
-  if (!(await done)) return;
-  if (!shown) return confirmCopied(desk);
-  const also = { title: t("Make it private again"), run: () => makePrivate(desk) };
-  desk.toast(
-    t("Anyone with the link can now view this run. A link to this moment has been copied."),
-    { also },
-  );
+  const isCopied = await done;
+  if (!shown && isCopied) confirmCopied(desk);
+  if (!shown) return;
+  // without HTTPS the clipboard is blocked, but the run is shared all the same
+  const text = isCopied
+    ? t("Anyone with the link can now view this run. A link to this moment has been copied.")
+    : t("Anyone with this link can now view the run: {link}", { link: String(desk.address()) });
+  desk.toast(text, { also: { title: t("Make it private again"), run: () => makePrivate(desk) } });
 }
 
 /** Makes the run or comparison private again. */
