@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from simulator.scenarios.course import library
 from simulator.scenarios.library import builtin
 from tests.browser.accessibility import barriers
+from tests.browser.concept_page import answer, open_concept
 from tests.browser.conftest import CONCEPT
 
 pytestmark = pytest.mark.proof
@@ -28,23 +29,11 @@ def first_of_each_system():
     return {builtin()[library.page(key).question.scenario].system: key for key in reversed(library.chapter_keys())}
 
 
-def open_concept(page, address):
-    page.goto(address)
-    page.locator(".live-transport:not([inert])").wait_for()
-
-
 def expect_time(page, t_ns):
     question = library.page(CONCEPT).question
     share = (t_ns - question.from_ns) / (question.until_ns - question.from_ns)
     at = "document.querySelector('.live-track').style.getPropertyValue('--at')"
     page.wait_for_function(f"(share) => Math.abs({at} - share) < 1e-9", arg=share)
-
-
-def answer(page, right):
-    question = library.page(CONCEPT).question
-    choice = next(choice for choice in question.choices if (choice.key == question.answer) == right)
-    page.get_by_role("radio", name=choice.label.en, exact=True).check()
-    page.get_by_role("button", name="Run it and see").click()
 
 
 def test_the_outcome_stays_hidden_until_the_learner_has_chosen(page):
