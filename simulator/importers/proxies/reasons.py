@@ -86,7 +86,7 @@ REASONS = {
         "approximated", N_("No response timeout is assumed. The static configuration, which is not read, may set one.")
     ),
     "version": Reason("used", N_("Shows that the file is for HAProxy {version}, whose defaults apply.")),
-    "aborts": Reason("used", N_("As in the simulation, a queued request is dropped when its client has timed out.")),
+    "frees_connection": Reason("used", N_("As in the simulation, a client's timeout frees its connection for the next queued request.")),
     "nearest": Reason("approximated", N_("Simulated with the closest option, {option}.")),
     "nearest_strategy": Reason("approximated", N_("Simulated with the closest strategy, {strategy}."), True),
     "clamped": Reason("approximated", N_("The value is outside the simulator's range; {value} is used instead.")),
@@ -114,12 +114,9 @@ REASONS = {
         "approximated",
         N_("HAProxy 3.3 or older is assumed. Since 3.4, ties go to the lower request rate: set strategy.rate_breaks_ties."),
     ),
-    "aborts_assumed": Reason(
+    "holds_connection": Reason(
         "approximated",
-        N_("The simulation drops queued requests whose clients have timed out, as HTTP backends do by default since HAProxy 3.3."),
-    ),
-    "never_aborts": Reason(
-        "approximated", N_("HAProxy still sends queued requests whose clients have timed out, but the simulation drops them."), True
+        N_("Requests whose clients time out still reach a server, as in HAProxy before 3.3. In the simulation, they wait at that server."),
     ),
     "server_keep_alive": Reason(
         "approximated",
@@ -272,6 +269,14 @@ REASONS = {
     "fan_out": Reason("ignored", N_("Retries and per-attempt timeouts cannot be combined with the scenario's fan-out."), True),
     "truncated": Reason("ignored", N_("Further directives that are not listed: {count}."), True),
     # These occur only in scenarios that earlier releases stored.
+    "aborts": Reason("used", N_("As in the simulation, a queued request is dropped when its client has timed out.")),
+    "aborts_assumed": Reason(
+        "approximated",
+        N_("The simulation drops queued requests whose clients have timed out, as HTTP backends do by default since HAProxy 3.3."),
+    ),
+    "never_aborts": Reason(
+        "approximated", N_("HAProxy still sends queued requests whose clients have timed out, but the simulation drops them."), True
+    ),
     "connect": Reason("ignored", N_("In the simulation, a connection is accepted or refused at once.")),
     "conditions": Reason(
         "approximated",

@@ -85,11 +85,11 @@ def test_breaking_ties_by_rate_evens_out_idle_servers():
 @pytest.mark.parametrize(
     ("evidence", "line", "reason"),
     [
-        ("", "", "aborts_assumed"),
-        (SINCE_3_3, "", "aborts"),
-        (OLD, "", "never_aborts"),
-        (OLD, "option abortonclose", "aborts"),
-        (SINCE_3_3, "no option abortonclose", "never_aborts"),
+        ("", "", "holds_connection"),
+        (SINCE_3_3, "", "frees_connection"),
+        (OLD, "", "holds_connection"),
+        (OLD, "option abortonclose", "frees_connection"),
+        (SINCE_3_3, "no option abortonclose", "holds_connection"),
     ],
 )
 def test_abortonclose_is_reported_where_requests_can_queue(evidence, line, reason):

@@ -68,6 +68,12 @@ def test_without_a_queue_full_servers_lose_requests_as_erlang_b_says():
     assert sum(row["outcome"] == OVERFLOW for row in attempts) / len(attempts) == pytest.approx(blocked, rel=0.05)
 
 
+def test_a_connection_limit_spares_the_server_no_abandoned_request():
+    """As in HAProxy before 3.3. An older request times out first, and frees its connection while the next one's client still waits."""
+    attempts = simulate("haproxy", busy(1, 200) | {"timeout_ms": 100}, 5)
+    assert sum(row["outcome"] != OK for row in attempts) > 300 and all(row["at_server"] > 0 for row in attempts)
+
+
 def test_a_queued_request_fails_at_the_queue_timeout_and_the_server_timeout_starts_later():
     options = (
         busy(2, 400)

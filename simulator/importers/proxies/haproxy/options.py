@@ -273,16 +273,16 @@ def _limits(reader: Reader, connect: float | None) -> None:
 
 
 def _aborts(reader: Reader, version: str, is_http: bool) -> None:
-    """The simulation always behaves as with `option abortonclose`, which matters only if requests can be queued."""
+    """`option abortonclose` is the default of HTTP backends since 3.3. It matters only if requests can be queued."""
     if not any(server.max_connections for server in reader.derived.servers):
         return
     directive = reader.last("option abortonclose")
     if directive and directive.words[0] != "default":
-        reader.note(directive, "aborts" if directive.words[0] == "option" else "never_aborts")
-    elif version == versions.BEFORE_3_3:
-        reader.assume("no option abortonclose", "never_aborts")
+        reader.note(directive, "frees_connection" if directive.words[0] == "option" else "holds_connection")
+    elif is_http and version in (versions.SINCE_3_3, versions.SINCE_3_4):
+        reader.assume("option abortonclose", "frees_connection")
     else:
-        reader.assume("option abortonclose", "aborts" if version and is_http else "aborts_assumed")
+        reader.assume("no option abortonclose", "holds_connection")
 
 
 def _keep_alive(reader: Reader, members: list[Member], is_http: bool) -> None:
