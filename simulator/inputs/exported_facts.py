@@ -10,7 +10,7 @@ from simulator.scenarios.checked import checked, tidied
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.recordings.recording import Recording
 
-PUBLIC_FACTS = ("upgrades", "event_streams", "is_sampled")
+PUBLIC_FACTS = ("upgrades", "event_streams", "is_sampled", "is_mixed")
 """Those that the warnings on a log already show to everyone who may see a run of it."""
 
 _Count = Annotated[int, Field(ge=0, le=10**12)]
@@ -25,6 +25,7 @@ class _Facts(BaseModel):
     event_streams: _Count = 0
     health_path: str = Field("", pattern=r"^(/[A-Za-z0-9._~/-]*)?$", max_length=100)
     is_sampled: bool = False
+    is_mixed: bool = False
 
 
 def exported_facts(recording: Recording, is_own: bool = False) -> dict[str, object]:

@@ -15,7 +15,7 @@ from simulator.reports.lanes import Lanes
 from simulator.reports.measures import VIOLATION, define_late, late_limit_ms
 from simulator.reports.model import Cell, Chart, Report, ReportFinding, Row, Series, Severity, Table, worst_first
 from simulator.reports.repeated_charts import without_repeated_charts
-from simulator.reports.replayed_log import NO_PREDICTION, has_no_prediction, with_log_verdict
+from simulator.reports.replayed_log import describe_refusal, has_no_prediction, with_log_verdict
 from simulator.reports.result import Result
 from simulator.reports.run import basis, warnings_of
 from simulator.reports.sentences import by_lanes, capitalised, joined, listed
@@ -74,7 +74,7 @@ def _shared_assumptions(results: Sequence[Result]) -> tuple[list[str], list[assu
 def _find_doubt(lanes: Lanes) -> str:
     """Why the lanes cannot be compared, or ""."""
     if has_no_prediction(lanes.results):
-        return Phrase(NO_PREDICTION)
+        return describe_refusal(lanes.results)
     if lanes.period is None:
         return Phrase(N_("the lanes cover different periods, so they cannot be compared"))
     undecided = {lane: facts[0] for lane, facts in enumerate(lanes.facts) if facts[0].severity is Severity.UNDECIDED}

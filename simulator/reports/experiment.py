@@ -16,7 +16,7 @@ from simulator.reports.experiment_tables import experiment_tables
 from simulator.reports.headline import headline
 from simulator.reports.measures import define_late
 from simulator.reports.model import Report, Severity, Value, worst_first
-from simulator.reports.replayed_log import NO_PREDICTION, with_planned_log
+from simulator.reports.replayed_log import name_refusal, with_planned_log
 from simulator.reports.result import Result
 from simulator.reports.sentences import Statement, counted, joined, listed, quoted
 from simulator.reports.units import number, time
@@ -76,7 +76,7 @@ def _leading(claims: Sequence[Claim]) -> list[str]:
 def _claims(grid: Grid, lines: Sequence[Line]) -> list[Claim]:
     """There is at least one. Any violation is the first."""
     if grid.is_withheld:
-        return [Claim("no_prediction", Severity.UNDECIDED, Phrase(NO_PREDICTION))]
+        return [Claim("no_prediction", Severity.UNDECIDED, name_refusal(grid.plan["log"].get("wrong_load")))]
     claims = list(_invariants(grid, lines))
     if grid.answer is None:
         waiting = N_("the result is shown once every configuration has run with two seeds")

@@ -7,16 +7,12 @@ from simulator.engine.words import N_
 from simulator.reports.model import Report, ReportFinding, Severity
 from simulator.reports.sentences import joined
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.recordings.wrong_load import explain_wrong_load
 from simulator.scenarios.stress.strategies.log_gaps import LogGap
 
 _NO_DURATIONS = N_("No verdict: the log has no request durations.")
 _ZERO_DURATIONS = N_("No verdict: no successful request in the log has a duration above zero.")
-_SAMPLED = N_("No verdict: the log appears to be sampled, so the real load is higher.")
 _STATE_TIMES = N_("Service times would be invented, unless the scenario states them (service.mean_ms).")
-_STATE_GROWTH = N_(
-    "Use a log of all requests, or set arrivals.growth to the number of requests that a row stands for. "
-    "If the column in the warning means something else, remove it."
-)
 _ANY_LOG = N_("Log the duration of each request. If the log has it, name its column in mapping.duration.")
 _NGINX_FORMAT = (
     'log_format distviz \'$remote_addr [$time_local] $msec "$request" $status $body_bytes_sent '
@@ -59,8 +55,8 @@ class GapTexts(NamedTuple):
 
 def describe_gap(gap: LogGap) -> GapTexts:
     """The texts that replace the verdict and the table."""
-    if gap["kind"] == "sampled":
-        return GapTexts(Phrase(_SAMPLED), Phrase(_STATE_GROWTH))
+    if gap["kind"] == "sampled" or gap["kind"] == "mixed":
+        return GapTexts(*explain_wrong_load(gap["kind"]))
     if gap["kind"] == "zero_durations":
         return GapTexts(Phrase(_ZERO_DURATIONS), Phrase(_STATE_TIMES))
     advice, lines = _ADVICE.get(gap["product"], (_ANY_LOG, ()))

@@ -65,6 +65,7 @@ class Prediction(TypedDict):
     failed: Latencies | None
     trusted: bool
     withheld: bool  # there are no figures, because the baseline misses the log; earlier releases did not store it
+    wrong_load: NotRequired[str]  # "sampled" or "mixed", if that is why there are none
     sentence: str
     notes: list[str]
     logged: Latencies | None

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from simulator.engine.words import N_
+from simulator.importers.logs.hosts import find_host_column, read_host
 from simulator.importers.logs.layout import column_indices
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.vocabulary import normalized
@@ -52,6 +53,11 @@ class Condition:
     test: Callable[[str], bool]
     values: Values
 
+    @property
+    def is_inclusive(self) -> bool:
+        """Whether it lists the values to keep, rather than those to leave out."""
+        return not self.text.strip().removeprefix(self.name).lstrip().startswith("!")
+
     def unmet(self, count: int, cells: Iterable[str]) -> Mistake:
         """The error for a log in which this condition rejects all of `count` requests. `cells` are some of theirs."""
         values = dict.fromkeys(next(iter(self.values(cell.strip())), cell.strip())[:80] for cell in cells)
@@ -75,7 +81,7 @@ def parse_condition(condition: str, columns: list[str], mapping: Mapping) -> Con
         name = condition[: operator.start()].strip()
         column = next(iter(column_indices(name, columns)), roles.get(name.lower()))
         if column is not None:
-            values = _values_of(name, column, roles)
+            values = _values_of(name, column, roles, columns)
             return Condition(condition, name, column, _test(condition[operator.end() :].strip(), operator[0] == "=", values), values)
     sentence = N_(
         'Row conditions (mapping.only): "{condition}" must be column=text or column!=text, with one of the file\'s columns: {known}.'
@@ -95,10 +101,13 @@ def is_backend_and_server(text: str) -> bool:
 
 def _role_columns(mapping: Mapping, columns: list[str]) -> dict[str, int]:
     names = {role: getattr(mapping, role) for role in ROLES} | {"backend": mapping.backend or mapping.server}
+    names["host"] = find_host_column(mapping, columns)
     return {role: indices[0] for role, name in names.items() if name and (indices := column_indices(name, columns))}
 
 
-def _values_of(name: str, column: int, roles: dict[str, int]) -> Values:
+def _values_of(name: str, column: int, roles: dict[str, int], columns: list[str]) -> Values:
+    if column == roles.get("host") and (name.lower() == "host" or column != roles.get("path")):
+        return lambda cell: [read_host(columns[column], cell), *_unquoted(cell)]
     if column == roles.get("path"):
         return _paths
     if normalized(name) == "server":

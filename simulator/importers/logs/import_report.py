@@ -24,7 +24,6 @@ from simulator.scenarios.recordings.columns import Columns
 _DETECTED = ("csv", "jsonl", "nginx_json", "ltsv", "text", "nginx", "apache", "pattern", "combined")
 """Formats in which the duration is chosen by name or shape, so that another column could be the right one."""
 
-_URL_COLUMN, _URL_HOST = re.compile(r"(?:^|\.)url\Z", re.I), re.compile(r"https?://(?:[^/@]{0,500}@)?([\w.-]{1,253})")
 _PAIR = re.compile(r'(?<!\S)([A-Za-z_][\w.-]{0,59})="?([^\s"]*)')
 
 
@@ -37,6 +36,8 @@ def findings(mapping: Mapping, parser: Cutter, head: list[str], roles: Roles, co
         found = [*(_of_role(name, role, survey, columns) for role in used.get(name, ())), *_of_flag(name, survey, mapping)]
         if found:
             yield from found
+        elif name in survey.cache.counts:
+            continue
         elif name in survey.concerns and not _repeats_flag(name, mapping, survey):
             yield Finding(name, survey.concerns[name])
         elif is_open and is_other_duration(name, values, chosen):
@@ -55,7 +56,7 @@ def findings(mapping: Mapping, parser: Cutter, head: list[str], roles: Roles, co
         yield Finding("threadName", "log_repeated", values={"count": roles.selection.repeated})
     if roles.summed:
         yield Finding(str(mapping.upstream), "log_summed", values={"count": roles.summed})
-    yield from _several_hosts(survey)
+    yield from survey.cache.list_findings()
     yield from _unnamed(parser, head)
     left_out = {**roles.selection.kinds, ("", "log_excluded"): roles.selection.excluded, ("", "log_rejected"): refused}
     yield from (Finding("…", reason, name, {"count": count}) for (name, reason), count in left_out.items() if count)
@@ -99,15 +100,6 @@ def _repeats_flag(name: str, mapping: Mapping, survey: Survey) -> bool:
     parent = name.rpartition(".")[0]
     is_detail = name == "failureMessage" or (bool(parent) and any(other.startswith(f"{parent}.") for other in survey.flags))
     return mapping.failed is not None or (is_detail and any(flag.failed for flag in survey.flags.values()))
-
-
-def _several_hosts(survey: Survey) -> Iterator[Finding]:
-    """A browser or a load test may also call third parties."""
-    for name, values in survey.values.items():
-        if _URL_COLUMN.search(name) and not is_harmless(name):
-            hosts = {found[1].lower() for text in values if (found := _URL_HOST.match(text))}
-            if len(hosts) > 1:
-                yield Finding(name, "log_hosts")
 
 
 def _unnamed(parser: Cutter, head: list[str]) -> Iterator[Finding]:

@@ -7,7 +7,7 @@ from operator import itemgetter
 import numpy as np
 
 from simulator.engine.words import N_
-from simulator.importers.logs.backends import mixed_backends
+from simulator.importers.logs.backends import find_mixture
 from simulator.importers.logs.failures import AMBIGUOUS_STATUS_0, add_statuses
 from simulator.importers.logs.formats import Rows
 from simulator.importers.logs.import_report import findings, without_nested_keys
@@ -21,16 +21,22 @@ from simulator.importers.logs.roles import Roles
 from simulator.importers.logs.source import Source
 from simulator.importers.logs.ticks import coarse_tick, spread
 from simulator.importers.logs.values import BAD
-from simulator.importers.report.entries import Finding, condensed
+from simulator.importers.report.entries import Finding, condensed, with_finding
 from simulator.importers.report.rows import warnings_of
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.recordings.columns import Column, Columns, numbered, slices
+from simulator.scenarios.recordings.current import CurrentSetup
 from simulator.scenarios.recordings.requests import Reading, Requests
 
 REFUSED_SHOWN = 20
 
+Reporter = Callable[[Columns, int], Iterable[Finding]]
+"""From the columns and the number of rejected rows to the findings of the import report."""
 
-def read_requests(source: Source, mapping: Mapping | None = None, limits: Limits | None = None) -> Requests:
+
+def read_requests(
+    source: Source, mapping: Mapping | None = None, limits: Limits | None = None, current: CurrentSetup | None = None
+) -> Requests:
     """Read the requests in `source`, detecting the mapping if none is given. Raises Mistake if no row can be parsed."""
     mapping = mapping or propose(source.head)
     parser = cutter(mapping, source.head)
@@ -39,14 +45,14 @@ def read_requests(source: Source, mapping: Mapping | None = None, limits: Limits
     for rows in roles.selection.requests(parser.cut(source.texts(), roles.indices)):
         log.add(rows, roles)
     roles.survey.check()
-    return log.requests(mapping, roles, partial(findings, mapping, parser, source.head, roles))
+    return log.requests(mapping, roles, partial(findings, mapping, parser, source.head, roles), current)
 
 
 class _Log:
     """Accumulates parsed rows in integer columns, and the first rejected rows."""
 
     def __init__(self, limit: int):
-        self._columns = Columns()
+        self._columns, self._hits = Columns(), Columns()
         self._refused: list[tuple[int, Phrase]] = []
         self._refused_total = 0
         self._limit = limit
@@ -63,17 +69,25 @@ class _Log:
             if bad.any():
                 self._refused_total += int(bad.sum())
                 refused += [(rows.lines[at], roles.reason(rows.columns, at)) for at in np.flatnonzero(bad)[:REFUSED_SHOWN]]
-            dropped = bad | roles.survey.streams.leave_out(columns, partial(roles.survey.read_column, rows.columns))
+            read_cells = partial(roles.survey.read_column, rows.columns)
+            dropped = bad | roles.survey.streams.leave_out(columns, read_cells)
+            hits = roles.survey.cache.leave_out(columns, read_cells) & ~dropped
+            if hits.any() and not self._columns.count:  # in case no other request follows
+                self._hits.add({name: column[hits] for name, column in columns.items()})
+            dropped |= hits
             if dropped.any():
                 columns = {name: column[~dropped] for name, column in columns.items()}
             self._columns.add(columns)
         self._refused = (self._refused + sorted(refused, key=itemgetter(0)))[:REFUSED_SHOWN]
-        if self._columns.count + self._refused_total > self._limit:
+        if (self._columns.count or self._hits.count) + self._refused_total > self._limit:
             raise Mistake("file", Phrase(N_("The file has more than {most:,} rows."), most=self._limit), status=413)
 
-    def requests(self, mapping: Mapping, roles: Roles, report: Callable[[Columns, int], Iterable[Finding]]) -> Requests:
+    def requests(self, mapping: Mapping, roles: Roles, report: Reporter, current: CurrentSetup | None) -> Requests:
         """All requests, sorted by start time and shifted so that the first starts at 0."""
         columns = self._columns
+        if self._hits.count and not columns.count:  # in a log of hits alone, the caches are the servers
+            columns = self._hits
+            roles.survey.cache.counts.clear()
         if not columns.count:
             roles.survey.streams.reject_alone()
             raise none_selected(roles.selection.excluded) if roles.selection.excluded else no_requests(self._refused, self._refused_total)
@@ -86,8 +100,10 @@ class _Log:
         entries = condensed(report(columns, self._refused_total))
         _settle_failures(columns, mapping, roles)
         endpoints, servers = _number(columns, roles)
-        if mixed := mixed_backends(columns, servers, roles.backends, mapping):
-            warnings.append(mixed)
+        if mixture := find_mixture(columns, servers, roles, mapping, current or CurrentSetup()):
+            warnings += filter(None, [mixture.warning])
+            entries = with_finding(entries, mixture.finding)
+        columns.pop("host", None)
         if "queued" in columns and columns["queued"].max() <= 0:
             del columns["queued"]
         tick = _spread(columns, mapping) if mapping.spread else 0

@@ -32,7 +32,7 @@ def head_rows(mapping: Mapping, head: list[str]) -> tuple[list[str], list[list[s
 def read_source(source: Source, name: str, mapping: Mapping, limits: Limits, servers: int | None = None,
                 current: CurrentSetup | None = None) -> Recording:
     """The requests in `source` as `mapping` says; Mistake where not one row can be read. servers, current: see `recorded`."""
-    return recorded(without_own_responses(read_requests(source, mapping, limits), current), name, servers, current, in_place=True)
+    return recorded(without_own_responses(read_requests(source, mapping, limits, current)), name, servers, current, in_place=True)
 
 
 def recorded(log: Requests, name: str, servers: int | None = None, current: CurrentSetup | None = None,

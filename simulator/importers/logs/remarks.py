@@ -97,6 +97,7 @@ def remarks(columns: Columns, refused: int, mapping: Mapping, roles: "Roles") ->
         _length_guess(columns.get("duration"), mapping, roles.length_guess),
         *_left_out(roles.selection.skipped, roles.selection.excluded),
         *roles.survey.streams.list_warnings(),
+        *roles.survey.cache.list_warnings(),
         roles.doubt,
         _durations(columns.get("duration"), mapping),
     ]

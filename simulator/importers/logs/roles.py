@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
+from itertools import compress
 
 import numpy as np
 
@@ -14,6 +15,7 @@ from simulator.importers.logs.formats import Cutter, Rows
 from simulator.importers.logs.haproxy_detection import timer_doubt
 from simulator.importers.logs.hashes import hashes, source_role
 from simulator.importers.logs.health_paths import match_health_paths
+from simulator.importers.logs.hosts import Hosts
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.layout import column_indices, first_rows
 from simulator.importers.logs.mapping import Mapping
@@ -46,7 +48,7 @@ class Roles:
         self.endpoints = Endpoints()
         self.summed = 0
         self._mapping, self._names = mapping, parser.columns
-        self.backends = Backends()
+        self.backends, self.hosts = Backends(), Hosts()
         known = KNOWN.get(mapping.format)
         self._at = {role: self._resolved(role) for role in _ROLES if getattr(mapping, role)}
         if mapping.hash:
@@ -117,8 +119,8 @@ class Roles:
                 self.summed += sum(", " in text for text in times)
         if "started" in self._at:
             self._fill_in_failures(found, cells)
-        if "backend" in self._at:
-            self.backends.count(self._joined("backend", cells))
+        if self.survey.host:
+            found["host"] = self.hosts.number(self.survey.host, self.survey.read_column(cells, self.survey.host))
         if "demand" in self._at:
             found["demand"] = self._demands.column(cells[self._at["demand"][0]])
         if "status" in self._at:
@@ -132,7 +134,15 @@ class Roles:
         if "key" in self._at:
             found["key"] = keys(cells[self._at["key"][0]])
         found["failed"] = self.survey.read(cells, len(found["time"]))
-        return found | self._balancing(cells)
+        found |= self._balancing(cells)
+        if "backend" in self._at:
+            self._count_backends(found, cells)
+        return found
+
+    def _count_backends(self, found: dict[str, Column], cells: Cells) -> None:
+        """A backend without servers, such as a proxy's statistics page or redirects, is no pool."""
+        names = self._joined("backend", cells)
+        self.backends.count(compress(names, found["server"] >= 0) if "server" in found else names)
 
     def _fill_in_failures(self, found: dict[str, Column], cells: Cells) -> None:
         """Derive the durations that an AWS load balancer logs as -1 after a timeout or a lost connection."""

@@ -53,6 +53,7 @@ class Selection:
     repeated: the number of requests that seem to be logged twice.
     kinds: the skipped rows by (the column that identifies them, the key of their reason in the import report).
     columns: the file's columns that the selection reads.
+    listed: the names of those for which a condition lists the values to keep.
     """
 
     def __init__(self, mapping: Mapping, columns: list[str], head: Cells, extract: Callable[[int], int]):
@@ -64,6 +65,7 @@ class Selection:
         self._marks = [(columns[at], extract(at), re.compile(fits)) for at, fits in _marks(mapping, columns, head)]
         conditions = [parse_condition(condition, columns, mapping) for condition in mapping.only or ()]
         self._conditions = [_Filter(condition, extract(condition.column)) for condition in conditions]
+        self.listed = {columns[condition.column] for condition in conditions if condition.is_inclusive}
         self._sub_results = self._jmeter(head) if mapping.format == "jmeter_csv" else None
         needs = requirements(mapping, columns, head)
         self._needs = [[(extract(at), test) for at, test in alternatives] for alternatives in needs]

@@ -8,8 +8,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from simulator.engine.words import N_
+from simulator.importers.logs.cache_hits import CacheHits
 from simulator.importers.logs.failures import Flag, flag_of
 from simulator.importers.logs.formats import MAX_COLUMNS, RECORD, Cutter, as_texts, field_getter, field_names
+from simulator.importers.logs.hosts import find_host_column
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.messages import Record
 from simulator.importers.logs.open_streams import OpenStreams
@@ -31,7 +33,7 @@ class Survey:
     values: the first cells of each column, including those that appeared later.
     flags: the failure flags by column.
     concerns: the reason why a column could change the result, for those in which such a value was seen.
-    streams: finds the WebSockets and event streams.
+    streams: finds the WebSockets and event streams. cache: finds the cache hits. host: the column with the requested host, if any.
     has_records: lines name their own fields. is_full: further keys were not collected.
     """
 
@@ -43,10 +45,12 @@ class Survey:
         self._mapping, self._rows = mapping, 0
         self._followed: dict[str, Concern] = {}
         self._top_level: set[str] = set()
+        self.cache = CacheHits(parser.columns)
         for at, name in enumerate(parser.columns):
             self._add(name, first[at] if first else (), is_complete=True)
         self.streams = OpenStreams(mapping, parser.columns)
-        wanted = {*self.flags, *self._followed, *self.streams.content_types}
+        self.host = find_host_column(mapping, parser.columns)
+        wanted = {*self.flags, *self._followed, *self.streams.content_types, *self.cache.columns, self.host}
         self._at = {name: extract(at) for at, name in enumerate(parser.columns) if name in wanted}
         self._records = extract(RECORD) if self.has_records else None
         if not self.has_records and not set(mapping.failed or ()) <= set(parser.columns):
@@ -112,6 +116,8 @@ class Survey:
         if may_flag and (flag := flag_of(name, values, self._mapping)):
             self.flags[name] = flag
         elif name != self._mapping.status and (concern := concern_of(name, values)):
+            if concern[0] == "log_cache" and len(self.cache.columns) < _MAX_FOLLOWED:
+                self.cache.follow(name)
             if any(concern[1](text[:200]) for text in values) or len(self._followed) >= _MAX_FOLLOWED:
                 self.concerns[name] = concern[0]
             else:

@@ -1,4 +1,4 @@
-"""Leaves out the requests that are not for the chosen upstream when a log comes with a proxy configuration."""
+"""Leaves out the requests that reached no server and, if a log comes with a proxy configuration, those for other upstreams."""
 
 from dataclasses import fields, replace
 
@@ -33,6 +33,9 @@ def for_upstream(mapping: Mapping, head: list[str], current: CurrentSetup | None
     rows = first_rows(parser, head)
     cells = {role: {row[place].strip() for row in rows} for role, place in places.items()}
     condition = _backend(mapping, cells, current) if is_backend_and_server(current.addresses[0]) else _not_others(mapping, cells, current)
+    if condition is None and len(places) == 2:
+        routes = {(row[places["backend"]].strip(), row[places["server"]].strip()) for row in rows}
+        condition = _not_other_backends(mapping, routes, current)
     return mapping.model_copy(update={"only": [*(mapping.only or ()), condition]}) if condition else mapping
 
 
@@ -52,9 +55,17 @@ def _not_others(mapping: Mapping, cells: dict[str, set[str]], current: CurrentSe
     return any_of(f"{mapping.server}!", others)
 
 
-def without_own_responses(log: Requests, current: CurrentSetup | None) -> Requests:
+def _not_other_backends(mapping: Mapping, routes: set[tuple[str, str]], current: CurrentSetup) -> str | None:
+    """routes: backends with a server that they used. Traefik and Envoy log both, so the configured servers show which backend is meant."""
+    own = {backend for backend, server in routes if server.strip('"').rpartition("://")[2] in current.addresses}
+    others = sorted({backend for backend, server in routes if backend.strip('-"') and server.strip('-"')} - own)
+    names = [name for name in others if len(name) < 100 and "*" not in name][:MAX_ALTERNATIVES]
+    return any_of(f"{mapping.backend}!", names) if own and names else None
+
+
+def without_own_responses(log: Requests) -> Requests:
     """`log` without what the proxy answered itself, such as static files and cache hits. Its refusals and failures stay."""
-    if current is None or not current.addresses or log.server is None or log.status is None:
+    if log.server is None or log.status is None:
         return log
     kept = (log.server >= 0) | (log.status >= SERVER_ERROR) | np.isin(log.status, _NOT_ANSWERED)
     if log.failed is not None:

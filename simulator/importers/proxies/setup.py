@@ -102,6 +102,7 @@ class ProxySetup:
             addresses=tuple(address for _, address in active),
             log_formats=tuple(dict.fromkeys(self.selection.log_formats)),
             other_addresses=tuple(set(self.selection.others_logged_as) - set(self.selection.logged_as)),
+            is_only_pool=all(found.reason != "other_upstream" for found in self.selection.findings),
         )
 
 

@@ -5,6 +5,7 @@ from simulator.importers.report.reason import Reason
 
 WEBSOCKETS = N_("WebSockets that were left out, because an open connection is not work: {count}.")
 EVENT_STREAMS = N_("Event streams that were left out, because an open connection is not work: {count}.")
+CACHE_HITS = N_("Cache hits that were left out, because they reached no server: {count}.")
 
 LOG_REASONS: dict[str, Reason] = {
     "log_time": Reason("used", N_("The timestamp.")),
@@ -38,6 +39,7 @@ LOG_REASONS: dict[str, Reason] = {
     ),
     "log_websockets": Reason("approximated", WEBSOCKETS),
     "log_event_streams": Reason("approximated", EVENT_STREAMS),
+    "log_cache_hits": Reason("used", CACHE_HITS),
     "log_upgrades": Reason(  # only in recordings of earlier versions
         "approximated",
         N_("WebSocket connections (status 101), whose lifetime counts as a duration: {count}. A row condition excludes them."),
@@ -55,6 +57,7 @@ LOG_REASONS: dict[str, Reason] = {
         True,
     ),
     "log_hosts": Reason("approximated", N_("Has several hosts, whose requests all go to one pool. A row condition selects one."), True),
+    "log_backends": Reason("approximated", N_("Shows several backends, whose requests all go to one pool. A row condition selects one.")),
     "log_unused": Reason("ignored", N_("Not read.")),
     "log_flag": Reason("ignored", N_("Not read, but it may mark failed requests. If it does, name it in mapping.failed."), True),
     "log_other_duration": Reason("ignored", N_("Not read, but it may be the request duration. If so, name it in mapping.duration."), True),

@@ -35,4 +35,7 @@ def examine_log(document: ScenarioDocument, recordings: Mapping[str, Recording])
     failed, rows = max((0 if log.failures is None else int(np.count_nonzero(log.failures)), log.rows) for log in replayed)
     refusal = check_baseline(document, recordings)
     reasons = [refusal.sentence, *refusal.notes] if refusal else []
-    return {"failed": failed, "rows": rows, "withheld": [kept(reason) for reason in reasons]}
+    facts: LogFacts = {"failed": failed, "rows": rows, "withheld": [kept(reason) for reason in reasons]}
+    if refusal and refusal.wrong_load:
+        facts["wrong_load"] = refusal.wrong_load
+    return facts

@@ -40,6 +40,7 @@ class LogFacts(TypedDict):
     failed: int
     rows: int
     withheld: list[dict[str, JsonValue] | str]
+    wrong_load: NotRequired[str]  # as in a Prediction
 
 
 class Plan(TypedDict):

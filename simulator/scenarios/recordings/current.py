@@ -21,6 +21,7 @@ class CurrentSetup:
     hash: the value for Mapping.hash, applied if the log has the column that it needs.
     log_formats: the configuration's format strings, one of which may describe the log.
     other_addresses: the servers of the configuration's other upstreams, whose requests are left out.
+    is_only_pool: the configuration has no other upstream, so all of its hosts share these servers.
     """
 
     servers: int | None = None
@@ -31,6 +32,7 @@ class CurrentSetup:
     hash: str | None = None
     log_formats: tuple[str, ...] = ()
     other_addresses: tuple[str, ...] = ()
+    is_only_pool: bool = False
 
     def foreign(self, logged: Sequence[str]) -> int:
         """How many of the logged servers are not configured. 0 if that is unknown, as for host names that a log shows resolved."""

@@ -26,6 +26,7 @@ from simulator.scenarios.recordings.recording import REPLAYED, Recording
 from simulator.scenarios.recordings.resampling import expected_requests
 from simulator.scenarios.recordings.transfer import with_transfer
 from simulator.scenarios.recordings.variation import explained, fitted_recording, varied
+from simulator.scenarios.recordings.wrong_load import WrongLoad, explain_wrong_load, find_wrong_load
 
 MODEL_ERROR = {"p50_ms": 0.05, "p99_ms": 0.08, "mean_ms": 0.05}
 """How far the simulator is from real proxies when it is given the true work."""
@@ -76,10 +77,7 @@ _GUESSED_SERVERS = N_("The number of servers was guessed. Enter it or add the pr
 _GUESSED_WORKERS = N_("The number of workers per server was guessed. Enter it.")
 _GUESSED_STRATEGY = N_("The strategy was guessed. Enter it or add the proxy configuration.")
 _DISTRIBUTION_ONLY = N_("Only the distribution of service times could be estimated, not each request's own. {remedy}")
-_DISTURBED = N_(
-    "The log contains an outage, or requests that failed, were retried or reached no server. Use a period without faults, "
-    "and add the proxy configuration to leave out what the proxy answered itself."
-)
+_DISTURBED = N_("The log contains an outage, or requests that failed, were retried or reached no server. Use a period without faults.")
 _FAULTS = N_("The scenario has actions. The log says nothing about how the real servers would respond to them.")
 _MORE_WORKERS = N_("The scenario has more workers per server than today. They are assumed not to slow each other down.")
 _UNFITTED_COOKIE = N_(
@@ -107,6 +105,7 @@ class Prediction:
 
     logged: the latencies of the log's successful requests, for comparison.
     missed: those of the baseline, if it misses the log. There are then no figures.
+    wrong_load: why the log is not the load of one pool, if so. Then there are none either.
     """
 
     figures: Mapping[str, Figure]
@@ -114,10 +113,13 @@ class Prediction:
     notes: tuple[Phrase, ...]
     logged: Mapping[str, float] | None = None
     missed: Mapping[str, float] | None = None
+    wrong_load: WrongLoad | None = None
 
     @property
     def sentence(self) -> Phrase:
         """The verdict."""
+        if self.wrong_load:
+            return explain_wrong_load(self.wrong_load)[0]
         if self.missed is not None:
             return _explain_miss(self.missed, self.logged or {})
         if "p50_ms" not in self.figures:
@@ -135,7 +137,8 @@ class Prediction:
             **dict.fromkeys((*LATENCIES, "failed")),
             **figures,
             "trusted": self.trusted,
-            "withheld": self.missed is not None,
+            "withheld": self.missed is not None or self.wrong_load is not None,
+            **({"wrong_load": self.wrong_load} if self.wrong_load else {}),
             "sentence": render(self.sentence),
             "notes": [render(note) for note in self.notes],
             "logged": self.logged and dict(self.logged),
@@ -168,13 +171,13 @@ class _Runs:
 
 
 def predict(document: ScenarioDocument, inputs: Mapping[str, Recording], seed: int | None = None) -> Prediction | None:
-    """The prediction for `document`; None unless it replays service times that were estimated from a log."""
+    """The prediction for `document`; None unless it is refused, or replays service times that were estimated from a log."""
+    if refusal := check_baseline(document, inputs):
+        return refusal
     found = fitted_recording(document, inputs)
     if found is None:
         return None
     (name, recording), seed = found, document.seed if seed is None else seed
-    if refusal := check_baseline(document, inputs):
-        return refusal
     fitted, excerpt = recording.fitted or Fitted(), _excerpt(document, recording)
     runs = _runs(*(excerpt or (document, recording)), name, seed)
     whole = _outcome(document, name, recording, seed) if excerpt else runs.plain[0]
@@ -195,7 +198,9 @@ def predict(document: ScenarioDocument, inputs: Mapping[str, Recording], seed: i
 
 
 def check_baseline(document: ScenarioDocument, inputs: Mapping[str, Recording]) -> Prediction | None:
-    """The refusal if the baseline misses the log. Its seeds are fixed, so that all changes to one setup get the same answer."""
+    """The refusal if the log has the wrong load or the baseline misses it. Fixed seeds give all changes to one setup the same answer."""
+    if refusal := _check_load(document, inputs):
+        return refusal
     found = fitted_recording(document, inputs)
     if found is None:
         return None
@@ -211,6 +216,13 @@ def check_baseline(document: ScenarioDocument, inputs: Mapping[str, Recording]) 
         return None
     short = [Phrase(_SHORT, least=MIN_REQUESTS)] if recording.rows < MIN_REQUESTS else []
     return Prediction({}, False, (*remedies(recording), *short), logged, replayed)
+
+
+def _check_load(document: ScenarioDocument, inputs: Mapping[str, Recording]) -> Prediction | None:
+    arrivals = document.config["arrivals"] if document.system == "load_balancer" else {}
+    recording = inputs.get(arrivals.get("recording", ""))
+    kind = find_wrong_load(recording, arrivals["growth"]) if recording else None
+    return Prediction({}, False, explain_wrong_load(kind)[1:], wrong_load=kind) if kind else None
 
 
 def _explain_miss(replayed: Mapping[str, float], logged: Mapping[str, float]) -> Phrase:

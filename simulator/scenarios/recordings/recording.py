@@ -30,7 +30,7 @@ UNNAMED = "unnamed:"
 
 READ = ("format", "mapping", "time_is", "tick_ns", "duration_is")
 
-FACTS = ("non_idempotent_share", "methods", "upgrades", "event_streams", "health_path", "is_sampled")
+FACTS = ("non_idempotent_share", "methods", "upgrades", "event_streams", "health_path", "is_sampled", "is_mixed")
 """What the log shows about the site. Each is stored unless it is empty, and none is part of the digest."""
 
 
@@ -45,8 +45,13 @@ def read_facts(entries: Sequence[ImportEntry]) -> dict[str, Any]:
     def count(*reasons: str) -> int:
         return sum(int(entry.values["count"]) for entry in entries if entry.reason in reasons)
 
-    is_sampled = any(entry.reason == "log_weight" for entry in entries)
-    return {"upgrades": count("log_websockets", "log_upgrades"), "event_streams": count("log_event_streams"), "is_sampled": is_sampled}
+    reasons = {entry.reason for entry in entries}
+    return {
+        "upgrades": count("log_websockets", "log_upgrades"),
+        "event_streams": count("log_event_streams"),
+        "is_sampled": "log_weight" in reasons,
+        "is_mixed": not reasons.isdisjoint(("log_hosts", "log_backends")),
+    }
 
 
 @dataclass(frozen=True)
@@ -67,7 +72,7 @@ class Recording:
     methods: the number of requests by method; empty if the log has none, or an earlier version stored it.
     upgrades, event_streams: the logged requests with status 101, and those for server-sent events. Neither are among the rows,
     except in a recording of an earlier version. health_path: a path that the pool's servers always answered with 2xx, or "".
-    is_sampled: a column of the log suggests that a row stands for several requests.
+    is_sampled: a column of the log suggests that a row stands for several requests. is_mixed: the rows may be of several pools.
     """
 
     name: str
@@ -94,6 +99,7 @@ class Recording:
     event_streams: int = 0
     health_path: str = ""
     is_sampled: bool = False
+    is_mixed: bool = False
 
     def __post_init__(self) -> None:
         """Arrays become read-only: a Recording is shared between Runs."""

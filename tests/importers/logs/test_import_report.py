@@ -102,7 +102,7 @@ def test_an_ordinary_log_gets_no_warning_from_the_report(name):
     ("column", "harmless", "important", "reason"),
     [
         ("sample_rate", 1, 10, "log_weight"),
-        ("upstream_cache_status", "MISS", "HIT", "log_cache"),
+        ("cache_hit", 0, 1, "log_cache"),
         ("retry_count", 0, 2, "log_retries"),
         ("attempt", 1, 2, "log_retries"),
         ("allThreads", 0, 50, "log_closed_loop"),

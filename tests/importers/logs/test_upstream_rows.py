@@ -61,4 +61,4 @@ def test_what_the_proxy_answered_itself_is_left_out_but_its_refusals_stay():
     recording = logs.read(BytesIO(text), "log", current=proxies.read(BytesIO(NGINX.encode()), "conf", "api").current())
     assert sorted(recording.status.tolist()) == [200] * 50 + [503] * 50 and recording.arrival_ns[0] == 0
     assert "Requests that were left out because the proxy answered them itself: 100." in recording.warnings
-    assert logs.read(BytesIO(text), "log").rows == 200
+    assert logs.read(BytesIO(text), "log").rows == 100

@@ -1,4 +1,4 @@
-"""Finds what a replayed log lacks for a verdict: the durations of its requests, or the requests that sampling dropped."""
+"""Finds what a replayed log lacks for a verdict: the durations of its requests, or the whole load of exactly one pool."""
 
 from collections.abc import Mapping
 from typing import Literal, TypedDict
@@ -6,6 +6,7 @@ from typing import Literal, TypedDict
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.recordings.logged_setup import groups_of, guess_service_ms
 from simulator.scenarios.recordings.recording import Recording
+from simulator.scenarios.recordings.wrong_load import WrongLoad, find_wrong_load
 from simulator.scenarios.stress.strategies.options import get_balancer
 from simulator.systems.load_balancer.config import Config
 
@@ -15,7 +16,7 @@ _PRODUCT_OF_FORMAT = {"combined": "nginx", "nginx": "nginx", "nginx_json": "ngin
 class LogGap(TypedDict):
     """product: the key of the proxy that wrote the log. It is empty, or the key of a log format, if that is not known."""
 
-    kind: Literal["no_durations", "zero_durations", "sampled"]
+    kind: Literal["no_durations", "zero_durations"] | WrongLoad
     product: str
 
 
@@ -29,8 +30,8 @@ def find_log_gap(document: ScenarioDocument, inputs: Mapping[str, Recording], pr
     product = product or _PRODUCT_OF_FORMAT.get(log_format, log_format)
     if log.demand_ns is None and _has_guessed_service(config, log):
         return LogGap(kind="zero_durations" if _has_durations(log) else "no_durations", product=product)
-    if log.is_sampled and config.arrivals.growth <= 1:
-        return LogGap(kind="sampled", product=product)
+    if kind := find_wrong_load(log, config.arrivals.growth):
+        return LogGap(kind=kind, product=product)
     return None
 
 
