@@ -127,6 +127,8 @@ def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], se
     except Mistake:  # the field was edited by hand
         invalid = N_("The scenario's record of the configuration is not valid. Read the file again.")
         return Changes(origin.product, (), (Phrase(invalid),), False)
+    if plan.refused:
+        return Changes(origin.product, (), (plan.refused,), False)
     notes = [*differences, *plan.notes, *note_requirement(origin, plan, goal)]
     notes += [*_reminders(plan, goal, has_file), *_pairing(origin, document, goal)]
     return Changes(origin.product, tuple(edits), tuple(dict.fromkeys(notes if notes or edits else [Phrase(NOTHING)])), not differences)

@@ -5,15 +5,12 @@ from dataclasses import dataclass
 from itertools import count
 from typing import NamedTuple
 
-from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Server
 from simulator.importers.proxies.redaction import OMITTED
 from simulator.importers.proxies.selection import Original, Selection, Words
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.proxy_origin import Directive, Finding, Scope
 from simulator.systems.load_balancer.config import Config
-
-CHECK_PATH = N_("The health check requests the path /. Enter that of your health endpoint: a wrong one takes every server out of rotation.")
 
 Change = Callable[[Words], list[Words]]
 """From a directive's words to the directives that replace it. It is applied to the user's words and to the redacted ones."""
@@ -81,6 +78,7 @@ class Plan:
     is_incomplete: they need a block that the file lacks. file_text: that of the user's files, whose names new blocks must not take.
     balancers: how many the scenario has, which the user may have corrected.
     withheld: why no patch may be written, if so. It is a sentence that also says what would allow one.
+    refused: the same for lines that the user copies by hand.
     findings: the report on the file. host, is_https and siblings are as in a Selection.
     """
 
@@ -91,6 +89,7 @@ class Plan:
         self.file_text = ""
         self.balancers = 1
         self.withheld: Phrase | None = None
+        self.refused: Phrase | None = None
         self.findings: list[Finding] = []
         self.host, self.is_https = "", False
         self.siblings: list[Plan] = []

@@ -1,7 +1,7 @@
-"""The rules by which the writers of several proxies withhold a patch."""
+"""The rules by which the writers of several proxies withhold a patch, or all lines."""
 
 from simulator.engine.words import N_
-from simulator.importers.proxies.plan import CHECK_PATH, Goal, Plan
+from simulator.importers.proxies.plan import Goal, Plan
 from simulator.importers.proxies.source import place_of
 from simulator.scenarios.mistake import Phrase
 
@@ -22,6 +22,12 @@ def withhold(plan: Plan, sentence: str, **values: object) -> None:
         plan.withheld = Phrase(sentence, **values)
 
 
+def refuse(plan: Plan, sentence: str) -> None:
+    """Refuse a patch, and also the lines to copy by hand, because they can break a working site."""
+    withhold(plan, sentence)
+    plan.refused = plan.refused or Phrase(sentence)
+
+
 def withhold_if_reported(plan: Plan, reason: str, sentence: str, directive: str = "") -> None:
     """Refuse a patch if the report has this reason, for `directive` if one is given. The sentence gets the finding's place."""
     for found in plan.findings:
@@ -30,11 +36,10 @@ def withhold_if_reported(plan: Plan, reason: str, sentence: str, directive: str 
 
 
 def choose_check_path(plan: Plan, goal: Goal) -> str:
-    """The path of a new HTTP health check. A wrong one takes every server out, so a patch needs one that is known."""
+    """The path of a new HTTP health check. A wrong one takes every server out, so it has to be known."""
     require_reachable_check(plan)
     if not goal.wanted.health.path:
-        withhold(plan, _NO_PATH if plan.host else _NO_HOST)
-        plan.notes.append(Phrase(CHECK_PATH))
+        refuse(plan, _NO_PATH if plan.host else _NO_HOST)
     return goal.wanted.health.path or "/"
 
 

@@ -19,7 +19,8 @@ def test_edited_file_gives_the_wanted_options(name, wish):
     wanted = wanted_by(applied(FILES[name], CLIENTS), wish)
     changes = proxies.lines_to_change(wanted, wanted.config, read(FILES[name]))
     assert changes.exact and changes.edits, changes.text()
-    again = applied((edited_yaml if name == "envoy" else edited)(FILES[name], changes.edits), CLIENTS)
+    site = merged(CLIENTS, {"config": {"health": {"path": wanted.options.health.path}}})  # a fact that no file sets
+    again = applied((edited_yaml if name == "envoy" else edited)(FILES[name], changes.edits), site)
     assert [servers(again, setting) for setting in SETTINGS] == [servers(wanted, setting) for setting in SETTINGS]
     assert again.config | {"servers": None} == wanted.config | {"servers": None}
 
@@ -39,7 +40,7 @@ def test_real_program_accepts_the_lines(name, wish, has_file, tmp_path):
     check_with_program(wanted.proxy.product, edited(FILES[name], edits), tmp_path)
 
 
-@pytest.mark.parametrize("name", FILES)
+@pytest.mark.parametrize("name", [name for name in FILES if name != "direct"])
 def test_lanes_are_the_products_own_strategies(name):
     document = applied(FILES[name])
     for position, lane in enumerate(document.lanes("en")):
@@ -62,6 +63,27 @@ def test_what_the_product_cannot_do_is_said(name, wish, note):
     wanted = wanted_by(applied(FILES[name]), wish)
     changes = proxies.lines_to_change(wanted, wanted.config)
     assert not changes.exact and note in changes.text()
+
+
+@pytest.mark.parametrize(
+    ("text", "wish"),
+    [
+        (FILES["direct"], strategy("least_connections")),
+        (FILES["direct"], group(0, count=3)),
+        (FILES["plain"], {"health": {"on": True, "connect_only": False}}),
+        (
+            "limit_req_zone $binary_remote_addr zone=each:1m rate=5r/s;\nupstream app { server 10.0.0.1; server 10.0.0.2; }\n"
+            "server {\n  limit_req zone=each;\n  location / {\n    proxy_pass http://app;\n  }\n}\n",
+            {"rate_limit": {"rate_per_s": 100}},
+        ),
+    ],
+    ids=["new upstream for a strategy", "new upstream for servers", "check without a path", "limit that hides another"],
+)
+def test_lines_that_can_break_a_site_are_not_shown(text, wish):
+    wanted = wanted_by(applied(text), wish)
+    for setup in (None, read(text)):
+        changes = proxies.lines_to_change(wanted, wanted.config, setup)
+        assert (changes.edits, changes.exact, len(changes.notes)) == ((), False, 1)
 
 
 def test_scenario_without_a_configuration_has_no_lines():

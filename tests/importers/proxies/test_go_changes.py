@@ -34,7 +34,7 @@ SHARED = [
     {"health": {"on": False}},
     {"keep_alive": {"idle_timeout_s": 4, "pool_size": 8}},
     {"keep_alive": {"on": False}},
-    nested(active_checks(500, 200)),
+    nested(active_checks(500, 200) | {"health.path": "/up"}),
 ]
 RETRIES = {"retries": 4, "backoff_ms": 0, "wait_ms": 50, "wait_always": True, "within_ms": 2000}
 JITTERED = RETRIES | {"backoff_ms": 100, "backoff_most_ms": 200}

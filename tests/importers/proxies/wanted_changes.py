@@ -54,7 +54,6 @@ WISHES = {
         {"rate_limit": {"rate_per_s": None, "burst": 100}},
     ],
     "direct": [
-        lambda config: group(0, count=3)(config) | strategy("weighted_least_connections"),
         {"rate_limit": {"rate_per_s": 50}},
         {"retries": {"try_timeout_ms": 2000}},
     ],
@@ -76,7 +75,7 @@ WISHES = {
         group(0, count=4, max_connections=1),
         strategy("sticky_cookie", first="least_connections"),
         {"queue": {"max_in_flight": 50}},
-        {"health": {"on": True, "interval_ms": 1000, "timeout_ms": 1000, "connect_only": False}},
+        {"health": {"on": True, "interval_ms": 1000, "timeout_ms": 1000, "connect_only": False, "path": "/up"}},
         {"retries": {"target": "redispatch", "redispatch_every": 1}},
     ],
     "envoy": [

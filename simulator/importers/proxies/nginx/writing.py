@@ -1,6 +1,5 @@
 """Writes load balancer options as NGINX directives."""
 
-import re
 from collections.abc import Callable, Iterator
 from functools import partial
 from itertools import count
@@ -12,9 +11,10 @@ from simulator.importers.proxies.nginx import outline, vocabulary
 from simulator.importers.proxies.nginx.options import FAIL_TIMEOUT_MS, MAX_FAILS, MEANINGS
 from simulator.importers.proxies.nginx.placement import list_changed_blocks
 from simulator.importers.proxies.nginx.reach import reach_routes
-from simulator.importers.proxies.plan import Edit, Goal, Plan, Step, addition, line_edits, time_text, with_assignments
+from simulator.importers.proxies.plan import Edit, Goal, Plan, Step, line_edits, time_text, with_assignments
 from simulator.importers.proxies.redaction import ADDRESS, OMITTED, UNREADABLE, example_address
 from simulator.importers.proxies.selection import Original, Words
+from simulator.importers.proxies.withholding import refuse
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.proxy_origin import Scope
 
@@ -25,6 +25,7 @@ _NO_UPSTREAM = N_(
     "Move the address into an upstream block, and set the Host header that the server expects."
 )
 _OWN_RETRIES = N_("Other retry conditions are left out, because they would override the route's {directive}. Change it to allow them.")
+_OUTER_LIMITS = N_("No rate limit is added, because it would replace the limit_req of an outer block. Repeat that in the location first.")
 
 
 def method_of(strategy: Json, is_stream: bool = False) -> Words | None:
@@ -58,9 +59,10 @@ def write(plan: Plan, goal: Goal) -> bool:
     _rate_limit(plan, goal)
     if plan.is_patch:
         reach_routes(plan, goal)
-        _check_patch(plan)
+        _keep_own_retries(plan)
     else:
         _workers(plan, goal)
+    _require_upstream(plan)
     return has_strategy
 
 
@@ -74,31 +76,12 @@ def example(words: Words, index: int) -> Original:
 
 
 def edits(plan: Plan) -> list[Edit]:
-    """A `*_pass` to an address gets an upstream block as soon as that block has something to say. No patch has such edits."""
+    """The edits of the user's file."""
 
     def header(scope: Scope) -> Step | None:
         return None if scope == "process" else plan.header(scope, "upstream", "location", "server_block")
 
-    pool, passes = [step for step in plan.steps if step.directive.scope == "pool"], plan.find("*_pass")
-    if header("pool") or not passes or not any(step.is_changed for step in pool):
-        return _edit_blocks(plan, header)
-    lines = [f"    {_text(words)}" for step in sorted(pool, key=lambda step: not step.is_added) for words in step.result]
-    name, scheme = plan.choose_name(NEW_UPSTREAM), "".join(passes[0].directive.words[-1].rpartition("://")[:2])
-    target = re.sub(r"^(?:\$?\w+://)?(?:unix:[^:]*:?|[^/]*)", scheme + name, passes[0].original.words[-1].strip("\"'"), count=1)
-    replaced = Step(passes[0].directive, passes[0].original, lambda words: [[words[0], target]])
-    others = [replaced if step is passes[0] else step for step in plan.steps if step.directive.scope != "pool"]
-    plan.notes.append(
-        Phrase(
-            N_(
-                "The upstream block belongs next to the server block. Point every route to this address at it. Its name becomes the "
-                "default Host header and TLS name, so set those if the servers need them."
-            )
-        )
-    )
-    return [
-        addition("\n".join([f"upstream {name} {{", *lines, "}"]), header("inherited"), is_before=True),
-        *line_edits(others, _text, header),
-    ]
+    return _edit_blocks(plan, header)
 
 
 def _edit_blocks(plan: Plan, header: Callable[[Scope], Step | None]) -> list[Edit]:
@@ -126,10 +109,13 @@ def _name_block(header: Step | None) -> str:
     return f"{header.original.text}  # {file}:{line}" if file else f"{header.original.text}  # line {line}"
 
 
-def _check_patch(plan: Plan) -> None:
-    """A new upstream block would change the Host header, the TLS name and redirects. A route's own retries stay."""
+def _require_upstream(plan: Plan) -> None:
+    """A new upstream block would change the Host header, the TLS name and redirects."""
     if not plan.header("pool", "upstream") and any(step.is_changed for step in plan.steps if step.directive.scope == "pool"):
-        plan.withheld = Phrase(_NO_UPSTREAM)
+        refuse(plan, _NO_UPSTREAM)
+
+
+def _keep_own_retries(plan: Plan) -> None:
     steps = [
         step for step in plan.steps if step.directive.scope != "outline" and vocabulary.key(step.directive.words) == outline.CONDITIONS
     ]
@@ -296,4 +282,4 @@ def _rate_limit(plan: Plan, goal: Goal) -> None:
         plan.add("route", with_assignments(["limit_req", f"zone={name}"], parameters))
         plan.add("inherited", ["limit_req_zone", "$server_port", f"zone={name}:1m", f"rate={rate}"])
         if any(step.directive.scope == "inherited" for step in plan.find("limit_req")):
-            plan.notes.append(Phrase(N_("A limit_req in the location replaces those of the outer blocks, so repeat them there.")))
+            refuse(plan, _OUTER_LIMITS)

@@ -188,8 +188,8 @@ def _retries(plan: Plan, goal: Goal) -> None:
 
 
 def _retry_statuses(plan: Plan, wanted: Retries) -> None:
-    """A broken connection or a timeout is a status too, but a patch does not ask for Traefik 3.7 only to retry those."""
-    needs_list = bool(wanted.statuses or plan.find("retry.status")) or not plan.is_patch
+    """A broken connection or a timeout is a status too, but not worth one: before 3.7, Traefik rejects a file with statuses."""
+    needs_list = bool(wanted.statuses or plan.find("retry.status"))
     codes = [code for code, meant in STATUSES.items() if (set(meant) - {"refused"}) & retried(wanted)]
     if codes and needs_list:
         _set(plan, "retry.status", *codes)
