@@ -135,14 +135,17 @@ TRAEFIK_TOML = """[http.routers.shop]
   dialTimeout = "2s"
   responseHeaderTimeout = "1m30s"
 """
-TRAEFIK_FLOW = """http:
+TRAEFIK_FLOW = """entryPoints: {web: {address: ":80"}}
+http:
   routers:
     shop: {rule: "Host(`shop.example`)", service: shop}
   services:
     shop:
       loadbalancer: {servers: [{url: "http://198.51.100.1:8000"}, {url: "http://198.51.100.2:8000"}, {url: "http://198.51.100.3:8000"}]}
 """
-TRAEFIK_PLAIN_TOML = """[http.routers.shop]
+TRAEFIK_PLAIN_TOML = """[entryPoints.web]
+address = ":80"
+[http.routers.shop]
 rule = "Host(`shop.example`)"
 service = "shop"
 [[http.services.shop.loadBalancer.servers]]

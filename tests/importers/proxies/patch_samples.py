@@ -40,6 +40,7 @@ _INDENTED = {
         }
         """,
     "traefik": """
+        entryPoints: {web: {address: ":80"}}
         http:
           routers:
             shop:
@@ -53,6 +54,7 @@ _INDENTED = {
                 passHostHeader: true
         """,
     "traefik, TOML": """
+        entryPoints.web.address = ":80"
         [http.routers.shop]
         service = "shop"
         [http.services.shop.loadBalancer]

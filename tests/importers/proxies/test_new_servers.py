@@ -21,7 +21,7 @@ NO_LINES = {
     "envoy, JSON": json.dumps(yaml.safe_load(SAMPLES["envoy"]), indent=2),
 }
 UNSEEN_LAYOUTS = {
-    "traefik, flow style": 'http:\n  services:\n    shop:\n      loadBalancer:\n        servers: [{url: "http://a:80"}]\n',
+    "traefik, flow style": 'providers: {}\nhttp:\n  services:\n    shop:\n      loadBalancer:\n        servers: [{url: "http://a:80"}]\n',
     "nginx, one line": "upstream shop { server a:80; }\nlocation / { proxy_pass http://shop; }\n",
 }
 

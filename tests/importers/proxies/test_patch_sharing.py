@@ -32,7 +32,7 @@ SHARED = {
             blog: {loadBalancer: {serversTransport: tls, servers: [{url: "http://blog:80"}]}}
             shop: {loadBalancer: {serversTransport: tls, servers: [{url: "http://shop:80"}]}}
         """,
-    "traefik, TOML": "[http.middlewares.retry.retry]\nattempts = 5\n"
+    "traefik, TOML": "[providers.file]\n[http.middlewares.retry.retry]\nattempts = 5\n"
     + "".join(
         f'[http.routers.{name}]\nservice = "{name}"\nmiddlewares = ["retry"]\n'
         f'[[http.services.{name}.loadBalancer.servers]]\nurl = "http://{name}:80"\n'

@@ -53,7 +53,6 @@ def test_caddy_must_keep_the_body_of_a_retried_request(line, change, version):
     ("line", "remedy", "version"),
     [
         ("", "retries", ""),
-        ("", "connect timeout", ""),
         ("", "two choices", "3.4"),
         ("", "ejection", "3.6"),
         ("", "statuses", "3.7"),

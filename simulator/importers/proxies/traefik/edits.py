@@ -106,10 +106,6 @@ def _references(plan: Plan, existing: dict[str, Step], syntax: "_Syntax") -> Ite
         yield Edit("", reference.directive.line, reference.original.text, reference.original.layout.opening + json.dumps(NEW_TRANSPORT))
         plan.notes.append(Phrase(N_("The new serversTransport replaces one that is not in this file. Copy its settings.")))
         plan.is_incomplete = True
-    elif "transport" in owners and plan.is_patch:
-        plan.notes.append(
-            Phrase(N_("The new serversTransport replaces that of the static configuration. Copy any forwardingTimeouts from there."))
-        )
     new = [plan.choose_name(NEW_MIDDLEWARES[owner]) for owner in owners if owner in NEW_MIDDLEWARES]
     gone = [step.original.words[-1] for kind in NEW_MIDDLEWARES if (step := existing.get(kind)) and not step.result]
     for router in (existing, *({step.directive.words[0]: step for step in sibling.steps} for sibling in plan.siblings)):

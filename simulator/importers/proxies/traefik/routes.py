@@ -35,14 +35,13 @@ def describe_requests(balancer: Value, routers: Sequence[Value], middlewares: Se
 
 
 def describe_transport(root: Value, balancer: Value) -> Iterator[Finding]:
-    """Whether the service visibly relies on the static configuration's transport, which one of its own would replace as a whole."""
-    if balancer.get("serversTransport"):
-        return
-    urls = [url for server in balancer.at("servers").listed() if (url := server.get("url"))]
-    signs = [url for url in urls if not url.text.lower().startswith(("http://", "h2c://"))]
-    signs += [scheme for scheme in [balancer.at("healthCheck", "scheme")] if scheme.text.lower() == "https"]
-    signs += [static for static in [root.get("serversTransport")] if static]
-    yield from (finding("serversTransport", "static_transport", "", value.line) for value in signs[:1])
+    """Whether the service may rely on the static configuration's transport, which one of its own would replace as a whole.
+
+    Only a file that is the static configuration too can show that there is none.
+    """
+    is_static = any(root.get(key) for key in ("entryPoints", "providers"))
+    if not balancer.get("serversTransport") and (root.get("serversTransport") or not is_static):
+        yield finding("serversTransport", "static_transport")
 
 
 def _adds_credential(options: Value) -> bool:

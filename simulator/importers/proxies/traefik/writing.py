@@ -14,12 +14,12 @@ from simulator.importers.proxies.selection import Words
 from simulator.importers.proxies.traefik import vocabulary
 from simulator.importers.proxies.traefik.edits import owner_of
 from simulator.importers.proxies.traefik.options import STATUSES
-from simulator.importers.proxies.withholding import choose_check_path, require_definitions, withhold_if_reported
+from simulator.importers.proxies.withholding import choose_check_path, refuse, require_definitions, withhold_if_reported
 from simulator.scenarios.proxy_origin import Scope
 from simulator.systems.load_balancer.config import Retries
 
 _STATIC_TRANSPORT = N_(
-    "No timeout is set, because a new serversTransport would lose the static one's settings, such as rootCAs ({place}). "
+    "No timeout is set, because a new serversTransport would lose the static one's settings, such as forwardingTimeouts and rootCAs. "
     "Give the service its own first."
 )
 _OTHER_MIDDLEWARE = N_("No middleware is changed, because another router to this service has different ones ({place}). Give both the same.")
@@ -72,9 +72,10 @@ def write(plan: Plan, goal: Goal) -> bool:
 
 def _check_reach(plan: Plan) -> None:
     """A middleware must mean the same for every router, and a new transport must not lose what the service relies on."""
+    uses_static = any(found.reason == "static_transport" for found in plan.findings)
     for owner in dict.fromkeys(owner_of(step) for step in plan.steps if step.is_changed):
-        if owner == "transport":
-            withhold_if_reported(plan, "static_transport", _STATIC_TRANSPORT)
+        if owner == "transport" and uses_static:
+            refuse(plan, _STATIC_TRANSPORT)
         elif owner in vocabulary.SIMULATED_MIDDLEWARES:
             withhold_if_reported(plan, "other_middleware", _OTHER_MIDDLEWARE, owner)
 
