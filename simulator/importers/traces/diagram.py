@@ -26,7 +26,7 @@ from simulator.importers.traces.steps import Samples
 from simulator.importers.traces.targets import Target, Targets
 from simulator.importers.traces.traffic import Traffic
 
-SAMPLE_COUNTS = (251, 151, 51, 21, 5, 1)
+SAMPLE_COUNTS = (951, 651, 451, 251, 151, 51, 21, 5, 1)
 """How many requests of each entry endpoint are replayed: the first number with which the diagram is small enough."""
 
 QUEUE_CORES = 4

@@ -15,7 +15,7 @@ from simulator.importers.traces.cache_aside import CacheAside, CacheAsides
 from simulator.importers.traces.components import callers_first, consumers
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.names import EndpointKey
-from simulator.importers.traces.samples import Lane, Sample, lanes, representatives
+from simulator.importers.traces.samples import Lane, Sample, count_samples, lanes, represent
 from simulator.importers.traces.steps import Call, Parallel, Step, Wait, calls_in
 from simulator.importers.traces.targets import Target, Targets
 from simulator.importers.traces.timing import covered_ns
@@ -112,9 +112,9 @@ class Replay:
     def _add(self, key: EndpointKey, visits: list[int], per_s: float, most: int, target: Target | None = None) -> tuple[int, int]:
         """Append representatives of `visits`, which together stand for `per_s`. Returns the first position and their number."""
         samples = self.samples[target or self._targets.of[key]]
-        chosen = representatives(self._graph.endpoints[key], visits, most)
+        chosen = represent(self._graph.endpoints[key], visits, min(most, count_samples(len(visits)))) if visits else []
         self._count(len(chosen))
-        samples += [Sample(key, visit, per_s / len(chosen)) for visit in chosen]
+        samples += [Sample(key, visit, per_s / len(chosen), scale) for visit, scale in chosen]
         return len(samples) - len(chosen), len(chosen)
 
     def _count(self, values: int) -> None:
@@ -178,11 +178,11 @@ class Replay:
             self._add(aside.backend, list(range(misses)), per_s * aside.miss_share, UNLINKED_SAMPLES)
             return step | {"share": rounded(call.share)}
         first, count = len(self.samples[target]), sum(looks_up)
-        ordered = representatives(self._graph.endpoints[aside.backend], range(misses), 251)
+        ordered = represent(self._graph.endpoints[aside.backend], range(misses), count)
         self._count(len(samples) + count)
         ranks = sorted(range(count), key=lambda rank: rank * GOLDEN_FRACTION % 1)  # the caller's samples are in order of latency
-        chosen = [ordered[int((rank + 0.5) / count * len(ordered))] for rank in ranks]
-        self.samples[target] += [Sample(aside.backend, visit, per_s * aside.miss_share / count) for visit in chosen]
+        chosen = [ordered[rank] for rank in ranks]
+        self.samples[target] += [Sample(aside.backend, visit, per_s * aside.miss_share / count, scale) for visit, scale in chosen]
         return step | {"counts": " ".join(str(int(made)) for made in looks_up)} | ({"first_sample": first} if first else {})
 
     def _messages(self, key: EndpointKey, readers: list[EndpointKey], made: list[Sequence[Activity]]) -> list[tuple[Sends, Sends]]:

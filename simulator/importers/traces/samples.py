@@ -1,16 +1,19 @@
 """Chooses the traced requests that a diagram replays, and splits a request's overlapping calls into sequential lanes."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from math import ceil
 
+import numpy as np
+
+from simulator.importers.traces.arrays import Times
 from simulator.importers.traces.graph import Endpoint
 from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.visits import Activity
 
 MAX_LANES = 64
-_MIDDLE = 0.489
-"""Just below 1/2, so that the samples which stand for p50 and p99 are the visits at exactly those ranks."""
+_EXACT_QUANTILES = (0.5, 0.99)
+"""Results report these, so their samples are the visits at exactly those ranks, even next to an outlier."""
 
 _OVERLAP_DIVISOR = 20
 """A call may start during the last 1/20 of its predecessor, because clocks are coarse."""
@@ -20,7 +23,7 @@ _OVERLAP_DIVISOR = 20
 class Sample:
     """A traced request to the endpoint `key`, by its position in that endpoint's samples.
 
-    per_s: the request rate that it stands for. scale: below 1 if it was cut to the time for which its caller waited.
+    per_s: the request rate that it stands for. scale: the factor of its times, from `represent` or because its caller stopped waiting.
     """
 
     key: EndpointKey
@@ -37,25 +40,40 @@ class Lane:
     end_ns: int
 
 
-def representatives(endpoint: Endpoint, visits: Iterable[int], most: int) -> list[int]:
-    """Up to `most` of the visits, at evenly spaced quantiles of their latency (stratified sampling)."""
+def represent(endpoint: Endpoint, visits: Sequence[int], count: int) -> list[tuple[int, float]]:
+    """`count` equally likely (visit, scale), fastest first, that together have the latency distribution of `visits`.
+
+    Each stands for an equal share of the visits in order of latency, and is scaled to the mean of that share (stratified sampling).
+    The visit in the middle of each share would not do: the slowest share's mean can be many times its median.
+    """
     ordered = sorted(visits, key=lambda visit: endpoint.latency_ns[visit])
-    if not ordered:
-        return []
-    taken = min(most, _count_samples(len(ordered)))
-    quantiles = [(rank + _MIDDLE) / taken for rank in range(taken)]
-    return [ordered[ceil(quantile * len(ordered)) - 1] for quantile in quantiles]
+    latencies_ns = endpoint.latency_ns[ordered].astype(float)
+    wanted_ns = _average_shares(latencies_ns, count)
+    for quantile in _EXACT_QUANTILES:
+        if count * (1 - quantile) > 0.5:  # otherwise that sample stands mostly for faster visits
+            wanted_ns[int(quantile * count)] = np.quantile(latencies_ns, quantile, method="inverted_cdf")
+    # The next slower visit is shortened, so that no time exceeds a traced one.
+    ranks = np.searchsorted(latencies_ns, wanted_ns).clip(max=len(ordered) - 1)
+    scales = np.maximum(wanted_ns, 1) / np.maximum(latencies_ns[ranks], 1)
+    return [(ordered[rank], scale) for rank, scale in zip(ranks.tolist(), scales.tolist(), strict=True)]
 
 
-def _count_samples(visit_count: int) -> int:
-    """The number is odd, and with 100 visits or more it is 151 or 251. For this, a visit may be used twice.
+def _average_shares(ordered_ns: Times, count: int) -> Times:
+    """The means of `count` equal shares, in whole ns. A value on the border of two shares counts in part for each."""
+    totals_ns = np.concatenate([[0.0], np.cumsum(ordered_ns)])
+    borders = np.linspace(0, len(ordered_ns), count + 1)
+    shares_ns = np.diff(np.interp(borders, np.arange(len(totals_ns)), totals_ns))
+    means_ns: Times = np.round(shares_ns * count / len(ordered_ns))
+    return means_ns
+
+
+def count_samples(visit_count: int) -> int:
+    """At least one for each visit. The number is odd, and with 100 visits or more it ends in 51.
 
     Then p50 and p99 each fall in the middle of one sample's share of the requests, and do not jump between two neighbours from run to run.
     """
-    if visit_count > 151:
-        return 251
     if visit_count >= 100:
-        return 151
+        return 100 * ceil((visit_count - 51) / 100) + 51
     if visit_count % 2:
         return visit_count
     if visit_count >= 20:

@@ -49,7 +49,7 @@ from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.trace_calibration import REQUESTS_FOR_P99, TraceCalibration
 
-REQUESTS_PER_SAMPLE, MAX_REQUESTS = 4, 5000
+REQUESTS_PER_SAMPLE, MAX_REQUESTS = 4, 20_000
 """A run is long enough to replay each sample this often, as far as that number of requests allows."""
 
 _NOTABLE_BURSTS = 1.25
@@ -188,7 +188,7 @@ def _duration_s(graph: CallGraph, diagram: Diagram, traffic: Traffic) -> float:
     """Long enough to replay every sample several times, and for the requests that are still open at the end to be few."""
     replayed_s = max(REQUESTS_PER_SAMPLE * count / traffic.rates[key] for key, (_first, count) in diagram.replay.blocks.items())
     slowest_s = max(measured_ms(graph, key)["p99"] for key in traffic.rates) * MS / S
-    wanted_s = max(min(replayed_s, MAX_REQUESTS / traffic.per_s), min(30 * slowest_s, 20 * MAX_REQUESTS / traffic.per_s))
+    wanted_s = max(min(replayed_s, MAX_REQUESTS / traffic.per_s), min(30 * slowest_s, 5 * MAX_REQUESTS / traffic.per_s))
     return max(duration_s(traffic.per_s), min(86_400.0, rounded(wanted_s, 2)))
 
 
