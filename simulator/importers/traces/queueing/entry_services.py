@@ -11,6 +11,7 @@ from typing import NamedTuple
 import numpy as np
 
 from simulator.importers.traces.queueing import bounds
+from simulator.importers.traces.queueing.ceilings import hard_ceiling
 from simulator.importers.traces.queueing.follow_ups import FollowUps, find_follow_ups
 from simulator.importers.traces.queueing.holds import Axis, Hold, Holds, kinds
 from simulator.importers.traces.queueing.instances import Grouping, Groupings
@@ -48,6 +49,17 @@ class EntryService:
         self._requests = [hold for hold in holds.threads(name) if hold.visit.is_root]
         self.follow_ups = find_follow_ups(self._requests, holds.strays(name), groupings.process) if is_complete else FollowUps()
         self.is_single_core = all(origin.is_single_core for origin in groupings.process.of)
+        self._is_event_loop = is_complete and self._has_serial_work()
+
+    def _has_serial_work(self) -> bool:
+        """Whether a process has several requests in progress, but never works on two at once."""
+        processes = self._groupings.process
+        work = Axis(self._holds.bursts(self._name), processes).overlap
+        return hard_ceiling(work) == 1 and hard_ceiling(self._overlap(processes)) != 1
+
+    def runs_to_completion(self, cores: Cores) -> bool:
+        """Whether each core belongs to one event loop. A request then waits for all work before it, which gives a longer tail."""
+        return self._is_event_loop and cores.each == 1 and cores.total == self._groupings.process.running
 
     def divide(self, total: int, instances: Grouping) -> Cores:
         """How the requests share so many cores."""
@@ -62,6 +74,8 @@ class EntryService:
         bursts = self._holds.bursts(self._name) if self._is_complete else []
         if not bursts or bounds.fewest_cores(bursts, cores.grouping) > cores.each:
             return False
+        if self.runs_to_completion(cores):
+            return True
         spans = Axis(bursts, cores.grouping).overlap
         return keeps_up(spans.starts, spans.ends, cores.each, 0.5) is not False or fifo_waits(spans, cores.each) is not None
 
@@ -151,8 +165,11 @@ class EntryService:
         return Axis(self._requests, grouping).overlap
 
     def _fit(self, cores: Cores) -> CpuTime:
+        """The fit assumes that requests share the cores. It would take the work of an event loop for waiting."""
+        if not self._is_complete or self.runs_to_completion(cores):
+            return UNKNOWN
         overlap = self._overlap(cores.grouping)
-        return fit_cpu_time(overlap.starts, overlap.ends, cores.each) if self._is_complete else UNKNOWN
+        return fit_cpu_time(overlap.starts, overlap.ends, cores.each)
 
     def _self_time_ns(self, limits: Limits) -> float:
         """The CPU time in the spans of a request."""

@@ -85,6 +85,7 @@ class Inference:
         self._queued_pools: set[Link] = set()  # those whose use the queueing shows
         self._queued: set[str | Link] = set()  # the subjects for which requests waited
         self._slowed: set[str] = set()  # the components inside whose spans a queue was found
+        self._resumed: set[str | Link] = set()  # the services whose client spans were found to end with a wait for the core
         resources = list(self._pools_and_threads())
         self._runs = {found.subject: found for found in resources if self._may_be_kept(found)}
         candidates = [candidate for candidate in resources if _is_worth_testing(candidate)]
@@ -107,7 +108,7 @@ class Inference:
             inner = [candidate for candidate in self._inner_queues() if len(candidate.holds) >= MIN_HOLDS]
             self._accept_best([found for found in inner if found.subject not in waiting], self._slowdown)  # their self time has that wait
         machines.choose_instances(self.limits)
-        machines.share_cores(self.limits, self.retiming, self._slowed, self._queued)
+        machines.share_cores(self.limits, self.retiming, self._slowed, self._resumed, self._queued)
         bounds.bound_limits(self.limits, graph, self._holds, self._groupings, self._per_traced_ns)
         for candidate, finding in self._handovers:
             self._add_handover(candidate, finding)
@@ -144,7 +145,7 @@ class Inference:
         """Work that ends with the wait for one of `pools` is left out: it ends when another call does, as it would on an event loop."""
         limited = [pool for pool in pools if pool.subject in self._given.pools or self._ceiling(pool)]
         waits = {hold.gap[0] for pool in limited for hold in pool.holds if hold.gap}
-        for service in (name for name in self._services if name not in self._settled):
+        for service in self._services:
             process = self._groupings[service].process
             serial, idle = serial_work([piece for piece in self._holds.work(service) if piece.inside[0] not in waits], process)
             if len(serial) >= MIN_HOLDS:
@@ -252,6 +253,7 @@ class Inference:
         limits, retiming, subject = self.limits, self.retiming, candidate.subject
         self._accepted[candidate.option, subject] = finding.limit
         self._queued |= {subject} if finding.waits.any() else set()
+        self._resumed |= {subject} if candidate.waiters else set()
         for hold, wait_ns in zip(candidate.waiters or candidate.holds, finding.waits.tolist(), strict=True):
             if wait_ns >= 1:
                 retiming.cut(hold.inside if finding.is_inside else hold.gap or (), wait_ns)

@@ -73,8 +73,13 @@ class Machines:
         if sum(grouping.running for grouping in limits.instances.values()) > MAX_INSTANCES:
             limits.instances = {service: found.whole for service, found in self._groupings.items()}
 
-    def share_cores(self, limits: Limits, retiming: Retiming, slowed: Collection[str], queued: Collection[str | Link]) -> None:
-        """Take the wait for known cores out of the times of entry services. That has been done for the self time of the `slowed`."""
+    def share_cores(
+        self, limits: Limits, retiming: Retiming, slowed: Collection[str], resumed: Collection[str | Link], queued: Collection[str | Link]
+    ) -> None:
+        """Take the wait for known cores out of the times of entry services, but only once.
+
+        It has been taken out of the self time of the `slowed`, and out of the client spans of the `resumed`.
+        """
         for name, entry in self._entries.items():
             if name in self.with_given_cores or self._waits_without_a_core(name, limits):
                 limits.cores[name] = self._usable_cores(name, limits)
@@ -84,8 +89,11 @@ class Machines:
             if not _queues_elsewhere(name, queued):
                 if limit.is_given and (fewer := entry.find_fewer_cores(cores)):
                     limits.fewer_cores[name] = fewer
-                entry.remove_resuming(cores, retiming)
-            if name not in slowed and (name in self.with_given_cores or entry.fits(cores)):
+                if name not in resumed:
+                    entry.remove_resuming(cores, retiming)
+            if entry.runs_to_completion(cores):
+                limits.cores[name] = limit._replace(is_shared=False, is_outside=True)
+            elif name not in slowed and (name in self.with_given_cores or entry.fits(cores)):
                 entry.remove_sharing(cores, retiming)
                 limits.cores[name] = limit._replace(is_shared=True, is_outside=True)
                 limits.cpu_shares = {key: share for key, share in limits.cpu_shares.items() if key[0] != name}
