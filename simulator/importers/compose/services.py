@@ -56,7 +56,7 @@ def services(
             if isinstance(service, ReplacingMapping) and not service:
                 del declared[str(name)]
         if isinstance(others := document.get("include"), list):
-            names = ", ".join(entry if isinstance(entry, str) else str(_mapping(entry).get("path")) for entry in others)
+            names = ", ".join(_name_file(entry if isinstance(entry, str) else _mapping(entry).get("path")) for entry in others)
             remarks.append(Phrase(N_("The file includes other files that were not imported: {names}."), names=shortened(names)))
     if not declared:
         raise _no_compose_file(documents)
@@ -112,6 +112,16 @@ def _mapping(value: object) -> dict[str, object]:
     return value if isinstance(value, dict) else {}
 
 
+def _name_file(path: object) -> str:
+    """For a remark. A remote file keeps only its last segment, because the rest of its URL may hold credentials."""
+    if isinstance(path, list):
+        return ", ".join(_name_file(str(item)) for item in path)
+    if "://" not in str(path):
+        return str(path)
+    location = str(path).rpartition("@")[2].rpartition("://")[2].partition("?")[0]
+    return "…/" + location.partition("/")[2].rpartition("/")[2]
+
+
 def _declared(document: dict[str, object]) -> dict[str, object]:
     """The services in `document`. Version 1 files have them at the top level."""
     if "services" in document:
@@ -154,7 +164,7 @@ class _ExtendsResolver:
         is_this_file = re.sub(r"\.ya?ml$", "", posixpath.normpath(str(file))) == re.sub(r"\.ya?ml$", "", self.file_name)
         if file and not (is_this_file and base in self.declared and base != name):
             sentence = N_("{name} extends a service in {file}, which was not imported.")
-            self.remarks.append(Phrase(sentence, name=shown, file=shortened(str(file))))
+            self.remarks.append(Phrase(sentence, name=shown, file=shortened(_name_file(file))))
             return service
         if base not in self.declared:
             raise Mistake(field, Phrase(N_("{name} extends {base}, which is not defined in the file."), name=shown, base=shortened(base)))

@@ -10,7 +10,7 @@
 7. import_report.py lists what became of each attribute, from the names that unread.py collects during parsing.
 
 Traces record neither cores nor CPU time, so capacity.py guesses the cores that are neither given nor inferred. Scenarios are shared, so
-credentials.py masks possible secrets in endpoint names.
+credentials.py masks tokens in endpoint names, and redaction.py hides host names and path segments that may be data.
 """
 
 from simulator.importers.traces.graph import CallGraph, Endpoint, call_graph

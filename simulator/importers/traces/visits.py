@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from simulator.importers.diagram.kinds import ComponentKind
 from simulator.importers.traces.names import EndpointKey, Names
+from simulator.importers.traces.redaction import Redaction
 from simulator.importers.traces.span import Origin
 from simulator.importers.traces.timing import Interval, free
 from simulator.importers.traces.trees import Node, subtree
@@ -73,6 +74,8 @@ class Visits:
     def __init__(self, roots: Iterable[Node], peers: bool):
         self.of: dict[EndpointKey, list[Visit]] = {}
         self.kinds: dict[str, ComponentKind] = {}
+        roots = list(roots)
+        self._redaction = Redaction([node.span for root in roots for node in subtree(root)])
         self._names, self._peers = Names(), peers
         self._inferred: dict[EndpointKey, list[Visit]] = {}
         self._unresolved: list[Visit] = []
@@ -96,8 +99,15 @@ class Visits:
 
     def _key(self, node: Node) -> EndpointKey:
         if node not in self._keys:
-            self._keys[node] = self._names.key(node.span.service, node.span, self._is_external(node))
+            self._keys[node] = self._name_endpoint(node.span.service, "service", node)
         return self._keys[node]
+
+    def _name_endpoint(self, service: str, kind: ComponentKind, node: Node) -> EndpointKey:
+        """The operations of a database, cache or broker tell reads from writes, and appear in no scenario."""
+        span = node.span._replace(operation=self._redaction.hide_peer(node.span))
+        _service, name = self._names.key(service, span, self._is_external(node))
+        has_endpoints = kind in ("service", "proxy") or service in self._instrumented
+        return service, self._redaction.hide_data(name) if has_endpoints else name
 
     def _is_external(self, node: Node) -> bool:
         """Whether the span is a call to an unknown host, or to a service without spans."""
@@ -162,11 +172,11 @@ class Visits:
             visit.calls += _with_network(inside)
             visit.pending_spans += inside.pending_spans
         elif node.span.peer:
-            name, kind = node.span.peer.name, node.span.peer.kind
+            name, kind = self._redaction.name_peer(node.span.peer), node.span.peer.kind
             if name == node.span.service and kind in ("store", "cache"):  # a database or keyspace is often named after its service
                 name = f"{name}-{'db' if kind == 'store' else kind}"
             self.kinds[name] = kind
-            key = self._names.key(name, node.span, self._is_external(node))
+            key = self._name_endpoint(name, kind, node)
             peer_visit = Visit(
                 start, end, failed=node.span.failed, work=[Activity(start, end, ("", key[1]))], pending_spans=inside.pending_spans
             )

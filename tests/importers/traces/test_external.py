@@ -45,7 +45,7 @@ def test_the_path_of_an_external_call_is_left_out(name, url):
 )
 def test_an_external_endpoint_is_named_by_its_method_or_template(name, tags, wanted):
     document = scenario_of_traces(tagged([root(0, [Piece("shop", name, 100, 900, "client")])], {"http.url": URL} | tags), "shop")
-    assert [found["name"] for found in parts(document)["hooks.example.com"]["endpoints"]] == [wanted]
+    assert [found["name"] for found in parts(document)["hooks"]["endpoints"]] == [wanted]
 
 
 @pytest.mark.parametrize(("write", "field", "value"), [(jaeger, "tags", "/a/{b}"), (otlp, "attributes", {"stringValue": "/a/{b}"})])
@@ -108,16 +108,16 @@ def with_payment_api():
 @pytest.mark.parametrize("cores", [None, 4])
 def test_an_external_service_does_not_saturate(cores):
     document = calibrated_scenario(with_payment_api(), "shop", cores=cores, sampling_rate=1)
-    assert [parts(document)[name]["guessed"] for name in ("shop", "api.example.com")] == [["cores"] * (not cores) + ["speed"], ["cores"]]
-    assert "unlimited: api.example.com." in document["text"]["en"]
+    assert [parts(document)[name]["guessed"] for name in ("shop", "api")] == [["cores"] * (not cores) + ["speed"], ["cores"]]
+    assert "unlimited: api." in document["text"]["en"]
     summary = numbers(edited(document, "clients", arrivals={"law": "poisson", "rate_per_s": 600}), 10)
     measured = document["calibration"]["entries"][0]["measured"]
     assert summary["stable"] and summary["latency_ms"]["p50"] == pytest.approx(measured["p50_ms"], rel=0.05)
 
 
 def test_an_external_service_takes_cores_that_are_given_by_name():
-    document = scenario_of_traces(with_payment_api(), "shop", cores="2, api.example.com=8")
-    assert parts(document)["api.example.com"]["cores"] == 8 and "unlimited" not in document["text"]["en"]
+    document = scenario_of_traces(with_payment_api(), "shop", cores="2, api=8")
+    assert parts(document)["api"]["cores"] == 8 and "unlimited" not in document["text"]["en"]
     assert not numbers(edited(document, "clients", arrivals={"law": "poisson", "rate_per_s": 600}))["stable"]
 
 
