@@ -16,8 +16,8 @@ pytestmark = pytest.mark.slow
 
 NAMES = [system.name for system in report.measured_systems()]
 PAGE = report.PAGE.read_text(encoding="utf-8").partition(report.HEADING)[2]
-REACHED_SHARE = 0.79
-"""The target of 80 % hits is missed by one prediction, and the results must not get worse."""
+REACHED_SHARE = 0.8
+"""The target."""
 
 
 @cache
@@ -108,6 +108,6 @@ def test_the_page_and_the_readme_count_all_systems():
 
 
 @pytest.mark.proof
-def test_nearly_four_in_five_predictions_are_hits():
+def test_four_in_five_predictions_are_hits():
     scores = [result(name).score for name in NAMES]
     assert sum(score.hits for score in scores) >= REACHED_SHARE * sum(score.predictions for score in scores)
