@@ -11,6 +11,7 @@ from simulator.python_api.tables import printable
 from simulator.scenarios.document import parse
 from simulator.scenarios.trace_calibration import TraceCalibration
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.options.assumptions import get_assumed
 from simulator.systems.architecture.options.diagram import Drawn
 from simulator.systems.architecture.options.limit_origins import LimitOrigin, limit_origins
 from simulator.systems.architecture.options.wiring import calls, programs, routes_of
@@ -93,7 +94,8 @@ def _calibration(calibration: TraceCalibration) -> list[str]:
 
 
 def _row(component: Drawn) -> tuple[str, ...]:
-    guessed = ", ".join(dict.fromkeys(_GUESSES.get(option, option) for option in component.guessed))
+    uncounted = ["instances"] if get_assumed(component) and hasattr(component, "instances") else []
+    guessed = ", ".join(dict.fromkeys(_GUESSES.get(option, option) for option in (*uncounted, *component.guessed)))
     callees = ", ".join(dict.fromkeys(_callees(component)))
     return component.name, _KINDS.get(component.kind, component.kind), _size(component), guessed, callees
 

@@ -169,6 +169,9 @@ def test_dropped_files_are_imported(page):
     expect(page.get_by_text("Guessed by the import: ")).to_contain_text("Cores")
     run = edited(page, lambda: page.get_by_label("Cores each", exact=True).fill("7"))
     assert "cores" not in run["config"]["parts"][-1].get("guessed", [])
+    part(page, "clients").click()
+    run = edited(page, lambda: page.get_by_role("button", name="Confirm", exact=True).click())
+    assert "assumed" not in run["config"]["parts"][0]
 
     requests = [Piece("商店", "GET /orders", at, at + 30_400, "server") for at in range(0, 4_000_000, 100_000)]
     drop(page, "traces.json", otlp(numbered(*requests)))

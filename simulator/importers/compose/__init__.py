@@ -60,7 +60,8 @@ def read_compose(file: BinaryIO, variables: Mapping[str, str] | None = None, nam
         proxy = Component(
             EXTERNAL_PROXY, "traefik", "proxy", 1, None, None, (), (), False, "server", Exposure.PUBLIC, routes[EXTERNAL_PROXY]
         )
-        components, findings = [*components, proxy], (*findings, Finding("", "external_proxy", EXTERNAL_PROXY))
+        components = [*components, replace(proxy, is_implied=True)]
+        findings = (*findings, Finding("", "external_proxy", EXTERNAL_PROXY))
     return Composition(tuple(components), dependencies, tuple(dict.fromkeys(remarks)), "compose", findings, {name: name for name in found})
 
 

@@ -64,6 +64,7 @@ class Component:
     by_name: the fields (`kind`, `role`) that only a word in its name or image suggests.
     policy: what a service mesh applies to the calls of this component.
     has_command: the file replaces the command of the image.
+    is_implied: the file has only rules for it or its address, and no container.
     """
 
     name: str
@@ -85,6 +86,7 @@ class Component:
     by_name: tuple[str, ...] = ()
     policy: Policy = NO_POLICY
     has_command: bool = field(default=False, compare=False)
+    is_implied: bool = field(default=False, compare=False)
 
     @property
     def is_omitted(self) -> bool:

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from math import ceil
 from typing import cast
 
+from simulator.importers.compose.assumptions import find_assumed
 from simulator.importers.compose.caches import cached_databases
 from simulator.importers.compose.composition import Component, Composition, Route
 from simulator.importers.compose.cores import CORES, MAX_CORES, cpus_of
@@ -23,6 +24,8 @@ from simulator.systems.architecture.options.route_options import MAX_ROUTES
 __all__ = ["CORES", "HIT_SHARE", "RATE_PER_S", "WORK_MS", "Diagram"]
 
 WORK_MS = {"service": 5.0, "proxy": 0.1, "cache": 0.1, "store": 1.0, "queue": 0.1}
+_NEGLIGIBLE_MS = 0.0001
+"""For a load balancer that only stands for routing rules. Nothing is known of its capacity, so it must never be the bottleneck."""
 """Default service times."""
 
 RATE_PER_S = 20.0
@@ -56,9 +59,11 @@ class Diagram:
             {name: self._time_ms(component) for name, component in topology.components.items()},
         )
         specs = {name: self._spec(component) for name, component in topology.components.items()}
+        for name, assumed in find_assumed(composition, topology).items():
+            specs[name]["assumed"] = assumed
         self.rate_per_s = rate_per_s or self.load.rate_per_s(specs, RATE_PER_S)
         senders = clients([(self.names[entry], path, 1.0) for entry, path in requests], self.rate_per_s)
-        guessed: Json = {} if rate_per_s else {"guessed": ["arrivals"]}
+        guessed: Json = {"assumed": "component"} | ({} if rate_per_s else {"guessed": ["arrivals"]})
         client_names = [unique.new(sender["name"]) for sender in senders]
         self.components = [{**sender, "name": name, **guessed} for sender, name in zip(senders, client_names, strict=True)]
         self.components += specs.values()
@@ -137,6 +142,8 @@ class Diagram:
         return WORK_MS["service" if is_application else component.kind]
 
     def _time_ms(self, component: Component) -> float:
+        if component.is_implied and component.kind == "proxy":
+            return _NEGLIGIBLE_MS
         return self._work_ms(component) / self._speed(component.name)
 
     def _spec(self, component: Component) -> Json:

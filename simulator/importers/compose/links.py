@@ -3,7 +3,8 @@
 from collections.abc import Iterator, Mapping
 
 from simulator.importers.compose.addresses import command_text
-from simulator.importers.compose.composition import Link
+from simulator.importers.compose.composition import Exposure, Link
+from simulator.importers.compose.lifecycle import exposure
 from simulator.importers.compose.references import Reference, links_from, references_in
 from simulator.importers.compose.services import Service, as_mapping
 from simulator.importers.compose.settings import command_reason, remark_setting, setting_reason
@@ -22,9 +23,9 @@ def links(services: Mapping[str, Service], kinds: Mapping[str, ComponentKind]) -
         references = [*_references(service, hosts), *(Reference(route.target, "labels") for route in routes.get(name, ()))]
         found |= {(name, link.target): link for link in links_from(name, references) if link.target in services}
     for first, second in _private_pairs(services):
-        if (first, second) not in found and (second, first) not in found:
-            pair = (first, second) if _ORDER.index(kinds[first]) <= _ORDER.index(kinds[second]) else (second, first)
-            found[pair] = Link(*pair, ("networks",))
+        source, target = sorted((first, second), key=lambda name: _ORDER.index(kinds[name]))
+        if (first, second) not in found and (second, first) not in found and _is_next_tier(kinds[source], kinds[target], services[target]):
+            found[source, target] = Link(source, target, ("networks",))
     positions = {name: position for position, name in enumerate(services)}
     return tuple(sorted(found.values(), key=lambda link: (positions[link.source], positions[link.target])))
 
@@ -65,6 +66,13 @@ def _references(service: Service, hosts: Mapping[str, str]) -> Iterator[Referenc
         found = list(references_in(key, command_text(service.get(key)), "command", hosts.get))
         mark(service, command_reason(command_text(service.get(key)), found), key)
         yield from found
+
+
+def _is_next_tier(caller: ComponentKind, callee: ComponentKind, service: Service) -> bool:
+    """Whether a shared network suggests a call. It does not between peers, such as two front ends that each publish a port."""
+    if callee == "service":
+        return caller == "proxy" and exposure(service) != Exposure.PUBLIC
+    return callee != "proxy" and caller in ("proxy", "service")
 
 
 def _private_pairs(services: Mapping[str, Service]) -> Iterator[tuple[str, str]]:

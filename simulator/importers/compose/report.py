@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from simulator.importers.compose.assumptions import list_guessed_calls
 from simulator.importers.compose.composition import NO_POLICY, Composition
 from simulator.importers.compose.diagram import Diagram
 from simulator.importers.compose.naming import is_omitted_by_name
@@ -25,14 +26,9 @@ def import_report(composition: Composition, diagram: Diagram) -> list[Json]:
 def _of_calls(composition: Composition, diagram: Diagram) -> Iterator[Finding]:
     """The calls that only the diagram has, and the dependencies that only the file has."""
     topology = diagram.topology
-    by_network = [
-        (link.source, link.target)
-        for link in composition.links
-        if composition.source == "compose" and link.evidence == ("networks",) and link.target in topology.callees.get(link.source, ())
-    ]
     routed = {(name, route.target) for name, component in topology.components.items() for route in component.routes}
     calls = {
-        "guessed_call": [*topology.guessed_links, *by_network],
+        "guessed_call": list_guessed_calls(composition, topology),
         "cyclic_call": [call for call in topology.cyclic_links if call not in routed],  # a dropped route has its own entry
         "startup_order": topology.startup_links,
     }

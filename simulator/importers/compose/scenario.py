@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
+from simulator.importers.compose.assumptions import list_guessed_calls
 from simulator.importers.compose.composition import Composition, Exposure
 from simulator.importers.compose.diagram import CORES, HIT_SHARE, WORK_MS, Diagram
 from simulator.importers.compose.load import MAX_VISITS
@@ -74,7 +75,8 @@ def _lists(diagram: Diagram, composition: Composition) -> Iterator[Sentence]:
             name for name, cpus in diagram.cpus.items() if cpus % 1 and components[name].kind != "service" and name not in brokers
         ],
         "per_node": [name for name, component in components.items() if "instances" in component.guessed],
-        "guessed_calls": [f"{source} → {target}" for source, target in topology.guessed_links],
+        "implied": [name for name, component in components.items() if component.is_implied and component.kind == "proxy"],
+        "guessed_calls": [f"{source} → {target}" for source, target in list_guessed_calls(composition, topology)],
         "equal_splits": [f"{name} → {' / '.join(topology.callees[name])}" for name in diagram.guessed_splits],
         "named_kinds": [name for name, component in components.items() if "kind" in component.by_name],
         "named_workers": [name for name, component in components.items() if "role" in component.by_name and component.role == "worker"],

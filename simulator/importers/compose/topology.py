@@ -1,7 +1,7 @@
 """Decides which components of a file are on the path of requests, who calls whom, and where requests enter."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator
 from dataclasses import replace
 
 from simulator.engine.words import N_
@@ -72,9 +72,10 @@ class Topology:
         """The components that call `name`."""
         return [caller for caller, targets in self.callees.items() if name in targets]
 
-    def reachable(self, starts: Iterable[str]) -> set[str]:
-        """`starts` and everything that they call, directly or not."""
-        return _reachable(starts, self.callees)
+    def reachable(self, starts: Iterable[str], without: Container[tuple[str, str]] = ()) -> set[str]:
+        """`starts` and everything that they call, directly or not. without: calls to leave out."""
+        callees = {name: [target for target in targets if (name, target) not in without] for name, targets in self.callees.items()}
+        return _reachable(starts, callees)
 
     def is_database_proxy(self, name: str) -> bool:
         """Whether the component is a connection pool or load balancer for databases, such as PgBouncer."""

@@ -134,7 +134,7 @@ class Cluster:
     def add(self, name: str, noun: str, kind: ComponentKind, routes: tuple[Route, ...] = ()) -> str:
         """Add a component for an object that has no pods. `noun` distinguishes it from a workload of the same name."""
         unique = self._names.new(f"{name} {noun}" if name in self.components else name)
-        self.components[unique] = Component(unique, "", kind, 1, None, None, (), (), False, routes=routes)
+        self.components[unique] = Component(unique, "", kind, 1, None, None, (), (), False, routes=routes, is_implied=True)
         return unique
 
     def _components(self) -> dict[str, Component]:

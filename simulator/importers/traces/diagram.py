@@ -33,6 +33,7 @@ QUEUE_CORES = 4
 SLICES = 8
 """Shared cores get a time slice that divides typical work into this many, which is close to processor sharing."""
 MAX_CORRECTION = 1.2
+_UNCOUNTED: Json = {"assumed": "instances"}
 
 
 class Diagram:
@@ -144,7 +145,14 @@ class Diagram:
             "cores": ceil(capacity.cores / split),
             "endpoints": endpoints,
             **merged(thread_options(self._limits, service, split), known),
+            **({} if self._shows_instances(service) else _UNCOUNTED),
         }
+
+    def _shows_instances(self, service: str) -> bool:
+        """Whether the service's spans name their processes, and the diagram has kept these apart."""
+        grouping = self._limits.instances.get(service)
+        is_named = grouping is not None and any(origin.process for origin in grouping.of)
+        return is_named and service not in self._limits.merged
 
     def outside_steps(self, key: EndpointKey) -> list[Json]:
         """The first steps of an endpoint, for the time of its worker that its spans leave out."""
@@ -162,7 +170,7 @@ class Diagram:
             target.endpoint: distribution(found, capacity.work * self._correction(target, [found])) or NO_TIME
             for target, found in times.items()
         }
-        common: Json = {"name": name, "cores": min(capacity.cores, MAX_CORES), **known}
+        common: Json = {"name": name, "cores": min(capacity.cores, MAX_CORES), **known, **_UNCOUNTED}
         if self._graph.kinds[service] != "cache":
             return {"kind": "store", **common, **laws}
         common |= {"work": next(iter(laws.values()))}

@@ -175,9 +175,9 @@ def _clients(diagram: Diagram) -> tuple[list[Json], list[tuple[str, str]]]:
     """The client components, and their links."""
     traffic, keys = diagram.traffic, diagram.caches.keys
     guessed = ["arrivals"] * (traffic.is_guessed or diagram.model.limits.traced_share < 1)
-    known: Json = {"guessed": guessed}
+    known: Json = {"guessed": guessed, "assumed": "component"}
     if diagram.caches.patterns:
-        known = {"things": keys.size, "skew": keys.skew, "guessed": guessed + ["things"] * keys.is_guessed}
+        known |= {"things": keys.size, "skew": keys.skew, "guessed": guessed + ["things"] * keys.is_guessed}
     specs = clients([(*diagram.targets.of[key], rate) for key, rate in traffic.rates.items()], traffic.per_s)
     blocks = ({"first_sample": first, "samples": count} for first, count in diagram.replay.blocks.values())
     found: list[Json] = [{**spec, "asks": [{**ask, **next(blocks)} for ask in spec["asks"]], **known} for spec in specs]

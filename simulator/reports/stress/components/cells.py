@@ -44,6 +44,10 @@ def describe_omitted(row: PlannedRow, test: TimedTest, is_idle: bool) -> StressC
     cause = ""
     if is_idle:
         cause = Phrase(N_("No call reaches {name} after the warm-up"), name=row["name"])
+    elif row.get("assumed") == "component":
+        cause = Phrase(N_("The import only assumed {name}, or the calls to it"), name=row["name"])
+    elif row.get("assumed") == "instances" and test["key"] == ONE_DOWN:
+        cause = Phrase(N_("The imported file does not show how many instances {name} has"), name=row["name"])
     elif row["kind"] and test["key"] == ONE_DOWN:
         cause = Phrase(N_("{name} is modelled as a managed service, without instances that fail alone"), name=row["name"])
     elif row["kind"] and test["key"] == ALL_DOWN:

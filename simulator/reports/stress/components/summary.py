@@ -52,22 +52,30 @@ class Summary(NamedTuple):
     focus: Judged | None
 
 
-def sum_up(healthy: Judged, cells: Sequence[Judged], doubts: Doubts) -> Summary:
-    """healthy: the system without a fault, whether or not that test is among the `cells`."""
+def sum_up(healthy: Judged, cells: Sequence[Judged], doubts: Doubts, assumed: Sequence[str] = ()) -> Summary:
+    """healthy: the system without a fault, whether or not that test is among the `cells`.
+
+    assumed: the components that may or may not be single points of failure, because an import made up their instances.
+    """
     failing = [cell for cell in (*cells, healthy) if not cell.passes]
     is_open = any(cell.is_uncertain for cell in (*cells, healthy)) or bool(doubts.reservation)
     passed = False if any(not cell.is_uncertain for cell in failing) else None if is_open or not cells else True
     severity = Severity.OK if passed else Severity.UNDECIDED if passed is None else Severity.FAILURE
     if any(cell.violated and not cell.is_uncertain for cell in failing):
         severity = Severity.VIOLATION
-    findings = worst_first([*_list_findings(healthy, cells), *_find_doubts(healthy, cells, doubts)])
+    findings = worst_first([*_list_findings(healthy, cells), *_find_doubts(healthy, cells, doubts, assumed)])
     idle = healthy.baseline["idle"]
     untested = Phrase(N_("Not tested, for lack of traffic: {names}."), names=_list_some(idle, 3)) if idle else ""
     dependence, reservation = _describe_dependence(healthy, cells), "" if failing else doubts.reservation
-    caveat = joined(*_list_remarks(healthy, cells)[:2], untested, dependence, reservation)
+    caveat = joined(*_list_remarks(healthy, cells)[:2], untested, _describe_assumed(assumed), dependence, reservation)
     focus = max(cells, key=lambda cell: (cell is healthy and not cell.passes, not cell.passes, *cell.named[::-1], cell.share), default=None)
-    text = headline(doubts.marks, _list_claims(healthy, cells))
+    text = headline(doubts.marks, _list_claims(healthy, cells, assumed))
     return Summary(text, caveat, passed, severity, _name_outcome(healthy, cells), findings, focus)
+
+
+def _describe_assumed(names: Sequence[str]) -> str:
+    template = N_("Not tested as single points of failure, because the import had to assume them or their instances: {names}.")
+    return Phrase(template, names=_list_some(names, 3)) if names else ""
 
 
 def _name_outcome(healthy: Judged, cells: Sequence[Judged]) -> str:
@@ -99,7 +107,7 @@ def _name_faults(cells: Sequence[Judged], most: int = MAX_NAMED) -> str:
     return _list_some([causes.name_fault(cell) for cell in cells], most, N_("{count} more faults"))
 
 
-def _list_claims(healthy: Judged, cells: Sequence[Judged]) -> list[str]:
+def _list_claims(healthy: Judged, cells: Sequence[Judged], assumed: Sequence[str]) -> list[str]:
     """From the most to the least detailed."""
     if not healthy.passes:
         violated, missed = N_("an invariant is violated even without a fault"), N_("the system misses its SLO even without a fault")
@@ -107,11 +115,11 @@ def _list_claims(healthy: Judged, cells: Sequence[Judged]) -> list[str]:
     if not cells:
         return [Phrase(N_("none of the selected tests applies to this diagram"))]
     points, never = _find_losses(cells, Loss.SINGLE_POINT), [cell for cell in cells if cell.never_recovers]
-    pairs = [(_claim_points(cells, points, names), _claim_rest(cells, never, bool(points), faults)) for names, faults in SIZES]
+    pairs = [(_claim_points(cells, points, assumed, names), _claim_rest(cells, never, bool(points), faults)) for names, faults in SIZES]
     return [Phrase(N_("{first}; {second}"), first=first, second=second) if first else second for first, second in pairs]
 
 
-def _claim_points(cells: Sequence[Judged], points: Sequence[Judged], most: int) -> str:
+def _claim_points(cells: Sequence[Judged], points: Sequence[Judged], assumed: Sequence[str], most: int) -> str:
     if points and most:
         return counted(len(points), SINGLE_POINTS, names=_name_components(points, most))
     if points:
@@ -119,7 +127,8 @@ def _claim_points(cells: Sequence[Judged], points: Sequence[Judged], most: int) 
     crashes = [cell for cell in cells if cell.test["key"] == ONE_DOWN]
     if overloads := [cell for cell in _find_losses(cells, Loss.SHORTFALL) if cell.unserved > MOST]:
         return Phrase(N_("losing one instance of {names} overloads the system"), names=_name_components(overloads, max(1, most)))
-    return Phrase(N_("no single point of failure")) if crashes and not _find_losses(crashes, Loss.UNSETTLED) else ""
+    is_settled = crashes and not assumed and not _find_losses(crashes, Loss.UNSETTLED)
+    return Phrase(N_("no single point of failure")) if is_settled else ""
 
 
 def _claim_rest(cells: Sequence[Judged], never: Sequence[Judged], has_points: bool, most: int) -> Phrase:
@@ -214,18 +223,18 @@ def _list_findings(healthy: Judged, cells: Sequence[Judged]) -> Iterator[ReportF
         yield ReportFinding(kind, severity, title, causes.explain(cell), {**evidence, "failed_or_late": cell.share})
 
 
-def _sum_up_variant(healthy: Judged, cells: Sequence[Judged]) -> str:
+def _sum_up_variant(healthy: Judged, cells: Sequence[Judged], assumed: Sequence[str]) -> str:
     if not healthy.passes or not cells:
-        return _list_claims(healthy, cells)[0]
-    points = _claim_points(cells, _find_losses(cells, Loss.SINGLE_POINT), 0)
+        return _list_claims(healthy, cells, assumed)[0]
+    points = _claim_points(cells, _find_losses(cells, Loss.SINGLE_POINT), assumed, 0)
     never = sum(cell.never_recovers for cell in cells)
     return enumerated([claim for claim in (points, counted(never, NO_RECOVERIES) if never else "", _count_failures(cells)) if claim])
 
 
-def _find_doubts(healthy: Judged, cells: Sequence[Judged], doubts: Doubts) -> Iterator[ReportFinding]:
-    results: dict[int, str] = {AS_DRAWN: _sum_up_variant(healthy, cells)}
+def _find_doubts(healthy: Judged, cells: Sequence[Judged], doubts: Doubts, assumed: Sequence[str]) -> Iterator[ReportFinding]:
+    results: dict[int, str] = {AS_DRAWN: _sum_up_variant(healthy, cells, assumed)}
     for variant, other in healthy.variants.items():
-        results[variant] = _sum_up_variant(other, [cell.variants[variant] for cell in cells])
+        results[variant] = _sum_up_variant(other, [cell.variants[variant] for cell in cells], assumed)
     is_open = any(cell.is_uncertain for cell in (healthy, *cells))
     if detail := joined(doubts.describe(results, is_open), doubts.reservation):
         yield ReportFinding("guesses", Severity.UNDECIDED if is_open else Severity.NOTE, Phrase(N_("Guesses and unknown limits")), detail)

@@ -134,7 +134,7 @@ def _conclude(
 ) -> StressResult:
     cells = list(judged.values())
     healthy = next((cell for cell in cells if cell.test["key"] == NO_FAULT), None) or _judge_healthy(details, setup)
-    summary = sum_up(healthy, cells, doubts)
+    summary = sum_up(healthy, cells, doubts, [row["name"] for row in details["rows"] if row.get("assumed")])
     assumptions = [*doubts.marks, *assumed, *([Phrase(N_("a varying load replaced by its mean"))] if setup["rates"] else [])]
     report = Report(
         "experiment",
@@ -174,6 +174,8 @@ def _describe_row(details: Details, setup: Setup | None, row: int, judged: Mappi
             cells.append(describe_omitted(planned, test, drawn is not None and planned["name"] in drawn["idle"]))
     instances = drawn["instances"].get(planned["name"], 0) if drawn else planned["instances"]
     note = counted(instances, (N_("{count} instance"), N_("{count} instances"))) if instances else ""
+    if planned.get("assumed"):
+        note = Phrase(N_("assumed by the import") if planned["assumed"] == "component" else N_("number of instances unknown"))
     if drawn and planned["name"] in drawn["idle"]:
         note = Phrase(N_("receives no calls"))
     passed, passes = count_passes(cells)

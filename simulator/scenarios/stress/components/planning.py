@@ -20,7 +20,8 @@ from simulator.scenarios.stress.request import StressRequest
 from simulator.scenarios.stress.suite import OWN, PlannedTest, SuiteTest, list_given_actions, read_actions, select_tests
 from simulator.scenarios.stress.tasks import Limits
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.options.diagram import Link
+from simulator.systems.architecture.options.assumptions import get_assumed
+from simulator.systems.architecture.options.diagram import Drawn, Link
 from simulator.systems.architecture.options.names import valid_name
 from simulator.systems.architecture.translation.outbox import publications
 
@@ -80,16 +81,15 @@ def _check(config: Config, request: StressRequest) -> None:
 def _list_rows(config: Config) -> list[PlannedRow]:
     """Functions and queues are managed services: they have no instance that could fail alone."""
     whole = PlannedRow(name=valid_name("system", [part.name for part in config.parts]), kind="", instances=0, holds_keys=False)
-    return [whole] + [
-        PlannedRow(
-            name=part.name,
-            kind=part.kind,
-            instances=getattr(part, "instances", 0),
-            holds_keys=part.kind == "cache" and part.hit_share is None,
-        )
-        for part in config.parts
-        if part.kind != "clients"
-    ]
+    return [whole, *(_plan_row(part) for part in config.parts if part.kind != "clients")]
+
+
+def _plan_row(part: Drawn) -> PlannedRow:
+    holds_keys = part.kind == "cache" and part.hit_share is None
+    row = PlannedRow(name=part.name, kind=part.kind, instances=getattr(part, "instances", 0), holds_keys=holds_keys)
+    if assumed := get_assumed(part):
+        row["assumed"] = assumed
+    return row
 
 
 def list_available(document: ScenarioDocument) -> list[SuiteTest]:

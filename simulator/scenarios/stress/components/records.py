@@ -6,6 +6,7 @@ from pydantic import JsonValue
 
 from simulator.scenarios.stress.suite import PlannedTest
 from simulator.scenarios.stress.tasks import SETUP, PlanOf, Results, Task
+from simulator.systems.architecture.options.assumptions import Assumed
 
 SYSTEM_ROW = 0
 """The row of the tests that are about no single component."""
@@ -28,12 +29,16 @@ class TimedTest(PlannedTest):
 
 
 class PlannedRow(TypedDict):
-    """kind: that of the component, or "" for the whole system. instances: 0 if it has none that could fail alone."""
+    """kind: that of the component, or "" for the whole system. instances: 0 if it has none that could fail alone.
+
+    assumed: the component's option, if it is set.
+    """
 
     name: str
     kind: str
     instances: int
     holds_keys: bool
+    assumed: NotRequired[Assumed]
 
 
 class Details(TypedDict):

@@ -44,6 +44,10 @@ def applies(test: TimedTest, row: PlannedRow, instances: int, keys: list[str]) -
     """Whether a row has this test. keys: of all selected tests. Losing all of a single instance would repeat another test."""
     if test["key"] == NO_FAULT or test["actions"]:
         return not row["kind"]
+    if row.get("assumed") == "component":
+        return False
+    if row.get("assumed") == "instances":
+        instances = 0  # like a managed service, it fails only as a whole
     if test["key"] == ONE_DOWN:
         return instances > 0
     if test["key"] == ALL_DOWN and instances == 1:

@@ -9,6 +9,7 @@ from simulator.parts.balancing.choice import Balancing
 from simulator.parts.balancing.strategies import strategies
 from simulator.parts.load.options import Arrivals, DeterministicService, Exponential, Poisson, Service
 from simulator.parts.options import Option, quantity
+from simulator.systems.architecture.options.assumptions import Assumed, assumed_option
 from simulator.systems.architecture.options.common_options import MAX_INSTANCES as MAX_INSTANCES
 from simulator.systems.architecture.options.common_options import (
     cores_option,
@@ -124,6 +125,7 @@ class Clients(Option, title=N_("Clients")):
         ),
     )
     guessed: list[str] = guessed_option()
+    assumed: Assumed = assumed_option()
 
 
 class Endpoint(Option, title=N_("Endpoint")):
@@ -205,6 +207,7 @@ class ServicePart(Option, title=N_("Service")):
     liveness_probe: LivenessProbe | None = quantity(None, N_("Liveness probe"), only_set=True, about=N_("Empty: none."))
     price: float = price_option()
     guessed: list[str] = guessed_option()
+    assumed: Assumed = assumed_option()
     inferred: list[str] = inferred_option()
     min_threads: int | None = lower_bound_option(N_("Lower bound of threads"), "!threads")
     min_cores: int | None = min_cores_option()
@@ -247,6 +250,7 @@ class BalancerPart(Option, title=N_("Load balancer")):
     zone: int = quantity(0, N_("Zone"), when="/zones.count>1", ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = price_option()
     guessed: list[str] = guessed_option()
+    assumed: Assumed = assumed_option()
 
 
 class CachePart(Option, title=N_("Cache")):
@@ -321,6 +325,7 @@ class CachePart(Option, title=N_("Cache")):
     zone: int = quantity(0, N_("Zone"), when="/zones.count>1", ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = price_option()
     guessed: list[str] = guessed_option()
+    assumed: Assumed = assumed_option()
     inferred: list[str] = inferred_option()
     min_cores: int | None = min_cores_option()
 
@@ -372,6 +377,7 @@ class StorePart(Option, title=N_("Database")):
     zone: int = quantity(0, N_("Zone"), when="/zones.count>1", ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = price_option()
     guessed: list[str] = guessed_option()
+    assumed: Assumed = assumed_option()
     inferred: list[str] = inferred_option()
     min_cores: int | None = min_cores_option()
 

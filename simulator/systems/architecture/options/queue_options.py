@@ -5,6 +5,7 @@ from typing import Literal
 from simulator.engine.words import N_
 from simulator.parts.load.options import DeterministicService
 from simulator.parts.options import Option, quantity
+from simulator.systems.architecture.options.assumptions import Assumed, assumed_option
 from simulator.systems.architecture.options.common_options import guessed_option, name_option, price_option
 from simulator.systems.architecture.options.empirical import Time
 from simulator.systems.architecture.options.function_options import LAMBDA
@@ -83,3 +84,4 @@ class QueuePart(Option, title=N_("Queue")):
     zone: int = quantity(1, N_("Zone"), when="/zones.count>1", ge=1, le=16)
     price: float = price_option()
     guessed: list[str] = guessed_option()
+    assumed: Assumed = assumed_option()

@@ -7,6 +7,7 @@ from typing import TypedDict, Unpack
 
 from simulator.engine.remedy import Permission, Remedy
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.options.assumptions import get_assumed
 from simulator.systems.architecture.remedies.calls import Calls, list_links, name_link
 
 Edits = Mapping[str, Mapping[str, object]]
@@ -27,10 +28,14 @@ class Traits(TypedDict, total=False):
 
 
 class Draft:
-    """A diagram for which remedies are listed. links: including those that it does not list."""
+    """A diagram for which remedies are listed. links: including those that it does not list.
 
-    def __init__(self, config: Config) -> None:
+    spares_assumed: no remedy changes what an import made up.
+    """
+
+    def __init__(self, config: Config, spares_assumed: bool = False) -> None:
         self.config, self.links = config, list_links(config)
+        self._assumed = {part.name: get_assumed(part) for part in config.parts if spares_assumed}
         self.parts = {part.name: part for part in config.parts}
         self.services = [part for part in config.parts if part.kind == "service"]
 
@@ -41,9 +46,11 @@ class Draft:
 
     def offer(self, key: str, kind: str, title: str, edits: Edits, **traits: Unpack[Traits]) -> Iterator[Remedy]:
         """The remedy that makes `edits`, unless there are none. In its title, {where} names their components and links."""
-        if not edits:
-            return
+        spared = [name for name, options in edits.items() if self._is_spared(name, options)]
+        edits = {name: options for name, options in edits.items() if name not in spared}
         names = [name for name in edits if name != WHOLE]
+        if not edits or (spared and not names):
+            return
         where = ", ".join(names[:MAX_NAMED]) + (", …" if names[MAX_NAMED:] else "")
         yield Remedy(
             key,
@@ -57,6 +64,18 @@ class Draft:
             needs=traits.get("needs"),
             added=traits.get("added", 0),
         )
+
+    def _is_spared(self, name: str, options: Mapping[str, object]) -> bool:
+        if self._assumed.get(name) == "instances":
+            return "instances" in options
+        return self._assumed.get(name) == "component" or name in self._assumed_links
+
+    @cached_property
+    def _assumed_links(self) -> set[str]:
+        """The calls to assumed components, and those of assumed clients, which may be browsers. Retries are never an import's guess."""
+        assumed = [name for name, what in self._assumed.items() if what == "component"]
+        clients = [part.name for part in self.config.clients if part.name in assumed]
+        return {name_link(link) for link in self.links if link.tries == 1 and (link.target in assumed or link.source in clients)}
 
     @cached_property
     def _dumped_parts(self) -> dict[str, dict[str, object]]:

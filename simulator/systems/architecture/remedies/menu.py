@@ -51,9 +51,11 @@ MEASURED = (
 def list_remedies(config: Config, observed: Observed | None = None) -> Iterator[Remedy]:
     """Those that apply to a diagram. Without `observed`, only those whose values follow from its options.
 
+    With it they are advice, and so leave alone what an import made up.
+
     To combine two, apply the earlier one and find the key of the other among the remedies of the result, with the same `observed`.
     """
-    draft = Draft(config)
+    draft = Draft(config, spares_assumed=observed is not None)
     yield from links.list_fewer_retries(draft)
     if observed is None:
         yield from components.list_single_flight(draft)

@@ -35,6 +35,7 @@ export function originsOf(item, imported) {
   const isCounted =
     item.instances > 0 &&
     item.instances === imported?.instances &&
+    !item.assumed &&
     !item.guessed?.includes("instances");
   const measured = [hasMeasuredTimes(item, imported) && "times", isCounted && "instances"]
     .filter(Boolean)

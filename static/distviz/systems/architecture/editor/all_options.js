@@ -38,6 +38,7 @@ const DEDICATED_FIELDS = [
   "pool_size",
   "pool_timeout_ms",
   "guessed",
+  "assumed",
   "inferred",
   "min_total_cores",
   "min_speed",

@@ -10,7 +10,10 @@ import { BOUNDS, SYMBOLS, optionName, originsOf } from "../origins.js";
  * inferred or unknown.
  */
 export function settled(item, option) {
-  const kept = Object.entries(item).filter(([key]) => key !== BOUNDS[option]);
+  const kept = Object.entries(item).filter(
+    ([key, value]) =>
+      key !== BOUNDS[option] && !(key === "assumed" && [option, ""].includes(value)),
+  );
   return Object.fromEntries(
     kept.map(([key, value]) => [
       key,
@@ -49,6 +52,24 @@ export function OriginNote({ found: { origin, value: least }, value, title, keep
       <button type="button" class="link-button" aria-label=${label} onClick=${keep}>
         ${t("Confirm")}
       </button>
+    </span>
+  </p>`;
+}
+
+/** What the import made up about a component, if anything. `confirm()` makes it the user's own. */
+export function Assumed({ component: { assumed, kind }, confirm }) {
+  if (!assumed) return null;
+  const note =
+    kind === "clients"
+      ? t("Assumed by the import. They may be browsers, so fixes leave them alone.")
+      : assumed === "instances"
+        ? t("The number of instances is unknown, so no test crashes one and no fix adds any.")
+        : t("Assumed by the import, so stress tests and fixes leave it out.");
+  return html`<p class="origin">
+    <i aria-hidden="true">${SYMBOLS.unknown}</i>
+    <span>
+      ${note}${" "}
+      <button type="button" class="link-button" onClick=${confirm}>${t("Confirm")}</button>
     </span>
   </p>`;
 }

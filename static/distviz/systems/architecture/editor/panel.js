@@ -13,7 +13,7 @@ import { ArrowSettings } from "./arrow_settings.js";
 import { calleesOf } from "./calls.js";
 import { componentForm, linkForm } from "./form_views.js";
 import { MainSettings } from "./main_settings.js";
-import { Measured } from "./origin_notes.js";
+import { Assumed, Measured } from "./origin_notes.js";
 import { Tile } from "./palette.js";
 
 const options = new LazyModule(() => import("./all_options.js"));
@@ -89,6 +89,7 @@ function ComponentSettings({ editor, name }) {
       </p>`
     }
     <${Measured} component=${component} imported=${editor.imported.get(name)} />
+    <${Assumed} component=${component} confirm=${() => form.set(`${path}.assumed`, "")} />
     <${MainSettings} form=${form} node=${node} path=${path} />
     ${
       editor.isAutoSized(component) &&

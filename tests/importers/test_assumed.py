@@ -1,0 +1,96 @@
+"""No stress test or fix rests on a component, a call or a count that an import made up."""
+
+import json
+from io import BytesIO
+
+import pytest
+
+import distviz
+from simulator.importers.traces import call_graph, scenario_of_traces
+from simulator.importers.uploads import scenario_of_file
+from simulator.scenarios.document import parse
+from simulator.systems.architecture.remedies.calls import list_links, name_link
+from simulator.systems.architecture.remedies.draft import apply_remedy
+from tests.importers.traces.traced_application import Application, Run
+from tests.importers.traces.workloads import steady
+from tests.importers.traces.written import numbered, read, zipkin
+from tests.systems.architecture.observations import find
+
+INGRESS = """
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: shop}
+spec:
+  replicas: 4
+  template:
+    metadata: {labels: {app: shop}}
+    spec: {containers: [{name: web, image: shop, env: [{name: DB_HOST, value: db}]}]}
+---
+{apiVersion: v1, kind: Service, metadata: {name: shop}, spec: {selector: {app: shop}}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: db}, spec: {type: ExternalName, externalName: db.example.com}}
+---
+{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: entrance}, spec: {defaultBackend: {service: {name: shop}}}}
+"""
+WEB = {"build": ".", "ports": ["80:80"]}
+
+
+def imported(text):
+    return dict(scenario_of_file(BytesIO(text.encode()), "file.yaml")[0])
+
+
+def composed(**services):
+    return imported(json.dumps({"services": services}))
+
+
+def list_assumed(document):
+    return {part["name"]: part["assumed"] for part in document["config"]["parts"] if "assumed" in part and part["kind"] != "clients"}
+
+
+@pytest.mark.parametrize("first", [WEB, {"image": "nginx", "ports": ["81:80"]}])
+def test_front_ends_that_share_a_network_do_not_call_each_other(first):
+    document = composed(vote=first | {"networks": ["front"]}, result=WEB | {"networks": ["front"]})
+    assert {link.source for link in list_links(parse(document).options)} == {"clients"}
+
+
+@pytest.mark.parametrize(
+    ("services", "wanted"),
+    [
+        ({"web": WEB | {"depends_on": ["db"]}, "db": {"image": "postgres"}}, {}),
+        ({"web": WEB, "db": {"image": "postgres"}}, {"db": "component"}),
+        ({"web": {"build": ".", "labels": ["traefik.http.routers.web.rule=Host(`a`)"]}}, {"traefik (external)": "component"}),
+    ],
+)
+def test_a_compose_import_marks_what_the_file_does_not_state(services, wanted):
+    assert list_assumed(composed(**services)) == wanted
+
+
+def test_traces_show_the_instances_only_of_services_that_name_their_processes():
+    named = call_graph(Run(Application(query_ms=5), 10, 50).spans)
+    unnamed = call_graph(read(zipkin(numbered(*steady(count=20)))).spans)
+    assert list_assumed(scenario_of_traces(named, "")) == {"postgresql": "instances"}
+    assert list_assumed(scenario_of_traces(unnamed, "")) == {"shop": "instances", "orders": "instances"}
+
+
+def test_no_remedy_changes_the_ingress_the_clients_or_an_unknown_count():
+    config = parse(imported(INGRESS)).options
+    before = {name_link(link): link for link in list_links(config)} | {part.name: part for part in config.parts}
+    changed = set()
+    for remedy in find(config).values():
+        fixed = apply_remedy(config, remedy)
+        after = {name_link(link): link for link in list_links(fixed)} | {part.name: part for part in fixed.parts}
+        changed |= {name for name in before if after[name] != before[name]}
+        assert after["db"].instances == 1
+    assert changed == {"shop", "db", "entrance → shop", "shop → db"}
+
+
+@pytest.mark.slow
+def test_only_confirmed_components_are_single_points_of_failure():
+    document = imported(INGRESS)
+    confirmed = [part | {"assumed": ""} for part in document["config"]["parts"]]
+    results = [
+        distviz.stress(each, ["one_down"], seeds=2, jobs=1).report
+        for each in (document, document | {"config": document["config"] | {"parts": confirmed}})
+    ]
+    assert "single point" not in results[0].headline
+    assert results[1].outcome == "single_point"
