@@ -53,7 +53,11 @@ def represent(endpoint: Endpoint, visits: Sequence[int], count: int) -> list[tup
         if count * (1 - quantile) > 0.5:  # otherwise that sample stands mostly for faster visits
             wanted_ns[int(quantile * count)] = np.quantile(latencies_ns, quantile, method="inverted_cdf")
     # The next slower visit is shortened, so that no time exceeds a traced one.
-    ranks = np.searchsorted(latencies_ns, wanted_ns).clip(max=len(ordered) - 1)
+    firsts = np.searchsorted(latencies_ns, wanted_ns).clip(max=len(ordered) - 1)
+    # Equally slow visits may differ in their steps, so each share takes its own.
+    lasts = np.searchsorted(latencies_ns, latencies_ns[firsts], "right") - 1
+    middles = (2 * np.arange(count) + 1) * len(ordered) // (2 * count)
+    ranks = middles.clip(firsts, lasts)
     scales = np.maximum(wanted_ns, 1) / np.maximum(latencies_ns[ranks], 1)
     return [(ordered[rank], scale) for rank, scale in zip(ranks.tolist(), scales.tolist(), strict=True)]
 

@@ -53,6 +53,14 @@ def test_the_samples_have_the_mean_and_the_quantiles_of_the_traces(shape, count)
     assert_same_distribution(import_latencies_ms(traced_ms), traced_ms)
 
 
+def test_equally_slow_requests_are_all_represented():
+    spans = [
+        Span(f"{number:x}", "1", "", "shop", "GET /", "server", number * 10**9, number * 10**9 + 10**6, False) for number in range(1, 8)
+    ]
+    [endpoint] = call_graph(spans).endpoints.values()
+    assert represent(endpoint, range(7), 7) == [(visit, 1.0) for visit in range(7)]
+
+
 @pytest.mark.proof
 @pytest.mark.parametrize("name", SYSTEMS)
 def test_so_have_those_of_the_recorded_systems(name):
