@@ -10,8 +10,8 @@ FIELD_LINE = re.compile(r"^(\S+): (.*)$", re.MULTILINE)
 BUILT_IN_TEXT = re.compile(r"document\.(title|text|summary|watch_for|beats|concepts|compare)\b")
 """In a command's output, `document` is a built-in scenario, whose texts may be reworded."""
 
-CORRECTED_IMPORT = re.compile(r"config\.parts\.1\.guessed|calibration\.diagram")
-"""The entry service of imported traces now has a guessed speed, which also changes the diagram's fingerprint."""
+CORRECTED_IMPORT = re.compile(r"config\.parts\.1\.guessed|config\.parts\..*\.time\.(law|samples)|calibration\.diagram")
+"""The entry service of imported traces now has a guessed speed, and samples keep the mean. Both change the diagram's fingerprint."""
 
 AFTER_A_SEARCH = "stress-patched.json"
 """The stress test of a file that the script has just patched. Its numbers depend on the fix."""
