@@ -27,25 +27,11 @@ from simulator.reports.result import Result
 from simulator.scenarios import library, play
 from simulator.scenarios.document import with_config
 from simulator.scenarios.mistake import Mistake
+from tests.reports.compared import balancer, run
 from tests.reports.random_branches import random_journal
 
 STRATEGIES = ("random", "round_robin", "least_connections", "power_of_two", "peak_ewma", "least_work_left")
 PROTOCOLS = ("paxos-duel", "raft-split-vote", "store-sequential", "store-failover", "commit-one-transaction", "edge-qos-2-forgot")
-
-
-def balancer(rate_per_s: float = 42, mean_ms: float = 100, **more) -> dict:
-    config = {
-        "servers": [{"count": 6}],
-        "arrivals": {"law": "poisson", "rate_per_s": rate_per_s},
-        "service": {"law": "exponential", "mean_ms": mean_ms},
-    }
-    return {"format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 30, "config": config, **more}
-
-
-def run(document, seed, journal=()) -> Result:
-    playing = play.prepare(document, seed, journal)
-    playing.skip_refused()
-    return Result(document, play.finish(playing), playing.timeline(), journal)
 
 
 @cache

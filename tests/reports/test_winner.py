@@ -12,7 +12,7 @@ from simulator.reports.comparison import comparison_report
 from simulator.reports.lanes import Lanes
 from simulator.scenarios import library
 from simulator.scenarios.document import with_config
-from tests.reports.test_comparisons import balancer, run
+from tests.reports.compared import balancer, run
 
 STRATEGIES = ("random", "round_robin", "least_connections", "power_of_two", "peak_ewma")
 

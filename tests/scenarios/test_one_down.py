@@ -3,10 +3,10 @@
 import pytest
 
 import distviz
+from simulator.scenarios.document import FORMAT
 from simulator.scenarios.questions import what_if
 from simulator.scenarios.questions.trials import Lab, situation
-from tests.reports.test_comparisons import balancer
-from tests.scenarios.test_fix_diagram import scenario
+from tests.reports.compared import balancer
 from tests.systems.architecture.diagrams import at_rate, clients, service
 
 SMALL, LARGE = {"count": 3}, {"count": 1, "slots": 4}
@@ -46,6 +46,7 @@ def test_a_what_if_loses_the_instance_that_carries_the_load():
     slow = {"at_ns": 0, "kind": "slower", "target": "shop-0", "params": {"factor": 20}}
     shop = service("shop", at_rate(100), instances=2)
     front = {"kind": "balancer", "name": "front", "strategy": {"name": "least_connections"}, "target": "shop"}
-    document = distviz.load_scenario(scenario(clients(30), front, shop) | {"actions": [slow], "objective": {"below_ms": 2000}}).document
+    diagram = {"format": FORMAT, "system": "architecture", "duration_s": 20, "config": {"parts": [clients(30), front, shop]}}
+    document = distviz.load_scenario(diagram | {"actions": [slow], "objective": {"below_ms": 2000}}).document
     answer = what_if.down(Lab(document, {}), situation(document, document.deeds()), "shop")
     assert answer["notes"][-1].template == what_if.ONE_DOWN[False]

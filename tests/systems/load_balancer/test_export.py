@@ -5,7 +5,7 @@ from collections import Counter
 import pytest
 
 import distviz
-from tests.reports.test_comparisons import balancer
+from tests.reports.compared import balancer
 
 ERRORS = {"at_ns": 0, "kind": "errors", "target": "server-1", "params": {"share": 0.5}}
 
