@@ -107,12 +107,7 @@ class _Log:
         if "queued" in columns and columns["queued"].max() <= 0:
             del columns["queued"]
         tick = _spread(columns, mapping) if mapping.spread else 0
-        if mapping.time_is == "end" and "duration" in columns:
-            for start, duration in zip(slices(columns["time"]), slices(columns["duration"]), strict=True):
-                np.subtract(start, duration, out=start, where=duration > 0)
-        columns.sort("time")
-        offset = int(columns["time"][0])
-        columns["time"] -= offset
+        offset = _sort_by_start(columns, mapping)
         reading = Reading(
             mapping.format,
             mapping.model_dump(mode="json"),
@@ -145,6 +140,17 @@ class _Log:
             method=columns.get("method"),
             health=columns.get("health"),
         )
+
+
+def _sort_by_start(columns: Columns, mapping: Mapping) -> int:
+    """Turn the times into starts that count from the first, and sort by them. Returns the time of that first start."""
+    if mapping.time_is == "end" and "duration" in columns:
+        for start, duration in zip(slices(columns["time"]), slices(columns["duration"]), strict=True):
+            np.subtract(start, duration, out=start, where=duration > 0)
+    columns.sort("time")
+    offset = int(columns["time"][0])
+    columns["time"] -= offset
+    return offset
 
 
 def _number(columns: Columns, roles: Roles) -> tuple[Sequence[str], Sequence[str]]:
