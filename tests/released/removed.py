@@ -4,6 +4,15 @@ A class stands for its methods too. Any other released name must keep working: s
 """
 
 REMOVED = {
+    "Keys, recordings, logs and samples are chosen by other rules": {
+        "importers.logs.backends": "mixed_backends",
+        "importers.logs.upstream_rows": "without_own_responses",
+        "importers.traces.samples": "representatives",
+        "runs.challenges.repository": "KEY_LENGTH",
+        "runs.challenges.shelf": "KEY_LENGTH",
+        "runs.recordings.fits": "fits_of row_with",
+        "runs.shelf": "KEY_LENGTH",
+    },
     "A detection time of None means never": {"systems.load_balancer.config.presets": "NEVER_MS"},
     "A stage is built from plain data, without a helper process or unsaved database rows": {
         "python_api.stage_page": "urlpatterns page unsaved_run unredacted lane_verdicts",

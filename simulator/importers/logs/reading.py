@@ -17,7 +17,7 @@ from simulator.scenarios.recordings.methods import IDEMPOTENT, measure_unrepeate
 from simulator.scenarios.recordings.recording import Recording, read_facts
 from simulator.scenarios.recordings.requests import Requests
 from simulator.importers.logs.source import Source
-from simulator.importers.logs.upstream_rows import without_own_responses
+from simulator.importers.logs.upstream_rows import drop_own_responses
 from simulator.importers.logs.work import work_of
 
 __all__ = ["Source", "head_rows", "read_source", "recorded"]
@@ -32,7 +32,7 @@ def head_rows(mapping: Mapping, head: list[str]) -> tuple[list[str], list[list[s
 def read_source(source: Source, name: str, mapping: Mapping, limits: Limits, servers: int | None = None,
                 current: CurrentSetup | None = None) -> Recording:
     """The requests in `source` as `mapping` says; Mistake where not one row can be read. servers, current: see `recorded`."""
-    return recorded(without_own_responses(read_requests(source, mapping, limits, current)), name, servers, current, in_place=True)
+    return recorded(drop_own_responses(read_requests(source, mapping, limits, current)), name, servers, current, in_place=True)
 
 
 def recorded(log: Requests, name: str, servers: int | None = None, current: CurrentSetup | None = None,

@@ -63,7 +63,7 @@ def _not_other_backends(mapping: Mapping, routes: set[tuple[str, str]], current:
     return any_of(f"{mapping.backend}!", names) if own and names else None
 
 
-def without_own_responses(log: Requests) -> Requests:
+def drop_own_responses(log: Requests) -> Requests:
     """`log` without what the proxy answered itself, such as static files and cache hits. Its refusals and failures stay."""
     if log.server is None or log.status is None:
         return log

@@ -9,7 +9,7 @@ TIMES = slice(1, 8)
 """Columns of a row that are times, from `sent` to `done`."""
 
 
-def columns(rows: np.ndarray, warm_ns: int) -> dict[str, list]:
+def columns(rows: np.ndarray, warm_ns: int = 0) -> dict[str, list]:
     """int64[n, 15], as in layout.ROW, as columns of JSON values; a time that was not reached is None.
 
     The rows that are `counted` are the requests of the summary.
