@@ -104,7 +104,9 @@ def _values(option: dict, root: dict) -> Iterator[str]:
     for variant in (*variants, *(variant["items"] for variant in variants if isinstance(variant.get("items"), dict))):
         if tag := variant.get("discriminator"):
             yield f"`{tag['propertyName']}`: {code(*tag['mapping'])}"
-        choices = [code(value) + _label(str(value), labels.get(str(value), "")) for value in variant.get("enum", ())]
+        choices = [
+            code(value if value != "" else '""') + _label(str(value), labels.get(str(value), "")) for value in variant.get("enum", ())
+        ]
         yield ("<br>" if labels else ", ").join(choices)
         bounds = re.sub(r"^at least (\S+), at most ", r"\1 to ", sheet.bounds(variant))
         yield bounds + (" items" if {"minItems", "maxItems"} & set(variant) else "")
