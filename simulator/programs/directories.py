@@ -12,7 +12,8 @@ from simulator.programs.command import Command, ProgramError
 from simulator.programs.local_files import Version, is_output_link, read_originals
 from simulator.programs.node_copy import NodeCopy
 from simulator.programs.process_groups import scratch_directory
-from simulator.programs.relocation import relocate_argument, relocate_program, relocate_search_paths
+from simulator.programs.relocation import relocate_command, relocate_search_paths
+from simulator.programs.writable_paths import list_writable
 
 VARIABLE = "DISTVIZ_NODE_DIR"
 NODE_PACKAGES = "node_modules"
@@ -23,11 +24,12 @@ NOT_COPIED = (
 
 
 class Launch(NamedTuple):
-    """How to start a node's process. `environment` has only what changes."""
+    """How to start a node's process. `environment` has only what changes. Without `writable`, it may write anywhere."""
 
     argv: tuple[str, ...]
     cwd: str | None
     environment: dict[str, str]
+    writable: tuple[str, ...] | None = None
 
 
 class NodeDirectories:
@@ -50,10 +52,12 @@ class NodeDirectories:
         if self._command.shares_directory:
             _detach_output_links()
             return Launch(self._command.argv, None, {VARIABLE: str(directory)})
-        program, *arguments = self._command.argv
-        argv = (relocate_program(program, files, directory), *(relocate_argument(word, files) for word in arguments))
+        temporary = directory.with_name(f"{node}.tmp")
+        temporary.mkdir(exist_ok=True)
+        argv = relocate_command(self._command.argv, files, directory)
         variables = relocate_search_paths(argv, files) | dict.fromkeys((VARIABLE, "PWD"), str(directory))
-        return Launch(argv, str(directory), variables)
+        variables["TMPDIR"] = str(temporary)
+        return Launch(argv, str(directory), variables, (str(directory), str(temporary), *list_writable(self._command)))
 
     def remove(self, kept: Path | None = None) -> None:
         """End the run. What the nodes wrote is saved in `kept`."""

@@ -36,8 +36,8 @@ def keep_outputs(folder: Path | None, arguments: Sequence[str], note: Callable[[
 
 
 def _read_versions(arguments: Sequence[str]) -> dict[str, tuple[int, int]]:
-    """The modification time and size of each existing file that the arguments name."""
-    paths = [path for word in arguments for path in paths_in(word) if os.path.isfile(path)]
+    """The modification time and size of each file that the arguments name. An empty one may only be reserved for the nodes."""
+    paths = [path for word in arguments for path in paths_in(word) if os.path.isfile(path) and os.path.getsize(path)]
     return {path: (os.stat(path).st_mtime_ns, os.path.getsize(path)) for path in paths}
 
 

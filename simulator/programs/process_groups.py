@@ -12,6 +12,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
+from simulator.programs import landlock
 from simulator.programs.local_files import SCRATCH_PREFIX
 
 MARKER = "DISTVIZ_TEST_ID"
@@ -30,19 +31,25 @@ _reapers: list[_Reaper] = []
 """At most one, which forked workers share."""
 
 
-def start_group(argv: Sequence[str], cwd: str | None = None, variables: Mapping[str, str] | None = None) -> subprocess.Popen[bytes]:
-    """Start a process with unbuffered pipes. Raises OSError."""
+def start_group(
+    argv: Sequence[str], cwd: str | None = None, variables: Mapping[str, str] | None = None, writable: Sequence[str] | None = None
+) -> subprocess.Popen[bytes]:
+    """Start a process with unbuffered pipes. With `writable` and Landlock, it can write only there. Raises OSError."""
     environment = {**os.environ, **(variables or {}), MARKER: _reaper().marker}
-    process = subprocess.Popen(
-        argv,
-        bufsize=0,
-        stdin=subprocess.PIPE,
-        stdout=subprocess.PIPE,
-        stderr=subprocess.PIPE,
-        cwd=cwd,
-        env=environment,
-        start_new_session=True,
-    )
+
+    def start() -> subprocess.Popen[bytes]:
+        return subprocess.Popen(
+            argv,
+            bufsize=0,
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.PIPE,
+            cwd=cwd,
+            env=environment,
+            start_new_session=True,
+        )
+
+    process = landlock.call_restricted(start, writable) if writable is not None and landlock.is_available() else start()
     _notify("\n".join([f"+{process.pid}", *(f"|{os.fstat(pipe.fileno()).st_ino}" for pipe in (process.stdout, process.stderr) if pipe)]))
     return process
 

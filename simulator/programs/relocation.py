@@ -7,7 +7,33 @@ from pathlib import Path
 from simulator.programs.local_files import LocalFiles, is_output_link
 
 SEARCH_PATHS = ("PATH", "PYTHONPATH", "CLASSPATH", "NODE_PATH", "RUBYLIB", "PERL5LIB", "LD_LIBRARY_PATH", "DYLD_LIBRARY_PATH")
+SCRIPT_SUFFIXES = (
+    *(".py", ".pyz", ".js", ".mjs", ".cjs", ".ts", ".rb", ".pl", ".php", ".lua", ".sh"),
+    *(".go", ".jar", ".java", ".kts", ".scala", ".clj", ".dll", ".exs", ".hs", ".ml", ".jl"),
+)
 _SEPARATORS = re.compile(r"([=:,]|^@)")
+
+
+def is_script(word: str) -> bool:
+    """Whether an argument is code for an interpreter, and so part of the program."""
+    if word.endswith(SCRIPT_SUFFIXES):
+        return True
+    if not (os.path.isfile(word) and os.access(word, os.R_OK)):
+        return False
+    with open(word, "rb") as file:
+        return file.read(2) == b"#!"
+
+
+def relocate_command(argv: tuple[str, ...], files: LocalFiles, directory: Path) -> tuple[str, ...]:
+    """A script is treated like the program, however its path is spelled."""
+    program, *arguments = argv
+    relocated = [relocate_program(program, files, directory)]
+    for word in arguments:
+        if os.path.isfile(word) and is_script(word):
+            relocated.append(relocate_program(os.path.join(os.curdir, word), files, directory))
+        else:
+            relocated.append(relocate_argument(word, files))
+    return tuple(relocated)
 
 
 def relocate_program(program: str, files: LocalFiles, directory: Path) -> str:
@@ -23,8 +49,12 @@ def relocate_program(program: str, files: LocalFiles, directory: Path) -> str:
 
 def relocate_argument(word: str, files: LocalFiles) -> str:
     """An argument may also hold paths, as in --config=a.json or the class path build:lib/*."""
-    parts = [word] if os.path.exists(word) else _SEPARATORS.split(word)
-    return "".join(os.path.join(os.getcwd(), part) if _needs_original(part, files) else part for part in parts)
+    return "".join(_relocate_parts(word, files))
+
+
+def originals_in(word: str, files: LocalFiles) -> list[str]:
+    """The paths in an argument that lead out of the node's directory."""
+    return [path for path in map(os.path.expanduser, _relocate_parts(word, files)) if os.path.isabs(path)]
 
 
 def relocate_search_paths(argv: tuple[str, ...], files: LocalFiles) -> dict[str, str]:
@@ -47,6 +77,11 @@ def paths_in(argument: str) -> list[str]:
 def names_in(argument: str) -> list[str]:
     """The entries of the working directory that an argument may name."""
     return [_first_name(path) for path in paths_in(argument)]
+
+
+def _relocate_parts(word: str, files: LocalFiles) -> list[str]:
+    parts = [word] if os.path.exists(word) else _SEPARATORS.split(word)
+    return [os.path.join(os.getcwd(), part) if _needs_original(part, files) else part for part in parts]
 
 
 def _needs_original(word: str, files: LocalFiles) -> bool:

@@ -20,7 +20,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.hunts.search import check_seeds
 from simulator.scenarios.mistake import Mistake
 from simulator.terminal import maelstrom_options as flags
-from simulator.terminal.maelstrom_files import describe_copied
+from simulator.terminal.maelstrom_files import suggest_file_cause
 from simulator.terminal.maelstrom_report import EXIT_CODES, VALID, HuntAddition, validity_of
 from simulator.terminal.page import Page
 from simulator.terminal.process import command_line
@@ -62,7 +62,7 @@ def run_hunt(command: "Command") -> int:
             replayed, results = command.check_and_save(probe, None)
             progress.close()
             command.report(replayed, results, None)
-            if note := describe_copied(trial.command):
+            if note := suggest_file_cause(trial.command, probe.tails):
                 command.say(note)
             return EXIT_CODES[validity_of(replayed)]
         found = _search(command, trial, range(first, first + count), space, probe)

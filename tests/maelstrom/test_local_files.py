@@ -5,12 +5,14 @@ import os
 import re
 import subprocess
 import sys
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from simulator.maelstrom.results import CHANGED_FILES
 from simulator.programs import local_files, reaper, runner, store
+from simulator.programs.command import find_command
 from simulator.terminal.commands.maelstrom import Command
 from tests.maelstrom.commands import maelstrom
 from tests.maelstrom.hosting import ECHO, program, trial
@@ -76,8 +78,9 @@ def test_a_bug_that_a_config_enables_is_found(tmp_path):
 def test_a_node_starts_once(tmp_path, tmp_path_factory):
     starts = tmp_path_factory.mktemp("outside") / "starts"
     Path("notes").touch()
-    node = program(tmp_path, ECHO, f"open('notes', 'r+').write('x'); open({str(starts)!r}, 'a').write('x')")
-    runner.run_test(trial(node, time_limit_s=0.01))
+    starts.touch()
+    node = program(tmp_path, ECHO, "open('notes', 'r+').write('x'); open(sys.argv[1], 'a').write('x')")
+    runner.run_test(replace(trial(node, time_limit_s=0.01), command=find_command(str(node), [str(starts)])))
     assert starts.read_text() == "x"
 
 
@@ -150,5 +153,5 @@ def test_a_relative_argument_names_each_nodes_own_copy(tmp_path):
 
 
 def test_an_absolute_argument_names_the_original(tmp_path):
-    Case("write(sys.argv[1], 'x')", {"state.txt": ""}).write(tmp_path)
+    Case("write(sys.argv[1], 'x')", {"state.txt": "old"}).write(tmp_path)
     assert f"shared and changed {tmp_path / 'state.txt'}, which" in run("--", tmp_path / "state.txt")[1]

@@ -6,7 +6,7 @@ import json
 import shlex
 from argparse import ArgumentParser, RawDescriptionHelpFormatter
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import closing, contextmanager
+from contextlib import ExitStack, closing, contextmanager
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -21,7 +21,7 @@ from simulator.scenarios.exercises.starter_kit import BUILD, LANGUAGES, PROGRAM,
 from simulator.scenarios.mistake import Mistake
 from simulator.terminal import maelstrom_options as flags
 from simulator.terminal.command import CommandError, TerminalCommand
-from simulator.terminal.maelstrom_files import describe_copied, describe_left_out
+from simulator.terminal.maelstrom_files import describe_left_out, suggest_file_cause
 from simulator.terminal.page import Page
 from simulator.terminal.process import command_line
 from simulator.terminal.progress import Progress
@@ -98,7 +98,7 @@ class Command(TerminalCommand):
 
         self.live, self.addition = LivePage(self), HuntAddition()
         try:
-            with closing(self.live):
+            with ExitStack() as self._cleanup, closing(self.live):
                 code = getattr(self, f"_{options['verb']}")()
                 if options["verb"] in ("test", "again") and not options["json"]:
                     self._write_closing_line(code)
@@ -115,8 +115,11 @@ class Command(TerminalCommand):
 
     def program(self) -> Program:
         """The program that the options name. A first build takes a while, so it shows progress."""
+        from simulator.programs.writable_paths import reserve_new_paths
+
         if not flags.names_module(self.options):
             program = flags.command_of(self.options)
+            self._cleanup.enter_context(reserve_new_paths(program))
             if note := describe_left_out(program):
                 self.say(note)
             return program
@@ -137,7 +140,7 @@ class Command(TerminalCommand):
             recorded = run(prepared, _Bar(self.progress, prepared))
             replayed, results = self.check_and_save(recorded, folder)
         self.report(replayed, results, folder)
-        if validity_of(replayed) is not True and (note := describe_copied(trial.command)):
+        if validity_of(replayed) is not True and (note := suggest_file_cause(trial.command, recorded.tails)):
             self.say(note)
         if self.options["open"]:
             self.live.finish(replayed, folder)
