@@ -6,6 +6,7 @@ import pytest
 
 import distviz
 from simulator.importers.traces import call_graph
+from simulator.importers.traces.redaction import hide_key
 from tests.importers.traces.written import read
 
 SECRET, HOST = "opensesame", "wombat.acmecorp.com"
@@ -45,6 +46,10 @@ def list_endpoints(*spans):
         [span("GET /"), call("GET", peer_service="shop", http_url=f"https://shop/{SECRET}")],
         [span("GET /"), call("SELECT", db_system="mysql", server_address=HOST)],
         [span("GET /"), span("send", "PRODUCER", 2, messaging_system="kafka", net_peer_name=HOST)],
+        [span("GET /"), call("GET wombat17", db_system="redis", net_peer_name="wombat17")],
+        [span("GET /"), call("GET", http_url="http://wombat:8080/")],
+        [span("GET /"), call("GET", server_address="wombat.acmecorp.svc.cluster.local")],
+        [span("GET /", **{f"custom.{SECRET}": "x", f"{SECRET}.retry.count": "2"}) | {"wombat": "x"}],
         [call(f"connect {HOST}:443", 1, server_address=HOST)],
     ],
 )
@@ -69,10 +74,31 @@ def test_routes_stay_readable(request_span, wanted):
 
 
 def test_different_hosts_stay_different_components():
-    hosts = ["payments.acmecorp.com", "eu.acmecorp.com", "us.acmecorp.com", "shop.acmecorp.com", "ledger.prod.svc.cluster.local"]
+    hosts = ["payments.acmecorp.com", "eu.acmecorp.com", "us.acmecorp.com", "shop.acmecorp.com", "billing.prod.svc.cluster.local"]
     calls = [call("GET", number, server_address=host) for number, host in enumerate(hosts, 2)]
     services = [service for service, _name in list_endpoints(span("GET /"), *calls)]
-    assert services == ["external", "external_2", "ledger", "payments", "shop", "shop_2"]
+    assert services == ["billing", "external", "external_2", "payments", "shop", "shop_2"]
+
+
+@pytest.mark.parametrize(
+    ("tags", "wanted"),
+    [
+        ({"net_peer_name": "zebrabox17"}, "external"),
+        ({"net_peer_name": "zebra-search-7"}, "search"),
+        ({"net_peer_name": "search_api"}, "search_api"),
+        ({"peer_service": "ledger"}, "ledger"),
+    ],
+)
+def test_a_single_label_stays_only_if_it_names_a_service_or_is_common(tags, wanted):
+    assert {service for service, _name in list_endpoints(span("GET /"), call("GET", **tags))} == {"shop", wanted}
+
+
+@pytest.mark.parametrize(
+    ("key", "wanted"),
+    [("custom.SECRETKEY", "*.*"), ("app.a1b2c3.retries", "app.*.retries"), ("http.request.resend_count", "http.request.resend_count")],
+)
+def test_an_attribute_key_keeps_only_known_words(key, wanted):
+    assert hide_key(key) == wanted
 
 
 COMPOSE = f"""

@@ -17,7 +17,8 @@ _FAILED = ("error", "otel.status_code", "status.code")
 _STATUS = ("http.status_code", "http.response.status_code")
 _ROUTE = ("http.route", "http.target", "url.path", "http.path", "http.url", "url.full")
 _TEMPLATE = ("url.template", "http.route")
-_NAMED = ("service.peer.name", "peer.service", "server.address", "net.peer.name", "http.url", "url.full", "peer.hostname")
+_SERVICE = ("service.peer.name", "peer.service")
+_NAMED = (*_SERVICE, "server.address", "net.peer.name", "http.url", "url.full", "peer.hostname")
 _SYSTEMS: dict[str, ComponentKind] = {"db.system.name": "store", "db.system": "store", "db.type": "store", "messaging.system": "queue"}
 _QUERIES = {"cassandra.query": "cassandra", "mongodb.command": "mongodb", "sql.query": "database"}
 """Zipkin's instrumentation names no system, but has a tag for each."""
@@ -135,9 +136,9 @@ def _peer(tags: Mapping[str, object]) -> Peer | None:
     system, kind = next(((scalar(tags[name]), kind) for name, kind in _SYSTEMS.items() if tags.get(name)), ("", None))
     if not system and not _QUERIES.keys().isdisjoint(tags):
         system, kind = next(system for name, system in _QUERIES.items() if name in tags), "store"
-    hosts = (_HOST.match(scalar(tags[name])) for name in _NAMED if tags.get(name))
-    name = next((host[1] for host in hosts if host and not _NO_NAME.fullmatch(host[1])), system)
+    hosts = ((_HOST.match(scalar(tags[key])), key not in _SERVICE) for key in _NAMED if tags.get(key))
+    name, is_host = next(((host[1], is_host) for host, is_host in hosts if host and not _NO_NAME.fullmatch(host[1])), (system, False))
     if not name:
         return None
     known = kind_of(system or name)
-    return Peer(storable(name), known if known != "service" else kind or kind_by_name(name))
+    return Peer(storable(name), known if known != "service" else kind or kind_by_name(name), is_host)

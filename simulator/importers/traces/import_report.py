@@ -9,6 +9,7 @@ from simulator.importers.traces.attributes import PURPOSES
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.options import SamplingRate, parse_sampling_rate
 from simulator.importers.traces.reading import Traces
+from simulator.importers.traces.redaction import hide_key
 from simulator.importers.traces.span import Span
 from simulator.importers.traces.traffic import traffic_of
 from simulator.importers.traces.unread import HARMLESS, MAX_NAMES
@@ -40,7 +41,7 @@ def _attributes(traces: Traces, source: str) -> Iterator[Finding]:
         yield Finding("traceState", _SAMPLING[source])
     for name, reason in sorted(inventory.unread.items()):
         if reason != "trace_unused" or not HARMLESS.fullmatch(name):
-            yield Finding(name, "overridden" if reason == "trace_sampling_unread" and source in ("given", "stated") else reason)
+            yield Finding(hide_key(name), "overridden" if reason == "trace_sampling_unread" and source in ("given", "stated") else reason)
     if inventory.is_full:
         yield Finding("…", "trace_many_names", values={"count": MAX_NAMES})
 

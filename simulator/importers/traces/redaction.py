@@ -1,4 +1,4 @@
-"""Keeps host names and the data in URL paths out of a call graph, because scenarios are shared.
+"""Keeps host names, the data in URL paths and unknown attribute keys out of an import, because scenarios are shared.
 
 A secret can look like any word, and a webhook repeats it in every request. So a word stays only if something shows that it is no data.
 """
@@ -12,11 +12,24 @@ from simulator.importers.traces.credentials import is_rpc
 from simulator.importers.traces.span import Peer, Span
 
 _COMMON_WORDS = frozenset((Path(__file__).parent / "common_words.txt").read_text(encoding="utf-8").split())
+_KEY_WORDS = _COMMON_WORDS | frozenset((Path(__file__).parent / "attribute_words.txt").read_text(encoding="utf-8").split())
+_KEY_SEGMENT = re.compile(r"[^._-]+")
 _WORD = re.compile(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])|[^\W\d_]+|\d{3,}")
 _PATH = re.compile(r"(?<!\S)[^\s/]*+/\S*")
 _PARAMETER = re.compile(r"/(?:\{[^/]*\}|<[^/]*>|:[A-Za-z]\w*|\[[^/]*\])(?![^/])")
 _CLUSTER_HOST = re.compile(r"([^.]+)\.[^.]+\.svc(?:\..*)?")
 _NOUNS = {"store": "database", "cache": "cache", "queue": "broker"}
+
+
+def hide_key(key: str) -> str:
+    """An attribute key with * for each segment that is neither a common word nor a term of tracing. Programs put data in keys too."""
+
+    def hide(segment: re.Match[str]) -> str:
+        words = _WORD.findall(segment[0])
+        is_known = segment[0].isalpha() and all(len(word) > 1 and _is_among(word, _KEY_WORDS) for word in words)
+        return segment[0] if is_known else "*"
+
+    return _KEY_SEGMENT.sub(hide, key)
 
 
 class Redaction:
@@ -28,16 +41,16 @@ class Redaction:
         self._words = _COMMON_WORDS | {word.lower() for text in (*self._services, *routes) for word in _WORD.findall(text)}
         self._numbers: dict[str, int] = {}
         peers = dict.fromkeys(span.peer for span in spans if span.peer)
-        hosts = {peer.name: peer for peer in peers if "." in peer.name and peer.name not in self._services}
+        hosts = {peer.name: peer for peer in peers if (peer.is_host or "." in peer.name) and not self._is_public(peer.name)}
         taken = Names(*self._services, *(peer.name for peer in peers))
         self._aliases = {host: taken.new(self._describe(hosts[host])) for host in sorted(hosts)}
 
     def name_peer(self, peer: Peer) -> str:
-        """Its name, unless that is a domain name."""
+        """Its name, unless that is a host name."""
         return self._aliases.get(peer.name, peer.name)
 
     def hide_peer(self, span: Span) -> str:
-        """The span's name, without the domain name of its peer."""
+        """The span's name, without the host name of its peer."""
         return span.operation.replace(span.peer.name, self.name_peer(span.peer)) if span.peer else span.operation
 
     def hide_data(self, endpoint: str) -> str:
@@ -52,17 +65,24 @@ class Redaction:
         return f"{{{self._numbers.setdefault(segment, len(self._numbers) + 1)}}}"
 
     def _is_known(self, word: str) -> bool:
-        lower = word.lower()
-        singulars = [stem for stem in (lower.removesuffix("s"), lower.removesuffix("es")) if len(stem) > 1]
-        return not self._words.isdisjoint([lower, *singulars])
+        return _is_among(word, self._words)
+
+    def _is_public(self, host: str) -> bool:
+        """Whether it is the name of a traced service, or consists of known words, as orders-db does."""
+        return host in self._services or all(map(self._is_known, re.split("[-_]", host)))
 
     def _describe(self, peer: Peer) -> str:
-        """The name of a Kubernetes Service, or else the known words of the host: "payments" for payments.internal.acme.com."""
-        if service := _CLUSTER_HOST.fullmatch(peer.name):
-            return service[1]
-        words = _WORD.findall(peer.name.lower().rpartition(".")[0])
+        """The known words of the host, or of its Kubernetes Service: "payments" for payments.internal.acme.com."""
+        service = _CLUSTER_HOST.fullmatch(peer.name)
+        words = _WORD.findall((service[1] if service else peer.name.rsplit(".", 1)[0]).lower())
         known = [word for word in words if len(word) > 1 and self._is_known(word)]
         return "-".join(dict.fromkeys(known)) or _NOUNS.get(peer.kind, "external")
+
+
+def _is_among(word: str, known: frozenset[str]) -> bool:
+    lower = word.lower()
+    singulars = [stem for stem in (lower.removesuffix("s"), lower.removesuffix("es")) if len(stem) > 1]
+    return not known.isdisjoint([lower, *singulars])
 
 
 def _list_routes(span: Span) -> Iterator[str]:

@@ -8,10 +8,14 @@ SpanKind = Literal["client", "server", "producer", "consumer", "internal"]
 
 
 class Peer(NamedTuple):
-    """The callee of a span as its caller reports it. Databases and queues have no spans of their own."""
+    """The callee of a span as its caller reports it. Databases and queues have no spans of their own.
+
+    is_host: the name comes from an address, and is not that of a service or a system.
+    """
 
     name: str
     kind: ComponentKind
+    is_host: bool = False
 
 
 class Origin(NamedTuple):
