@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from simulator.engine.words import N_
-from simulator.importers.logs.hosts import find_host_column, read_host
+from simulator.importers.logs.hosts import list_host_columns, read_host
 from simulator.importers.logs.layout import column_indices
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.vocabulary import normalized
@@ -101,7 +101,7 @@ def is_backend_and_server(text: str) -> bool:
 
 def _role_columns(mapping: Mapping, columns: list[str]) -> dict[str, int]:
     names = {role: getattr(mapping, role) for role in ROLES} | {"backend": mapping.backend or mapping.server}
-    names["host"] = find_host_column(mapping, columns)
+    names["host"] = next(iter(list_host_columns(mapping, columns)), None)
     return {role: indices[0] for role, name in names.items() if name and (indices := column_indices(name, columns))}
 
 

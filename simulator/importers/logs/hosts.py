@@ -7,7 +7,7 @@ import numpy as np
 
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.unused import is_harmless
-from simulator.importers.logs.vocabulary import is_application_log, plain
+from simulator.importers.logs.vocabulary import plain
 from simulator.scenarios.recordings.columns import Column
 
 _MAX_HOSTS = 10_000
@@ -30,12 +30,21 @@ class Hosts(dict[str, int]):
         return self.setdefault(name, len(self))
 
 
-def find_host_column(mapping: Mapping, columns: Sequence[str]) -> str | None:
-    """The column with the host, or else that with the whole URL. Elsewhere than in a proxy's log, "host" is a machine."""
-    is_proxy = mapping.format in ("nginx", "nginx_json", "pattern", "jsonl") and not is_application_log(columns)
-    names = [name for name in columns if name != mapping.server and not is_harmless(name)]
-    hosts = [name for name in names if _HOST_COLUMN.fullmatch(plain(name)) or (is_proxy and plain(name) == "host")]
-    return next(iter([*hosts, *filter(_URL_COLUMN.search, names)]), None)
+def list_host_columns(mapping: Mapping, columns: Sequence[str]) -> list[str]:
+    """The column that certainly has the requested host, or else those that may: a bare "host", and whole URLs.
+
+    "host" may also be the client or the machine that logged. Unless the mapping says so, it counts: that withholds a verdict at worst.
+    """
+    names = [name for name in columns if name not in (mapping.server, mapping.client) and not is_harmless(name)]
+    certain = [name for name in names if _HOST_COLUMN.fullmatch(plain(name))]
+    return certain[:1] or [*(name for name in names if plain(name) == "host"), *filter(_URL_COLUMN.search, names)]
+
+
+def count_sites(column: str, cells: Sequence[str]) -> int:
+    """The number of different sites in these cells."""
+    sites = Hosts()
+    sites.number(column, cells)
+    return len(sites)
 
 
 def read_host(column: str, cell: str) -> str:

@@ -11,7 +11,7 @@ from simulator.engine.words import N_
 from simulator.importers.logs.cache_hits import CacheHits
 from simulator.importers.logs.failures import Flag, flag_of
 from simulator.importers.logs.formats import MAX_COLUMNS, RECORD, Cutter, as_texts, field_getter, field_names
-from simulator.importers.logs.hosts import find_host_column
+from simulator.importers.logs.hosts import count_sites, list_host_columns
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.messages import Record
 from simulator.importers.logs.open_streams import OpenStreams
@@ -49,7 +49,8 @@ class Survey:
         for at, name in enumerate(parser.columns):
             self._add(name, first[at] if first else (), is_complete=True)
         self.streams = OpenStreams(mapping, parser.columns)
-        self.host = find_host_column(mapping, parser.columns)
+        candidates = list_host_columns(mapping, parser.columns)
+        self.host = max(candidates, key=lambda name: count_sites(name, self.values.get(name, ())), default=None)
         wanted = {*self.flags, *self._followed, *self.streams.content_types, *self.cache.columns, self.host}
         self._at = {name: extract(at) for at, name in enumerate(parser.columns) if name in wanted}
         self._records = extract(RECORD) if self.has_records else None

@@ -95,6 +95,13 @@ def _server_options(group: Group, differ: bool) -> dict[str, float]:
     return {name: value for name, value in options.items() if value != 1 or name == "count"}
 
 
+def is_guessed_strategy(recording: Recording, name: str) -> bool:
+    """Whether this is the strategy that the log's setup has although nobody gave one."""
+    fitted = recording.fitted or Fitted()
+    is_weighted = len({group.weight for group in fitted.groups}) > 1
+    return fitted.strategy_from == "guessed" and _strategy(fitted.strategy or DEFAULT_STRATEGY, is_weighted)["name"] == name
+
+
 def _strategy(name: str, weighted: bool) -> dict[str, JsonValue]:
     """The options for a strategy, in its weighted form if the weights differ."""
     return dict(_WEIGHTED[name]) if weighted and name in _WEIGHTED else {"name": name}

@@ -74,14 +74,28 @@ def test_several_hosts_are_mixed_until_a_condition_lists_those_of_the_pool(colum
     [
         ([{"host": "a.example"}, {"host": "www.a.example"}, {"host": "203.0.113.7"}], False),
         ([{"host": "a.example"}] * 20 + [{"host": "scanner.example"}], False),
-        ([row | {"level": "info"} for row in HOSTS], False),
+        ([row | {"level": "info"} for row in HOSTS], True),
+        ([row | {"http_host": "a.example"} for row in HOSTS], False),
+        ([{"host": "web1", "url": f"https://{row['host']}/"} for row in HOSTS], True),
         ([row | {"upstream_addr": f"10.0.0.{server}:80"} for row in HOSTS for server in (1, 2)], False),
         ([row | {"upstream_addr": f"10.0.0.{server}:80"} for server, row in enumerate(HOSTS)], True),
     ],
-    ids=["aliases", "a rare host", "machines", "shared servers", "separate servers"],
+    ids=["aliases", "a rare host", "sites or machines", "machines beside one site", "one machine", "shared servers", "separate servers"],
 )
 def test_the_log_may_show_that_its_hosts_share_a_pool(kinds, is_mixed):
     assert read(write(kinds)).is_mixed == is_mixed
+
+
+def write_csv():
+    return "time,host,status,duration_ms\n" + "".join(
+        ",".join(str(row[name]) for name in ("time", "host", "status", "duration_ms")) + "\n"
+        for row in map(json.loads, write(HOSTS).splitlines())
+    )
+
+
+def test_the_host_column_of_a_table_counts_unless_it_is_mapped_to_something_else():
+    assert read(write_csv()).is_mixed and read(write_csv(), ["host=b.example"]).rows == 60
+    assert not logs.read(BytesIO(write_csv().encode()), "log", {"client": "host"}).is_mixed
 
 
 def test_the_configuration_may_show_it_too():
@@ -117,3 +131,11 @@ def test_the_wrong_load_gets_no_verdict_anywhere(kinds, wrong_load, tmp_path):
     run = distviz.simulate(scenario)
     assert run.summary["prediction"]["wrong_load"] == wrong_load
     assert [finding.kind for finding in run.report.findings] == ["no_prediction"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("strategy", [None, "power_of_two"])
+def test_a_stress_test_names_a_guessed_strategy(strategy, tmp_path):
+    (tmp_path / "log.jsonl").write_text(write([{}]))
+    report = distviz.stress(distviz.load_scenario(distviz.read_log(tmp_path / "log.jsonl", strategy=strategy)), **QUICK).report
+    assert ("guessed" in report.headline) == any("your strategy" in text for text in report.assumptions) == (strategy is None)

@@ -7,7 +7,7 @@ from simulator.reports.assumptions import conditions
 from simulator.reports.result import Result
 from simulator.reports.sentences import counted, joined
 from simulator.reports.stress.strategies.grid import OWN_ROW, Grid
-from simulator.reports.stress.strategies.names import SERVERS
+from simulator.reports.stress.strategies.names import SERVERS, mention_row
 from simulator.reports.stress.strategies.traffic import name_victims
 from simulator.reports.units import duration, number
 from simulator.scenarios.mistake import Phrase
@@ -52,6 +52,8 @@ def list_assumptions(grid: Grid) -> Iterator[str]:
 def list_setup_assumptions(grid: Grid) -> Iterator[str]:
     """Those that need no cells."""
     details, config = grid.details, grid.config
+    if grid.setup.get("guesses_strategy"):
+        yield Phrase(N_("{strategy} as your strategy, which the log does not state"), strategy=mention_row(grid, OWN_ROW))
     if details["has_default_slo"]:
         yield Phrase(N_("a default SLO, because the scenario has none"))
     if details["load"] != 1:

@@ -29,7 +29,10 @@ MAX_NAMED = 3
 def list_claims(grid: Grid) -> list[str]:
     """Clauses for the headline, the fullest first."""
     own, best, total = len(grid.list_passed(OWN_ROW)), grid.candidates[0], len(grid.tests)
-    values = {"own": mention_row(grid, OWN_ROW), "passed": number(own), "all": number(total), "load": format_load(grid.setup["load"])}
+    name = mention_row(grid, OWN_ROW)
+    if grid.setup.get("guesses_strategy"):
+        name = Phrase(N_("{strategy} (guessed)"), strategy=name)
+    values = {"own": name, "passed": number(own), "all": number(total), "load": format_load(grid.setup["load"])}
     if grid.is_heavy and not grid.list_passed(best):
         templates = [N_("at {load} load, no available strategy meets the SLO even without a fault")]
     elif grid.leader != OWN_ROW:

@@ -10,6 +10,7 @@ from simulator.scenarios.experiments.preparation import examine_log
 from simulator.scenarios.experiments.results import LogFacts
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.questions.wording import significant
+from simulator.scenarios.recordings.logged_setup import is_guessed_strategy
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.stress.request import MAX_SEEDS
 from simulator.scenarios.stress.strategies.cells import CellResult, Runner
@@ -47,6 +48,7 @@ class Setup(TypedDict):
     log: LogFacts | None
     warnings: list[JsonValue]
     gap: NotRequired[LogGap]
+    guesses_strategy: NotRequired[bool]
 
 
 class BetterLoad(TypedDict):
@@ -77,6 +79,8 @@ def run_setup(document: ScenarioDocument, details: Details, runner: Runner, inpu
     setup = Setup(load=calm.load * scale, rate_per_s=measured * scale, victims=victims[: int(SERVERS.most)], log=log, warnings=[])
     if gap := find_log_gap(document, inputs, details["product"]):
         setup["gap"] = gap
+    if not document.proxy and any(is_guessed_strategy(inputs[key], config.strategy.name) for key in document.recordings()):
+        setup["guesses_strategy"] = True
     return setup
 
 
