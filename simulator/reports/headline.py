@@ -8,7 +8,9 @@ from simulator.scenarios.mistake import Phrase
 
 MAX_WORDS = 20
 GUESSED, EXAMPLE_TRAFFIC, AMPLE_LIMITS = N_("guessed values"), N_("example traffic"), N_("unknown limits assumed to be high enough")
+GUESSED_CALLS = N_("calls that the import guessed")
 MARKS = {
+    GUESSED_CALLS: N_("if the guessed calls are right, {claim}"),
     EXAMPLE_TRAFFIC: N_("with example traffic, {claim}"),
     GUESSED: N_("with guessed values, {claim}"),
     AMPLE_LIMITS: N_("with unknown limits, {claim}"),

@@ -94,7 +94,7 @@ def _calibration(calibration: TraceCalibration) -> list[str]:
 
 
 def _row(component: Drawn) -> tuple[str, ...]:
-    uncounted = ["instances"] if get_assumed(component) and hasattr(component, "instances") else []
+    uncounted = ["instances"] if get_assumed(component) in ("instances", "component") and hasattr(component, "instances") else []
     guessed = ", ".join(dict.fromkeys(_GUESSES.get(option, option) for option in (*uncounted, *component.guessed)))
     callees = ", ".join(dict.fromkeys(_callees(component)))
     return component.name, _KINDS.get(component.kind, component.kind), _size(component), guessed, callees

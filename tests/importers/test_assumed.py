@@ -9,6 +9,7 @@ import distviz
 from simulator.importers.traces import call_graph, scenario_of_traces
 from simulator.importers.uploads import scenario_of_file
 from simulator.scenarios.document import parse
+from simulator.systems.architecture.options.wiring import Wiring
 from simulator.systems.architecture.remedies.calls import list_links, name_link
 from simulator.systems.architecture.remedies.draft import apply_remedy
 from tests.importers.traces.traced_application import Application, Run
@@ -33,6 +34,9 @@ spec:
 {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: entrance}, spec: {defaultBackend: {service: {name: shop}}}}
 """
 WEB = {"build": ".", "ports": ["80:80"]}
+PROXY = {"image": "nginx", "ports": ["80:80"], "scale": 2}
+PRIVATE = {"networks": ["back"]}
+BACKENDS = {"orders": {"image": "orders", "scale": 2}, "reports": {"image": "reports"}}
 
 
 def imported(text):
@@ -58,6 +62,17 @@ def test_front_ends_that_share_a_network_do_not_call_each_other(first):
     [
         ({"web": WEB | {"depends_on": ["db"]}, "db": {"image": "postgres"}}, {}),
         ({"web": WEB, "db": {"image": "postgres"}}, {"db": "component"}),
+        ({"proxy": PROXY, **BACKENDS}, {"orders": "calls", "reports": "calls"}),
+        ({"proxy": PROXY | {"depends_on": [*BACKENDS]}, **BACKENDS}, {"orders": "calls", "reports": "calls"}),
+        ({"proxy": PROXY | {"depends_on": ["app"]}, "app": {"build": "."}}, {}),
+        (
+            {
+                "web": WEB | {"depends_on": ["api", "db"]},
+                "api": {"build": ".", "networks": ["n"]},
+                "db": {"image": "postgres", "networks": ["n"]},
+            },
+            {"db": "calls"},
+        ),
         ({"web": {"build": ".", "labels": ["traefik.http.routers.web.rule=Host(`a`)"]}}, {"traefik (external)": "component"}),
     ],
 )
@@ -94,3 +109,46 @@ def test_only_confirmed_components_are_single_points_of_failure():
     ]
     assert "single point" not in results[0].headline
     assert results[1].outcome == "single_point"
+
+
+def confirm(document):
+    return document | {"config": document["config"] | {"parts": [part | {"assumed": ""} for part in document["config"]["parts"]]}}
+
+
+@pytest.mark.parametrize(
+    ("services", "wanted"),
+    [
+        (BACKENDS, [["orders"], ["reports"]]),
+        ({"web1": {"image": "web"}, "web2": {"image": "web"}, "web3": {"image": "other"}}, [["web1", "web2"], ["web3"]]),
+    ],
+)
+def test_only_replicas_share_the_requests_of_a_proxy_without_rules(services, wanted):
+    config = parse(composed(proxy=PROXY, **services)).options
+    wiring = Wiring(config.parts)
+    assert [[forward.target for forward in wiring.forwards("proxy", ask.endpoint)] for ask in config.clients[0].asks] == wanted
+
+
+def test_an_inner_proxy_without_rules_needs_all_its_services():
+    document = composed(web=WEB | {"depends_on": ["proxy"]}, proxy={"image": "nginx", "depends_on": [*BACKENDS]}, **BACKENDS)
+    assert Wiring(parse(document).options.parts).waits_for()["proxy", "get"] == [("orders", "get"), ("reports", "get")]
+
+
+@pytest.mark.slow
+def test_a_stress_test_of_guessed_routes_is_conditional():
+    document = composed(proxy=PROXY, **BACKENDS)
+    guessed, confirmed = (distviz.stress(each, ["one_down"], seeds=2, jobs=1).report for each in (document, confirm(document)))
+    assert guessed.outcome == confirmed.outcome == "single_point"
+    assert "guessed calls" in guessed.headline and "guessed calls" not in confirmed.headline
+    assert [[found.severity for found in each.findings if found.kind == "single_point"] for each in (guessed, confirmed)] == [
+        ["undecided"],
+        ["failure"],
+    ]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("question", [("down", "db"), ("down", "web"), ("recovery",)], ids=" ".join)
+def test_no_answer_is_certain_while_a_call_is_guessed(question):
+    document = composed(web=WEB, db={"image": "postgres"})
+    guessed, confirmed = (distviz.ask(each, *question, jobs=1).report for each in (document, confirm(document)))
+    assert (guessed.outcome, guessed.severity) == ("unknown", "undecided") and "assumptions about db" in guessed.headline
+    assert confirmed.outcome != "unknown"

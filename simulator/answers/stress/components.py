@@ -4,11 +4,11 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from simulator.answers.stress.subjects import Inputs
-from simulator.answers.what_if.doubts import SETTLE_LOAD, range_sentence
+from simulator.answers.what_if.doubts import SETTLE_LOAD, ask_to_confirm, range_sentence
 from simulator.answers.what_if.limits import inferred_assumption, unrecorded_warning
 from simulator.engine.clock import S
 from simulator.engine.words import N_
-from simulator.reports.headline import AMPLE_LIMITS, GUESSED
+from simulator.reports.headline import AMPLE_LIMITS, GUESSED, GUESSED_CALLS
 from simulator.reports.stress.components.summary import Doubts
 from simulator.reports.stress.components.table import describe_components, judge_cells
 from simulator.reports.stress.model import StressResult
@@ -23,6 +23,7 @@ from simulator.scenarios.stress.components.records import ComponentsPlan, Setup,
 from simulator.scenarios.stress.components.trials import build_cell_trial, list_guesses
 from simulator.scenarios.stress.request import StressRequest, read_request
 from simulator.scenarios.stress.tasks import Beat, Limits, Performed, Results, Task, Watched
+from simulator.systems.architecture.options.assumptions import list_unconfirmed
 from simulator.systems.architecture.options.unknown_limits import unknown_limits
 
 
@@ -71,7 +72,9 @@ def collect_doubts(document: ScenarioDocument) -> Doubts:
     """What a verdict on a diagram has to admit about its guessed values and unknown limits."""
     config, unrecorded = get_diagram(document), unrecorded_warning(document)
     guesses, limits = list_guesses(config), unknown_limits(config)
-    marks = [Phrase(mark) for mark, holds in ((GUESSED, unbounded(guesses, limits)), (AMPLE_LIMITS, limits or unrecorded)) if holds]
+    unconfirmed = list_unconfirmed(config.parts)
+    reasons = {GUESSED_CALLS: unconfirmed, GUESSED: unbounded(guesses, limits), AMPLE_LIMITS: limits or unrecorded}
+    marks = [Phrase(mark) for mark, holds in reasons.items() if holds]
     is_traced = bool(limits or (document.calibration and document.calibration.limits_examined))
     may_be_sampled = is_traced and any(option == "arrivals" for _name, option in guesses)
     sampled = Phrase(N_("The traces may be only a sample of the load. {advice}"), advice=Phrase(SETTLE_LOAD)) if may_be_sampled else ""
@@ -80,4 +83,4 @@ def collect_doubts(document: ScenarioDocument) -> Doubts:
         results = {variant: Result(text=claim, kind=str(variant) if differ else "", value=0) for variant, claim in claims.items()}
         return range_sentence(guesses, results, limits) if guesses or limits else ""
 
-    return Doubts(marks, describe_range, unrecorded or sampled)
+    return Doubts(marks, describe_range, unrecorded or sampled or (ask_to_confirm(unconfirmed) if unconfirmed else ""))

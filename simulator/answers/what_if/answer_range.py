@@ -49,7 +49,18 @@ class Conclusion(NamedTuple):
 
 
 def conclusion(question: Question, doubts: Doubts, answers: Answers) -> Conclusion:
-    """A positive answer stands only if its load is known, all variants agree with it, and it holds with 5 % more service time."""
+    """A positive answer stands only if its load is known, all variants agree with it, and it holds with 5 % more service time.
+
+    No answer stands on calls that an import made up.
+    """
+    found = _with_known_structure(question, doubts, answers)
+    if not doubts.unconfirmed or found.outcome in (doubt.PENDING, doubt.UNKNOWN):
+        return found
+    unknown = _undecided(doubt.UNKNOWN, found.claim, found.result["value"], Phrase(doubt.CANNOT_TELL))
+    return unknown._replace(assumed=found.assumed, closing=found.closing)
+
+
+def _with_known_structure(question: Question, doubts: Doubts, answers: Answers) -> Conclusion:
     found = _at_drawn_load(question, doubts, answers)
     if not doubts.may_be_sampled or _is_negative(answers[AS_DRAWN]) or found.outcome in (doubt.PENDING, doubt.UNKNOWN):
         return found
@@ -160,6 +171,8 @@ def _either(names: list[str]) -> str:
 
 def settling_note(question: Question, config: Config, doubts: Doubts, answers: Answers, found: Conclusion) -> Phrase | None:
     """What would settle an answer, or a part of it, that an unknown load or the unknown limits leave open."""
+    if doubts.unconfirmed and found.outcome != doubt.PENDING:
+        return doubt.ask_to_confirm(doubts.unconfirmed)
     is_reassuring = any(note.template == what_if.ONE_DOWN[True] for note in answers[AS_DRAWN]["notes"])
     if doubts.may_be_sampled and found.outcome != doubt.PENDING and (found.outcome == doubt.UNKNOWN or is_reassuring):
         return Phrase(doubt.SETTLE_LOAD)
@@ -220,7 +233,7 @@ def notes(doubts: Doubts, answers: Answers, found: Conclusion) -> Iterator[str]:
         return
     if found.outcome == doubt.RANGE and answer["result"]["kind"] == "load":
         yield from _capacity_notes(doubts, answers)
-    is_unchecked = doubts.is_unrecorded or doubts.may_be_sampled
+    is_unchecked = doubts.is_unrecorded or doubts.may_be_sampled or bool(doubts.unconfirmed)
     for note in answer["notes"]:
         template = note.template
         is_open = template in REASSURING and (is_unchecked or any(note not in other["notes"] for other in answers.values()))

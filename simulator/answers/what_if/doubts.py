@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from simulator.answers.what_if.limits import grouped, is_unrecorded, limit_name
+from simulator.answers.what_if.limits import grouped, is_unrecorded, limit_name, name_some
 from simulator.engine.words import N_
 from simulator.reports.assumptions import AMPLE_LIMITS
 from simulator.reports.sentences import clause_of, joined, listed
@@ -15,6 +15,7 @@ from simulator.scenarios.questions.answers import Result
 from simulator.scenarios.questions.guesses import AS_DRAWN, BETTER, KINDS, WORSE, Guess, unbounded
 from simulator.scenarios.questions.plan import Question
 from simulator.scenarios.questions.trials import get_diagram
+from simulator.systems.architecture.options.assumptions import list_unconfirmed
 from simulator.systems.architecture.options.unknown_limits import Limit, by_option, unknown_limits
 
 GUESSES = {
@@ -59,6 +60,8 @@ class Doubts(NamedTuple):
     is_unrecorded: bool
     may_be_sampled: bool = False
     """Its load is that of traces whose sampling rate is unknown. The real one may be many times what any variant tries."""
+    unconfirmed: Sequence[str] = ()
+    """The components that an import made up, or whose calls it did. No variant tries another structure."""
 
     @property
     def assumed(self) -> list[str]:
@@ -78,12 +81,29 @@ def doubts_of(document: ScenarioDocument, question: Question, of_connections: bo
     guesses, limits = plan.guesses_of(document, question, of_connections), plan.limits_of(document, question, of_connections)
     variants = plan.variants(document, question, of_connections) if guesses or limits else []
     is_traced = bool(unknown_limits(get_diagram(document)) or (document.calibration and document.calibration.limits_examined))
-    return Doubts(guesses, limits, variants, is_unrecorded(document), is_traced and any(option == "arrivals" for _name, option in guesses))
+    may_be_sampled = is_traced and any(option == "arrivals" for _name, option in guesses)
+    unconfirmed = list_unconfirmed(get_diagram(document).parts, question["component"])
+    return Doubts(guesses, limits, variants, is_unrecorded(document), may_be_sampled, unconfirmed)
 
 
 def if_unsampled(headline: Phrase) -> Phrase:
     """The headline of a positive answer whose traces may be a sample."""
     return Phrase(N_("If the traces hold every request, then {claim}."), claim=clause_of(headline))
+
+
+def if_confirmed(headline: Phrase, unconfirmed: Sequence[str]) -> Phrase:
+    """The headline of any answer, as a condition if it may rest on what an import made up."""
+    template = N_("If the import's assumptions about {names} hold, then {claim}.")
+    return Phrase(template, names=name_some(unconfirmed), claim=clause_of(headline)) if unconfirmed else headline
+
+
+def ask_to_confirm(unconfirmed: Sequence[str]) -> Phrase:
+    """What would settle such an answer."""
+    template = N_(
+        "The import guessed calls or routes to {names}. To settle it, correct them in the diagram, "
+        "then confirm each component in the inspector or empty its option assumed."
+    )
+    return Phrase(template, names=name_some(unconfirmed))
 
 
 def agree(first: Result, second: Result) -> bool:

@@ -25,11 +25,12 @@ def limit_name(limit: Limit) -> Phrase:
 
 def grouped(names: Mapping[str, Sequence[str]]) -> Phrase:
     """Each template with its first few names, one after the other."""
-    groups = [Phrase(template, names=_some(members)) for template, members in names.items()]
+    groups = [Phrase(template, names=name_some(members)) for template, members in names.items()]
     return reduce(lambda first, second: Phrase(N_("{first}; {second}"), first=first, second=second), groups)
 
 
-def _some(names: Sequence[str]) -> str:
+def name_some(names: Sequence[str]) -> str:
+    """The first few, and the number of the others."""
     more = Phrase(N_("{count} more"), count=len(names) - MAX_NAMED)
     return listed([*names[:MAX_NAMED], more] if names[MAX_NAMED:] else names)
 
@@ -51,4 +52,4 @@ def inferred_assumption(config: Config) -> Phrase | None:
     names = [
         Phrase(N_("{limit} ({value})"), limit=limit_name(limit), value=number(limit.value)) for limit in traced.inferred_limits(config)
     ]
-    return Phrase(N_("limits inferred from queueing in the traces: {limits}"), limits=_some(names)) if names else None
+    return Phrase(N_("limits inferred from queueing in the traces: {limits}"), limits=name_some(names)) if names else None

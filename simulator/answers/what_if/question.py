@@ -7,7 +7,7 @@ from simulator.answers.what_if import answer_range, recovery
 from simulator.answers.what_if.answer_range import SEVERITIES as SEVERITIES
 from simulator.answers.what_if.doubts import AGREEMENT as AGREEMENT
 from simulator.answers.what_if.doubts import GUESSES as GUESSES
-from simulator.answers.what_if.doubts import Doubts, doubts_of, if_unsampled
+from simulator.answers.what_if.doubts import Doubts, doubts_of, if_confirmed, if_unsampled
 from simulator.answers.what_if.doubts import range_sentence as range_sentence
 from simulator.answers.what_if.limits import MAX_NAMED as MAX_NAMED
 from simulator.answers.what_if.limits import inferred_assumption, unrecorded_warning
@@ -82,8 +82,8 @@ def final_answer(document: ScenarioDocument, question: Question, found: Results)
     doubts, answers = _doubts_and_answers(document, question, found)
     answer, concluded = answers[AS_DRAWN], answer_range.conclusion(question, doubts, answers)
     settling = answer_range.settling_note(question, get_diagram(document), doubts, answers, concluded)
-    claim = headline(_assumed(document, question, answer, concluded), concluded.claim)
-    is_bounded = doubts.may_be_sampled or bool(unknown_limits(get_diagram(document)))
+    claim = if_confirmed(headline(_assumed(document, question, answer, concluded), concluded.claim), doubts.unconfirmed)
+    is_bounded = doubts.may_be_sampled or bool(doubts.unconfirmed or unknown_limits(get_diagram(document)))
     return FinalAnswer(
         sentence=joined(concluded.opening, if_unsampled(claim) if concluded.needs_all_traces else claim, concluded.closing),
         tone=TONES[concluded.severity],

@@ -127,6 +127,9 @@ class RecoveryMap:
         return self._unless_marginal(verdict, verdict.state, verdict.severity, text)
 
     def _unless_marginal(self, verdict: Verdict, outcome: str, severity: Severity, text: Phrase) -> tuple[str, Severity, str]:
+        if self.doubts.unconfirmed:
+            text = doubt.if_confirmed(text, self.doubts.unconfirmed)
+            return doubt.UNKNOWN, Severity.UNDECIDED, joined(Phrase(doubt.CANNOT_TELL), text, self._if_slower(verdict))
         if self.doubts.may_be_sampled and severity is not Severity.FAILURE:
             return doubt.UNKNOWN, Severity.UNDECIDED, joined(Phrase(doubt.CANNOT_TELL), doubt.if_unsampled(text), self._if_slower(verdict))
         if closing := self._if_slower(verdict):
@@ -142,7 +145,9 @@ class RecoveryMap:
 
     def _settling(self, outcome: str) -> Iterator[ReportFinding]:
         is_range = outcome == doubt.MARGINAL and not doubt.all_agree(self.results)
-        if self.doubts.may_be_sampled and outcome == doubt.UNKNOWN:
+        if self.doubts.unconfirmed:
+            yield _finding("settle", Severity.UNDECIDED, doubt.ask_to_confirm(self.doubts.unconfirmed))
+        elif self.doubts.may_be_sampled and outcome == doubt.UNKNOWN:
             yield _finding("settle", Severity.UNDECIDED, Phrase(doubt.SETTLE_LOAD))
         elif self._bounded and (is_range or outcome in (doubt.RANGE, doubt.UNKNOWN)):
             row = get_lifted_row(self._found, Task(plan.LIFTED, self._own))

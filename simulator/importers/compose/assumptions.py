@@ -1,5 +1,7 @@
 """Finds what a diagram has although its file does not, so that no stress test or fix rests on it."""
 
+from collections.abc import Iterator
+
 from simulator.importers.compose.composition import Composition
 from simulator.importers.compose.topology import Topology
 from simulator.systems.architecture.options.assumptions import Assumed
@@ -17,13 +19,26 @@ def list_guessed_calls(composition: Composition, topology: Topology) -> list[tup
 
 def find_assumed(composition: Composition, topology: Topology) -> dict[str, Assumed]:
     """The option `assumed` of the components that need one."""
+    guessed, reached = list_guessed_calls(composition, topology), topology.reachable(topology.entries)
     # A proxy exists to forward requests, so only its rules are a guess.
-    guessed = [call for call in list_guessed_calls(composition, topology) if topology.components[call[0]].kind != "proxy"]
-    unproven = topology.reachable(topology.entries) - topology.reachable(topology.entries, without=guessed)
+    of_services = [call for call in guessed if topology.components[call[0]].kind != "proxy"]
+    unproven = reached - topology.reachable(topology.entries, without=of_services)
+    called = {target for source, target in (*guessed, *_list_guessed_routes(topology)) if source in reached}
     found: dict[str, Assumed] = {}
     for name, component in topology.components.items():
-        if name in unproven or (component.is_implied and component.kind == "proxy"):
+        is_uncounted = component.is_implied or "instances" in component.guessed
+        if name in unproven or (component.is_implied and component.kind == "proxy") or (is_uncounted and name in called):
             found[name] = "component"
-        elif component.is_implied or "instances" in component.guessed:
+        elif name in called:
+            found[name] = "calls"
+        elif is_uncounted:
             found[name] = "instances"
     return found
+
+
+def _list_guessed_routes(topology: Topology) -> Iterator[tuple[str, str]]:
+    """Those of the proxies and queues that have several targets, but no rules in the file."""
+    for name, component in topology.components.items():
+        targets = topology.callees[name]
+        if component.kind in ("proxy", "queue") and not component.routes and len(targets) > 1:
+            yield from ((name, target) for target in targets)

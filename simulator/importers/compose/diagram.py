@@ -24,9 +24,10 @@ from simulator.systems.architecture.options.route_options import MAX_ROUTES
 __all__ = ["CORES", "HIT_SHARE", "RATE_PER_S", "WORK_MS", "Diagram"]
 
 WORK_MS = {"service": 5.0, "proxy": 0.1, "cache": 0.1, "store": 1.0, "queue": 0.1}
+"""Default service times."""
+
 _NEGLIGIBLE_MS = 0.0001
 """For a load balancer that only stands for routing rules. Nothing is known of its capacity, so it must never be the bottleneck."""
-"""Default service times."""
 
 RATE_PER_S = 20.0
 """The default total request rate. It is lowered if a component would be more than half busy."""
@@ -102,10 +103,24 @@ class Diagram:
         if topology.components[name].kind not in ("proxy", "queue") or any(topology.components[to].kind not in allowed for to in targets):
             return []
         stated = [route for route in topology.components[name].routes if route.target in targets]
-        routes = stated or [Route(target) for target in targets]
+        routes = stated or self._guess_routes(name)
         if len(routes) > MAX_ROUTES:
             routes = [Route(target, "", count) for target, count in Counter(route.target for route in routes).items()]
         return routes if len(routes) <= MAX_ROUTES else []
+
+    def _guess_routes(self, name: str) -> list[Route]:
+        """Routes with the same path fail over to each other, so each service behind a proxy gets its own.
+
+        Only clients choose among paths. A proxy behind another component therefore gets no routes, and calls all its services.
+        """
+        topology, targets = self.topology, self.topology.callees[name]
+        services = {target: _identify_service(topology.components[target]) for target in targets}
+        if topology.components[name].kind == "queue" or topology.is_database_proxy(name) or len(set(services.values())) < 2:
+            return [Route(target) for target in targets]
+        if topology.callers(name) or len(targets) > MAX_ROUTES:
+            return []
+        paths: dict[tuple[str, str], str] = {}
+        return [Route(target, paths.setdefault(services[target], self.names[target])) for target in targets]
 
     def _paths(self, name: str) -> list[str]:
         paths = list(dict.fromkeys(route.path for route in self.routes.get(name, ())))
@@ -199,3 +214,8 @@ class Diagram:
             options["memory_mb"] = min(max(1, component.memory_bytes >> 20), _MAX_MEMORY_MB)
         options |= {**self._policies(component), "endpoints": [{"name": "put" if is_broker else "get", "steps": sequential(steps)}]}
         return "service", options, ["endpoints", "call_mb"] if "memory_mb" in options else ["endpoints"]
+
+
+def _identify_service(component: Component) -> tuple[str, str]:
+    """The same for replicas that are written out, such as web1 and web2 with one image."""
+    return component.name.rstrip("0123456789"), component.image

@@ -7,6 +7,7 @@ from simulator.engine.findings import Count, Duration, Findings, FinishedRun, Ob
 from simulator.engine.words import N_
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.mechanisms import observe_mechanisms
+from simulator.systems.architecture.options.assumptions import list_unconfirmed
 from simulator.systems.architecture.options.links import Link
 from simulator.systems.architecture.options.unknown_limits import GROUPS, UNRECORDED, has_unrecorded_limits, unknown_limits
 from simulator.systems.architecture.results.result_types import read_summary
@@ -48,7 +49,9 @@ def observe_default_timeout(run: FinishedRun[Config]) -> Iterator[Observation]:
 
 
 def find_conditions(run: FinishedRun[Config]) -> Iterator[Text]:
-    """Limits that an earlier release did not look for."""
+    """Calls that an import made up, and limits that an earlier release did not look for."""
+    if list_unconfirmed(run.options.parts):
+        yield Text(N_("calls that the import guessed"))
     if _has_unrecorded_limits(run):
         yield Text(N_("unknown limits assumed to be high enough"))
 

@@ -157,5 +157,7 @@ def _describe_recovery(cell: Judged) -> str:
 def _describe_doubt(cell: Judged) -> str:
     if not cell.is_uncertain:
         return ""
+    if cell.row.get("assumed") == "calls":
+        return Phrase(N_("This verdict depends on calls or routes that the import guessed."))
     results = [Phrase(VARIANTS[variant], result=summarise(other)) for variant, other in cell.variants.items()]
     return joined(Phrase(N_("This verdict depends on guessed values or unknown limits.")), *results)

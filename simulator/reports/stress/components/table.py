@@ -47,6 +47,9 @@ DETAILS = {
 }
 RECOVERED = N_("Recovery counts from the end of the disturbance until queues are normal and goodput stays above {share} of normal.")
 
+_UNCOUNTED = ("instances", "component")
+"""The values of `assumed` that leave the number of instances open."""
+
 
 def describe_components(
     document: ScenarioDocument, plan: ComponentsPlan, results: Results, doubts: Doubts, assumed: Sequence[str]
@@ -134,7 +137,7 @@ def _conclude(
 ) -> StressResult:
     cells = list(judged.values())
     healthy = next((cell for cell in cells if cell.test["key"] == NO_FAULT), None) or _judge_healthy(details, setup)
-    summary = sum_up(healthy, cells, doubts, [row["name"] for row in details["rows"] if row.get("assumed")])
+    summary = sum_up(healthy, cells, doubts, [row["name"] for row in details["rows"] if row.get("assumed") in _UNCOUNTED])
     assumptions = [*doubts.marks, *assumed, *([Phrase(N_("a varying load replaced by its mean"))] if setup["rates"] else [])]
     report = Report(
         "experiment",
@@ -174,7 +177,7 @@ def _describe_row(details: Details, setup: Setup | None, row: int, judged: Mappi
             cells.append(describe_omitted(planned, test, drawn is not None and planned["name"] in drawn["idle"]))
     instances = drawn["instances"].get(planned["name"], 0) if drawn else planned["instances"]
     note = counted(instances, (N_("{count} instance"), N_("{count} instances"))) if instances else ""
-    if planned.get("assumed"):
+    if planned.get("assumed") in _UNCOUNTED:
         note = Phrase(N_("assumed by the import") if planned["assumed"] == "component" else N_("number of instances unknown"))
     if drawn and planned["name"] in drawn["idle"]:
         note = Phrase(N_("receives no calls"))

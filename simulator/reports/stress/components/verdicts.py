@@ -122,6 +122,8 @@ class Judged:
     @property
     def is_uncertain(self) -> bool:
         """Whether other guesses change the verdict. A variant that fails even without a fault says nothing about the kind of failure."""
+        if self.row.get("assumed") == "calls":  # other routes could spare it, or make it indispensable
+            return True
         return any(
             other.passes != self.passes or (other.is_healthy and self.is_healthy and other.named != self.named)
             for other in self.variants.values()

@@ -59,12 +59,15 @@ export function OriginNote({ found: { origin, value: least }, value, title, keep
 /** What the import made up about a component, if anything. `confirm()` makes it the user's own. */
 export function Assumed({ component: { assumed, kind }, confirm }) {
   if (!assumed) return null;
+  const notes = {
+    instances: t("The number of instances is unknown, so no test crashes one and no fix adds any."),
+    calls: t("The import guessed calls or routes to it, so results are conditional."),
+    component: t("Assumed by the import, so stress tests and fixes leave it out."),
+  };
   const note =
     kind === "clients"
       ? t("Assumed by the import. They may be browsers, so fixes leave them alone.")
-      : assumed === "instances"
-        ? t("The number of instances is unknown, so no test crashes one and no fix adds any.")
-        : t("Assumed by the import, so stress tests and fixes leave it out.");
+      : notes[assumed];
   return html`<p class="origin">
     <i aria-hidden="true">${SYMBOLS.unknown}</i>
     <span>
