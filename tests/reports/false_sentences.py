@@ -297,6 +297,7 @@ COMPARISONS = {
         "<0> has an outage that does not end",
         "Trade-off: <0> has 0 unprocessed messages, but <1> has 0 unprocessed messages",
         "Trade-off: <0> has 0 unprocessed messages instead of 0, but 0 unprocessed messages",
+        "Trade-off: <0> has 0 unprocessed messages, against 0 for <1>, but 0 unprocessed messages",
         "There is a trade-off between <0,1>",
         "Both are about the same: a p99 latency of 1 ms",
         "<0> violates an invariant, unlike <1>",
