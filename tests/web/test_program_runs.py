@@ -84,6 +84,14 @@ def test_an_export_is_imported_by_another_user_with_the_same_digest(visitor, imp
 
 
 @pytest.mark.proof
+def test_a_shared_run_is_exported_with_its_digest_and_its_recording(visitor, imported, client_of, person):
+    run = imported(visitor)
+    Run.objects.filter(pk=run.pk).update(visibility="unlisted")
+    other = client_of(person("other"))
+    document = json.loads(downloaded(other, f"/api/runs/{run.pk}/document.json"))
+    assert document["digest"] == imported(other, document).digest == run.digest
+
+
 def test_every_page_and_export_works_or_refuses_in_a_sentence(visitor, imported, boss):
     run = imported(visitor, "stale_read")
     assert visitor.patch(f"/api/runs/{run.pk}/", {"visibility": "unlisted"}, content_type="application/json").status_code == 200

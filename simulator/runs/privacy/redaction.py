@@ -20,6 +20,7 @@ from simulator.runs.challenges.secret import hides_bug
 from simulator.runs.models import Recording, Run, Scenario
 from simulator.runs.owners.owned import Owned
 from simulator.runs.privacy.private_sources import named_endpoints, private_recordings, recording_keys, recordings_of, server_hashes
+from simulator.runs.program_runs.storage import is_recorded
 
 Value = TypeVar("Value")
 
@@ -122,6 +123,8 @@ def hidden_names(item: Owned, who: Who) -> list[str]:
 
 def _is_orphaned(item: Owned, who: Who) -> bool:
     """Whether `item` belongs to another user and its recording was deleted. Deletion must not reveal private data."""
+    if isinstance(item, Run) and is_recorded(item):  # a program's recording is part of its run, and no log
+        return False
     return not (recordings_of(item) or who.made(item) or getattr(item, "builtin", False)) and bool(recording_keys(item))
 
 
