@@ -69,6 +69,8 @@ def lasting_columns(table: str, row: dict, reloaded: set[int]) -> dict:
         return {}
     if row.get("builtin"):
         return {"key": row["key"]}
+    if table == "runs_workitem":  # rows of My work that only shared a title come apart: see test_my_work.py
+        row = {column: value for column, value in row.items() if column not in ("row", "category")}
     return {column: value for column, value in row.items() if not (column == "scenario_id" and value in reloaded)}
 
 
