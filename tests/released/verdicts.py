@@ -28,7 +28,7 @@ def _describe(report: dict, kinds: set[str]) -> dict:
     for finding in (finding for finding in report["findings"] if finding["kind"] in kinds):
         findings.setdefault(finding["kind"], finding | {"chart": None} if report["kind"] == "run" else dict.fromkeys(finding))
     tables = {table["key"]: _by_keys(table) for table in report["tables"]}
-    return report | dict.fromkeys(("severity", "outcome", "assumptions")) | {"findings": findings, "tables": tables}
+    return report | dict.fromkeys(("severity", "outcome", "assumptions", "conditions")) | {"findings": findings, "tables": tables}
 
 
 def _by_keys(table: dict) -> dict:
