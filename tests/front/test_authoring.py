@@ -1,4 +1,4 @@
-"""The admin form round-trips scenarios and warns when a story was written for a different setup."""
+"""The admin form round-trips scenarios and leaves out texts that were written for a different setup."""
 
 import json
 
@@ -18,7 +18,7 @@ def run(page, site):
     return lambda body, given: page.evaluate(
         f"""async (text) => {{
         const {{ toForm, toDocument }} = await import("/static/distviz/authoring/scenario.js");
-        const {{ StoryWarning, withNewBeat }} = await import("/static/distviz/authoring/beats.js");
+        const {{ withNewBeat }} = await import("/static/distviz/authoring/beats.js");
         const given = JSON.parse(text);
         {body}
     }}""",
@@ -40,19 +40,24 @@ def test_builtin_scenarios_round_trip_through_the_form(run):
         assert all(back.told(language) == document.told(language) for language in ("en", "zh-hans")), key
 
 
-def test_new_beat_takes_over_button_and_setup_change_lists_stale_beats(run):
+def test_new_beat_takes_over_button(run):
     document = builtin()["raft-isolated-leader"]
-    turns, unchanged, changed = run(
-        """
-        const base = toForm(...given);
-        const warning = (now) => StoryWarning({ form: { document: { value: now }, base: { value: base } } })?.props.children ?? null;
-        const beats = base.beats.map((beat, index) => (index === 1 ? { ...beat, text: { en: "Mine", "zh-hans": "" } } : beat));
-        return [withNewBeat(base.beats.slice(-2), 60).map(({ turn }) => Boolean(turn)), warning({ ...base, title: "Mine" }),
-                warning({ ...base, beats, config: { ...base.config, servers: 7 } })];""",
-        [document.document(), schema_of(document)],
-    )
-    assert turns == [False, False, True] and unchanged is None
-    assert changed.endswith("may no longer be accurate: 1, 3, 4, 5.")
+    body = "return withNewBeat(toForm(...given).beats.slice(-2), 60).map(({ turn }) => Boolean(turn));"
+    assert run(body, [document.document(), schema_of(document)]) == [False, False, True]
+
+
+def test_a_copy_with_another_setup_has_only_its_edited_beats_unless_the_rest_is_kept(run):
+    document = builtin()["raft-isolated-leader"]
+    body = """const { toSaved } = await import("/static/distviz/authoring/copied_texts.js");
+        const original = toForm(...given);
+        const copy = { ...original, seed: 77 };
+        const beats = copy.beats.with(1, { ...copy.beats[1], text: { ...copy.beats[1].text, en: "Mine" } });
+        const save = (each, value) => JSON.stringify(toDocument(toSaved(each, { original, isKept: { value } })));
+        return [save(original, false), save(copy, true), save(copy, false), save({ ...copy, beats }, false)];"""
+    unchanged, kept, dropped, edited = (parse(text).document() for text in run(body, [document.document(), schema_of(document)]))
+    assert unchanged["beats"] == kept["beats"] == document.document()["beats"]
+    assert not dropped.get("beats")
+    assert [beat["text"] for beat in edited["beats"]] == ["Mine"]
 
 
 def test_a_copy_with_another_setup_keeps_only_the_texts_that_were_edited(run):

@@ -1,4 +1,4 @@
-"""Nothing that the admin's form shows is lost by copying, editing, duplicating, restoring or importing a scenario."""
+"""A story that its author keeps is not lost by copying, editing, duplicating, restoring or importing a scenario."""
 
 import json
 
@@ -11,7 +11,6 @@ from simulator.scenarios.library import builtin
 from tests.web.test_admin import act, upload
 
 pytestmark = pytest.mark.django_db
-WARNING = "written for a different setup"
 
 
 def save(boss, url, document, **more):
@@ -21,8 +20,7 @@ def save(boss, url, document, **more):
 
 def stored(key="mine"):
     """The stored document, as pages and runs read it."""
-    found = service.parsed(Scenario.objects.get(key=key)).document()
-    return {name: value for name, value in found.items() if name != "keep_beats"}
+    return service.parsed(Scenario.objects.get(key=key)).document()
 
 
 @pytest.mark.proof
@@ -31,12 +29,13 @@ def test_document_survives_every_admin_operation(boss, key, option):
     original = builtin()[key].document()
     service.save_scenario(original, Who(boss.user), "original")
     copy = original | {"title": {"en": "Mine", "zh-hans": "我的"}, "config": original["config"] | option, "seed": 77}
-    assert copy["beats"] and WARNING in save(boss, "/admin/runs/scenario/add/?from=original", copy)
-    assert stored() == copy
+    copy["keep_beats"] = True
+    save(boss, "/admin/runs/scenario/add/?from=original", copy)
+    assert copy["beats"] and stored() == copy
     row = Scenario.objects.get(key="mine")
     url = f"/admin/runs/scenario/{row.pk}/"
-    assert WARNING not in save(boss, f"{url}change/", row.document | {"text": "Other words"})
-    assert WARNING in save(boss, f"{url}change/", copy | {"seed": 78})
+    save(boss, f"{url}change/", row.document | {"text": "Other words"})
+    save(boss, f"{url}change/", copy | {"seed": 78})
     assert stored() == copy | {"seed": 78}
     boss.post(f"{url}history/", {"version": row.versions.last().pk})
     assert stored() == copy
@@ -48,11 +47,22 @@ def test_document_survives_every_admin_operation(boss, key, option):
     assert Run.objects.get().document["beats"] == copy["beats"]
 
 
+def test_a_built_in_story_is_left_out_of_another_setup(boss):
+    save(boss, "/admin/runs/scenario/add/", builtin()["calm"].document() | {"seed": 77})
+    assert not stored().get("beats")
+
+
+def test_the_form_knows_the_source_of_a_story_that_was_copied_outside_the_admin(boss):
+    original = builtin()["calm"].document()
+    Scenario.objects.update_or_create({"document": original, "builtin": True}, key="calm")
+    row = service.save_scenario(original | {"title": "Mine"}, Who(boss.user))
+    assert boss.get(f"/admin/runs/scenario/{row.pk}/change/").context["page_data"]["origin"]["document"] == original
+
+
 def test_reordered_actions_count_as_the_same_setup(boss):
-    original = builtin()["raft-isolated-leader"].document()
-    original["actions"] = [{"at_ns": at_ns, "kind": "crash", "target": f"server-{at_ns}", "params": {}} for at_ns in (2, 1)]
-    save(boss, "/admin/runs/scenario/add/", original, key="original")
-    assert WARNING not in save(boss, "/admin/runs/scenario/add/?from=original", original | {"actions": original["actions"][::-1]})
+    documents = (each.document() for each in builtin().values() if each.beats)
+    original = next(each for each in documents if len({action["at_ns"] for action in each["actions"]}) == len(each["actions"]) > 1)
+    save(boss, "/admin/runs/scenario/add/", original | {"actions": original["actions"][::-1]})
     assert stored()["beats"] == original["beats"]
 
 
@@ -60,6 +70,6 @@ def test_reordered_actions_count_as_the_same_setup(boss):
 def test_out_of_range_beat_is_an_error_and_stays_in_the_form(boss):
     original = builtin()["raft-isolated-leader"].document()
     last = original["beats"][-1]
-    page = save(boss, "/admin/runs/scenario/add/", original | {"duration_s": last["at_ns"] / 1e9, "actions": []})
+    page = save(boss, "/admin/runs/scenario/add/", original | {"duration_s": last["at_ns"] / 1e9, "actions": [], "keep_beats": True})
     assert f"beats.{len(original['beats']) - 1}.at_ns must be within the run" in page
     assert not Scenario.objects.exists() and str(last["at_ns"]) in page

@@ -17,7 +17,7 @@ from django.utils.translation import gettext_lazy as __
 from simulator.runs import Mistake, service
 from simulator.runs.gallery import search, versions
 from simulator.runs.models import Comparison, Experiment, Hunt, Recording, Run, Scenario
-from simulator.web.admin import accounts, challenges, courses, editor, home_page, revisions, story, version_history, work_actions  # noqa: F401  accounts register themselves
+from simulator.web.admin import accounts, challenges, courses, editor, home_page, revisions, version_history, work_actions  # noqa: F401  accounts register themselves
 from simulator.web.admin.admin_import import documents
 from simulator.web.admin.lists import ByMaker, BySystem, maker, system_of, titled
 from simulator.rendering.slo_text import format_slo
@@ -39,7 +39,7 @@ class DocumentField(CharField):
     def clean(self, value):
         """The document with every default spelled out."""
         try:
-            return service.parsed_scenario(story.with_story(json.loads(super().clean(value)))).document()
+            return service.parsed_scenario(json.loads(super().clean(value))).document()
         except (ValueError, RecursionError) as trouble:
             raise ValidationError(trouble.say(_) if isinstance(trouble, Mistake) else _("This is not valid JSON.")) from trouble
 
@@ -131,7 +131,6 @@ class ScenarioAdmin(revisions.RevisionAdmin):
         before = Scenario.objects.get(pk=scenario.pk).document if change else scenario.document
         super().save_model(request, scenario, form, change)
         versions.record_change(scenario, before, who_of(request))
-        story.warn_of_story(request, scenario.document, scenario.origin.document if scenario.origin and not change else before)
 
     def get_changeform_initial_data(self, request):
         """A new Scenario begins as the address says."""
@@ -186,7 +185,7 @@ class ScenarioAdmin(revisions.RevisionAdmin):
     def duplicate(self, request, queryset):
         """A private copy of each, of one's own."""
         for scenario in queryset:
-            copy = service.save_scenario(story.with_story(editor.build_copy(scenario)), who_of(request), origin=scenario)
+            copy = service.save_scenario(editor.build_copy(scenario), who_of(request), origin=scenario)
             self.message_user(request, _("{key} is a copy of {original}.").format(key=copy.key, original=scenario.key))
         return redirect("admin:runs_scenario_change", copy.pk) if len(queryset) == 1 else None
 

@@ -61,7 +61,7 @@ def context(request: HttpRequest, scenario: Scenario | None, form: BaseForm, edi
             system=system,
             card=card,
             editable=editable,
-            origin=_origin(origin),
+            origin=_origin(origin or _find_by_story(scenario)),
             recordings=[shown.recording(row, who) for row in access.visible(who, Recording.objects.defer("arrays"))],
             lanes=proposed(document, system) if document and system else [],
         ),
@@ -127,6 +127,15 @@ def _styled(field: BoundField, empty: str) -> BoundField:
     if field.errors:
         widget.attrs |= {"aria-invalid": "true", "aria-describedby": f"{field.id_for_label}-error"}
     return field
+
+
+def _find_by_story(scenario: Scenario | None) -> Scenario | None:
+    """The built-in scenario whose beats `scenario` has. A copy that was saved outside the admin records no origin."""
+    if scenario is None or scenario.builtin or not scenario.document.get("beats"):
+        return None
+    texts = [beat["text"] for beat in scenario.document["beats"]]
+    candidates = Scenario.objects.filter(builtin=True, document__system=scenario.document["system"])
+    return next((row for row in candidates if any(beat["text"] in texts for beat in row.document.get("beats") or [])), None)
 
 
 def _origin(origin: Scenario | None) -> dict[str, object] | None:

@@ -16,7 +16,6 @@ from simulator.runs import Mistake, service
 from simulator.runs.models import Scenario
 from simulator.web import shown
 from simulator.web.admin.home_page import version_of
-from simulator.web.admin.story import with_story
 from simulator.web.pages import data_of
 from simulator.web.who import who_of
 
@@ -26,7 +25,7 @@ def view(request: HttpRequest, scenario: Scenario, context: dict[str, object]) -
     if request.method == "POST":
         version = version_of(scenario.versions.all(), request.POST.get("version", ""))
         try:
-            service.change_scenario(scenario, who_of(request), with_story(version.document), confirmed=True)
+            service.change_scenario(scenario, who_of(request), version.document, confirmed=True)
         except Mistake as error:
             messages.error(request, error.say(_))
         else:

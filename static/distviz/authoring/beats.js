@@ -3,11 +3,9 @@
 
 import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
-import { same } from "../lib/schema.js";
 import { t } from "../lib/text.js";
 import { idOf } from "../controls/fields.js";
 import { ActionRow, TimeField, fresh } from "../setup/actions_editor.js";
-import { sameSetup } from "../setup/scenario_document.js";
 import { BilingualField, toBilingual, isEmpty, toStoredText } from "./texts.js";
 
 const MAX_BEATS = 5;
@@ -50,8 +48,9 @@ export function beatsToDocument(beats) {
 }
 
 /** Validation errors, [{path, sentence}], for empty texts and for times outside the run. */
-export function beatProblems({ beats, duration_s }) {
+export function beatProblems({ beats, duration_s }, ignored = []) {
   return beats.flatMap((beat, index) => {
+    if (ignored.includes(beat)) return [];
     const path = `beats.${index}`;
     const empty = [
       ["title", beat.title],
@@ -77,21 +76,6 @@ export function beatProblems({ beats, duration_s }) {
           ...empty,
         ];
   });
-}
-
-/** Warns about beats whose text is unchanged from `base` although the setup has changed. */
-export function StoryWarning({ form }) {
-  const [now, base] = [form.document.value, form.base.value];
-  const numbers = now.beats.flatMap(({ text }, index) =>
-    base.beats.some((old) => same(old.text, text)) ? [index + 1] : [],
-  );
-  if (!numbers.length || sameSetup(now, base)) return null;
-  return html`<p class="note warning" role="status">
-    ${t(
-      "The story is kept, but these beats were written for a different setup and may no longer be accurate: {numbers}.",
-      { numbers: numbers.join(t(", ")) },
-    )}
-  </p>`;
 }
 
 /** Appends an empty beat. It takes over the button, which only the last beat may have. */

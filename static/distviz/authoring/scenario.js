@@ -13,8 +13,8 @@ import { Changes } from "../setup/changes.js";
 import { FormState } from "../setup/form_state.js";
 import { documentProblems, inOrder, whole } from "../setup/scenario_document.js";
 import { ScenarioFields } from "../setup/scenario_fields.js";
-import { BeatsEditor, StoryWarning, beatProblems, beatsToDocument, beatsToForm } from "./beats.js";
-import { OutdatedTexts, findOutdated, withoutOutdated } from "./copied_texts.js";
+import { BeatsEditor, beatProblems, beatsToDocument, beatsToForm } from "./beats.js";
+import { OutdatedTexts, findOutdated, findOutdatedBeats, toSaved } from "./copied_texts.js";
 import { hintsToDocument, hintsToForm } from "./hints.js";
 import { BilingualField, toBilingual, isEmpty, toStoredText } from "./texts.js";
 
@@ -50,14 +50,15 @@ export function toDocument({ title, summary, text, watch_for, beats, ...rest }) 
   });
 }
 
-function validate(document, { system, card }) {
+function validate(document, { system, card }, { original, isKept }) {
+  const dropped = isKept.value ? [] : findOutdatedBeats(document, original);
   const untitled = isEmpty(document.title)
     ? [{ path: "title", sentence: t("This must not be empty.") }]
     : [];
   return [
     ...untitled,
     ...documentProblems(document, system, card.nodes),
-    ...beatProblems(document),
+    ...beatProblems(document, dropped),
   ];
 }
 
@@ -74,13 +75,9 @@ function Editor({ data, form, formElement, texts }) {
   });
   const save = (buttonName) =>
     tools.attempt(t("Saving"), async ({ signal }) => {
-      await ask(
-        "POST",
-        data.urls.check,
-        { document: { ...toDocument(form.document.value), keep_beats: true } },
-        { signal },
-      );
-      if (!texts.isKept.value) form.replace(withoutOutdated(form.document.value, texts.original));
+      const saved = toSaved(form.document.value, texts);
+      await ask("POST", data.urls.check, { document: toDocument(saved) }, { signal });
+      form.replace(saved);
       formElement.append(
         Object.assign(document.createElement("input"), {
           type: "hidden",
@@ -111,7 +108,6 @@ function Editor({ data, form, formElement, texts }) {
       html`<div class="setup-bar">
         <${Refusal} text=${tools.refusal} />
         <${OutdatedTexts} copy=${form.document.value} ...${texts} />
-        <${StoryWarning} form=${form} />
         <${Busy} task=${tools.task} />
         <div class="setup-do">
           <div class="row">
@@ -177,7 +173,7 @@ export function start(root, data) {
     document: initial,
     base: original ?? initial,
     recordings: data.recordings,
-    check: (now) => validate(now, data),
+    check: (now) => validate(now, data, { original, isKept }),
   });
   root.querySelector(".plain-save")?.remove();
   const place = root.querySelector("#form");
