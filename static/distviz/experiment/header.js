@@ -40,8 +40,9 @@ export function Head({ experiment, url, put }) {
   </section>`;
 }
 
-function progress({ done, total, requests, seconds, remaining_s, kind, state }) {
+function progress({ done, total, requests, seconds, remaining_s, kind, state, warm_up_s }) {
   const parts = [kind === "sizing" && state === "running" ? tn("{done} replication so far", "{done} replications so far", done, { done: number(done) }) : t("{done} of {total} replications", { done: number(done), total: number(total) })];
+  if (warm_up_s === null) parts[0] = t("{replications}, including pilot runs", { replications: parts[0] });
   if (requests) parts.push(t("{requests} requests", { requests: short(requests) }));
   if (seconds) parts.push(span(seconds * 1e9));
   if (remaining_s) parts.push(t("about {time} remaining", { time: span(remaining_s * 1e9) }));

@@ -1,7 +1,7 @@
 // How much an Experiment is, before it starts: cells, replications, requests, and whether the budget allows them.
 
 import { html } from "../lib/html.js";
-import { t } from "../lib/text.js";
+import { t, tn } from "../lib/text.js";
 import { number, short } from "../lib/format.js";
 import { set } from "../lib/schema.js";
 import { axisFields } from "./action_fields.js";
@@ -60,7 +60,7 @@ function sentence({ kind, sizing: asked }, { sizes, seeds, cells, replications, 
   const product = [...sizes, seeds].map((size) => (Number.isInteger(size) ? number(size) : "?")).join(" × ");
   const about = requests === null ? "" : ` ${t("About {requests} requests.", { requests: short(requests) })}`;
   if (kind === "sizing") return `${sizing({ probes: number(probes), count: number(sizes[0]), seeds: number(seeds) }, sizes[0] > 1, soughtBy(asked))}${about}`;
-  return `${t("{product} seeds = {replications} replications across {cells} configurations.", { product, replications: number(replications), cells: number(cells) })}${about}`;
+  return `${tn("{product} seeds = {replications} replications of {cells} configuration.", "{product} seeds = {replications} replications across {cells} configurations.", cells, { product, replications: number(replications), cells: number(cells) })}${about}`;
 }
 
 function sizing(values, several, sought) {
