@@ -18,7 +18,7 @@ scenario.html       GET /scenarios/<key>/        the set-up form; the script pos
     system      SYSTEM
     page_data   {"who", "socket", "scenario": CARD + "document" (whole, see scenarios/document.py),
                  "system": SYSTEM, "recordings": [RECORDING, ...], "edited", "edited_lanes": with ?run=<uuid> or
-                 ?comparison=<uuid>, see stage/run_setup.py | null, "inherited": see scenarios/stories.py,
+                 ?comparison=<uuid>, see stage/run_setup.py | null, "edited_from": see runs/configure.py | null, "inherited": see scenarios/stories.py,
                  "urls": {"runs": "/api/runs/", "scenarios": "/api/scenarios/"}}
     POST: starts the scenario as it is, redirects to its stage; a script that shows the stage in place gets it at once,
           under the address in Content-Location. Fields: seed (optional).
@@ -43,7 +43,7 @@ compare_new.html    GET /compare/new/?scenario=<key>, ?system=<key> or ?recordin
                  "system": SYSTEM | null, "recordings": [RECORDING, ...],
                  "lanes": [{"title", "config": {...overrides, e.g. {"strategy": {"name": "random"}}}}, ...] (a proposal:
                  the first property of the Config whose schema is a choice by "name"),
-                 "lanes_at_most": 4, "urls": {"comparisons": "/api/comparisons/"}}
+                 "lanes_at_most": 4, "inherited": as for scenario.html, "urls": {"comparisons": "/api/comparisons/"}}
 
 recordings.html     GET /recordings/
     recordings  [RECORDING, ...]
@@ -117,7 +117,7 @@ from simulator.web.course import next_step
 from simulator.web.new_scenario import blank_document, unsaved_card
 from simulator.web.page import page, start_ns
 from simulator.web.runs.comparison_lanes import proposed, trial
-from simulator.web.runs.configure import configure_url, edited_setup
+from simulator.web.runs.configure import configure_url, describe_source, edited_setup
 from simulator.web.sharing.reach import on_loopback
 from simulator.web.sheet import actions, parameters
 from simulator.web.system_modules import system_module
@@ -146,7 +146,8 @@ def scenario(request: HttpRequest, key: str):
         return _started(request, row, who)
     card = shown.whole_card(row, who)
     setup = edited_setup(request, card["system"], who)
-    return _setup_form(request, card, who, edited=setup and setup["document"], edited_lanes=setup and setup["lanes"])
+    return _setup_form(request, card, who, edited=setup and setup["document"], edited_lanes=setup and setup["lanes"],
+                       edited_from=setup and describe_source(request, row, who))
 
 
 @page("GET")
@@ -219,7 +220,7 @@ def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
         "page_data": with_concepts(rows[0], data_of(
             request, **data, system=system, trial=None if comparison else trial(rows[0], system, who),
             loopback=on_loopback(request), system_module=system_module(lanes[0]["system"], editable), t_ns=t_ns, first=[shown.first_segment(row, t_ns or 0) for row in rows],
-            configure_url=None if scenario and known else configure_url(rows[0], who),
+            configure_url=configure_url(rows[0], who),
             challenge=challenge, **next_step.stage_data(request, scenario, who),
             scenario=next(iter(shown.cards([scenario] if scenario else [], who)), None) if known else description(rows[0], visitor))),
     })
@@ -242,7 +243,8 @@ def compare_new(request: HttpRequest):
         "scenario": card, "choices": None if document else choices(who, "compare-new"),
         "page_data": data_of(
             request, scenario=card, document=document, system=system, recordings=_recordings(who),
-            lanes=proposed(document, system) if document else [], lanes_at_most=LANES_AT_MOST),
+            lanes=proposed(document, system) if document else [], lanes_at_most=LANES_AT_MOST,
+            inherited=service.inherited_texts(document) if card and not card["builtin"] else []),
     })
 
 

@@ -75,6 +75,82 @@ def test_a_comparison_is_saved_with_its_lanes(tab: Page) -> None:
     assert [run["config"] for run in runs] == [run["config"] for run in comparison["runs"]]
 
 
+@pytest.mark.parametrize("seed", ["1", "5"])
+def test_a_form_that_is_filled_in_from_a_run_asks_before_it_replaces_a_newer_version(tab: Page, seed: str) -> None:
+    scenario = posted(tab, "/api/scenarios/", {"document": DOCUMENT})
+    api = f"/api{scenario['url']}"
+
+    def run() -> None:
+        find_button(tab.locator("#form"), "Run").click()
+        tab.wait_for_url(re.compile("/runs/"))
+
+    def configure() -> None:
+        tab.get_by_role("link", name="Configure").click()
+        expect(tab.locator("#field-duration_s")).to_have_value("2")
+
+    tab.goto(scenario["url"])
+    tab.locator("#field-seed").fill(seed)
+    run()
+    other = tab.context.new_page()
+    other.goto(scenario["url"])
+    other.locator("#field-duration_s").fill("3")
+    find_button(other, "Save").click()
+    expect(find_button(other, "Save")).to_be_disabled()
+    tab.reload()
+    configure()
+    find_button(tab, "Save").click()  # Playwright declines a dialog
+    expect(tab.get_by_role("alert")).to_be_visible()
+    assert tab.request.get(api).json()["duration_s"] == 3
+
+    tab.goto(scenario["url"])  # without a save in between, there is no question
+    tab.locator("#field-seed").fill("6")
+    tab.locator("#field-duration_s").fill("2")
+    run()
+    configure()
+    find_button(tab, "Save").click()
+    expect(find_button(tab, "Save")).to_be_disabled()
+    assert tab.request.get(api).json()["seed"] == 6
+
+
+def test_edited_lanes_survive_back_and_can_be_saved(tab: Page) -> None:
+    lanes = [{"title": name, "config": {"strategy": {"name": name}}} for name in ("random", "peak_ewma", "round_robin")]
+    scenario = posted(tab, "/api/scenarios/", {"document": DOCUMENT | {"compare": lanes, "compare_by_default": True}})
+    titles = tab.locator(".carried-lanes b")
+    tab.goto(scenario["url"])
+    tab.locator("#field-seed").fill("8")
+    find_button(tab, "Edit the lanes…").click()
+    find_button(tab, "Remove lane 3").click()
+    tab.get_by_label("Title of lane 1").fill("First")
+    tab.locator("#field-duration_s").fill("3")
+    tab.go_back()
+    expect(titles).to_have_text(["First", "peak_ewma"])
+    find_button(tab, "Edit the lanes…").click()
+    tab.get_by_label("Title of lane 2").fill("Second")
+    find_button(tab, "Save to the scenario").click()
+    expect(titles).to_have_text(["First", "Second"])
+    expect(find_button(tab, "Save")).to_be_disabled()
+    stored = tab.request.get(f"/api{scenario['url']}").json()
+    assert (stored["seed"], stored["duration_s"]) == (8, 3)
+
+
+def test_stale_lanes_do_not_replace_a_newer_version(tab: Page) -> None:
+    scenario = posted(tab, "/api/scenarios/", {"document": DOCUMENT | {"compare": LANES, "compare_by_default": True}})
+    other = tab.context.new_page()
+    for page in (tab, other):
+        page.goto(scenario["url"])
+    other.locator("#field-seed").fill("4")
+    find_button(other, "Save").click()
+    expect(find_button(other, "Save")).to_be_disabled()
+    find_button(tab, "Edit the lanes…").click()
+    tab.get_by_label("Title of lane 1").fill("First")
+    find_button(tab, "Save to the scenario").click()
+    expect(tab.get_by_role("alert")).to_be_visible()
+    tab.go_back()
+    find_button(tab, "Save").click()
+    expect(tab.get_by_role("alert")).to_be_visible()
+    assert tab.request.get(f"/api{scenario['url']}").json()["seed"] == 4
+
+
 def test_a_stale_workbench_does_not_revert_a_title(tab: Page) -> None:
     parts = [{"kind": "clients", "name": "users"}, {"kind": "service", "name": "api"}]
     run = posted(tab, "/api/runs/", {"document": DOCUMENT | {"system": "architecture", "config": {"parts": parts}}})

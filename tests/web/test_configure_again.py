@@ -28,6 +28,23 @@ def test_a_run_returns_to_the_form_that_it_came_from_whatever_its_title(visitor,
     assert [stranger.get(f"/scenarios/{theirs.key}/", {"run": run}).status_code for run in (edited.pk, "no uuid")] == [404, 404]
 
 
+def test_a_run_of_an_earlier_version_opens_its_own_options_without_the_current_revision(visitor, scenario_of):
+    who = who_of(visitor)
+    scenario = scenario_of(who)
+    run = service.create_run(scenario.document, who, scenario=scenario)
+    service.cancel(run, who)
+    branch = service.branch(run, 1000, {"kind": "crash", "target": "server-0", "params": {}}, who)
+    page, form = f"/runs/{branch.pk}/", f"/scenarios/{scenario.key}/?run={branch.pk}"
+    data = visitor.get(form).context["page_data"]
+    assert data["edited_from"] == {"id": str(run.pk), "revision": data["scenario"]["revision"]}
+    assert visitor.get(page).context["page_data"]["configure_url"] is None
+
+    service.change_scenario(scenario, who, scenario.document | {"duration_s": 7})
+    assert visitor.get(page).context["page_data"]["configure_url"] == form
+    data = visitor.get(form).context["page_data"]
+    assert (data["edited"]["duration_s"], data["edited_from"]["revision"]) == (DOCUMENT["duration_s"], None)
+
+
 def test_the_form_of_a_comparison_has_its_lanes_seed_and_faults(visitor, client_of, person):
     who, names = who_of(visitor), ("random", "peak_ewma")
     lanes = [{"title": name, "config": {"strategy": {"name": name}}} for name in names]

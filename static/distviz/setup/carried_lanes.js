@@ -32,7 +32,7 @@ export function CarriedLanes({ lanes, config, system: { schema }, edit, keepOnly
   const options = variedOptions(lanes)
     .map((key) => unwrap(schema.properties[key], schema).node.title)
     .join(t(", "));
-  return html`<section class="group wide" aria-labelledby="lanes-title">
+  return html`<section class="group wide" data-path="lanes" aria-labelledby="lanes-title">
     <div class="group-head">
       <h2 id="lanes-title">${t("Lanes")}</h2>
       ${

@@ -22,6 +22,7 @@ export function differences(before, now, system) {
 
 function told(change, system, value) {
   if (change.path in WORDS || change.path.startsWith("beats.")) return short(value);
+  if (change.path === "lanes") return short(value.map(({ title }) => title).join(t(", ")));
   if (change.path === "objective") return value ? sloText(value) : t("none");
   if (change.path !== "actions") return said(change.node, system.schema, value);
   return value.length === 1 ? t("1 action") : t("{count} actions", { count: value.length });
@@ -58,13 +59,18 @@ export function ChangeList({ list, system, name = ({ titles }) => titles.join(" 
     </li>`)}</ul>`;
 }
 
-/** A line that opens into the list of changes. */
-export function Changes({ form, system }) {
+/** A line that opens into the list of changes. `baseLanes`: the scenario's, if the form has lanes too. */
+export function Changes({ form, system, baseLanes }) {
   const list = differences(form.base.value, form.document.value, system);
+  if (baseLanes && !same(baseLanes, form.lanes.value)) list.push({ path: "lanes", titles: [t("Lanes")], before: baseLanes, after: form.lanes.value });
+  const undo = () => {
+    form.replace(form.base.value);
+    if (baseLanes) form.lanes.value = baseLanes;
+  };
   const link = ({ path, titles }) => html`<button type="button" class="link-button" onClick=${() => focusField(path)}>${titles.join(" › ")}</button>`;
   if (!list.length) return html`<p class="small quiet-text changes-none">${t("No changes: the scenario runs with its default settings.")}</p>`;
   return html`<div class="changes"><details>
     <summary>${list.length === 1 ? t("1 change") : t("{count} changes", { count: list.length })}</summary>
     <${ChangeList} list=${list} system=${system} name=${link} />
-  </details><button type="button" class="link-button small" onClick=${() => form.replace(form.base.value)}>${t("Undo all")}</button></div>`;
+  </details><button type="button" class="link-button small" onClick=${undo}>${t("Undo all")}</button></div>`;
 }

@@ -27,15 +27,26 @@ export function keepDraft(parts, key, getBase) {
 export function keepNewDraft(parts, key) {
   const base = read(parts);
   const place = `distviz-latest-${key}`;
-  const earlier = load(place, base);
+  const latest = JSON.parse(sessionStorage.getItem(place));
+  const earlier = latest && same(latest.base, base) ? latest.values : null;
   const isChanged = signal(false);
-  keepDraft(parts, `${key}/${identifyVisit()}`, () => base);
+  keepDraft(parts, keyOfVisit(key), () => base);
   effect(() => {
     const values = read(parts);
     isChanged.value = !same(values, base);
     if (isChanged.peek()) sessionStorage.setItem(place, JSON.stringify({ base, values }));
   });
   return { isChanged, restore: earlier && (() => restore(parts, earlier)) };
+}
+
+/** The key of a new form's draft in the current entry of the browser's history. */
+export function keyOfVisit(key) {
+  return `${key}/${identifyVisit()}`;
+}
+
+/** Discards a draft whose values another page has saved. */
+export function dropDraft(key) {
+  sessionStorage.removeItem(`distviz-draft-${key}`);
 }
 
 /** Disappears with the first change, which restoring would overwrite. */

@@ -1,6 +1,6 @@
 // A new comparison: two to four lanes on the same scenario, each with what it does differently.
 
-import { html, render } from "../lib/html.js";
+import { effect, html, render, signal } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { visit } from "../lib/visit.js";
 import { ask } from "../lib/rest.js";
@@ -11,10 +11,12 @@ import { Busy, Refusal } from "../controls/progress_button.js";
 import { Field } from "../controls/fields.js";
 import { applies } from "./applicable.js";
 import { Options } from "./schema_form.js";
-import { EarlierDraft, keepNewDraft } from "./drafts.js";
+import { EarlierDraft, dropDraft, keepNewDraft } from "./drafts.js";
+import { findSender, handBack } from "./handover.js";
+import { UNKNOWN_REVISION, isOwn, rememberRevision, saveOwn } from "./own_scenario.js";
 import { FormState } from "./form_state.js";
 import { icon } from "../lib/icons.js";
-import { withoutInherited } from "./inherited_texts.js";
+import { withStoryOf, withoutInherited } from "./inherited_texts.js";
 import { ObjectiveFields, sloProblems } from "./objective.js";
 import { FRAME, frameProblems, whole } from "./scenario_document.js";
 
@@ -73,7 +75,20 @@ function changesKind(system, key, old, value) {
   return tag !== undefined && tag in value && value[tag] !== old?.[tag];
 }
 
-function NewComparison({ data, form, earlier }) {
+/** Saves the lanes, with the setup that they share, and opens the scenario. */
+async function saveLanes({ data, form, sender }, signal) {
+  const { lanes: _lanes, ...document } = form.document.value;
+  const base = whole(data.document, data.system);
+  const edit = { edited: withStoryOf(base, document), lanes: asked(form.document.value, data).lanes, base, revision: form.revision.value };
+  if (!(await saveOwn(edit, data, signal))) return;
+  if (sender) {
+    dropDraft(sender.form);
+    handBack(sender.form, null);
+  }
+  window.location.assign(data.scenario.url);
+}
+
+function NewComparison({ data, form, earlier, sender }) {
   const { system, who, urls } = data;
   const { task, refusal, attempt } = useAttempt(form);
   const { lanes } = form.document.value;
@@ -85,9 +100,11 @@ function NewComparison({ data, form, earlier }) {
     event.preventDefault();
     attempt(t("Starting the comparison"), async ({ signal }) => {
       const made = await ask("POST", urls.comparisons, asked(form.document.value, data), { signal });
+      rememberRevision(made.id, form.revision.value);
       await visit(made.url);
     });
   };
+  const save = () => attempt(t("Saving"), ({ signal }) => saveLanes({ data, form, sender }, signal));
   return html`<form class="stack" noValidate onSubmit=${submit}>
     <${EarlierDraft} ...${earlier} />
     <div class="lanes">
@@ -103,6 +120,7 @@ function NewComparison({ data, form, earlier }) {
       <${Refusal} text=${refusal} />
       <${Busy} task=${task} />
       <div class="row"><button type="submit" class="button primary" disabled=${!who.may_create || Boolean(task)}>${icon("play")}${t("Start the comparison")}</button>
+        ${isOwn(data.scenario) && html`<button type="button" class="button" disabled=${Boolean(task)} onClick=${save}>${t("Save to the scenario")}</button>`}
         ${!who.may_create && html`<a class="small" href="/accounts/login/?next=${encodeURIComponent(window.location.pathname + window.location.search)}">${t("Sign in to start a comparison")}</a>`}
       </div>
     </div>
@@ -186,6 +204,21 @@ function withOwnChoice(lanes, document, saved) {
   return [{ title: "", config: { [key]: own } }, ...lanes.filter(({ config }) => (config[key]?.name ?? config[key]) !== (own?.name ?? own))];
 }
 
+/** The revision on which the form's first values are based. */
+function firstRevision({ scenario }, sender) {
+  if (!sender || !isOwn(scenario)) return scenario?.revision;
+  return sender.scenario === scenario.key ? sender.revision : UNKNOWN_REVISION;
+}
+
+/** What the setup form takes over if the user returns to it: null while the form is as it was at `first`. */
+function describeEdits(form, first, data) {
+  const now = form.document.value;
+  if (same(now, first)) return null;
+  const changed = [...Object.keys(FRAME), "objective"].filter((key) => !same(now[key], first[key]));
+  const shared = Object.fromEntries(changed.map((key) => [key, now[key] ?? null]));
+  return { lanes: asked(now, data).lanes, shared, revision: form.revision.value };
+}
+
 export function start(root, data) {
   const place = root.querySelector("#form");
   if (!place) return; // no scenario chosen yet: the page is a list of links
@@ -195,6 +228,9 @@ export function start(root, data) {
     root: data.system.schema, document: all, recordings: data.recordings, check: (now) => check(now, data.system),
     base: { ...all, lanes: undefined },
   });
-  const earlier = keepNewDraft({ document: form.document }, `comparison/${data.scenario?.key}`);
-  render(html`<${NewComparison} data=${data} form=${form} earlier=${earlier} />`, place);
+  const sender = findSender();
+  form.revision = signal(firstRevision(data, sender));
+  const earlier = keepNewDraft({ document: form.document, ...(isOwn(data.scenario) && { revision: form.revision }) }, `comparison/${data.scenario?.key}`);
+  if (sender?.hasLanes) effect(() => handBack(sender.form, describeEdits(form, all, data)));
+  render(html`<${NewComparison} data=${data} form=${form} earlier=${earlier} sender=${sender} />`, place);
 }

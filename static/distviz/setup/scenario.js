@@ -3,7 +3,7 @@
 import { effect, html, render, signal, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { visit } from "../lib/visit.js";
-import { ask, askSure, saveOver } from "../lib/rest.js";
+import { ask } from "../lib/rest.js";
 import { same } from "../lib/schema.js";
 import { icon } from "../lib/icons.js";
 import { useAttempt } from "../controls/submit.js";
@@ -13,7 +13,9 @@ import { CarriedLanes, savedLanes, variedOptions, withLanes } from "./carried_la
 import { withStoryOf, withoutInherited } from "./inherited_texts.js";
 import { documentProblems, inOrder, whole } from "./scenario_document.js";
 import { download, readJson } from "../controls/file_transfer.js";
-import { EarlierDraft, keepDraft, keepNewDraft } from "./drafts.js";
+import { EarlierDraft, keepDraft, keepNewDraft, keyOfVisit } from "./drafts.js";
+import { handOver, takeBack } from "./handover.js";
+import { findRevision, isOwn, rememberRevision, saveOwn } from "./own_scenario.js";
 import { FormState } from "./form_state.js";
 import { formOf } from "./adapters.js";
 import { OwnScenario } from "./scenario_settings.js";
@@ -22,8 +24,6 @@ import { ScenarioFields } from "./scenario_fields.js";
 import { SetupWarnings } from "./setup_warnings.js";
 import { drawSketches } from "../gallery/thumbnail.js";
 import { bindStressButton } from "../stress/start.js";
-
-const DRAFT = "distviz-draft"; // the set-up on its way to the comparison page
 
 function unchanged(form) {
   return same(form.document.value, form.base.value);
@@ -46,8 +46,8 @@ function submitted(form, data) {
 
 /** Hands the setup to the form of a comparison or an experiment. */
 function storeDraft(form, data) {
-  sessionStorage.setItem(DRAFT, JSON.stringify(submitted(form, data)));
-  sessionStorage.setItem(`${DRAFT}-lanes`, JSON.stringify(form.lanes.value));
+  const lanes = form.lanes.value;
+  handOver(submitted(form, data), lanes, { form: form.draftKey, scenario: data.scenario.key, revision: form.revision.value, hasLanes: lanes.length > 0 });
 }
 
 /** What the buttons do, each with the form as it stands. */
@@ -62,6 +62,7 @@ function deeds({ data, form, tools }) {
       const source = unchanged(form) && !scenario.unsaved ? { scenario: scenario.key } : { document: submitted(form, data), based_on: data.based_on };
       const lanes = form.lanes.value;
       const made = await (lanes.length ? ask("POST", urls.comparisons, { ...source, lanes }, { signal }) : ask("POST", urls.runs, source, { signal }));
+      rememberRevision(made.id, form.revision.value);
       await visit(made.url);
     }),
     compare: () => ready(t("Opening the comparison"), async () => {
@@ -77,13 +78,12 @@ function deeds({ data, form, tools }) {
       window.location.assign(`${scenario.experiment_url}&draft=1&kind=sizing`);
     }),
     keep: () => ready(t("Saving"), async ({ signal }) => {
-      const { beats, summary } = form.document.value; // the server decides about a stored scenario's story
-      const document = { ...stored(form, data), ...(beats && { beats }), ...(summary && !data.inherited.includes("summary") && { summary }) };
-      const hasLostTexts = !same(document, withLanes(form.document.value, form.lanes.value));
-      const saved = await saveOver({ revision: form.revision.value }, { document }, (body) => askSure("PATCH", `${urls.scenarios}${scenario.key}/`, body, { signal }));
+      const edit = { edited: form.document.value, lanes: form.lanes.value, base: form.base.value, revision: form.revision.value };
+      const saved = await saveOwn(edit, data, signal);
       if (!saved) return;
+      const hasLostTexts = !same(saved.document, withLanes(edit.edited, edit.lanes));
       form.revision.value = scenario.revision = saved.revision;
-      form.base.value = form.document.value = document;
+      form.base.value = form.document.value = saved.document;
       if (hasLostTexts) window.location.assign(scenario.url); // the page around the form still shows them
     }),
     upload: async (file) => {
@@ -122,7 +122,7 @@ function Setup({ data, form, earlier }) {
       <${Busy} task=${tools.task} />
       <div class="setup-do"><${Buttons} ...${{ data, form, does, tools }} save=${() => setSaving(true)} />
         <${formOf(system).Load} config=${form.get("config")} recordings=${form.recordings} /></div>
-      <${Changes} form=${form} system=${system} />
+      <${Changes} form=${form} system=${system} baseLanes=${!data.scenario.unsaved && savedLanes(form.base.value)} />
     </div>
     ${saving && html`<${SaveDialog} url=${data.urls.scenarios} document=${stored(form, data)} isCopy=${!data.scenario.unsaved && same(submitted(form, data).title, form.base.value.title)} close=${() => setSaving(false)} fail=${tools.refuse} />`}
   </form>`;
@@ -141,7 +141,7 @@ function Buttons({ data, form, does, tools, save }) {
     ${data.scenario.experiment_url && html`<button type="button" class="button" disabled=${!may} onClick=${does.experiment} title=${t("Compare many configurations over many seeds, with confidence intervals")}>${t("Experiment…")}</button>`}
     ${data.scenario.experiment_url && !data.system.studied?.length && html`<button type="button" class="button" disabled=${!may} onClick=${does.size} title=${t("How many servers are needed?")}>${t("Sizing…")}</button>`}
     ${data.scenario.hunt_url && html`<a class="button" href=${huntOf(data, form)} title=${t("Run this scenario with many seeds and random faults to find an invariant violation")}>${t("Hunt…")}</a>`}
-    ${data.scenario.mine && !data.scenario.builtin && html`<button type="button" class="button" disabled=${isSaved(form)} onClick=${does.keep}>${t("Save")}</button>`}
+    ${isOwn(data.scenario) && html`<button type="button" class="button" disabled=${isSaved(form)} onClick=${does.keep}>${t("Save")}</button>`}
     ${data.urls.scenarios && html`<button type="button" class="button" disabled=${!may} onClick=${save}>${t("Save as scenario…")}</button>`}
     <button type="button" class="button quiet" onClick=${() => download(`${data.scenario.key}.json`, stored(form, data))}>${t("Download JSON")}</button>
     <label class="button quiet">${t("Upload JSON")}<input class="visually-hidden" type="file" accept=".json,application/json" onChange=${pick} /></label>
@@ -159,11 +159,21 @@ function huntOf({ scenario }, form) {
 function keepSetup(form, { scenario, urls, edited_lanes }) {
   const key = `setup/${scenario.key}${location.search}${urls.scenarios ? "" : location.hash}`;
   const parts = { document: form.document, lanes: form.lanes, revision: form.revision };
+  form.draftKey = scenario.unsaved ? keyOfVisit(key) : key;
   if (scenario.unsaved) return keepNewDraft(parts, key);
   keepDraft(parts, key, () => ({ document: form.base.value, lanes: edited_lanes ?? savedLanes(form.base.value), revision: scenario.revision }));
   effect(() => {
-    if (unchanged(form)) form.revision.value = scenario.revision; // "Undo all" takes the newer version
+    if (isSaved(form)) form.revision.value = scenario.revision; // "Undo all" takes the newer version
   });
+}
+
+/** Takes over what was typed under "Edit the lanes…". */
+function takeEditedLanes(form) {
+  const edits = takeBack(form.draftKey);
+  if (!edits) return;
+  form.lanes.value = edits.lanes;
+  for (const [key, value] of Object.entries(edits.shared)) form.set(key, value ?? undefined);
+  if (!isSaved(form)) form.revision.value = edits.revision;
 }
 
 /** Makes a link to a comparison or an experiment start from the form's unsaved changes. */
@@ -179,9 +189,11 @@ export function start(root, data) {
     check: (now) => documentProblems(now, data.system, data.scenario.nodes),
   });
   form.lanes = signal(data.edited_lanes ?? savedLanes(form.base.value));
-  form.revision = signal(data.scenario.revision); // the one that the edit began with
+  form.revision = signal(findRevision(data)); // the one that the edit began with
   if (data.edited) form.document.value = withStoryOf(form.base.value, whole(data.edited, data.system));
   const earlier = keepSetup(form, data);
+  takeEditedLanes(form);
+  addEventListener("pageshow", () => root.isConnected && takeEditedLanes(form)); // Back may show this page without starting it again
   const own = root.querySelector("#own");
   if (own) render(html`<${OwnScenario} scenario=${data.scenario} url=${`${data.urls.scenarios}${data.scenario.key}/`} />`, own);
   const place = root.querySelector("#form");

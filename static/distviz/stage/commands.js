@@ -71,7 +71,7 @@ export function commands(desk, acting) {
 export function pagesOf({ system, scenario, configureUrl, lanes, comparison, reader, challenge, workbench }) {
   const page = (href, title, hint) => (href && !reader ? { title, hint, href } : null);
   const served = (href, title, hint) => (backend.local ? page(href && backend.installation, title, t("Needs an installed distviz")) : page(href, title, hint));
-  const form = scenario?.url ?? configureUrl;
+  const form = configureUrl ?? scenario?.url;
   return {
     configure: page(!challenge && !workbench && form && filledIn(form, lanes.value[0].run, comparison.value, scenario), t("Configure"), t("Change the scenario's options and run it again")),
     experiment: served(system.experiments && `/experiments/new/?run=${lanes.value[0].run.id}`, t("Experiment"), t("Compare configurations over many seeds")),
