@@ -102,7 +102,7 @@ def test_a_form_that_is_filled_in_from_a_run_asks_before_it_replaces_a_newer_ver
     expect(tab.get_by_role("alert")).to_be_visible()
     assert tab.request.get(api).json()["duration_s"] == 3
 
-    tab.goto(scenario["url"])  # without a save in between, there is no question
+    tab = other  # it has seen the stored version, so there is no question
     tab.locator("#field-seed").fill("6")
     tab.locator("#field-duration_s").fill("2")
     run()
