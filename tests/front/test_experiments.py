@@ -356,7 +356,7 @@ def test_partial_answers_come_in_and_only_what_is_new_is_asked_for(shown):
     expect(page.get_by_text("140 of 320 replications")).to_be_visible()
     expect(page.locator(".experiment-part")).to_have_count(30)
     polls.put(done)
-    expect(page.get_by_text("320 of 320 replications")).to_be_visible()
+    expect(page.get_by_text("320 of 320 replications, including pilot runs")).to_be_visible()
     expect(page.locator(".experiment-part")).to_have_count(0)
     assert [path for _method, path, _body in asked if "since" in path][:2] == [f"{URL}?since=44", f"{URL}?since=45"]
 
