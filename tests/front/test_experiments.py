@@ -344,6 +344,16 @@ def test_a_cell_shows_its_seeds_its_tail_and_opens_at_its_worst_moment(shown):
     assert asked[-1] == ("POST", f"{URL}cells/9/run/", {})
 
 
+def test_one_configuration_is_singular(shown):
+    page, _asked = form(shown)
+    choices = page.get_by_role("group", name="Strategy")
+    choices.get_by_role("button", name="None").click()
+    choices.get_by_label("Random", exact=True).check()
+    page.get_by_label("a list").check()
+    page.get_by_label("Values", exact=True).fill("600")
+    expect(page.locator(".experiment-amount")).to_contain_text("1 configuration.")
+
+
 @pytest.mark.proof
 def test_partial_answers_come_in_and_only_what_is_new_is_asked_for(shown):
     going, done = made.grid(4), made.grid()
