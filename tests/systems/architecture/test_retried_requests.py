@@ -21,6 +21,14 @@ NEEDS = {
     "repeated cache-aside": ([api(QUERY | {"cache": "cache", "times": 2}), LOOK_ASIDE], 1 - 0.8**2),
     "cache-aside for some": ([api(QUERY | {"cache": "cache", "share": 0.5}), LOOK_ASIDE], 0.1),
     "read-through": ([api({"do": "call", "part": "cache"}), LOOK_ASIDE | {"target": "db"}], 0.2),
+    "two read-through caches": (
+        [
+            api({"do": "call", "part": "near"}),
+            LOOK_ASIDE | {"name": "near", "hit_share": 0.5, "target": "cache"},
+            LOOK_ASIDE | {"target": "db"},
+        ],
+        0.1,
+    ),
     "share": ([api(QUERY | {"share": 0.3})], 0.3),
     "share in a branch": ([api({"do": "together", "branches": [[QUERY | {"share": 0.3}], [QUERY | {"share": 0.5}]]})], 0.65),
     "traced counts": ([api({"do": "work", "time": times(1, 1, 1, 1)}, QUERY | {"counts": "0 1 0 0"})], 0.25),

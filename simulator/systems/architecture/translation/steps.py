@@ -70,6 +70,8 @@ class StepAssembler(CallAssembler):
             target = self.components[target.target]
             pc = self.emit_call(target.name, step.endpoint, count=step.times)
             self.ops[pc].otherwise = -1 if step.needed else pc + 1
+            # It asks for what the cache would have fetched, so it must not get a second chance of a hit further on.
+            self.ops[pc].position, self.ops[pc].salt = self.ops[first_call].position, self.ops[first_call].salt
             self.emit(Op(code=Opcode.JUMP, target=first_call + 1))
 
     def _emit_saga(self, saga: Saga) -> None:
