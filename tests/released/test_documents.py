@@ -62,7 +62,9 @@ def check_import(server, name: str) -> None:
         older = again["older"]
         assert (older["engine_version"], older["digest"]) == (document["engine_version"], document["digest"]), name
         assert again["digest"] != document["digest"] and any(row["before"] is not None for row in older["measures"]), name
-        assert older["same"] or document["engine_version"] != "7", f"the trace of {name} has changed"
+        # From engine 10, a diagram's retry repeats its request.
+        has_retries = any(link.get("tries", 1) > 1 for link in document["scenario"]["config"].get("links", ()))
+        assert older["same"] or has_retries or document["engine_version"] != "7", f"the trace of {name} has changed"
 
 
 @pytest.fixture
