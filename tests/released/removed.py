@@ -4,6 +4,7 @@ A class stands for its methods too. Any other released name must keep working: s
 """
 
 REMOVED = {
+    "The admin treats a story like the other copied texts": {"web.admin.story": "with_story warn_of_story"},
     "Keys, recordings, logs and samples are chosen by other rules": {
         "importers.logs.backends": "mixed_backends",
         "importers.logs.upstream_rows": "without_own_responses",
