@@ -102,9 +102,8 @@ def test_sigkill_of_pool_children_again_and_again(own, visitor, digests, seeds):
 
 
 @pytest.mark.proof
-def test_sigkill_while_two_people_watch_the_same(own, visitor, digests):
-    other = Visitor(own)
-    runs = [(person, start(person, 3, 500)) for person in (visitor, other)]
+def test_sigkill_while_two_runs_share_a_trace(own, visitor, digests):
+    runs = [(visitor, start(visitor, 3, 500)) for _run in range(2)]
     wait_until(lambda: min(person.json(f"/api/runs/{run}/")["segments"] for person, run in runs) > 3, what="segments for both")
     for child in own.pool():
         os.kill(child, signal.SIGKILL)
