@@ -75,6 +75,8 @@ def opened(folder: Path, *words: str) -> Iterator[Opened]:
         page = Opened(process, "")
         try:
             first = process.stderr.readline()
+            if first.startswith("Each node gets a copy"):  # the repository is too large for one
+                first = process.stderr.readline()
             assert first.startswith("Opening http://127.0.0.1:"), first + process.stderr.read()
             page.url = urls.readline().strip()
             assert page.url in first
