@@ -91,7 +91,7 @@ class NodeDirectories:
 
 
 def _spare_folder() -> Path:
-    """Has the copies of finished runs, without what their nodes wrote. Copying anew for each seed would dominate a hunt."""
+    """Holds the copies of finished runs, without what their nodes wrote. Copying again for each seed would dominate a hunt."""
     folder = Path(scratch_directory(), "spare")
     folder.mkdir(exist_ok=True)
     return folder

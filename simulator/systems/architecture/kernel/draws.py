@@ -4,7 +4,8 @@
 request and on the path of calls and repetitions that leads to the call, so a retry asks for the same again.
 `Task.draw` decides what happens to one attempt: its route, instance, delays, losses and errors. It also depends on the attempts.
 
-So the lanes of a comparison get the same work and the same errors (common random numbers). No two paths share an index.
+So the lanes of a comparison get the same work and the same errors (common random numbers).
+No two paths share an index, except that a call which bypasses a cache has that of the call to the cache.
 """
 
 import numpy as np
