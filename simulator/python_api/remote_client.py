@@ -2,31 +2,31 @@
 
 import json
 import re
-import time
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from urllib.parse import urljoin, urlsplit
 
 import requests
+from requests.adapters import HTTPAdapter
+from urllib3 import Retry
 
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.tables import printable
 
 CONNECT_S, RESPONSE_S = 10, 900
 """Creating a large experiment or reading a large upload takes minutes."""
-RETRY_PAUSES_S = (1, 2, 4, 8, 15, 30)
-"""A read is repeated after these pauses, so that a restart of the server does not lose a job."""
-MAX_RETRY_AFTER_S = 120
-TEMPORARY = (0, 429, 502, 503, 504)
+RETRIES = Retry(6, status_forcelist=(429, 502, 503, 504), backoff_factor=1, backoff_max=30, retry_after_max=120, raise_on_status=False)
+"""The pauses add up to a minute, so that a restart of the server does not lose a job."""
+NO_RETRIES = Retry(0, read=False)
 MAX_MESSAGE = 500
 
 
 class ServerError(DistvizError):
-    """A request failed. `status` is the HTTP status, or 0 without a response; `retry_after_s` is the header Retry-After."""
+    """A request failed. `status` is the HTTP status, or 0 without a response."""
 
-    def __init__(self, message: str, field: str = "server", status: int = 0, retry_after_s: int | None = None) -> None:
+    def __init__(self, message: str, field: str = "server", status: int = 0) -> None:
         super().__init__(message, field)
-        self.status, self.retry_after_s = status, retry_after_s
+        self.status = status
 
 
 class Client:
@@ -34,7 +34,8 @@ class Client:
 
     def __init__(self, server: str, token: str | None) -> None:
         self.url, self._token = _checked_url(server), _checked_token(token)
-        self._session = requests.Session()
+        self._session, self._adapter = requests.Session(), HTTPAdapter()
+        self._session.mount(f"{urlsplit(self.url).scheme}://", self._adapter)
         self._session.auth = self._authorize  # also keeps requests from using ~/.netrc
         self._session.headers.update({"Accept-Language": "en", "Referer": f"{self.url}/"})
 
@@ -47,10 +48,10 @@ class Client:
     def __repr__(self) -> str:
         return f"<Client {self.url}>"
 
-    def get(self, path: str) -> object:
+    def get(self, path: str, retries: Retry = NO_RETRIES) -> object:
         """The JSON at `path`, or None if the server does not have it."""
         try:
-            return self.request("GET", path)
+            return self.request("GET", path, retries=retries)
         except ServerError as error:
             if error.status != 404:
                 raise
@@ -58,20 +59,20 @@ class Client:
 
     def get_with_retries(self, path: str) -> object:
         """Like `get`, but waits for a server that is restarting or limits the request rate."""
-        for pause_s in RETRY_PAUSES_S:
-            try:
-                return self.get(path)
-            except ServerError as error:
-                if error.status not in TEMPORARY:
-                    raise
-                time.sleep(min(error.retry_after_s or pause_s, MAX_RETRY_AFTER_S))
-        return self.get(path)
+        return self.get(path, RETRIES)
 
     def request(
-        self, method: str, path: str, body: bytes | None = None, headers: Mapping[str, str] | None = None, timeout_s: float = RESPONSE_S
+        self,
+        method: str,
+        path: str,
+        body: bytes | None = None,
+        headers: Mapping[str, str] | None = None,
+        timeout_s: float = RESPONSE_S,
+        retries: Retry = NO_RETRIES,
     ) -> object:
         """Send a JSON `body` and return the JSON response; None if that is empty."""
         sent = {**(headers or {}), **({} if body is None else {"Content-Type": "application/json"})}
+        self._adapter.max_retries = retries
         with self._connected():
             if method != "GET" and self._token is None:
                 sent["X-CSRFToken"] = self._csrf_token()
@@ -133,13 +134,13 @@ class Client:
                 status,
             )
         if status == 429 and wait_s is not None:
-            return ServerError(f"The server {self.url} limits the request rate: try again in {wait_s:,} s.", "server", status, wait_s)
+            return ServerError(f"The server {self.url} limits the request rate: try again in {wait_s:,} s.", "server", status)
         if sentence:
             verb = "rejected the token" if status == 401 else "failed" if status >= 500 else "refused the request"
             field = "token" if status in (401, 403) else self.safe(content["field"]) or "server"
-            return ServerError(f"The server {self.url} {verb}: {sentence}", field, status, wait_s)
+            return ServerError(f"The server {self.url} {verb}: {sentence}", field, status)
         if status in (401, 403, 413, 429) or status >= 500:
-            return ServerError(f"The server {self.url} responded with {status} {self.safe(response.reason)}.", "server", status, wait_s)
+            return ServerError(f"The server {self.url} responded with {status} {self.safe(response.reason)}.", "server", status)
         # A 404 that is not distviz's own must not look like a missing object.
         return ServerError(f"{self.url} is not a distviz server: its response (status {status}) is not that of the REST API.", status=-1)
 

@@ -8,6 +8,7 @@ from contextlib import ExitStack
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
+from urllib3.util import retry
 
 import distviz
 from simulator.engine import ENGINE_VERSION
@@ -65,7 +66,7 @@ def pauses(monkeypatch):
     """The client's pauses, which take no time."""
     taken = []
     clock = type("Clock", (), {"sleep": staticmethod(taken.append)})
-    for module in (remote, remote_client):
+    for module in (remote, retry):
         monkeypatch.setattr(module, "time", clock)
     return taken
 
@@ -121,6 +122,18 @@ def test_waiting_survives_a_rate_limit_and_a_restart(scripted, pauses):
     server = scripted(SYSTEM, (201, JOB), (429, "", {"Retry-After": "7"}), (503, ""), (200, done), (200, done))
     assert distviz.hunt("paxos-duel", seeds=3, server=server.url, token=TOKEN).summary == local.summary
     assert pauses[1:] == [7, 2] and [method for method, _path, _authorization in server.seen].count("POST") == 1
+
+
+def test_waiting_gives_up_after_a_minute_and_a_long_retry_after_is_capped(scripted, pauses):
+    server = scripted(*[(503, "")] * 7, (429, "", {"Retry-After": "9999"}), SYSTEM, (503, ""))
+    with remote_client.Client(server.url, TOKEN) as client:
+        with pytest.raises(remote_client.ServerError) as raised:
+            client.get_with_retries("/")
+        assert (raised.value.status, sum(pauses)) == (503, 60)
+        assert client.get_with_retries("/") == SYSTEM[1] and pauses[-1] == 120
+        with pytest.raises(remote_client.ServerError):
+            client.get("/")
+    assert len(server.seen) == 10
 
 
 def test_a_job_without_workers_causes_one_warning(scripted):
