@@ -6,10 +6,10 @@ from typing import Any, TypedDict
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.gallery.catalogue import Line, lines
 from simulator.runs.gallery.home_choice import Choice, choice, in_default_order, system_rank
+from simulator.stage import systems as stage_systems
 
 System = dict[str, Any]
 
@@ -28,7 +28,7 @@ def choices(who: Who, begin: str, able: Callable[[System], object] = bool) -> di
     """The context of _scenario_choices.html for the systems that are `able`. A choice leads to the URL named `begin`, with
     ?scenario=<key>.
     """
-    systems = [system for system in service.systems() if able(system)]
+    systems = [system for system in stage_systems.systems() if able(system)]
     found = listed(who, systems, choice())
     return {"own": own(found), "groups": by_system(found, systems), "begin": begin}
 

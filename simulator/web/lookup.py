@@ -3,7 +3,8 @@
 from django.core.exceptions import ValidationError
 from django.http import Http404
 
-from simulator.runs import access, service
+from simulator.runs import access
+from simulator.runs.challenges.submissions import with_teachers
 from simulator.runs.models import Assignment, Challenge, Comparison, Experiment, Hunt, Recording, Run, Scenario
 
 
@@ -31,7 +32,7 @@ def scenario(key: str, who) -> Scenario:
 def run(key, who) -> Run:
     """The Run with this uuid, its Comparison with it. A teacher finds what was handed in to them."""
     row = _with_key(Run.objects.select_related("scenario", "comparison"), pk=key).first()
-    if row is None or not (access.can_see(who, row) or access.can_see(who, service.with_teachers(row))):
+    if row is None or not (access.can_see(who, row) or access.can_see(who, with_teachers(row))):
         raise Http404("no visible Run")
     return row
 

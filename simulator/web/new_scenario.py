@@ -7,11 +7,11 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.gallery.home_choice import system_rank
 from simulator.runs.models import Scenario
 from simulator.runs.owners.owned import Visibility
+from simulator.runs.shelf import parsed
 from simulator.stage.data import JsonObject
 from simulator.stage.systems import first_config
 from simulator.web import shown
@@ -37,7 +37,7 @@ def blank_document(key: str) -> JsonObject:
         raise Http404(f"no system {key}")
     title = _("{system}: custom setup").format(system=system["title"])
     written = {"format": "distviz-scenario/1", "system": key, "title": title, "config": first_config(key)}
-    return service.parsed(written).document()
+    return parsed(written).document()
 
 
 def unsaved_card(document: JsonObject, who: Who) -> JsonObject:

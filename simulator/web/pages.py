@@ -100,7 +100,12 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from simulator.moved import forward
-from simulator.runs import Mistake, access, service
+from simulator.runs import Mistake, access
+from simulator.runs.challenges.secret import hides_bug
+from simulator.runs.privacy.redaction import redact
+from simulator.runs.recordings.storage import formats_of_logs
+from simulator.runs.runs.creation import create_run
+from simulator.scenarios.stories import inherited_texts
 from simulator.stage.concept_links import with_concepts
 from simulator.stage.page_data import description, stage_data
 from simulator.stage.proposed_lanes import LANES_AT_MOST
@@ -161,7 +166,7 @@ def scenario_new(request: HttpRequest, key: str):
 
 def _setup_form(request: HttpRequest, card: dict, who, **more):
     system = shown.system(card["system"])
-    inherited = [] if card["builtin"] else service.inherited_texts(card["document"])
+    inherited = [] if card["builtin"] else inherited_texts(card["document"])
     return render(request, "scenario.html", {
         "scenario": card, "system": system, "tags": card["document"].get("concepts", []),
         "page_data": data_of(request, scenario=card, system=system, recordings=_recordings(who), inherited=inherited, **more),
@@ -175,7 +180,7 @@ def _started(request: HttpRequest, row: Scenario, who):
     try:
         if seed and not seed.isdecimal() or len(seed) > 20:
             raise Mistake("seed", _("seed must be a non-negative integer."))
-        run = service.create_run(row.document, who, int(seed) if seed else None, row)
+        run = create_run(row.document, who, int(seed) if seed else None, row)
     except Mistake as slip:
         messages.error(request, slip.say(_))
         return redirect("scenario", key=row.key)
@@ -213,7 +218,7 @@ def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
         raise Mistake("system", custom_systems.unknown(lanes[0]["system"]), status=409)
     t_ns = start_ns(request.GET.get("t"), lanes[0]["duration_ns"])
     challenge = None if comparison else attempt_json(rows[0], who)
-    editable = who.may_create and not (comparison or challenge or lanes[0]["recorded"] or service.hides_bug(rows[0], who))
+    editable = who.may_create and not (comparison or challenge or lanes[0]["recorded"] or hides_bug(rows[0], who))
     return render(request, "stage.html", {
         "title": (together or lanes[0])["title"], "runs": lanes, "editable": editable,
         "drawn": editable and scenario is None and system_file(lanes[0]["system"], "workbench.js"),
@@ -244,7 +249,7 @@ def compare_new(request: HttpRequest):
         "page_data": data_of(
             request, scenario=card, document=document, system=system, recordings=_recordings(who),
             lanes=proposed(document, system) if document else [], lanes_at_most=LANES_AT_MOST,
-            inherited=service.inherited_texts(document) if card and not card["builtin"] else []),
+            inherited=inherited_texts(document) if card and not card["builtin"] else []),
     })
 
 
@@ -256,7 +261,7 @@ def recordings(request: HttpRequest):
     return render(request, "recordings.html", {
         "recordings": rows,
         "page_data": data_of(request, recordings=rows, upload_bytes_at_most=who.budget.upload_bytes, formats=FORMATS,
-                             format_titles=service.formats_of_logs(), strategies=told_each(strategy_titles()), scenarios=_traffic_choices(who)),
+                             format_titles=formats_of_logs(), strategies=told_each(strategy_titles()), scenarios=_traffic_choices(who)),
     })
 
 
@@ -305,7 +310,7 @@ def data_of(request: HttpRequest, **more) -> dict:
 def _traffic_choices(who) -> list[dict]:
     """The load balancer scenarios that can supply the traffic for a proxy configuration, one's own and others' before the built-in ones."""
     rows = access.visible(who, Scenario.objects.filter(document__system="load_balancer").order_by("builtin", "-created"))
-    return [{"key": row.key, "title": service.redact(in_language(row.document["title"]), row, who)} for row in rows[:RECORDINGS_SHOWN]]
+    return [{"key": row.key, "title": redact(in_language(row.document["title"]), row, who)} for row in rows[:RECORDINGS_SHOWN]]
 
 
 def _recordings(who) -> list[dict]:

@@ -9,7 +9,8 @@ from collections.abc import Mapping
 from django.http import QueryDict
 from django.utils.translation import gettext as _
 
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
+from simulator.scenarios.typed_numbers import read_number
 
 _NAME = re.compile(r"^[a-z]+(?![\w.])|(?<![\w.“\"'/-])[a-z]+(?:[._]\w+)+(?![\w=])", re.ASCII)
 """The first word of a sentence, or a path anywhere in it."""
@@ -29,6 +30,6 @@ def check_commas(posted: QueryDict, labels: Mapping[str, str]) -> None:
     """Raise Mistake if a comma makes one of these number fields unreadable. Validation would only state its bounds."""
     for name, label in labels.items():
         text = posted.get(name, "")
-        if "," in text and service.read_number(text) is None:
+        if "," in text and read_number(text) is None:
             advice = _("Enter a number without thousands separators, such as 1500 or 1.5.")
             raise Mistake(name, _("{field}: {error}").format(field=label, error=advice))

@@ -9,7 +9,12 @@ from django.urls import reverse
 from django.utils.translation import get_language
 
 from simulator.moved import forward
-from simulator.runs import Mistake, access, service
+from simulator.runs import Mistake, access, shelf
+from simulator.runs.privacy import redaction
+from simulator.runs.recordings.storage import described, endpoints_of, traffic_of
+from simulator.runs.recordings.uploads import preview_recording
+from simulator.runs.runs.presentation import run_json, segment_payload
+from simulator.stage import systems as stage_systems
 from simulator.rendering import told
 from simulator.answers.advice.changes import comparison_changes
 from simulator.answers.advice.warnings import scenario_notes
@@ -38,7 +43,7 @@ def language() -> str:
 
 def systems() -> list[dict]:
     """Every SYSTEM (see pages.py)."""
-    return [system(found["key"]) for found in service.systems()]
+    return [system(found["key"]) for found in stage_systems.systems()]
 
 
 def system(key: str) -> dict | None:
@@ -49,8 +54,8 @@ def system(key: str) -> dict | None:
 
 def card(scenario: Scenario, who) -> dict:
     """A CARD (see pages.py)."""
-    document = service.parsed(scenario)
-    return service.redact({
+    document = shelf.parsed(scenario)
+    return redaction.redact({
         "key": scenario.key, **document.told(language()),
         "system": document.system, "system_title": translated(document.facts.title, visible=True),
         "kernel": document.facts.kernel, "nodes": nodes_of(document.document()),
@@ -84,11 +89,11 @@ def cards(rows, who) -> list[dict]:
 
 def whole_card(scenario: Scenario, who) -> dict:
     """A CARD with "document": the whole Scenario, every default spelled out; its "warnings", and "proxy": its directive report."""
-    parsed = service.parsed(scenario)
+    parsed = shelf.parsed(scenario)
     document = parsed.document()
-    whole = {"document": document, "recording": told.told_reading(service.traffic_of(document, scenario)), **scenario_notes(parsed)}
+    whole = {"document": document, "recording": told.told_reading(traffic_of(document, scenario)), **scenario_notes(parsed)}
     brief = card(scenario, who)
-    return {**brief, **service.redact(whole, scenario, who), "revision": revision_of(scenario.document) if brief["mine"] else None}
+    return {**brief, **redaction.redact(whole, scenario, who), "revision": revision_of(scenario.document) if brief["mine"] else None}
 
 
 def missing(document, who) -> str | None:
@@ -101,19 +106,19 @@ def missing(document, who) -> str | None:
 
 def run(run: Run, who) -> dict:
     """A RUN (see pages.py)."""
-    return {**service.run_json(run, who), "url": reverse("run", args=[run.pk]),
+    return {**run_json(run, who), "url": reverse("run", args=[run.pk]),
             "scenario": scenario_key(run, who)}
 
 
 def scenario_key(thing, who) -> str | None:
     """The key of the Scenario that `thing` was made from; None where there is none that `who` may see."""
-    scenario = service.known_scenario(thing, who)
+    scenario = redaction.known_scenario(thing, who)
     return scenario and scenario.key
 
 
 def scenario_card(thing, who) -> dict | None:
     """The CARD of that Scenario."""
-    scenario = service.known_scenario(thing, who)
+    scenario = redaction.known_scenario(thing, who)
     return next(iter(cards([scenario] if scenario else [], who)), None)
 
 
@@ -130,7 +135,7 @@ def first_segment(run: Run, t_ns: int) -> dict[str, Any] | None:
     """The Segment that a stage opened at `t_ns` shows first, as a SEGMENT (see pages.py): it need not be asked for. None where
     it is not there yet, or so long that the page would wait for it."""
     number = min(t_ns, run.duration_ns - 1) // run.window_ns
-    payload = service.segment_payload(run, number)
+    payload = segment_payload(run, number)
     if payload is None or len(payload) > WITH_PAGE_AT_MOST:
         return None
     return {"number": number, "payload": b64encode(payload).decode()}
@@ -147,7 +152,7 @@ def brief_comparison(comparison: Comparison, who, runs: Sequence[dict] = ()) -> 
     """A COMPARISON (see pages.py) whose lanes are the RUNs `runs`."""
     found = comparison_json(comparison, runs)
     return found | ownership(comparison, who) | {
-        "title": service.redact(found["title"], comparison, who), "url": reverse("compare", args=[comparison.pk])}
+        "title": redaction.redact(found["title"], comparison, who), "url": reverse("compare", args=[comparison.pk])}
 
 
 class Visitor(Viewer):
@@ -176,7 +181,7 @@ class Visitor(Viewer):
 
     def redact(self, value, item):
         """See Viewer."""
-        return service.redact(value, item, self.who)
+        return redaction.redact(value, item, self.who)
 
 
 def recording(recording: Recording, who) -> dict:
@@ -184,7 +189,7 @@ def recording(recording: Recording, who) -> dict:
     return {
         "key": recording.key, "name": recording.name, "rows": recording.rows, "span_ns": recording.span_ns,
         "demand": recording.demand, "mean_demand_ms": (recording.figures.get("demand") or {}).get("mean_ms"),
-        "endpoints": service.endpoints_of(recording),
+        "endpoints": endpoints_of(recording),
         "warnings": [told.told(warning) for warning in recording.warnings],
         "refused_total": recording.refused_total, "visibility": recording.visibility,
         "mine": access.can_change(who, recording), "created": recording.created.isoformat(),
@@ -194,11 +199,11 @@ def recording(recording: Recording, who) -> dict:
 
 def whole_recording(row: Recording, who) -> dict:
     """A RECORDING with "preview" (its figures) and "document" (a Scenario that replays it)."""
-    found = service.described(row)
+    found = described(row)
     found["preview"]["reading"] = told.told_reading(found["preview"]["reading"])
     return {**recording(row, who), **found}
 
 
 def preview(file, mapping: dict | None, who, servers: int | None = None, setup: LogSetup = NO_SETUP) -> dict:
     """What an uploaded file holds, without keeping it."""
-    return service.preview_recording(file, file.name, mapping, who, servers, setup)
+    return preview_recording(file, file.name, mapping, who, servers, setup)

@@ -92,7 +92,7 @@ def _run(queued: bool, seed: int = 1):
 
     from django.utils import timezone
 
-    from simulator.runs import service
+    from simulator.runs.runs.creation import create_run
     from simulator.runs.scheduling import task_queue
     from simulator.runs.access import Who
     from simulator.runs.models import Run, State
@@ -102,7 +102,7 @@ def _run(queued: bool, seed: int = 1):
     if not queued:
         task_queue.queue, creation.lease = (lambda run_id: None), (lambda: timezone.now() + timedelta(hours=1))
     try:
-        run = service.create_run(DOCUMENT, Who(session_key="bench", open_mode=True), seed, visibility="public")
+        run = create_run(DOCUMENT, Who(session_key="bench", open_mode=True), seed, visibility="public")
     finally:
         task_queue.queue, creation.lease = queue, lease
     if not queued:

@@ -4,9 +4,9 @@ import json
 
 import pytest
 
-from simulator.runs import service
 from simulator.scenarios.document import parse
 from simulator.scenarios.library import builtin
+from simulator.stage.systems import systems
 
 pytestmark = pytest.mark.slow
 
@@ -27,7 +27,7 @@ def run(page, site):
 
 
 def schema_of(document):
-    return {"schema": next(system["schema"] for system in service.systems() if system["key"] == document.system)}
+    return {"schema": next(system["schema"] for system in systems() if system["key"] == document.system)}
 
 
 @pytest.mark.proof

@@ -8,8 +8,9 @@ import pytest
 
 from simulator.browser_engine.attempts import attempt_link
 from simulator.browser_engine.links import decoded
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
 from simulator.runs.challenges.linked import open_attempt
+from simulator.runs.challenges.secret import attempt_of
 from simulator.runs.models import Challenge
 from simulator.scenarios.challenges.document import Attempt
 from simulator.scenarios.challenges.library import builtin_challenge
@@ -113,7 +114,7 @@ def test_a_wrong_answer_is_no_solution():
 def test_a_server_opens_a_link_as_an_attempt_and_keeps_its_bug_hidden(server):
     offer("commit-bug")
     run = open_attempt(attempt_link("commit-bug", {}), server.who)
-    assert service.attempt_of(run).challenge.key == "commit-bug"
+    assert attempt_of(run).challenge.key == "commit-bug"
     assert server.ask("GET", f"runs/{run.pk}/")["config"]["faulty"] == "hidden"
 
 

@@ -10,9 +10,9 @@ from django.core.management import CommandError, call_command
 from django.utils import translation
 
 from simulator.browser_engine.runtime.errors import RuntimeUnavailableError
-from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.gallery import catalogue, search_index
+from simulator.runs.shelf import load_builtin
 from simulator.web.course import site
 
 WORKFLOW = Path(__file__).parents[2] / ".github/workflows/pages.yml"
@@ -63,7 +63,7 @@ def test_an_unavailable_runtime_fails_before_anything_is_written(tmp_path, monke
 @pytest.mark.proof
 @pytest.mark.django_db
 def test_the_catalogue_and_its_search_index_equal_a_servers():
-    service.load_builtin()
+    load_builtin()
     for language in ("en", "zh-hans"):
         with translation.override(language):
             assert set(catalogue.builtin_lines()) == set(catalogue.lines(Who()))

@@ -13,9 +13,10 @@ from simulator.browser_engine.links import parsed
 from simulator.browser_engine.runtime import bundle, cache, downloads
 from simulator.inputs.simulation_inputs import Inputs
 from simulator.parts.balancing import strategies
-from simulator.runs import service
+from simulator.runs.challenges.attempts import start_attempt
 from simulator.runs.models import Run
 from simulator.runs.runs import worker
+from simulator.runs.runs.creation import create_run
 from simulator.scenarios import play
 from simulator.scenarios.library import builtin_scenario
 from simulator.scenarios.mistake import Mistake
@@ -106,7 +107,7 @@ def test_a_server_uses_only_its_cache_and_keeps_a_hidden_bug(visitor, monkeypatc
         monkeypatch.setattr(f"simulator.runs.{module}.announce", lambda *_: None)
     monkeypatch.setenv(cache.VARIABLE, str(tmp_path))
     monkeypatch.setattr(downloads, "package", lambda _pin: pytest.fail("downloaded"))
-    run = service.create_run(builtin_scenario(SMALL).document(), who_of(visitor))
+    run = create_run(builtin_scenario(SMALL).document(), who_of(visitor))
     assert "simulated to its end" in download(run)
     worker.execute(run.pk, "here")
     assert "distviz simulate raft --interactive" in download(run)
@@ -114,6 +115,6 @@ def test_a_server_uses_only_its_cache_and_keeps_a_hidden_bug(visitor, monkeypatc
     assert_interactive(download(run, 200))
     Run.objects.update(engine_version="1")
     assert "older engine" in download(run)
-    attempt = service.start_attempt(stored(), who_of(visitor))
+    attempt = start_attempt(stored(), who_of(visitor))
     Run.objects.update(state="done")
     assert "planted bug" in download(attempt)

@@ -12,13 +12,13 @@ import pytest
 
 import distviz
 from simulator.python_api import stage
-from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Run
 from simulator.runs.runs import worker
+from simulator.runs.runs.creation import create_run
 from simulator.stage.data import ComparisonData, RunData
 from simulator.stage.lanes import play_lane
-from simulator.stage.run_json import run_json
+from simulator.stage.run_json import run_json, summary
 from simulator.web.sharing import html_file
 from tests.own_folder import opened
 from tests.python_api.cells import BUGGY, RING, cell  # noqa: F401  (a fixture)
@@ -52,7 +52,7 @@ def english(page: str) -> dict:
 def test_file_equals_the_servers_export(monkeypatch):
     monkeypatch.setattr("simulator.runs.runs.worker.announce", lambda *what: None)
     run = distviz.simulate("raft-stale-read")
-    stored = service.create_run(run.scenario.to_dict(), Who(session_key="a" * 32, open_mode=True))
+    stored = create_run(run.scenario.to_dict(), Who(session_key="a" * 32, open_mode=True))
     worker.execute(stored.pk, "here")
     stored.refresh_from_db()
     ours, theirs = run.html(), html_file.page(stored)
@@ -69,12 +69,12 @@ def test_file_equals_the_servers_export(monkeypatch):
 def test_every_interface_warns_of_a_skipped_action(monkeypatch):
     monkeypatch.setattr("simulator.runs.runs.worker.announce", lambda *what: None)
     run = distviz.simulate("paxos-one-proposer", actions=[(0.5, "crash", "proposer-0"), (0.6, "crash", "proposer-0")])
-    stored = service.create_run(run.scenario.to_dict(), Who(session_key="a" * 32, open_mode=True))
+    stored = create_run(run.scenario.to_dict(), Who(session_key="a" * 32, open_mode=True))
     worker.execute(stored.pk, "here")
     stored.refresh_from_db()
     [warning] = run.warnings
     assert warning.startswith("The action crash at 0.6 s was skipped: ")
-    assert run.summary["warnings"] == service.summary(stored)["warnings"] == [warning]
+    assert run.summary["warnings"] == summary(stored)["warnings"] == [warning]
     assert run_json(play_lane(run.scenario.inputs).run)["summary"]["warnings"] == [warning]
 
 

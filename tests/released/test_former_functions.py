@@ -11,11 +11,12 @@ import distviz
 from simulator.engine.action import Action
 from simulator.python_api.scenarios import load_scenario
 from simulator.rendering.told import ADVICE
-from simulator.runs import service
 from simulator.runs.access import Who
+from simulator.runs.runs.creation import create_run
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from simulator.scenarios.questions.answers import Result
+from simulator.stage import systems
 from simulator.terminal.progress import Progress
 from simulator.terminal.screen import Screen
 from tests.runs.conftest import who  # noqa: F401 (a fixture)
@@ -98,7 +99,7 @@ def test_questions():
 @pytest.mark.django_db
 def test_stored_runs_and_questions(who: Who):  # noqa: F811
     document = load_scenario("store-cut-consistent").document
-    run, worker = service.create_run(document.document(), who), former("runs.runs.worker")
+    run, worker = create_run(document.document(), who), former("runs.runs.worker")
     playing = play.prepare(document)
     digest = play.finish(playing)["digest"]
     summary = worker.final_summary(run, playing)
@@ -106,7 +107,7 @@ def test_stored_runs_and_questions(who: Who):  # noqa: F811
     shown, advice = former("web.shown"), former("runs.advice.summary")
     assert shown.story(run) == former("web.runs.beats").stage_beats([run], None, who) == document.story("en") != []
     assert shown.told_by(run, who)["text"] == document.told("en")["text"] and advice.advice_for(run) == advice.predicted(run) == {}
-    balanced, prediction = service.create_run(load_scenario("calm").document.document(), who), SimpleNamespace(document=lambda _: {"a": 1})
+    balanced, prediction = create_run(load_scenario("calm").document.document(), who), SimpleNamespace(document=lambda _: {"a": 1})
     assert advice.advice_for(balanced, prediction)[ADVICE]["zh-hans"]["prediction"] == {"a": 1}
     question = former("runs.experiments.creation").create_question(storm(), who, "capacity")
     question.cells.all().delete()
@@ -135,7 +136,7 @@ def test_formatting_and_settings(settings):
     assert (page.shown_in({"unit": "share"}), page.servers_title({"servers": 2})) == (("%", 100), "2 servers")
     assert former("web.hunts.page_data").percent(0.125) == "12.5 %"
     crash = {"kind": "crash", "target": "server-3", "params": {}}
-    assert former("web.hunts.presentation").words(service.system("load_balancer"), crash) == "Crash server-3"
+    assert former("web.hunts.presentation").words(systems.system("load_balancer"), crash) == "Crash server-3"
     assert {"servers", "holds", "percentile_ms"} <= former("web.experiments.shapes").ProbeShape().fields.keys()
     assert former("scenarios.action_effect").Aftermath({}, [], []).growing is False
     django = former("runs.optional_django")

@@ -8,16 +8,16 @@ from django.test import Client
 
 import distviz
 from simulator.engine.action import Action
-from simulator.runs import service
 from simulator.runs.models import Run
 from simulator.runs.runs import worker
+from simulator.runs.runs.creation import create_run
 from tests.terminal.screens import as_json, flat, piped, shown
 from tests.web.conftest import who_of
 
 
 def store_run(visitor: Client, document: dict, journal: Sequence[Action] = (), seed: int | None = None) -> Run:
     """Create a run, and let a worker compute it."""
-    run = service.create_run(document, who_of(visitor), seed, None, [action.document() for action in journal])
+    run = create_run(document, who_of(visitor), seed, None, [action.document() for action in journal])
     worker.execute(run.pk, "test")
     return Run.objects.get(pk=run.pk)
 

@@ -9,7 +9,7 @@ import pytest
 
 import distviz
 from simulator.reports.program import verdict_of
-from simulator.runs import service
+from simulator.runs.hunts.creation import create_hunt
 from simulator.scenarios.hunts.rejection import checked
 from tests.maelstrom.recorded_runs import forged, path_of
 from tests.reports.interfaces import assert_shown
@@ -121,7 +121,7 @@ def test_every_interface_gives_the_same_report_of_a_history(visitor, tmp_path, h
 def test_every_interface_gives_the_same_report_of_a_hunt(visitor, tmp_path):  # noqa: F811
     scenario, file = PROTOCOL | {"config": PROTOCOL["config"] | BUG}, tmp_path / "scenario.json"
     file.write_text(json.dumps(scenario))
-    result, stored = distviz.hunt(file, first_seed=4, seeds=3, jobs=1), finish(service.create_hunt(scenario, who_of(visitor), 3, 4))
+    result, stored = distviz.hunt(file, first_seed=4, seeds=3, jobs=1), finish(create_hunt(scenario, who_of(visitor), 3, 4))
     report, words = document(result), ("hunt", file, "--first-seed", 4, "--seeds", 3, "--jobs", 1)
     assert report == visitor.get(f"/api/hunts/{stored.pk}/").json()["report"] == as_json(*words)["report"]
     assert f"verdict: {result.verdict}" in piped(*words).splitlines()

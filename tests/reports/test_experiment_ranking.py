@@ -6,8 +6,8 @@ import pytest
 
 import distviz
 from simulator.reports.headline import MAX_WORDS, count_words
-from simulator.runs import service
 from simulator.runs.access import Who
+from simulator.runs.experiments.creation import proposed_experiment
 from tests.runs.conftest import who  # noqa: F401 (a fixture)
 from tests.scenarios.experiments import finding, ranks
 
@@ -100,7 +100,7 @@ def test_all_cells_share_the_highest_default_limit_or_that_of_the_slo():
 @pytest.mark.django_db
 def test_the_proposed_sizing_reaches_an_answer_that_can_be_deployed(who: Who):  # noqa: F811
     scenario = distviz.load_scenario("calm", {"servers.0.count": 4, "arrivals.rate_per_s": 24})
-    sizing = service.proposed_experiment(scenario.to_dict(), who)["sizing"] | {"low": 2, "lost": 1}
+    sizing = proposed_experiment(scenario.to_dict(), who)["sizing"] | {"low": 2, "lost": 1}
     found = distviz.experiment(scenario, {"strategy.name": ["least_work_left", "round_robin"]}, sizing=sizing, jobs=1)
     ideal, needed = found.sizes["servers"]
     assert 4 <= ideal <= needed < sizing["high"] and count_words(found.verdict) <= MAX_WORDS
@@ -110,7 +110,7 @@ def test_the_proposed_sizing_reaches_an_answer_that_can_be_deployed(who: Who):  
 @pytest.mark.django_db
 def test_the_proposed_sizing_keeps_the_targets_of_the_actions(who: Who):  # noqa: F811
     scenario = distviz.load_scenario("calm", {"arrivals.rate_per_s": 10}, actions=[CRASH | {"target": "server-6"}])
-    sizing = service.proposed_experiment(scenario.to_dict(), who)["sizing"] | {"high": 8, "failure_share": 0.05, "percentile": 0.9}
+    sizing = proposed_experiment(scenario.to_dict(), who)["sizing"] | {"high": 8, "failure_share": 0.05, "percentile": 0.9}
     assert sizing["low"] == 7 and distviz.experiment(scenario, sizing=sizing, jobs=1).verdict.endswith("is at most 7.")
     assert distviz.experiment(scenario, sizing=sizing | {"low": 1}, jobs=1).verdict.endswith("is at most 7.")
 

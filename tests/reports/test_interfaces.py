@@ -6,9 +6,9 @@ from html import unescape
 import pytest
 
 import distviz
-from simulator.runs import service
 from simulator.runs.models import Run
 from simulator.runs.runs import worker
+from simulator.runs.runs.creation import create_comparison
 from simulator.scenarios.library import builtin_files, builtin_scenario
 from simulator.stage.run_reports import TIMELINE
 from tests.reports.interfaces import assert_shown, check_piped_output, check_python_and_terminal, export_run, store_run
@@ -49,7 +49,7 @@ def test_every_interface_gives_the_same_report_of_a_run(visitor, tmp_path, key, 
 @pytest.mark.parametrize("key", ["paxos-flexible", "one-slow-server", "store-cut-consistent", "commit-crash-all-voted-yes"])
 def test_every_interface_gives_the_same_report_of_a_comparison(visitor, key):  # noqa: F811
     scenario = builtin_scenario(key)
-    comparison = service.create_comparison(scenario.document(), scenario.lanes("en"), who_of(visitor))
+    comparison = create_comparison(scenario.document(), scenario.lanes("en"), who_of(visitor))
     assert visitor.get(f"/api/comparisons/{comparison.pk}/report/").status_code == 404
     for lane in comparison.runs.all():
         worker.execute(lane.pk, "test")

@@ -8,7 +8,8 @@ from django.contrib.auth import get_user_model
 
 from distviz.house import wait_for_port
 from distviz.supervisor import valkey as valkey_in
-from simulator.runs import announce, service
+from simulator.runs import announce
+from simulator.runs.runs.creation import create_run
 from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who
 
@@ -86,7 +87,7 @@ def staff(db):
 @pytest.fixture
 def run(db, who):
     """A queued Run of ten simulated seconds: 50 windows of 0.2 s."""
-    return service.create_run(DOCUMENT, who)
+    return create_run(DOCUMENT, who)
 
 
 @pytest.fixture

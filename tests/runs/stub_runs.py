@@ -4,9 +4,9 @@ import pytest
 from django.db import transaction
 
 from simulator.engine import simulation
-from simulator.runs import service
 from simulator.runs.models import Run
 from simulator.runs.runs import worker
+from simulator.runs.runs.presentation import segment_payload
 from simulator.runs.scheduling import task_queue
 from simulator.scenarios.document import parse
 from simulator.stage import codec
@@ -42,7 +42,7 @@ def work(queued: list) -> None:
 
 def payloads(run: Run) -> list[bytes]:
     run.refresh_from_db()
-    return [service.segment_payload(run, number) for number in range(run.segment_count)]
+    return [segment_payload(run, number) for number in range(run.segment_count)]
 
 
 def computed(run: Run) -> list[bytes]:

@@ -2,7 +2,8 @@
 
 import pytest
 
-from simulator.runs import Forbidden, Mistake, access, service
+from simulator.runs import Forbidden, Mistake, access, shelf
+from simulator.runs.runs.creation import create_run
 from simulator.runs.access import Who
 from simulator.runs.models import Run, Scenario
 from tests.runs.conftest import DOCUMENT
@@ -13,7 +14,7 @@ NOBODY = Who()
 @pytest.mark.parametrize(("visibility", "seen", "listed"), [
     ("private", False, False), ("unlisted", True, False), ("public", True, True)])
 def test_what_another_person_sees_and_finds(run, who, other, visibility, seen, listed):
-    service.set_visibility(run, visibility, who)
+    shelf.set_visibility(run, visibility, who)
     for stranger in (other, NOBODY):
         assert access.can_see(stranger, run) == seen
         assert access.visible(stranger, Run.objects.all()).exists() == listed
@@ -29,7 +30,7 @@ def test_staff_sees_and_changes_everything(run, staff):
 
 
 def test_a_users_things_are_the_accounts_not_the_sessions(db, member):
-    run = service.create_run(DOCUMENT, member)
+    run = create_run(DOCUMENT, member)
     assert run.owner == member.user and run.session_key == ""
     assert access.can_change(Who(member.user, "another session", False), run)
     assert not access.can_see(Who(None, member.session_key, True), run)
@@ -41,7 +42,7 @@ def test_what_a_visitor_made_stays_theirs_after_signing_in(run, member):
 
 
 def test_an_empty_session_owns_nothing(db, who):
-    orphan = service.create_run(DOCUMENT, who)
+    orphan = create_run(DOCUMENT, who)
     Run.objects.update(session_key="")
     orphan.refresh_from_db()
     for stranger in (NOBODY, Who(None, "", True)):
@@ -66,34 +67,34 @@ def test_roles_have_budgets_that_grow(who, member, staff):
 
 @pytest.mark.proof
 def test_built_in_scenarios_are_everybodys_and_stay(db, staff, other):
-    service.load_builtin()
+    shelf.load_builtin()
     for scenario in Scenario.objects.all():
         assert access.can_see(NOBODY, scenario)
         with pytest.raises(Mistake):
-            service.change_scenario(scenario, staff, visibility="private")
+            shelf.change_scenario(scenario, staff, visibility="private")
         with pytest.raises(Mistake):
-            service.delete(scenario, staff)
+            shelf.delete(scenario, staff)
     assert access.visible(NOBODY, Scenario.objects.all()).count() == Scenario.objects.count()
 
 
 def test_scenarios_of_ones_own(db, who, other):
-    kept = service.save_scenario({**DOCUMENT, "title": "Mein Szenario"}, who)
+    kept = shelf.save_scenario({**DOCUMENT, "title": "Mein Szenario"}, who)
     assert kept.key.startswith("mein-szenario-") and kept.document["config"]["timeout_ms"] is None
     with pytest.raises(Forbidden):
-        service.change_scenario(kept, other, visibility="public")
+        shelf.change_scenario(kept, other, visibility="public")
     with pytest.raises(Mistake) as taken:
-        service.save_scenario(DOCUMENT, other, key=kept.key)
+        shelf.save_scenario(DOCUMENT, other, key=kept.key)
     assert (taken.value.field, taken.value.status) == ("key", 409)
-    service.change_scenario(kept, who, {**DOCUMENT, "seed": 99}, "unlisted")
+    shelf.change_scenario(kept, who, {**DOCUMENT, "seed": 99}, "unlisted")
     kept.refresh_from_db()
     assert kept.document["seed"] == 99 and kept.visibility == "unlisted"
     with pytest.raises(Mistake):
-        service.set_visibility(kept, "secret", who)
+        shelf.set_visibility(kept, "secret", who)
 
 
 @pytest.mark.proof
 def test_built_in_scenarios_follow_their_files(db, monkeypatch):
-    service.load_builtin()
+    shelf.load_builtin()
     Scenario.objects.create(key="gone", document=DOCUMENT, builtin=True)
-    service.load_builtin()
+    shelf.load_builtin()
     assert not Scenario.objects.filter(key="gone").exists()

@@ -5,8 +5,10 @@ from types import SimpleNamespace
 import pytest
 from django.utils import translation
 
-from simulator.runs import service
+from simulator.runs.challenges import guarded
 from simulator.runs.runs import worker
+from simulator.runs.runs.creation import create_run
+from simulator.runs.runs.presentation import run_json
 from tests.runs.conftest import CRASH, DOCUMENT, PROTOCOL
 
 pytestmark = [pytest.mark.proof, pytest.mark.django_db]
@@ -25,26 +27,24 @@ def executed(run):
     [(DOCUMENT, CRASH, "failed"), (PROTOCOL | {"duration_s": 5}, {"kind": "crash", "target": "acceptor-1"}, "messages.sent")],
 )
 def test_branch_reports_action_effect(who, document, action, measure):
-    parent = executed(service.create_run(document, who))
-    branch = executed(service.branch(parent, document["duration_s"] * S // 2, action, who))
-    shown = service.run_json(branch, who)
+    parent = executed(create_run(document, who))
+    branch = executed(guarded.branch(parent, document["duration_s"] * S // 2, action, who))
+    shown = run_json(branch, who)
     row = next(row for row in shown["change"]["measures"] if row["key"] == measure)
     assert shown["change"]["from_ns"] == branch.branch_at_ns and row["before"] != row["after"]
-    assert "change" not in shown["summary"] and service.run_json(parent, who)["change"] is None
+    assert "change" not in shown["summary"] and run_json(parent, who)["change"] is None
     with translation.override("zh-hans"):
-        assert row["title"] != next(
-            entry["title"] for entry in service.run_json(branch, who)["change"]["measures"] if entry["key"] == measure
-        )
+        assert row["title"] != next(entry["title"] for entry in run_json(branch, who)["change"]["measures"] if entry["key"] == measure)
 
 
 def test_action_effect_is_skipped_if_branch_is_too_large_to_rerun(who, monkeypatch):
     monkeypatch.setattr(worker, "MEASURED_AT_MOST", {"traffic": 10})
-    branch = executed(service.branch(executed(service.create_run(DOCUMENT, who)), 5 * S, CRASH, who))
-    assert service.run_json(branch, who)["change"] is None
+    branch = executed(guarded.branch(executed(create_run(DOCUMENT, who)), 5 * S, CRASH, who))
+    assert run_json(branch, who)["change"] is None
 
 
 def test_action_effect_is_skipped_after_deadline(who):
-    branch = service.branch(executed(service.create_run(DOCUMENT, who)), 5 * S, CRASH, who)
+    branch = guarded.branch(executed(create_run(DOCUMENT, who)), 5 * S, CRASH, who)
     played = SimpleNamespace(events=1000)
     assert worker.acted(branch, played, worker.Store(branch), until=float("inf"))["change"]["disturbed"]
     assert worker.acted(branch, played, worker.Store(branch), until=float("-inf")) == {}

@@ -5,7 +5,9 @@ from dataclasses import replace
 import pytest
 
 from simulator.engine.system import registered
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
+from simulator.runs.challenges.repository import save_challenge
+from simulator.runs.runs.creation import create_run
 from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.scenarios.action_validation import cast_counts, check_actions
 from simulator.scenarios.document import FORMAT, parse, with_config
@@ -84,7 +86,7 @@ def document(system: str, config: dict, duration_s: float, *_field) -> dict:
 def test_a_new_run_is_refused_but_a_stored_document_still_parses(case, member):
     stored = parse(document(*REFUSED[case])).document()
     with pytest.raises(Mistake) as refused:
-        service.create_run(stored, member)
+        create_run(stored, member)
     assert (refused.value.field, refused.value.status) == (REFUSED[case][-1], 413)
     assert refused.value.field in refused.value.sentence or case == "nodes"
 
@@ -180,5 +182,5 @@ def test_challenge_admission_uses_solution_options(db, who):
         "solution": {"options": {"rounds": 140, "training.epochs": 50}},
     }
     with pytest.raises(Mistake) as refusal:
-        service.save_challenge(challenge, who)
+        save_challenge(challenge, who)
     assert refusal.value.status == 413

@@ -6,8 +6,9 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from simulator.engine.custom.node_warnings import NodeWarning
-from simulator.runs import service
 from simulator.runs.models import State
+from simulator.runs.runs.creation import create_run
+from simulator.runs.runs.presentation import run_json
 from simulator.runs.runs.worker import execute
 from simulator.scenarios.document import parse
 from simulator.scenarios.hunts import search
@@ -167,11 +168,11 @@ def test_command_fails_with_one_line_error(own, mistake, command):
 def test_web_run_fails_with_same_error(own, who, mistake):
     source, said = MISTAKES[mistake]
     own.save("lease_lock.py", source)
-    run = service.create_run(SCENARIO, who)
+    run = create_run(SCENARIO, who)
     execute(run.pk, "a task")
     run.refresh_from_db()
     assert run.state == State.FAILED
-    assert re.search(said, service.run_json(run, who)["error"])
+    assert re.search(said, run_json(run, who)["error"])
 
 
 @pytest.mark.proof

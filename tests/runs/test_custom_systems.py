@@ -7,9 +7,12 @@ import pytest
 from simulator.custom_systems import folder, limits
 from simulator.engine.system import registered
 from simulator.parts.balancing.strategies import strategies
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
+from simulator.runs.challenges import guarded
 from simulator.runs.models import Run, State
+from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.identity import trace_key
+from simulator.runs.runs.presentation import run_json
 from simulator.runs.runs.worker import execute
 from simulator.runs.scheduling import leased_work
 from simulator.runs.scheduling.leased_work import WorkCancelled
@@ -149,10 +152,10 @@ def test_invalid_scenario_is_reported_with_line_number(own):
 @pytest.mark.django_db
 def test_handler_error_fails_run_with_line_number(own, who):
     own.save("token_ring.py", RING.replace("(self.index + 1) % len(ring)", "self.index + 1"))
-    run = service.create_run(SCENARIO, who)
+    run = create_run(SCENARIO, who)
     execute(run.pk, "a task")
     run.refresh_from_db()
-    said = service.run_json(run, who)["error"]
+    said = run_json(run, who)["error"]
     assert run.state == State.FAILED and said.startswith("token_ring.py, line 53: IndexError: tuple index out of range.")
     assert "Raised in on_work_timeout on member-4 at " in said
     assert said.endswith("Source line: self.send(ring[self.index + 1], Token())")
@@ -163,16 +166,16 @@ def test_handler_error_fails_run_with_line_number(own, who):
 def test_infinite_loop_in_handler_is_stopped(own, who, monkeypatch):
     monkeypatch.setattr(leased_work.limits.computing.__wrapped__, "__defaults__", (0.2,))
     own.save("token_ring.py", RING.replace("        ring = self", "        while True:\n            pass\n        ring = self"))
-    run = service.create_run(SCENARIO, who)
+    run = create_run(SCENARIO, who)
     execute(run.pk, "a task")
     run.refresh_from_db()
-    assert "Check for an infinite loop. Raised in on_work_timeout on member-0" in service.run_json(run, who)["error"]
+    assert "Check for an infinite loop. Raised in on_work_timeout on member-0" in run_json(run, who)["error"]
 
 
 @pytest.mark.proof
 @pytest.mark.django_db
 def test_unfinished_run_restarts_after_code_change(own, who):
-    run = service.create_run(SCENARIO, who)
+    run = create_run(SCENARIO, who)
     execute(run.pk, "a task", between=stopped)
     run.refresh_from_db()
     assert run.unfinished and run.segment_count
@@ -180,7 +183,7 @@ def test_unfinished_run_restarts_after_code_change(own, who):
     execute(run.pk, "a task")
     run.refresh_from_db()
     assert (run.state, run.digest) == (State.DONE, play.simulate(parse(run.document))["digest"])
-    assert service.run_json(run, who)["outdated"] is False
+    assert run_json(run, who)["outdated"] is False
 
 
 def stopped():
@@ -191,20 +194,20 @@ def stopped():
 @pytest.mark.proof
 @pytest.mark.django_db
 def test_results_are_not_reused_after_code_change(own, who):
-    first = service.create_run(SCENARIO, who)
+    first = create_run(SCENARIO, who)
     execute(first.pk, "a task", alone=False)
-    same = service.create_run(SCENARIO, who)
+    same = create_run(SCENARIO, who)
     assert same.state == State.DONE, "the same code need not compute it twice"
     own.save("token_ring.py", RING.replace("self.working = True", "self.working = bool(m is not None)"))
-    other = service.create_run(SCENARIO, who)
-    branch = service.branch(Run.objects.get(pk=first.pk), 500_000_000, {"kind": "crash", "target": "member-1"}, who)
+    other = create_run(SCENARIO, who)
+    branch = guarded.branch(Run.objects.get(pk=first.pk), 500_000_000, {"kind": "crash", "target": "member-1"}, who)
     assert (other.state, branch.first_segment) == (State.QUEUED, 0)
-    assert service.run_json(Run.objects.get(pk=first.pk), who)["outdated"]
+    assert run_json(Run.objects.get(pk=first.pk), who)["outdated"]
 
 
 @pytest.mark.proof
 def test_custom_code_does_not_change_builtin_trace_keys(own, who, db):
-    run = service.create_run(DOCUMENT, who)
+    run = create_run(DOCUMENT, who)
     before = trace_key(run)
     own.save("token_ring.py", RING + "\n")
     assert trace_key(run) == before and folder.engine_of(run.document) == run.engine_version

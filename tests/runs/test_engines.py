@@ -6,12 +6,18 @@ import json
 import pytest
 
 from simulator.engine import ENGINE_VERSION
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
 from simulator.runs.access import Who
+from simulator.runs.challenges import guarded
 from simulator.runs.experiments import worker as experiment_worker
+from simulator.runs.experiments.creation import create_experiment, run_cell
 from simulator.runs.hunts import worker as hunt_worker
+from simulator.runs.hunts.creation import create_hunt
 from simulator.runs.models import Run, Segment
 from simulator.runs.runs import worker as run_worker
+from simulator.runs.runs.creation import create_run
+from simulator.runs.runs.exports import export_document, import_document
+from simulator.runs.runs.presentation import run_json, segment_payload
 from simulator.runs.scheduling import leased_work
 from tests.runs.conftest import BUG, CRASH, DOCUMENT, PROTOCOL
 from tests.runs.playing import Playing
@@ -43,57 +49,57 @@ def aged(run: Run) -> Run:
 
 
 def payloads(run: Run) -> list[bytes]:
-    return [service.segment_payload(run, number) for number in range(run.segment_count)]
+    return [segment_payload(run, number) for number in range(run.segment_count)]
 
 
 def test_run_has_engine_version(run, who):
-    assert run.engine_version == service.run_json(run, who)["engine_version"] == ENGINE_VERSION
-    assert service.run_json(run, who)["older"] is None
+    assert run.engine_version == run_json(run, who)["engine_version"] == ENGINE_VERSION
+    assert run_json(run, who)["older"] is None
 
 
 @pytest.mark.proof
 def test_branch_of_old_engine_run_is_recomputed_and_flagged(quick, run, who):
     parent = aged(executed(run))
     Segment.objects.filter(run=parent).update(payload=b"of an older engine")
-    branch = executed(service.branch(parent, 4 * S, CRASH, who))
-    again = executed(service.branch(branch, 6 * S, CRASH, who))
-    assert payloads(branch) == payloads(executed(service.create_run(DOCUMENT, who, journal=branch.journal)))
+    branch = executed(guarded.branch(parent, 4 * S, CRASH, who))
+    again = executed(guarded.branch(branch, 6 * S, CRASH, who))
+    assert payloads(branch) == payloads(executed(create_run(DOCUMENT, who, journal=branch.journal)))
     assert payloads(parent) == [b"of an older engine"] * 100
-    assert service.run_json(branch, who)["older"] == {"engine_version": OLD, "digest": None, "same": None, "measures": []}
-    assert again.first_segment == 60 and service.run_json(again, who)["older"] is None
+    assert run_json(branch, who)["older"] == {"engine_version": OLD, "digest": None, "same": None, "measures": []}
+    assert again.first_segment == 60 and run_json(again, who)["older"] is None
 
 
 @pytest.mark.proof
 def test_unfinished_old_engine_run_is_fully_recomputed(quick, run, who):
     begun = stored(run, 60)
-    sharing = stored(service.branch(begun, 4 * S, CRASH, who), 70, 40)
-    further = stored(service.branch(sharing, 5 * S, CRASH, who), 80, 50)
+    sharing = stored(guarded.branch(begun, 4 * S, CRASH, who), 70, 40)
+    further = stored(guarded.branch(sharing, 5 * S, CRASH, who), 80, 50)
     past = payloads(further)
     Run.objects.update(engine_version=OLD, state="done")
     Run.objects.filter(pk=run.pk).update(state="queued")
-    whole = executed(service.create_run(DOCUMENT, who))
+    whole = executed(create_run(DOCUMENT, who))
     assert payloads(executed(run)) == payloads(whole) and (run.state, run.engine_version) == ("done", ENGINE_VERSION)
     further.refresh_from_db()
     assert payloads(further) == past, "Branches keep the past that they shared"
 
 
 def test_unfinished_old_engine_branch_reports_original_version(quick, run, who):
-    branch = service.branch(stored(run, 60), 4 * S, CRASH, who)
+    branch = guarded.branch(stored(run, 60), 4 * S, CRASH, who)
     Run.objects.update(engine_version=OLD)
     executed(branch)
     assert branch.first_segment == 0 and len(payloads(branch)) == 100
-    assert service.run_json(branch, who)["older"]["engine_version"] == OLD
+    assert run_json(branch, who)["older"]["engine_version"] == OLD
 
 
 @pytest.fixture
 def exported(who):
     """A short protocol run and its document as an older engine would export it: the same trace, with that engine's digest."""
-    run = aged(executed(service.create_run({**PROTOCOL, "duration_s": 0.2}, who)))
+    run = aged(executed(create_run({**PROTOCOL, "duration_s": 0.2}, who)))
     playing = run_worker.prepare(run)
     playing.rush()
     Run.objects.filter(pk=run.pk).update(digest=playing.digest_of(OLD, run.document["config"]))
     run.refresh_from_db()
-    return run, json.loads(json.dumps(service.export_document(run)))
+    return run, json.loads(json.dumps(export_document(run)))
 
 
 @pytest.mark.proof
@@ -101,23 +107,23 @@ def test_old_engine_document_is_recomputed_and_compared(exported, who):
     document = exported[1]
     assert document["engine_version"] == OLD
     document["summary"]["operations"]["ok"] += 3
-    again = executed(service.import_document(document, who))
-    older = service.run_json(again, who)["older"]
+    again = executed(import_document(document, who))
+    older = run_json(again, who)["older"]
     assert again.digest != document["digest"] == older["digest"] and older["same"] is True
     answered = next(row for row in older["measures"] if row["key"] == "operations.ok")
     assert (answered["before"], answered["after"]) == (again.summary["operations"]["ok"] + 3, again.summary["operations"]["ok"])
-    changed = executed(service.import_document(document | {"digest": "0" * 64}, who))
-    assert service.run_json(changed, who)["older"]["same"] is False
-    assert service.run_json(executed(service.import_document(document | {"digest": None}, who)), who)["older"]["same"] is None
+    changed = executed(import_document(document | {"digest": "0" * 64}, who))
+    assert run_json(changed, who)["older"]["same"] is False
+    assert run_json(executed(import_document(document | {"digest": None}, who)), who)["older"]["same"] is None
 
 
 @pytest.mark.proof
 def test_stored_old_engine_run_can_be_recomputed(exported, who):
     run, _document = exported
-    again = executed(service.compute_anew(run, who))
-    assert service.run_json(run, who)["outdated"] and not service.run_json(again, who)["outdated"]
+    again = executed(guarded.compute_anew(run, who))
+    assert run_json(run, who)["outdated"] and not run_json(again, who)["outdated"]
     assert (again.older["digest"], again.older["same"]) == (run.digest, True)
-    assert service.compute_anew(again, who).older is None
+    assert guarded.compute_anew(again, who).older is None
 
 
 @pytest.mark.proof
@@ -131,8 +137,8 @@ def test_stored_old_engine_run_can_be_recomputed(exported, who):
     ],
 )
 def test_malformed_summary_is_ignored(exported, who, summary):
-    again = executed(service.import_document(exported[1] | {"summary": summary}, who))
-    assert [row["before"] for row in service.run_json(again, who)["older"]["measures"] if row["before"] is not None] == []
+    again = executed(import_document(exported[1] | {"summary": summary}, who))
+    assert [row["before"] for row in run_json(again, who)["older"]["measures"] if row["before"] is not None] == []
 
 
 @pytest.mark.quick_rows("change1-engine_version", "change3-digest")
@@ -148,17 +154,17 @@ def test_malformed_summary_is_ignored(exported, who, summary):
 )
 def test_invalid_engine_version_digest_or_summary_is_rejected(exported, who, change, field):
     with pytest.raises(Mistake) as wrong:
-        service.import_document(exported[1] | change, who)
+        import_document(exported[1] | change, who)
     assert wrong.value.field == field
 
 
 def test_why_query_requires_unchanged_trace(exported):
     run, _document = exported
-    assert service.why(run, 0)["slice"]
+    assert guarded.why(run, 0)["slice"]
     other = Run.objects.get(pk=run.pk)
     other.summary, other.digest = None, "0" * 64
     with pytest.raises(Mistake) as wrong:
-        service.why(other, 0)
+        guarded.why(other, 0)
     assert wrong.value.status == 409
 
 
@@ -171,7 +177,7 @@ def worked(queue: list, step) -> None:
 def test_hunt_started_by_old_engine_is_restarted(who, steps, monkeypatch, django_capture_on_commit_callbacks):
     monkeypatch.setattr(leased_work, "STEP_S", 0.0)
     with django_capture_on_commit_callbacks(execute=True):
-        whole, begun = (service.create_hunt(PROTOCOL, who, seeds=12, config=BUG) for _ in range(2))
+        whole, begun = (create_hunt(PROTOCOL, who, seeds=12, config=BUG) for _ in range(2))
     for step in itertools.islice(iter(list(steps)), 4, 6):
         hunt_worker.pursue(*step)
     begun.refresh_from_db()
@@ -188,7 +194,7 @@ def test_hunt_started_by_old_engine_is_restarted(who, steps, monkeypatch, django
 def test_experiment_started_by_old_engine_is_restarted(who, experiment_steps, monkeypatch, django_capture_on_commit_callbacks):
     monkeypatch.setattr(leased_work, "STEP_S", 0.0)
     with django_capture_on_commit_callbacks(execute=True):
-        whole, begun = (service.create_experiment({**DOCUMENT, "duration_s": 1}, who, GRID) for _ in range(2))
+        whole, begun = (create_experiment({**DOCUMENT, "duration_s": 1}, who, GRID) for _ in range(2))
     for step in list(experiment_steps)[4:8]:
         experiment_worker.conduct(*step)
     begun.refresh_from_db()
@@ -203,7 +209,7 @@ def test_experiment_started_by_old_engine_is_restarted(who, experiment_steps, mo
 
 
 def test_run_of_old_experiment_cell_is_flagged(who, experiment_steps):
-    experiment = service.create_experiment({**DOCUMENT, "duration_s": 1}, who, GRID)
+    experiment = create_experiment({**DOCUMENT, "duration_s": 1}, who, GRID)
     experiment.engine_version = OLD
-    run, _at_ns = service.run_cell(experiment.cells.first(), Who(None, who.session_key, True))
+    run, _at_ns = run_cell(experiment.cells.first(), Who(None, who.session_key, True))
     assert run.older["engine_version"] == OLD

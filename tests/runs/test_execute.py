@@ -9,7 +9,10 @@ from django.db import OperationalError
 from django.utils import timezone
 
 from simulator.engine.words import N_
-from simulator.runs import Mistake, Phrase, service
+from simulator.runs import Mistake, Phrase, shelf
+from simulator.runs.challenges import guarded
+from simulator.runs.runs import creation
+from simulator.runs.runs.presentation import segment_payload
 from simulator.stage import codec
 from simulator.rendering import told
 from simulator.runs.scheduling import leased_work
@@ -44,7 +47,7 @@ def execute_run(run: Run, runner: str = "task") -> Run:
 
 def payloads(run: Run) -> list[bytes]:
     """Every Segment's payload, shared ones included."""
-    return [service.segment_payload(run, number) for number in range(run.segment_count)]
+    return [segment_payload(run, number) for number in range(run.segment_count)]
 
 
 def after(monkeypatch, count: int, deed) -> None:
@@ -78,7 +81,7 @@ def test_a_run_ends_with_every_segment_a_digest_and_a_summary(run, announced):
 @pytest.mark.proof
 def test_a_payload_is_read_as_it_was_packed(run):
     execute_run(run)
-    whole = codec.unpack(service.segment_payload(run, 3))
+    whole = codec.unpack(segment_payload(run, 3))
     assert (whole["number"], whole["from_ns"], whole["until_ns"]) == (3, 3 * S // 10, 4 * S // 10)
     assert whole["meta"] == {"requests": {"seen": 9, "kept": 9, "stride": 1}}
     assert whole["tables"]["samples"]["sent"].tolist() == [0, 1, 2, 3]
@@ -96,7 +99,7 @@ def test_a_task_that_comes_again_after_the_end_does_nothing(run, announced):
 @pytest.mark.proof
 @pytest.mark.parametrize("kills", [[0], [1], [50], [99], [0, 0, 0, 0, 0], [5, 30, 2, 40, 8]])
 def test_a_killed_worker_costs_nothing_but_time(run, who, monkeypatch, kills):
-    whole = execute_run(service.create_run(run.document, who))
+    whole = execute_run(creation.create_run(run.document, who))
     for count in kills:
         with monkeypatch.context() as patch, pytest.raises(Killed):
             after(patch, count, kill)
@@ -109,7 +112,7 @@ def test_a_killed_worker_costs_nothing_but_time(run, who, monkeypatch, kills):
 
 @pytest.mark.proof
 def test_two_tasks_at_once_store_the_same(run, who, monkeypatch):
-    twin = execute_run(service.create_run(run.document, who))
+    twin = execute_run(creation.create_run(run.document, who))
     with monkeypatch.context() as patch:
         after(patch, 40, lambda: run_worker.execute(run.pk, "task"))  # the redelivered twin overtakes
         execute_run(run)
@@ -140,20 +143,20 @@ def test_a_run_that_kills_its_workers_is_given_up(run, monkeypatch):
 
 
 def test_cancel_stops_the_worker_and_keeps_what_there_is(run, who, monkeypatch):
-    after(monkeypatch, 20, lambda: service.cancel(Run.objects.get(pk=run.pk), who))
+    after(monkeypatch, 20, lambda: creation.cancel(Run.objects.get(pk=run.pk), who))
     execute_run(run)
     assert (run.state, run.segment_count, run.digest) == ("cancelled", 20, "")
     assert Segment.objects.filter(run=run).count() == 20
 
 
 def test_a_cancelled_run_is_not_begun(run, who):
-    service.cancel(run, who)
+    creation.cancel(run, who)
     assert execute_run(run).state == "cancelled" and not Segment.objects.exists()
 
 
 def test_a_run_that_is_gone_is_no_trouble(run, who):
-    service.cancel(run, who)
-    service.delete(run, who)
+    creation.cancel(run, who)
+    shelf.delete(run, who)
     run_worker.execute(run.id, "task")
 
 
@@ -213,10 +216,10 @@ def test_an_error_of_a_worker_that_was_told_to_stop_is_no_error_of_the_run(run, 
 @pytest.mark.proof
 def test_a_branch_goes_on_where_it_left_its_parent(run, who):
     execute_run(run)
-    branch = execute_run(service.branch(run, 4_210_000_000, CRASH, who))
+    branch = execute_run(guarded.branch(run, 4_210_000_000, CRASH, who))
     assert Segment.objects.filter(run=branch).count() == 58
     assert payloads(branch)[:42] == payloads(run)[:42]
-    from_scratch = execute_run(service.create_run(run.document, who, journal=branch.journal))
+    from_scratch = execute_run(creation.create_run(run.document, who, journal=branch.journal))
     assert payloads(branch) == payloads(from_scratch) and branch.digest == from_scratch.digest
     assert branch.digest != run.digest
 
@@ -224,11 +227,11 @@ def test_a_branch_goes_on_where_it_left_its_parent(run, who):
 @pytest.mark.proof
 def test_branches_of_branches_end_as_their_whole_journal_does(run, who):
     execute_run(run)
-    first = execute_run(service.branch(run, 4 * S, CRASH, who))
-    second = execute_run(service.branch(first, 6 * S, RESTART, who))
-    early = execute_run(service.branch(second, 2 * S, {"kind": "pause", "target": "server-2"}, who))
+    first = execute_run(guarded.branch(run, 4 * S, CRASH, who))
+    second = execute_run(guarded.branch(first, 6 * S, RESTART, who))
+    early = execute_run(guarded.branch(second, 2 * S, {"kind": "pause", "target": "server-2"}, who))
     for branch in (first, second, early):
-        from_scratch = execute_run(service.create_run(run.document, who, journal=branch.journal))
+        from_scratch = execute_run(creation.create_run(run.document, who, journal=branch.journal))
         assert payloads(branch) == payloads(from_scratch) and branch.digest == from_scratch.digest
 
 
@@ -237,7 +240,7 @@ def test_a_branch_of_an_unfinished_parent(run, who, monkeypatch):
     with monkeypatch.context() as patch, pytest.raises(Killed):
         after(patch, 10, kill)
         execute_run(run)
-    branch = execute_run(service.branch(Run.objects.get(pk=run.pk), 5 * S, CRASH, who))
+    branch = execute_run(guarded.branch(Run.objects.get(pk=run.pk), 5 * S, CRASH, who))
     assert branch.first_segment == 10 and branch.state == "done" and len(payloads(branch)) == 100
     assert Segment.objects.filter(run=branch).count() == 90
 

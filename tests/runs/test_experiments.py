@@ -6,7 +6,10 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from django.utils import timezone
 
-from simulator.runs import Forbidden, Mistake, reconcile, service
+from simulator.runs import Forbidden, Mistake, reconcile, shelf
+from simulator.runs.experiments.creation import cancel_experiment, create_experiment, run_cell
+from simulator.runs.experiments.presentation import cell_json, experiment_json
+from simulator.runs.owners.ownership import adopt
 from simulator.runs.scheduling import leased_work, task_queue
 from simulator.runs.access import Who
 from simulator.runs.experiments import worker as experiment_worker
@@ -43,7 +46,7 @@ def start(who, django_capture_on_commit_callbacks):
 
     def make(document=DOCUMENT, who=who, **changes) -> Experiment:
         with django_capture_on_commit_callbacks(execute=True):
-            return service.create_experiment(document, who, changes or WANTED)
+            return create_experiment(document, who, changes or WANTED)
 
     return make
 
@@ -108,7 +111,7 @@ def test_chunk_that_an_earlier_release_left_waiting_for_its_compiler_completes(s
     experiment = start()
     experiment_worker.claim(experiment)
     experiment.chunks.update(lease_until=datetime(1970, 1, 1, tzinfo=UTC), attempts=0)
-    assert service.experiment_json(experiment, who)["compiled"] is None
+    assert experiment_json(experiment, who)["compiled"] is None
     assert stored(finished(experiment, work)) == serial
 
 
@@ -154,7 +157,7 @@ def test_a_worker_that_dies_in_a_pilot(start, work, serial, monkeypatch):
 def test_a_sizing_is_the_serial_one_too(start, work, who):
     plan, sizes = sized(parse(DOCUMENT), **SIZING)
     experiment = finished(start(**SIZING), work)
-    said = service.experiment_json(experiment, who)["answer"]
+    said = experiment_json(experiment, who)["answer"]
     assert [size["servers"] for size in said["sizes"]] == [size["servers"] for size in sizes]
     for mine, theirs in zip(said["sizes"], sizes, strict=True):
         assert [{name: probe[name] for name in ("servers", "holds", "undecided")} for probe in mine["probes"]] == theirs["probes"]
@@ -196,7 +199,7 @@ def test_partial_answers_grow_cell_by_cell(start, who, experiment_steps):
     while experiment_steps:
         experiment_worker.conduct(*experiment_steps.pop(0))
         experiment.refresh_from_db()
-        said = service.experiment_json(experiment, who)
+        said = experiment_json(experiment, who)
         seen.append((said["phase"], said["done"], min(cell["done"] for cell in said["cells"]), said["answer"] is not None))
     assert [one[1] for one in seen] == sorted(one[1] for one in seen)
     assert seen[0][0] == "warm_up" and ("replications", True) in [(phase, answer) for phase, _done, _least, answer in seen]
@@ -211,13 +214,13 @@ def test_only_what_changed_is_sent_again(start, who, experiment_steps):
     for _step in range(12):
         experiment_worker.conduct(*experiment_steps.pop(0))
     experiment.refresh_from_db()
-    before = service.experiment_json(experiment, who)
+    before = experiment_json(experiment, who)
     experiment_worker.conduct(*experiment_steps.pop(0))
     experiment.refresh_from_db()
-    after = service.experiment_json(experiment, who, before["stamp"])
+    after = experiment_json(experiment, who, before["stamp"])
     assert 0 < len(after["cells"]) < 6 and after["stamp"] == before["stamp"] + 1
     merged = {cell["number"]: cell for cell in before["cells"]} | {cell["number"]: cell for cell in after["cells"]}
-    assert list(merged.values()) == service.experiment_json(experiment, who)["cells"]
+    assert list(merged.values()) == experiment_json(experiment, who)["cells"]
 
 
 # Chunks
@@ -282,7 +285,7 @@ def test_cells_that_kill_their_workers_end_it_with_a_sentence(start, who, monkey
         lose_leases(experiment)
     experiment_worker.conduct(experiment.pk, experiment.generation)
     experiment.refresh_from_db()
-    said = service.experiment_json(experiment, who)
+    said = experiment_json(experiment, who)
     assert (said["state"], said["error"]) == ("failed", "The experiment was aborted because the worker crashed on configuration 0 (crashes: 5).")
 
 
@@ -302,13 +305,13 @@ def test_cancel_stops_it_and_keeps_what_was_measured(start, who, experiment_step
     experiment = start()
     for _step in range(10):
         experiment_worker.conduct(*experiment_steps.pop(0))
-    service.cancel_experiment(experiment, who)
+    cancel_experiment(experiment, who)
     before = Experiment.objects.get(pk=experiment.pk).done
     work()
     experiment.refresh_from_db()
     assert (experiment.state, experiment.done) == ("cancelled", before) and 6 < before < 30
     assert announced[-1] == (experiment.pk, before, "cancelled")
-    said = service.experiment_json(experiment, who)
+    said = experiment_json(experiment, who)
     assert sum(cell["done"] for cell in said["cells"]) == before - 6
 
 
@@ -317,7 +320,7 @@ def test_a_step_that_is_no_longer_wanted_ends_while_it_computes(start, who, monk
     experiment = start()
     beat = experiment_worker.chunk_beat(experiment, experiment_worker.claim(experiment))
     beat()
-    service.cancel_experiment(experiment, who)
+    cancel_experiment(experiment, who)
     with pytest.raises(leased_work.WorkCancelled):
         beat()
 
@@ -333,7 +336,7 @@ def test_the_budget_of_events_ends_it(start, who, work):
     experiment = start()
     Experiment.objects.filter(pk=experiment.pk).update(budget_events=5000)
     work()
-    said = service.experiment_json(Experiment.objects.get(pk=experiment.pk), who)
+    said = experiment_json(Experiment.objects.get(pk=experiment.pk), who)
     assert said["state"] == "budget" and said["error"] == "Limit reached: 5,000 events." and 6 < said["done"] < 30
 
 
@@ -342,7 +345,7 @@ def test_an_action_that_the_system_refuses_ends_it_with_a_sentence(start, who, w
     start({**DOCUMENT, "actions": twice})
     work()
     experiment = Experiment.objects.get()
-    said = service.experiment_json(experiment, who)
+    said = experiment_json(experiment, who)
     assert said["state"] == "failed" and said["error"].startswith("actions: ") and "server-1" in said["error"]
 
 
@@ -352,16 +355,16 @@ def test_an_action_that_the_system_refuses_ends_it_with_a_sentence(start, who, w
 def test_who_may_do_what_is_as_with_runs(start, who, other, member):
     experiment = start()
     with pytest.raises(Forbidden):
-        service.cancel_experiment(experiment, other)
+        cancel_experiment(experiment, other)
     with pytest.raises(Forbidden):
-        service.create_experiment(DOCUMENT, Who(None, "", False), WANTED)
-    service.set_visibility(experiment, "public", who)
+        create_experiment(DOCUMENT, Who(None, "", False), WANTED)
+    shelf.set_visibility(experiment, "public", who)
     with pytest.raises(Mistake) as slip:
-        service.delete(experiment, who)
+        shelf.delete(experiment, who)
     assert slip.value.status == 409
-    service.cancel_experiment(experiment, who)
-    service.adopt(who.session_key, member.user)
-    service.delete(Experiment.objects.get(pk=experiment.pk), member)
+    cancel_experiment(experiment, who)
+    adopt(who.session_key, member.user)
+    shelf.delete(Experiment.objects.get(pk=experiment.pk), member)
     assert not Experiment.objects.exists() and not ExperimentCell.objects.exists() and not ExperimentChunk.objects.exists()
 
 
@@ -370,7 +373,7 @@ def test_a_cell_becomes_a_run_at_its_worst_moment(start, who, work):
     experiment = finished(start(), work)
     cell = experiment.cells.select_related("experiment").get(number=2)
     worst = cell.facts["worst"]
-    run, at_ns = service.run_cell(cell, who)
+    run, at_ns = run_cell(cell, who)
     assert (run.seed, at_ns) == (worst["seed"], worst["at_ns"])
     assert run.document["config"]["arrivals"]["rate_per_s"] == 500 and run.document["config"]["strategy"]["name"] == "random"
     record = next(record for record in cell.records if record["seed"] == worst["seed"])
@@ -382,9 +385,9 @@ def test_a_cell_becomes_a_run_at_its_worst_moment(start, who, work):
 @pytest.mark.proof
 def test_a_cell_can_be_looked_at_whole(start, work):
     experiment = finished(start(), work)
-    said = service.cell_json(experiment.cells.select_related("experiment").get(number=0))
+    said = cell_json(experiment.cells.select_related("experiment").get(number=0))
     assert [one["seed"] for one in said["replications"]] == [1, 2, 3, 4]
     assert said["config"]["strategy"]["name"] == "random" and len(said["tail"]["ms"]) == len(said["tail"]["share"]) > 20
-    unstable = service.cell_json(experiment.cells.select_related("experiment").get(number=2))
+    unstable = cell_json(experiment.cells.select_related("experiment").get(number=2))
     assert unstable["stable"] is False and unstable["latency_ms"] is None and unstable["tail"] == {"ms": [], "share": []}
     assert unstable["stability"].startswith("Unstable")

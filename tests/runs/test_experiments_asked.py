@@ -2,7 +2,8 @@
 
 import pytest
 
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
+from simulator.runs.experiments.creation import create_experiment, proposed_experiment
 from simulator.runs.access import BUDGETS
 from simulator.runs.experiments import stages
 from simulator.runs.models import Scenario
@@ -22,60 +23,61 @@ pytestmark = pytest.mark.django_db
 ])
 def test_a_slip_is_one_sentence_that_names_the_field(who, wrong, field, status):
     with pytest.raises(Mistake) as slip:
-        service.create_experiment(DOCUMENT, who, wrong)
+        create_experiment(DOCUMENT, who, wrong)
     assert (slip.value.field, slip.value.status) == (field, status) and str(slip.value).endswith(".")
 
 
 def test_protocols_have_none(who):
     with pytest.raises(Mistake) as slip:
-        service.create_experiment(PROTOCOL, who, WANTED)
+        create_experiment(PROTOCOL, who, WANTED)
     assert slip.value.field == "system"
     with pytest.raises(Mistake):
-        service.proposed_experiment(PROTOCOL, who)
+        proposed_experiment(PROTOCOL, who)
 
 
 def test_only_so_many_at_a_time(who, other):
     for _number in range(BUDGETS["visitor"].concurrent_experiments):
-        service.create_experiment(DOCUMENT, who, WANTED)
+        create_experiment(DOCUMENT, who, WANTED)
     with pytest.raises(Mistake) as slip:
-        service.create_experiment(DOCUMENT, who, WANTED)
+        create_experiment(DOCUMENT, who, WANTED)
     assert slip.value.status == 429
-    service.create_experiment(DOCUMENT, other, WANTED)
+    create_experiment(DOCUMENT, other, WANTED)
 
 
 @pytest.mark.parametrize(("duration_s", "events"), [(5, 20_000_000), (1000, 80_000_000)])
 def test_the_event_budget_is_20_per_expected_request_and_at_least_20_million(who, duration_s, events):
     """Four seeds at 1,000 requests per second."""
     wanted = {"axes": [{"path": "arrivals.rate_per_s", "values": [1000]}], "seeds": 4, "duration_s": duration_s, "warm_up_s": 0}
-    assert service.create_experiment(DOCUMENT, who, wanted).budget_events == events
+    assert create_experiment(DOCUMENT, who, wanted).budget_events == events
 
 
 def test_a_scenario_that_goes_takes_no_experiment_along(who):
     scenario = Scenario.objects.create(key="x", document=parse(DOCUMENT).document(), **who.marks())
-    made = service.create_experiment(DOCUMENT, who, WANTED, scenario)
+    made = create_experiment(DOCUMENT, who, WANTED, scenario)
     scenario.delete()
     made.refresh_from_db()
     assert made.scenario is None
 
 
 def test_what_changes_the_whole_scenario_comes_before_the_axes(who):
-    made = service.create_experiment(DOCUMENT, who, {**WANTED, "config": {"servers": [{"count": 9}]}, "duration_s": 2})
+    made = create_experiment(DOCUMENT, who, {**WANTED, "config": {"servers": [{"count": 9}]}, "duration_s": 2})
     assert made.document["config"]["servers"][0]["count"] == 9 and made.document["duration_s"] == 2
 
 
 @pytest.mark.proof
 def test_a_sweep_starts_with_the_shortlist_and_the_strategies_of_the_lanes(who):
-    proposal = service.proposed_experiment(builtin()["one-slow-server"].document(), who)
+    proposal = proposed_experiment(builtin()["one-slow-server"].document(), who)
     shortlist = ["round_robin", "least_connections", "power_of_two"]
     assert [value["name"] for value in proposal["sizing_axes"][0]["values"]] == shortlist
     assert [value["name"] for value in proposal["axes"][0]["values"]] == [*shortlist, "peak_ewma"]
 
 
 def test_a_form_begins_with_a_few_strategies(who):
-    proposal = service.proposed_experiment(DOCUMENT, who)
+    proposal = proposed_experiment(DOCUMENT, who)
     names = [value["name"] for value in proposal["axes"][0]["values"]]
     assert set(names) == {parse(DOCUMENT).config["strategy"]["name"], "round_robin", "power_of_two", "least_connections"}
-    made = service.create_experiment(DOCUMENT, who, {name: proposal[name] for name in ("kind", "axes", "seeds", "first_seed", "duration_s", "warm_up_s")})
+    made = create_experiment(
+        DOCUMENT, who, {name: proposal[name] for name in ("kind", "axes", "seeds", "first_seed", "duration_s", "warm_up_s")})
     assert stages.phase(made) == "warm_up" and made.total == len(names) * 11
-    sizing = service.create_experiment(DOCUMENT, who, {"kind": "sizing", "sizing": proposal["sizing"]})
+    sizing = create_experiment(DOCUMENT, who, {"kind": "sizing", "sizing": proposal["sizing"]})
     assert stages.phase(sizing) == "probes"

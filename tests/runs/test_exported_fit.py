@@ -10,10 +10,11 @@ from django.core.management import call_command
 
 from simulator.importers import logs
 from simulator.inputs.exported_fit import exported_fit
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
 from simulator.runs.models import Recording
-from simulator.runs.recordings.storage import inputs_for, inputs_of, keep, recording_from
-from simulator.runs.runs.exports import recordings_in
+from simulator.runs.recordings.storage import described, inputs_for, inputs_of, keep, recording_from
+from simulator.runs.runs.creation import create_run
+from simulator.runs.runs.exports import import_document, recordings_in
 from simulator.scenarios.document import parse
 from simulator.scenarios.recordings.prediction import predict
 from simulator.web.runs.document_export import pieces
@@ -29,7 +30,7 @@ def log() -> logs.Recording:
 
 def exported(log, who) -> dict:
     keep(log, who)
-    return json.loads("".join(pieces(service.create_run(logs.replay(log), who), who)))
+    return json.loads("".join(pieces(create_run(logs.replay(log), who), who)))
 
 
 @pytest.mark.proof
@@ -42,16 +43,16 @@ def test_simulate_predicts_from_an_exported_run(db, log, who, tmp_path):
 
 
 def test_import_stores_the_fit(db, log, who, other):
-    run = service.import_document(exported(log, who), other)
+    run = import_document(exported(log, who), other)
     assert inputs_of(parse(run.document), run)[log.key].fitted.document() == log.fitted.document()
-    assert service.described(Recording.objects.latest("pk"))["document"]["config"] == logs.scenario(log)["config"]
+    assert described(Recording.objects.latest("pk"))["document"]["config"] == logs.scenario(log)["config"]
 
 
 def test_imported_copy_does_not_replace_the_log_of_another_user(db, log, who, other):
-    imported = service.import_document(exported(log, who), other)
+    imported = import_document(exported(log, who), other)
     document = parse(imported.document)
     assert inputs_of(document, imported)[log.key].duration_ns is None
-    assert inputs_of(document, service.create_run(logs.replay(log), who))[log.key].duration_ns is not None
+    assert inputs_of(document, create_run(logs.replay(log), who))[log.key].duration_ns is not None
 
 
 def test_export_has_the_fit_of_the_owner(db, log, who, other):
@@ -64,7 +65,7 @@ def test_work_never_uses_the_private_copy_of_another_user(db, log, who, other):
     own = keep(log, who)
     document = parse(logs.replay(log))
     assert inputs_for(document, who)[log.key].fitted.document() == log.fitted.document()
-    run = service.create_run(document.document(), who)
+    run = create_run(document.document(), who)
     own.delete()
     assert inputs_of(document, run) == {}
 

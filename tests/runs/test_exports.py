@@ -5,7 +5,13 @@ import json
 
 import pytest
 
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
+from simulator.runs.challenges import guarded
+from simulator.runs.recordings.storage import described
+from simulator.runs.recordings.uploads import preview_recording, store_recording
+from simulator.runs.runs.creation import create_run
+from simulator.runs.runs.exports import export_document, export_series, import_document
+from simulator.runs.shelf import parsed
 from simulator.runs.access import BUDGETS, Who
 from simulator.runs.models import Recording, Run, Scenario, Segment
 from simulator.runs.runs import worker as run_worker
@@ -30,7 +36,7 @@ def finished(run, who):
     """A Run that is done, with a click in its journal."""
     run_worker.execute(run.pk, "task")
     run.refresh_from_db()
-    branch = service.branch(run, 3 * S, CRASH, who)
+    branch = guarded.branch(run, 3 * S, CRASH, who)
     run_worker.execute(branch.pk, "task")
     branch.refresh_from_db()
     return branch
@@ -39,7 +45,7 @@ def finished(run, who):
 @pytest.fixture
 def recording(db, who):
     """Three requests with their demands."""
-    return service.store_recording(io.BytesIO(LOG), "log.csv", MAPPING, "A log", who)
+    return store_recording(io.BytesIO(LOG), "log.csv", MAPPING, "A log", who)
 
 
 def replaying(recording) -> dict:
@@ -49,16 +55,16 @@ def replaying(recording) -> dict:
 
 @pytest.mark.proof
 def test_one_document_holds_all_and_comes_back_with_the_same_digest(finished, other):
-    document = json.loads(json.dumps(service.export_document(finished), allow_nan=False))
+    document = json.loads(json.dumps(export_document(finished), allow_nan=False))
     assert document["digest"] == finished.digest and document["journal"] == finished.journal
-    again = service.import_document(document, other)
+    again = import_document(document, other)
     run_worker.execute(again.pk, "task")
     again.refresh_from_db()
     assert again.digest == finished.digest and other.made(again) and again.parent is None
 
 
 def test_a_run_that_is_deleted_while_it_is_read_is_told_of(finished):
-    rows = service.export_series(finished)
+    rows = export_series(finished)
     next(rows)
     Segment.objects.filter(run=finished).delete()
     with pytest.raises(Mistake, match="deleted") as gone:
@@ -67,7 +73,7 @@ def test_a_run_that_is_deleted_while_it_is_read_is_told_of(finished):
 
 
 def test_the_series_has_every_sample_once_and_null_for_what_is_not_a_number(finished):
-    rows = list(service.export_series(finished))
+    rows = list(export_series(finished))
     assert len(rows) == 400
     assert list(rows[0]) == ["at_ns", "sent", "mean_ms"]
     assert [row["mean_ms"] for row in rows[:4]] == [1.0, None, 2.5, 3.0]
@@ -91,32 +97,32 @@ def test_the_series_has_every_sample_once_and_null_for_what_is_not_a_number(fini
     ({"recordings": {"a": {"name": "x", "arrival_ns": [0, 1], "endpoint": [0, 1], "endpoints": ["/"]}}}, "recordings.a.endpoints", 400),
 ])
 def test_what_is_wrong_with_a_document_is_named(finished, who, change, field, status):
-    document = service.export_document(finished) | change
+    document = export_document(finished) | change
     with pytest.raises(Mistake) as wrong:
-        service.import_document(document, who)
+        import_document(document, who)
     assert (wrong.value.field, wrong.value.status) == (field, status)
 
 
 def test_a_recording_is_kept_once_with_a_scenario_that_replays_it(recording, who, other):
     assert (recording.rows, recording.span_ns, recording.demand, recording.name) == (3, 2 * S, True, "A log")
     assert recording.figures["key"] == recording.key
-    again = service.store_recording(io.BytesIO(LOG), "copy.csv", MAPPING, "", who)
+    again = store_recording(io.BytesIO(LOG), "copy.csv", MAPPING, "", who)
     assert again.pk == recording.pk
     scenario = Scenario.objects.get()
-    assert service.parsed(scenario).recordings() == [recording.key] and who.made(scenario)
-    theirs = service.store_recording(io.BytesIO(LOG), "log.csv", MAPPING, "", other)
+    assert parsed(scenario).recordings() == [recording.key] and who.made(scenario)
+    theirs = store_recording(io.BytesIO(LOG), "log.csv", MAPPING, "", other)
     assert theirs.pk != recording.pk and theirs.key == recording.key
 
 
 def test_a_recording_travels_with_the_run(recording, who, other):
-    run = service.create_run(replaying(recording), who)
+    run = create_run(replaying(recording), who)
     run_worker.execute(run.pk, "task")
     run.refresh_from_db()
-    document = json.loads(json.dumps(service.export_document(run)))
+    document = json.loads(json.dumps(export_document(run)))
     with pytest.raises(Mistake) as wrong:
-        service.create_run(replaying(recording), other)
+        create_run(replaying(recording), other)
     assert wrong.value.field == "config.arrivals.recording"
-    again = service.import_document(document, other)
+    again = import_document(document, other)
     run_worker.execute(again.pk, "task")
     again.refresh_from_db()
     assert again.digest == run.digest
@@ -124,14 +130,14 @@ def test_a_recording_travels_with_the_run(recording, who, other):
 
 
 def test_a_recording_without_demands_does_not_suit_a_recorded_service(db, who):
-    bare = service.store_recording(io.BytesIO(LOG), "log.csv", {**MAPPING, "demand": None}, "", who)
+    bare = store_recording(io.BytesIO(LOG), "log.csv", {**MAPPING, "demand": None}, "", who)
     with pytest.raises(Mistake) as wrong:
-        service.create_run(replaying(bare), who)
+        create_run(replaying(bare), who)
     assert wrong.value.field == "config.service.law"
 
 
 def test_a_preview_keeps_nothing(db, who):
-    shown = service.preview_recording(io.BytesIO(LOG), "log.csv", {"format": "csv", "time": "time"}, who)
+    shown = preview_recording(io.BytesIO(LOG), "log.csv", {"format": "csv", "time": "time"}, who)
     assert shown["rows"] == 3 and shown["demand"] is None
     assert not Recording.objects.exists()
 
@@ -141,23 +147,23 @@ def test_an_upload_has_a_size(db, who, monkeypatch):
 
     monkeypatch.setitem(BUDGETS, "visitor", replace(BUDGETS["visitor"], upload_bytes=10))
     with pytest.raises(Mistake) as wrong:
-        service.store_recording(io.BytesIO(LOG), "log.csv", None, "", who)
+        store_recording(io.BytesIO(LOG), "log.csv", None, "", who)
     assert (wrong.value.field, wrong.value.status) == ("file", 413)
 
 
 def test_a_run_of_a_deleted_recording_says_so(recording, who):
-    run = service.create_run(replaying(recording), who)
+    run = create_run(replaying(recording), who)
     Run.objects.update(document={**run.document, "config": {**run.document["config"], "arrivals": {
         "law": "recorded", "recording": "0" * 16, "speed_up": 1}}})
     with pytest.raises(Mistake):
-        service.branch(Run.objects.get(), S, CRASH, who)
+        guarded.branch(Run.objects.get(), S, CRASH, who)
     assert not Who(None, "", True).may_create
 
 
 def test_the_same_requests_bear_the_name_that_each_person_gave_them(recording, who, other):
-    again = service.store_recording(io.BytesIO(LOG), "log.csv", MAPPING, "Monday", other)
+    again = store_recording(io.BytesIO(LOG), "log.csv", MAPPING, "Monday", other)
     assert again.key == recording.key
     for row, person, name in ((recording, who, "A log"), (again, other, "Monday")):
-        run = service.create_run(replaying(row), person)
-        assert service.described(row)["document"]["title"]["en"] == f"{name}: traffic replay"
-        assert service.export_document(run)["recordings"][row.key]["name"] == name
+        run = create_run(replaying(row), person)
+        assert described(row)["document"]["title"]["en"] == f"{name}: traffic replay"
+        assert export_document(run)["recordings"][row.key]["name"] == name

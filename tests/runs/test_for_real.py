@@ -7,7 +7,11 @@ from collections import Counter
 
 import pytest
 
-from simulator.runs import service
+from simulator.runs.challenges import guarded
+from simulator.runs.recordings.uploads import store_recording
+from simulator.runs.runs.creation import create_run
+from simulator.runs.runs.exports import export_document, export_requests, export_series, import_document
+from simulator.runs.runs.presentation import run_json, segment_payload
 from simulator.stage import codec
 from simulator.runs.models import Segment
 from simulator.runs.runs import worker as run_worker
@@ -28,13 +32,13 @@ def done(run):
 
 def payloads(run) -> list[bytes]:
     """Every Segment's payload, shared ones included."""
-    return [service.segment_payload(run, number) for number in range(run.segment_count)]
+    return [segment_payload(run, number) for number in range(run.segment_count)]
 
 
 @pytest.fixture
 def first(db, who):
     """A Run of a Scenario that crashes and restarts server-2 by itself."""
-    return done(service.create_run(SCHEDULED, who))
+    return done(create_run(SCHEDULED, who))
 
 
 @pytest.mark.proof
@@ -47,8 +51,8 @@ def first(db, who):
 def test_a_branch_is_what_its_whole_journal_computes_from_the_start(first, who, clicks):
     branch = first
     for at_ns, action in clicks:
-        branch = done(service.branch(branch, at_ns, action, who))
-    whole = done(service.create_run(SCHEDULED, who, journal=branch.journal))
+        branch = done(guarded.branch(branch, at_ns, action, who))
+    whole = done(create_run(SCHEDULED, who, journal=branch.journal))
     assert branch.digest == whole.digest != first.digest
     assert payloads(branch) == payloads(whole)
     assert Segment.objects.filter(run=branch).count() == 100 - branch.first_segment < 100 or clicks[0][0] == 1
@@ -56,11 +60,11 @@ def test_a_branch_is_what_its_whole_journal_computes_from_the_start(first, who, 
 
 @pytest.mark.proof
 def test_a_click_that_changes_nothing_is_told(first, who):
-    branch = service.branch(first, 7 * S, {"kind": "crash", "target": "server-2"}, who)
+    branch = guarded.branch(first, 7 * S, {"kind": "crash", "target": "server-2"}, who)
     run_worker.execute(branch.pk, "task")
     branch.refresh_from_db()
     assert branch.state == "failed"
-    assert service.run_json(branch, who)["error"].startswith("journal.0.target: server-2 is down")
+    assert run_json(branch, who)["error"].startswith("journal.0.target: server-2 is down")
 
 
 @pytest.mark.proof
@@ -68,7 +72,7 @@ def test_a_resumed_run_is_the_same(first, who, monkeypatch):
     class Killed(BaseException):
         pass
 
-    again, flushes, flush = service.create_run(SCHEDULED, who), itertools.count(), run_worker.Store.flush
+    again, flushes, flush = create_run(SCHEDULED, who), itertools.count(), run_worker.Store.flush
     monkeypatch.setattr(run_worker, "BATCH_S", -1.0)
     with monkeypatch.context() as patch, pytest.raises(Killed):
         def stop(self):
@@ -83,7 +87,7 @@ def test_a_resumed_run_is_the_same(first, who, monkeypatch):
 
 @pytest.mark.proof
 def test_every_request_is_exported_once(first):
-    rows = list(service.export_requests(first))
+    rows = list(export_requests(first))
     json.dumps(rows[:100], allow_nan=False)
     assert sorted(row["k"] for row in rows) == list(range(first.summary["sent"]))
     ended = Counter(row["outcome"] for row in rows)
@@ -97,7 +101,7 @@ def test_every_request_is_exported_once(first):
 
 @pytest.mark.proof
 def test_the_series_adds_up(first):
-    rows = list(service.export_series(first))
+    rows = list(export_series(first))
     assert [row["at_ns"] for row in rows] == sorted({row["at_ns"] for row in rows}) and len(rows) == 2000
     assert sum(row["sent"] for row in rows) == first.summary["sent"]
     assert sum(row["ok"] for row in rows) == first.summary["ok"]
@@ -105,28 +109,28 @@ def test_the_series_adds_up(first):
 
 @pytest.mark.proof
 def test_it_comes_back_with_the_same_digest(first, who, other):
-    branch = done(service.branch(first, 3 * S, CRASH, who))
-    document = json.loads(json.dumps(service.export_document(branch), allow_nan=False))
-    assert done(service.import_document(document, other)).digest == branch.digest
+    branch = done(guarded.branch(first, 3 * S, CRASH, who))
+    document = json.loads(json.dumps(export_document(branch), allow_nan=False))
+    assert done(import_document(document, other)).digest == branch.digest
 
 
 @pytest.mark.proof
 def test_a_recording_is_replayed_exactly(db, who):
     log = b"t,d\n" + b"".join(b"%d,%d\n" % (number * 137 + number % 11, number % 50 + 1) for number in range(500))
     mapping = {"format": "csv", "time": "t", "time_unit": "ms", "demand": "d", "demand_factor": 0.001}
-    recording = service.store_recording(io.BytesIO(log), "log.csv", mapping, "", who)
+    recording = store_recording(io.BytesIO(log), "log.csv", mapping, "", who)
     config = {**DOCUMENT["config"], "arrivals": {"law": "recorded", "recording": recording.key}, "service": {"law": "recorded"}}
-    run = done(service.create_run({**DOCUMENT, "duration_s": 100, "config": config}, who))
-    rows = sorted(service.export_requests(run), key=lambda row: row["k"])
+    run = done(create_run({**DOCUMENT, "duration_s": 100, "config": config}, who))
+    rows = sorted(export_requests(run), key=lambda row: row["k"])
     assert [row["sent_ns"] for row in rows] == [(number * 137 + number % 11) * 1_000_000 for number in range(500)]
     assert [row["depart_ns"] - row["start_ns"] for row in rows] == [(number % 50 + 1) * 1_000_000 for number in range(500)]
 
 
 def test_a_budget_of_events_holds_for_the_load_balancer(db, who):
-    run = service.create_run(DOCUMENT, who)
+    run = create_run(DOCUMENT, who)
     run.budget_events = 1_500
     run.save()
     run_worker.execute(run.pk, "task")
     run.refresh_from_db()
     assert run.state == "budget" and 0 < run.segment_count < 100 and run.summary["sent"] > 0
-    assert codec.unpack(service.segment_payload(run, run.segment_count - 1))["number"] == run.segment_count - 1
+    assert codec.unpack(segment_payload(run, run.segment_count - 1))["number"] == run.segment_count - 1

@@ -13,13 +13,16 @@ from django.db import OperationalError, connection, transaction
 from distviz import environment
 from distviz.house import write_pids
 from simulator.rendering.told import told
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
 from simulator.runs.disk import failures, recent, reserve, space, upkeep
 from simulator.runs.disk.reserve import MB
+from simulator.runs.experiments import creation
 from simulator.runs.experiments.worker import conduct
+from simulator.runs.hunts import creation as hunt_creation
 from simulator.runs.hunts.worker import pursue
 from simulator.runs.models import Run, Segment, State
 from simulator.runs.runs import worker
+from simulator.runs.runs.creation import create_run
 from simulator.runs.scheduling import leased_work
 from tests.runs.conftest import DOCUMENT, PROTOCOL
 from tests.runs.simulated_disk import RESERVE, leave, small_disk  # noqa: F401
@@ -181,10 +184,10 @@ def test_supervisor_runs_without_its_pid_file(tmp_path):
 @pytest.mark.parametrize("sudden", [False, True])
 def test_run_ends_with_its_followers_and_keeps_its_segments(db, who, leave, monkeypatch, sudden):  # noqa: F811
     monkeypatch.setattr("simulator.runs.scheduling.leased_work.DISK_CHECK_S", 0)
-    leader = service.create_run(PROTOCOL, who)
+    leader = create_run(PROTOCOL, who)
 
     def fill_the_disk() -> None:
-        service.create_run(PROTOCOL, who)
+        create_run(PROTOCOL, who)
         if sudden:
             raise OperationalError(FULL)
         leave(0.7)
@@ -196,7 +199,7 @@ def test_run_ends_with_its_followers_and_keeps_its_segments(db, who, leave, monk
 def test_run_waits_for_space_with_its_lease_and_stores_nothing_meanwhile(db, who, leave, monkeypatch):  # noqa: F811
     monkeypatch.setattr(leased_work, "DISK_CHECK_S", 0)
     monkeypatch.setattr(leased_work, "HEARTBEAT_S", 0)
-    run, seen = service.create_run(PROTOCOL, who), []
+    run, seen = create_run(PROTOCOL, who), []
 
     def sleep(_seconds: float) -> None:
         seen.append((Segment.objects.count(), Run.objects.get().lease_until))
@@ -223,7 +226,7 @@ def test_wait_outlasts_a_renewal_that_does_not_fit(leave, monkeypatch):  # noqa:
 
 
 def test_accepted_run_may_use_a_part_of_the_reserve(db, who, leave):  # noqa: F811
-    run = service.create_run(PROTOCOL, who)
+    run = create_run(PROTOCOL, who)
     leave(0.8)
     worker.execute(run.pk, "task")
     assert Run.objects.get().state == State.DONE
@@ -231,11 +234,11 @@ def test_accepted_run_may_use_a_part_of_the_reserve(db, who, leave):  # noqa: F8
 
 def test_hunt_and_experiment_end_and_new_ones_are_refused(db, who, leave):  # noqa: F811
     def create_hunt():
-        return service.create_hunt(PROTOCOL, who, seeds=5)
+        return hunt_creation.create_hunt(PROTOCOL, who, seeds=5)
 
     def create_experiment():
         axes = [{"path": "arrivals.rate_per_s", "values": [10, 20]}]
-        return service.create_experiment(DOCUMENT | {"duration_s": 1}, who, {"axes": axes, "seeds": 2, "warm_up_s": 0})
+        return creation.create_experiment(DOCUMENT | {"duration_s": 1}, who, {"axes": axes, "seeds": 2, "warm_up_s": 0})
 
     started = [(create_hunt(), pursue, create_hunt), (create_experiment(), conduct, create_experiment)]
     leave(0.7)

@@ -8,7 +8,9 @@ import pytest
 from django.core.management import CommandError, call_command
 from django.utils import timezone
 
-from simulator.runs import Forbidden, Mistake, reconcile, service
+from simulator.runs import Forbidden, Mistake, reconcile, shelf
+from simulator.runs.hunts.creation import cancel_hunt, create_hunt, hunt_json, proposed_hunt
+from simulator.runs.owners.ownership import adopt
 from simulator.runs.scheduling import leased_work, task_queue
 from simulator.runs.access import BUDGETS, Who
 from simulator.runs.hunts import worker as hunt_worker
@@ -38,7 +40,7 @@ def start(who, django_capture_on_commit_callbacks):
 
     def make(**changes) -> Hunt:
         with django_capture_on_commit_callbacks(execute=True):
-            return service.create_hunt(**{"document": PROTOCOL, "who": who, "seeds": SEEDS, **changes})
+            return create_hunt(**{"document": PROTOCOL, "who": who, "seeds": SEEDS, **changes})
 
     return make
 
@@ -64,7 +66,7 @@ def work(steps, django_capture_on_commit_callbacks):
 def answer(hunt: Hunt, who: Who) -> dict:
     """What the Hunt says, without what differs between two of them."""
     hunt.refresh_from_db()
-    said = service.hunt_json(hunt, who)
+    said = hunt_json(hunt, who)
     return {name: value for name, value in said.items() if name not in ("id", "created", "run", "worst_run")}
 
 
@@ -225,7 +227,7 @@ def test_steps_of_an_older_generation_stop(hunt, steps):
 def test_cancel_stops_it_and_keeps_what_was_found(hunt, who, steps, announced, work):
     for _step in range(3):
         hunt_worker.pursue(*steps.pop(0))
-    service.cancel_hunt(hunt, who)
+    cancel_hunt(hunt, who)
     before = Hunt.objects.get(pk=hunt.pk).tally["done"]
     work()
     hunt.refresh_from_db()
@@ -237,7 +239,7 @@ def test_a_step_that_is_no_longer_wanted_ends_while_it_computes(hunt, who, monke
     monkeypatch.setattr(leased_work, "HEARTBEAT_S", -1.0)
     beat = hunt_worker.turn_beat(hunt)
     beat()
-    service.cancel_hunt(hunt, who)
+    cancel_hunt(hunt, who)
     with pytest.raises(leased_work.WorkCancelled):
         beat()
 
@@ -265,32 +267,32 @@ def test_the_budget_of_events_ends_it(who, start, work):
 ])
 def test_a_slip_is_one_sentence_that_names_the_field(who, wrong, field):
     with pytest.raises(Mistake) as slip:
-        service.create_hunt(**{"document": PROTOCOL, "who": who, **wrong})
+        create_hunt(**{"document": PROTOCOL, "who": who, **wrong})
     assert slip.value.field == field and field.split(".")[-1].rstrip("0.") in str(slip.value) and str(slip.value).endswith(".")
 
 
 def test_only_so_many_hunts_at_a_time(who, other):
     for _number in range(BUDGETS["visitor"].concurrent_hunts):
-        service.create_hunt(PROTOCOL, who, 10)
+        create_hunt(PROTOCOL, who, 10)
     with pytest.raises(Mistake) as slip:
-        service.create_hunt(PROTOCOL, who, 10)
+        create_hunt(PROTOCOL, who, 10)
     assert slip.value.status == 429
-    service.create_hunt(PROTOCOL, other, 10)
+    create_hunt(PROTOCOL, other, 10)
 
 
 def test_who_may_do_what_is_as_with_runs(hunt, who, other, member):
     with pytest.raises(Forbidden):
-        service.cancel_hunt(hunt, other)
+        cancel_hunt(hunt, other)
     with pytest.raises(Forbidden):
-        service.create_hunt(PROTOCOL, Who(None, "", False), 10)
-    service.set_visibility(hunt, "public", who)
+        create_hunt(PROTOCOL, Who(None, "", False), 10)
+    shelf.set_visibility(hunt, "public", who)
     assert Hunt.objects.get(pk=hunt.pk).visibility == "public"
     with pytest.raises(Mistake) as slip:
-        service.delete(hunt, who)
+        shelf.delete(hunt, who)
     assert slip.value.status == 409
-    service.cancel_hunt(hunt, who)
-    service.adopt(who.session_key, member.user)
-    service.delete(Hunt.objects.get(pk=hunt.pk), member)
+    cancel_hunt(hunt, who)
+    adopt(who.session_key, member.user)
+    shelf.delete(Hunt.objects.get(pk=hunt.pk), member)
     assert not Hunt.objects.exists() and not HuntChunk.objects.exists()
 
 
@@ -298,15 +300,15 @@ def test_who_may_do_what_is_as_with_runs(hunt, who, other, member):
 def test_a_visibility_holds_for_the_runs_it_made(hunt, who, work):
     work()
     hunt.refresh_from_db()
-    service.set_visibility(hunt, "unlisted", who)
+    shelf.set_visibility(hunt, "unlisted", who)
     assert {run.visibility for run in Run.objects.all()} == {"unlisted"}
 
 
 def test_the_nemesis_is_woken_where_it_sleeps(who):
     asleep = {**PROTOCOL, "config": {}}
-    rate = service.create_hunt(asleep, who, 10).document["config"]["nemesis"]["rate_per_s"]
+    rate = create_hunt(asleep, who, 10).document["config"]["nemesis"]["rate_per_s"]
     assert rate == hunting.usual_rate(hunting.hunted(parse(asleep))) > 0
-    told = service.create_hunt(asleep, who, 10, config={"nemesis": {"rate_per_s": 0}})
+    told = create_hunt(asleep, who, 10, config={"nemesis": {"rate_per_s": 0}})
     assert told.document["config"]["nemesis"]["rate_per_s"] == 0
 
 
@@ -324,14 +326,14 @@ def test_a_hunt_for_a_history_that_a_model_rejects_ends_with_a_minimal_schedule(
     assert list(said["properties"]) == ["linearizable"] and said["violations"] > 0
     assert said["worst"]["property"] == "linearizable" and said["worst"]["sentence"].endswith(".")
     assert said["shrunk"]["minimal"] and len(said["shrunk"]["actions"]) <= len(said["worst"]["actions"])
-    assert service.proposed_hunt(hunt.document, hunt)["model"] == "linearizable", "the next seeds are searched for the same"
+    assert proposed_hunt(hunt.document, hunt)["model"] == "linearizable", "the next seeds are searched for the same"
 
 
 FILES = {"format": "distviz-scenario/1", "system": "sharded_files", "duration_s": 60}
 
 
 def test_files_are_no_registers_and_no_model_is_asked_about_them(who, start, work, tmp_path):
-    assert list(service.proposed_hunt(FILES)["models"]) == [""]
+    assert list(proposed_hunt(FILES)["models"]) == [""]
     with pytest.raises(Mistake, match="^Clients see files and their sizes") as caught:
         start(document=FILES, seeds=10, model="linearizable")
     assert caught.value.field == "model"
@@ -353,7 +355,7 @@ def test_the_command_hunts_for_histories_too(tmp_path, capsys):
 
 def test_a_scenario_that_goes_takes_no_hunt_along(who, hunt):
     scenario = Scenario.objects.create(key="x", document=parse(PROTOCOL).document(), **who.marks())
-    made = service.create_hunt(PROTOCOL, who, 10, scenario=scenario)
+    made = create_hunt(PROTOCOL, who, 10, scenario=scenario)
     scenario.delete()
     made.refresh_from_db()
     assert made.scenario is None

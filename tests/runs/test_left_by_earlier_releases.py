@@ -6,10 +6,12 @@ import pytest
 from celery import current_app
 from django.core.management import call_command
 
-from simulator.runs import service, tasks
+from simulator.runs import tasks
 from simulator.runs.models import Run, Segment
 from simulator.runs.owners.retention import delete_precomputed
 from simulator.runs.runs import worker
+from simulator.runs.runs.creation import create_run
+from simulator.runs.runs.presentation import run_json
 from tests.runs.stub_runs import DOCUMENT, WHOLE, assert_whole, at_once, quick, work  # noqa: F401
 from tests.runs.test_execute import Killed, kill
 
@@ -22,7 +24,7 @@ def precomputed(other, monkeypatch):
     monkeypatch.setattr("simulator.runs.runs.identity._has_public_setup", lambda _run: True)
 
     def create(seed=DOCUMENT["seed"]):
-        run = service.create_run(DOCUMENT | {"seed": seed}, other)
+        run = create_run(DOCUMENT | {"seed": seed}, other)
         Run.objects.filter(pk=run.pk).update(session_key="")
         return run
 
@@ -35,7 +37,7 @@ def test_prepare_deletes_precomputed_runs_and_users_keep_their_traces(precompute
     precomputed()
     precomputed(seed=99)
     work(queued)
-    sharing = service.create_run(DOCUMENT, who)
+    sharing = create_run(DOCUMENT, who)
     call_command("prepare")
     assert Run.objects.get() == sharing and Segment.objects.count() == WHOLE
     assert_whole(sharing)
@@ -53,7 +55,7 @@ def test_follower_of_an_unfinished_precomputed_run_completes(precomputed, who, q
     leader = precomputed()
     with pytest.raises(Killed):
         worker.execute(queued.pop(), "task", alone=False, between=kill)
-    follower = service.create_run(DOCUMENT, who)
+    follower = create_run(DOCUMENT, who)
     assert follower.follows == leader
     delete_precomputed()
     work(queued)
@@ -62,9 +64,9 @@ def test_follower_of_an_unfinished_precomputed_run_completes(precomputed, who, q
 
 
 def test_run_that_waited_for_the_compiler_completes(who, queued):
-    run = service.create_run(DOCUMENT, who)
+    run = create_run(DOCUMENT, who)
     Run.objects.update(runner="compiler 40")
-    assert service.run_json(Run.objects.get(), who)["compiled"] is None
+    assert run_json(Run.objects.get(), who)["compiled"] is None
     work(queued)
     assert_whole(run)
 

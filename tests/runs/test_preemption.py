@@ -7,10 +7,12 @@ from itertools import count
 import pytest
 
 from simulator.engine.system import system_keys
-from simulator.runs import Mistake, access, service
+from simulator.runs import Mistake, access
 from simulator.runs.access import Who
+from simulator.runs.challenges import guarded
 from simulator.runs.models import Run
-from simulator.runs.runs import preemption, requeue, worker
+from simulator.runs.runs import creation, preemption, requeue, worker
+from simulator.runs.runs.presentation import segment_payload
 from simulator.runs.scheduling import task_queue
 from simulator.runs.scheduling.task_queue import FIRST_SEGMENTS, OTHER_SEGMENTS, RESULTS
 from simulator.scenarios.library import builtin
@@ -57,7 +59,7 @@ def broker(monkeypatch):
 
 @pytest.fixture
 def parent(broker, who):
-    run = service.create_run(SHORT, who, visibility="public")
+    run = creation.create_run(SHORT, who, visibility="public")
     assert broker.drain() == [(FIRST_SEGMENTS, run.pk)], "without a backlog nothing gives way"
     return now(run)
 
@@ -67,7 +69,7 @@ def now(run):
 
 
 def branch(parent, student, at_ns=AT_NS):
-    return service.branch(parent, at_ns, CRASH, Who(None, f"student-{student}", True))
+    return guarded.branch(parent, at_ns, CRASH, Who(None, f"student-{student}", True))
 
 
 def test_first_segments_come_first_and_effects_last(broker, parent):
@@ -81,7 +83,7 @@ def test_first_segments_come_first_and_effects_last(broker, parent):
 
 
 def test_a_branch_of_an_unfinished_run_does_not_give_way_before_its_action(broker, who):
-    unfinished = service.create_run(SHORT, who, visibility="public")
+    unfinished = creation.create_run(SHORT, who, visibility="public")
     broker.tasks.clear()
     run = branch(unfinished, 0, at_ns := 3 * unfinished.window_ns)
     broker.elsewhere = 1
@@ -106,10 +108,10 @@ def test_a_follower_takes_over_from_a_queued_leader_that_is_cancelled(broker, pa
     broker.elsewhere = 1
     broker.step()
     followers = [branch(parent, 0) for _ in range(2)]
-    service.cancel(now(leader), Who(None, "student-0", True))
+    creation.cancel(now(leader), Who(None, "student-0", True))
     broker.drain()
     assert [now(run).state for run in (leader, *followers)] == ["cancelled", "done", "done"]
-    assert None not in [service.segment_payload(now(run), number) for run in followers for number in range(parent.segment_count)]
+    assert None not in [segment_payload(now(run), number) for run in followers for number in range(parent.segment_count)]
 
 
 def test_followers_of_a_run_that_becomes_a_follower_do_not_wait_for_their_lease(broker, parent, monkeypatch):
@@ -149,13 +151,13 @@ def test_a_run_whose_past_is_expensive_does_not_give_way(broker, parent, monkeyp
 def test_a_preempted_branch_equals_an_uninterrupted_one(broker, who, system):
     document = min((one for one in builtin().values() if one.system == system and one.actions), key=lambda one: one.order).document()
     *document["actions"], action = sorted(document["actions"], key=lambda action: action["at_ns"])
-    parent = service.create_run({name: value for name, value in document.items() if name not in ("beats", "compare")}, who)
+    parent = creation.create_run({name: value for name, value in document.items() if name not in ("beats", "compare")}, who)
     broker.drain()
     at_ns, results = action.pop("at_ns"), []
     for broker.elsewhere, turns in ((0, 1), (1, 3)):
-        run = service.branch(now(parent), at_ns, action, who)
+        run = guarded.branch(now(parent), at_ns, action, who)
         assert len(broker.drain()) == turns
         run = now(run)
-        results.append((run.state, run.digest, run.summary, [service.segment_payload(run, number) for number in range(run.segment_count)]))
+        results.append((run.state, run.digest, run.summary, [segment_payload(run, number) for number in range(run.segment_count)]))
         run.delete()
     assert results[0][0] == "done" and results[0] == results[1]

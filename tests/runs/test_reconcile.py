@@ -8,7 +8,9 @@ import redis
 from django.core.management import call_command
 from django.utils import timezone
 
-from simulator.runs import reconcile, service
+from simulator.runs import reconcile
+from simulator.runs.hunts.creation import create_hunt
+from simulator.runs.runs.creation import create_run
 from simulator.runs.scheduling import task_queue
 from simulator.runs.models import Hunt, Run
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
@@ -56,7 +58,7 @@ def test_queued_runs_keep_their_lease_in_a_backlog(run, queued, waiting, priorit
 @pytest.mark.parametrize("priority", task_queue.RUN_PRIORITIES)
 def test_a_long_queue_is_no_reason_to_make_it_longer(run, who, queued, waiting, priority):
     waiting[priority] = 7
-    lost = service.create_run(DOCUMENT, who)
+    lost = create_run(DOCUMENT, who)
     left(run, "queued", 99)
     left(lost, "running", 99)
     reconcile.reconcile()
@@ -64,7 +66,7 @@ def test_a_long_queue_is_no_reason_to_make_it_longer(run, who, queued, waiting, 
 
 
 def test_steps_of_hunts_that_wait_are_not_queued_once_more(db, who, steps, waiting):
-    hunt = service.create_hunt(PROTOCOL, who, 100, config=BUG)
+    hunt = create_hunt(PROTOCOL, who, 100, config=BUG)
     steps.clear()
     Hunt.objects.filter(pk=hunt.pk).update(lease_until=timezone.now() - timedelta(seconds=1))
     waiting[task_queue.LOW_PRIORITY] = 4
@@ -108,7 +110,7 @@ def test_what_could_not_be_queued_is_queued_as_soon_as_the_broker_is_back(run, m
 
 
 def test_a_running_hunt_is_not_queued_again_and_again_while_no_worker_answers(db, who, steps, waiting, monkeypatch):
-    hunt = service.create_hunt(PROTOCOL, who, seeds=5, config=BUG)
+    hunt = create_hunt(PROTOCOL, who, seeds=5, config=BUG)
     Hunt.objects.filter(pk=hunt.pk).update(state="running", lease_until=timezone.now() - timedelta(seconds=1))
     waiting[task_queue.LOW_PRIORITY] = 4
     monkeypatch.setattr(reconcile.workers, "live_count", lambda: 0)

@@ -7,9 +7,13 @@ import pytest
 from django.core.exceptions import ImproperlyConfigured
 
 from distviz import environment
-from simulator.runs import Forbidden, Mistake, service
+from simulator.runs import Forbidden, Mistake
+from simulator.runs.challenges import guarded
 from simulator.runs.models import Comparison, Hunt, Run, Segment
-from simulator.runs.owners.retention import delete_expired
+from simulator.runs.owners.retention import delete_expired, last_days, set_kept
+from simulator.runs.recordings.uploads import store_recording
+from simulator.runs.runs.creation import create_comparison, create_run
+from simulator.runs.shelf import set_visibility
 from tests.runs.backdating import age
 from tests.runs.conftest import CRASH, DOCUMENT
 
@@ -24,9 +28,9 @@ def month(settings):
 
 def test_expiry_deletes_runs_and_traces(run, who):
     Segment.objects.create(run=run, number=0, from_ns=0, until_ns=1, payload=b"trace")
-    comparison = service.create_comparison(DOCUMENT, LANES, who)
+    comparison = create_comparison(DOCUMENT, LANES, who)
     age(run, comparison)
-    assert service.last_days(Run, [run.pk]) == {run.pk: Run.objects.get(pk=run.pk).created + timedelta(days=30)}
+    assert last_days(Run, [run.pk]) == {run.pk: Run.objects.get(pk=run.pk).created + timedelta(days=30)}
     assert delete_expired() == 2
     assert not Run.objects.exists() and not Comparison.objects.exists() and not Segment.objects.exists()
 
@@ -34,16 +38,16 @@ def test_expiry_deletes_runs_and_traces(run, who):
 def test_nothing_expires_if_unset(run, settings):
     age(run, days=5000)
     settings.DISTVIZ_KEEP_DAYS = None
-    assert delete_expired() == 0 and Run.objects.exists() and not service.last_days(Run, [run.pk])
+    assert delete_expired() == 0 and Run.objects.exists() and not last_days(Run, [run.pk])
 
 
 @pytest.mark.parametrize("reason", ["young", "shared by link", "public", "kept", "still computed", "computed ahead", "found by a hunt"])
 def test_needed_runs_do_not_expire(run, who, reason):
     age(run, days=29 if reason == "young" else 31, state="running" if reason == "still computed" else "done")
     if reason == "kept":
-        service.set_kept(run, True, who)
+        set_kept(run, True, who)
     if reason in ("shared by link", "public"):
-        service.set_visibility(run, "public" if reason == "public" else "unlisted", who)
+        set_visibility(run, "public" if reason == "public" else "unlisted", who)
     if reason == "computed ahead":
         Run.objects.update(session_key="")
     if reason == "found by a hunt":
@@ -52,7 +56,7 @@ def test_needed_runs_do_not_expire(run, who, reason):
 
 
 def test_parent_expires_only_after_its_branch(run, who):
-    branch = service.branch(run, 1_000_000_000, CRASH, who)
+    branch = guarded.branch(run, 1_000_000_000, CRASH, who)
     age(run)
     assert delete_expired() == 0
     age(branch)
@@ -60,29 +64,29 @@ def test_parent_expires_only_after_its_branch(run, who):
 
 
 def test_only_owner_can_keep_a_run(run, who, other):
-    service.set_visibility(run, "unlisted", who)
+    set_visibility(run, "unlisted", who)
     with pytest.raises(Forbidden):
-        service.set_kept(run, True, other)
-    service.set_kept(run, True, who)
-    service.set_kept(run, False, who)
+        set_kept(run, True, other)
+    set_kept(run, True, who)
+    set_kept(run, False, who)
     assert Run.objects.get().kept is None
 
 
 def test_full_storage_quota_blocks_new_work(run, who, other, settings):
     settings.DISTVIZ_QUOTA_MB = 1
     Run.objects.update(trace_bytes=2**20 - 1, state="done")
-    assert service.create_run(DOCUMENT, who, 8)
+    assert create_run(DOCUMENT, who, 8)
     Run.objects.filter(pk=run.pk).update(trace_bytes=2**20)
     wishes = (
-        lambda: service.create_run(DOCUMENT, who),
-        lambda: service.branch(run, 1, CRASH, who),
-        lambda: service.store_recording(BytesIO(b""), "", None, "", who),
+        lambda: create_run(DOCUMENT, who),
+        lambda: guarded.branch(run, 1, CRASH, who),
+        lambda: store_recording(BytesIO(b""), "", None, "", who),
     )
     for ask in wishes:
         with pytest.raises(Mistake, match="storage quota of 1 MB") as slip:
             ask()
         assert slip.value.status == 413
-    assert service.create_run(DOCUMENT, other)
+    assert create_run(DOCUMENT, other)
 
 
 def test_non_numeric_limit_is_rejected(monkeypatch):

@@ -8,10 +8,13 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from simulator.runs import reconcile, service
+from simulator.runs import Mistake, reconcile, shelf
 from simulator.runs.access import BUDGETS, Who
+from simulator.runs.challenges import guarded
 from simulator.runs.models import Loan, Run, Scenario, Segment
-from simulator.runs.runs import identity, worker
+from simulator.runs.runs import creation, identity, worker
+from simulator.runs.runs.exports import export_document
+from simulator.runs.runs.presentation import run_json
 from tests.runs.conftest import CRASH
 from tests.runs.stub_runs import DOCUMENT, WHOLE, assert_whole, at_once, quick, work
 from tests.runs.test_execute import Killed, after, kill
@@ -25,7 +28,7 @@ MS = 1_000_000
 def start(who: Who, document: dict = DOCUMENT, **more) -> Run:
     """A run of a public scenario, whose trace all users share."""
     scenario, _is_new = Scenario.objects.get_or_create(key="public", defaults={"document": DOCUMENT, "visibility": "public"})
-    return service.create_run(document, who, scenario=scenario, **more)
+    return creation.create_run(document, who, scenario=scenario, **more)
 
 
 @pytest.fixture
@@ -113,7 +116,7 @@ def test_followers_continue_after_cancellation(run, who, other, queued, monkeypa
 
     def cancel():
         followers.extend(start(other) for _ in range(2))
-        service.cancel(Run.objects.get(pk=run.pk), who)
+        creation.cancel(Run.objects.get(pk=run.pk), who)
 
     with monkeypatch.context() as patch:
         after(patch, 4, cancel)
@@ -129,7 +132,7 @@ def test_shared_trace_is_deleted_only_with_last_run(run, who, other, queued, ord
     work(queued)
     runs = [run, start(other), start(who)]
     for place, number in enumerate(order):
-        service.delete(runs[number], Who(None, runs[number].session_key, True))
+        shelf.delete(runs[number], Who(None, runs[number].session_key, True))
         assert_whole(*(runs[left] for left in order[place + 1 :]))
         assert Segment.objects.count() == (WHOLE if place < 2 else 0)
     assert not Loan.objects.exists()
@@ -189,7 +192,7 @@ def test_sharing_leaks_no_user_data(run, who, other, queued):
     work(queued)
     run.refresh_from_db()
     again = start(other, DOCUMENT | {"title": "Mine"})
-    told = str(service.run_json(again, other)) + str(service.export_document(again))
+    told = str(run_json(again, other)) + str(export_document(again))
     assert str(run.pk) not in told and DOCUMENT["title"] not in told and who.session_key not in told
     assert again.created >= run.finished and again.started >= run.finished
 
@@ -198,11 +201,11 @@ def test_sharing_leaks_no_user_data(run, who, other, queued):
 def test_identical_branch_is_not_recomputed(run, who, queued):
     work(queued)
     run.refresh_from_db()
-    branches = [service.branch(run, 4 * MS + 210_000, CRASH, who)]
+    branches = [guarded.branch(run, 4 * MS + 210_000, CRASH, who)]
     work(queued)
-    branches.append(service.branch(run, 4 * MS + 210_000, CRASH, who))
+    branches.append(guarded.branch(run, 4 * MS + 210_000, CRASH, who))
     assert branches[1].state == "done" and branches[1].parent == run
-    service.delete(branches[0], who)
+    shelf.delete(branches[0], who)
     assert_whole(run, branches[1])
     assert Segment.objects.count() == 2 * WHOLE - 4
 
@@ -218,22 +221,22 @@ def test_all_traces_complete_under_random_interleavings(who, other, queued, monk
 
     def branch():
         run = Run.objects.get(pk=chance.choice(made))
-        made.append(service.branch(run, chance.choice((3, 8)) * MS, CRASH, Who(None, run.session_key, True)).pk)
+        made.append(guarded.branch(run, chance.choice((3, 8)) * MS, CRASH, Who(None, run.session_key, True)).pk)
 
     def forget():
         key = chance.choice(made)
         run = Run.objects.get(pk=key)
         owner = Who(None, run.session_key, True)
-        service.cancel(run, owner)
+        creation.cancel(run, owner)
         try:
-            service.delete(run, owner, confirmed=chance.random() < 0.5)
+            shelf.delete(run, owner, confirmed=chance.random() < 0.5)
             made.remove(key)
-        except service.Mistake:  # it has branches
+        except Mistake:  # it has branches
             Run.objects.filter(pk=key, state="cancelled").update(state="queued", runner="")
             queued.append(key)
 
     def happens(deed):
-        with suppress(service.Mistake):  # too many concurrent runs
+        with suppress(Mistake):  # too many concurrent runs
             deed()
 
     def another_worker():

@@ -6,9 +6,10 @@ import io
 import pytest
 from django.utils import translation
 
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs
 from simulator.runs.recordings import storage
+from simulator.runs.recordings.uploads import preview_recording
 
 pytestmark = pytest.mark.proof
 
@@ -26,13 +27,13 @@ def in_a_job():
 @pytest.mark.parametrize("content", [LOG, gzip.compress(LOG, mtime=0)])
 def test_a_job_gives_the_same_preview(in_a_job, who, content):
     here = storage.preview_recording(io.BytesIO(content), "log.csv", None, who)
-    assert service.preview_recording(io.BytesIO(content), "log.csv", None, who) == here
+    assert preview_recording(io.BytesIO(content), "log.csv", None, who) == here
     assert here["rows"] == 2000
 
 
 def test_job_error_keeps_its_fields_and_is_translatable(in_a_job, who):
     with pytest.raises(Mistake) as mistake:
-        service.preview_recording(io.BytesIO(b"PK\3\4" + LOG), "log.zip", None, who)
+        preview_recording(io.BytesIO(b"PK\3\4" + LOG), "log.zip", None, who)
     assert (mistake.value.field, mistake.value.status) == ("file", 400)
     with translation.override("zh-hans"):
         assert mistake.value.say(translation.gettext) != str(mistake.value)

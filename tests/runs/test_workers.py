@@ -2,8 +2,13 @@
 
 import pytest
 
-from simulator.runs import announce, service
+from simulator.runs import announce
+from simulator.runs.experiments.creation import create_experiment
+from simulator.runs.experiments.presentation import experiment_entry
+from simulator.runs.hunts.creation import create_hunt, hunt_json
 from simulator.runs.models import Experiment, Hunt, Run
+from simulator.runs.runs.creation import create_run
+from simulator.runs.runs.presentation import run_json, status_key
 from simulator.runs.scheduling import workers
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
 from tests.runs.test_experiments import WANTED
@@ -28,20 +33,20 @@ def test_worker_is_counted_once_until_heartbeat_expires(valkey, monkeypatch):
 
 
 def test_queued_work_reports_worker_availability(valkey, who, db):
-    hunt = service.create_hunt(PROTOCOL, who, 10, config=BUG)
-    made = (service.create_run(DOCUMENT, who), hunt, service.create_experiment(DOCUMENT, who, WANTED))
-    shown = {Run: service.run_json, Hunt: service.hunt_json, Experiment: service.experiment_entry}
+    hunt = create_hunt(PROTOCOL, who, 10, config=BUG)
+    made = (create_run(DOCUMENT, who), hunt, create_experiment(DOCUMENT, who, WANTED))
+    shown = {Run: run_json, Hunt: hunt_json, Experiment: experiment_entry}
 
     def told():
         return [shown[type(row)](type(row).objects.get(pk=row.pk), who)["unattended"] for row in made]
 
     assert told() == [True, True, True]
     run = Run.objects.get(pk=made[0].pk)
-    before = service.status_key(run)
+    before = status_key(run)
     workers.heartbeat("one")
     assert told() == [False, False, False]
-    assert service.status_key(run) == before, "a row that was read is not asked about again: that could take a while"
-    assert service.status_key(Run.objects.get(pk=run.pk)) != before, "who follows the run is told"
+    assert status_key(run) == before, "a row that was read is not asked about again: that could take a while"
+    assert status_key(Run.objects.get(pk=run.pk)) != before, "who follows the run is told"
 
 
 def test_running_or_done_run_is_not_unattended(run):

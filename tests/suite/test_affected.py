@@ -36,7 +36,7 @@ def test_other_paths_and_systems_do_not_match():
         ("simulator/engine/actor.py", "engine", "@map_reduce", "browser"),
         ("simulator/parts/ballot.py", "parts", "systems/paxos/", "@load_balancer"),
         ("simulator/terminal/units.py", "terminal", "released", "web"),
-        ("simulator/runs/service.py", "runs", "web", "@raft"),
+        ("simulator/runs/shelf.py", "runs", "web", "@raft"),
         ("static/distviz/systems/edge/layout.js", "front@edge", "browser", "@edge"),
         ("tests/front/conftest.py", "front/", None, "browser"),
         ("tests/systems/transcripts/raft/new.txt", "systems", None, "web"),

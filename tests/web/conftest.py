@@ -11,7 +11,9 @@ from django.test import Client
 from django.utils import translation
 
 from simulator.engine import simulation as engine
-from simulator.runs import service
+from simulator.runs.recordings.uploads import store_recording
+from simulator.runs.runs.creation import create_run
+from simulator.runs.shelf import save_scenario
 from simulator.stage import codec
 from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who
@@ -73,7 +75,7 @@ def scenario_of(db):
     """scenario_of(who, **changes) -> a kept Scenario."""
 
     def make(who: Who, visibility: str = "private", **changes):
-        return service.save_scenario({**DOCUMENT, **changes}, who, visibility=visibility)
+        return save_scenario({**DOCUMENT, **changes}, who, visibility=visibility)
 
     return make
 
@@ -92,7 +94,7 @@ def run_of(db):
     """run_of(who, segments=0, state="queued", ...) -> a Run with that many stored Segments."""
 
     def make(who: Who, segments: int = 0, state: str = State.QUEUED, visibility: str = "private", **changes) -> Run:
-        run = service.create_run({**DOCUMENT, **changes}, who, visibility=visibility)
+        run = create_run({**DOCUMENT, **changes}, who, visibility=visibility)
         store(run, segments, state)
         return run
 
@@ -125,6 +127,6 @@ def recording_of(db):
 
     def make(who: Who, visibility: str = "private") -> Recording:
         file = io.BytesIO(b"time,work\n0.0,1\n1.5,2\n2.0,3\n")
-        return service.store_recording(file, "log.csv", None, "A log", who, visibility)
+        return store_recording(file, "log.csv", None, "A log", who, visibility)
 
     return make

@@ -1,6 +1,6 @@
 """Repeats a run or comparison over REST."""
 
-from simulator.runs import service
+from simulator.runs import shelf
 from simulator.runs.models import Comparison, Run
 from simulator.runs.runs import worker
 from tests.web.conftest import who_of
@@ -19,7 +19,7 @@ def repeated(client, original: Run | Comparison) -> dict:
     assert response.status_code == 201, response.content
     started = response.json()
     assert (started["done"], started["total"], started["report"]) == (0, 10, None)
-    service.delete(original, who_of(client), confirmed=True)
+    shelf.delete(original, who_of(client), confirmed=True)
     finish(started["id"])
     found = client.get(f"/api/repeats/{started['id']}/").json()
     assert found["state"] == "done", found["error"]

@@ -6,7 +6,8 @@ from itertools import product
 
 import pytest
 
-from simulator.runs import service
+from simulator.runs.runs.creation import create_comparison, create_run
+from simulator.runs.shelf import save_scenario
 from simulator.runs.access import Who
 from simulator.runs.models import Run, State
 from tests.web.browser import Browser, opened
@@ -42,9 +43,9 @@ def things(people):
     for visibility in VISIBILITIES:
         lanes = [{"title": "a", "config": {}}, {"title": "b", "config": {}}]
         made[visibility] = {
-            "run": service.create_run(DOCUMENT, who, visibility=visibility),
-            "scenario": service.save_scenario(DOCUMENT, who, visibility=visibility),
-            "comparison": service.create_comparison(DOCUMENT, lanes, who, visibility=visibility),
+            "run": create_run(DOCUMENT, who, visibility=visibility),
+            "scenario": save_scenario(DOCUMENT, who, visibility=visibility),
+            "comparison": create_comparison(DOCUMENT, lanes, who, visibility=visibility),
         }
     return made
 
@@ -221,7 +222,7 @@ def test_a_locked_account_is_a_visitor(settings, person, client_of):
 
 def test_a_stranger_who_wants_to_run_something_is_told_to_sign_in(settings, client_of, scenario_of, person):
     settings.DISTVIZ_OPEN = False
-    run = service.create_run(DOCUMENT, Who(person()), visibility="public")
+    run = create_run(DOCUMENT, Who(person()), visibility="public")
     stranger = client_of(csrf=True)
     for url, body in (("/api/runs/", {"document": DOCUMENT}), (f"/api/runs/{run.pk}/branch/", MAKING[3][1]), (f"/api/runs/{run.pk}/cancel/", {})):
         answer = stranger.post(url, json.dumps(body), content_type="application/json")

@@ -5,7 +5,9 @@ import json
 
 import pytest
 
-from simulator.runs import service
+from simulator.runs.hunts.creation import create_hunt
+from simulator.runs.runs.creation import create_comparison
+from simulator.runs.shelf import save_scenario
 from simulator.runs.access import Who
 from simulator.runs.models import Run, Scenario, State
 from tests.runs.conftest import PROTOCOL
@@ -17,15 +19,15 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture
 def scenario(boss):
     """One of the superuser's own."""
-    return service.save_scenario(DOCUMENT, Who(boss.user))
+    return save_scenario(DOCUMENT, Who(boss.user))
 
 
 @pytest.mark.proof
 def test_every_list_and_every_thing_can_be_looked_at(boss, scenario, run_of, recording_of):
     who = Who(boss.user)
     run, recording = run_of(who, 1, State.DONE), recording_of(who)
-    comparison = service.create_comparison(DOCUMENT, [{"title": "a", "config": {}}, {"title": "b", "config": {}}], who)
-    hunt = service.create_hunt(PROTOCOL, who, 10)
+    comparison = create_comparison(DOCUMENT, [{"title": "a", "config": {}}, {"title": "b", "config": {}}], who)
+    hunt = create_hunt(PROTOCOL, who, 10)
     things = (("scenario", scenario), ("run", run), ("recording", recording), ("comparison", comparison), ("hunt", hunt))
     for noun, thing in things:
         listed = boss.get(f"/admin/runs/{noun}/")
@@ -38,7 +40,7 @@ def test_every_list_and_every_thing_can_be_looked_at(boss, scenario, run_of, rec
 
 def test_the_lists_say_what_is_promised_and_whether_it_was_kept(boss, run_of):
     objective = {"percentile": 0.95, "below_ms": 300, "failure_share": 0.001}
-    service.save_scenario({**DOCUMENT, "objective": objective}, Who(boss.user))
+    save_scenario({**DOCUMENT, "objective": objective}, Who(boss.user))
     assert "p95 ≤ 300 ms, at most 0.1 % errors" in boss.get("/admin/runs/scenario/").content.decode()
     run = run_of(Who(boss.user), 1, State.DONE)
     Run.objects.filter(pk=run.pk).update(summary={"served": True, "objective": {"met": False}})

@@ -5,9 +5,11 @@ from html.parser import HTMLParser
 
 import pytest
 
-from simulator.runs import service
 from simulator.runs.access import Who
+from simulator.runs.hunts.creation import create_hunt
 from simulator.runs.models import Run, Scenario, State
+from simulator.runs.runs.creation import create_comparison, create_run
+from simulator.runs.shelf import save_scenario
 from tests.runs.conftest import PROTOCOL
 from tests.web.conftest import DOCUMENT
 
@@ -42,10 +44,10 @@ def things(boss):
     """{model name: an object with a title in both languages}."""
     who, document = Who(boss.user), {**DOCUMENT, "title": BOTH}
     return {
-        "scenario": service.save_scenario(document, who, "k1"),
-        "run": service.create_run(document, who),
-        "hunt": service.create_hunt({**PROTOCOL, "title": BOTH}, who, 10),
-        "comparison": service.create_comparison(document, [{"title": BOTH, "config": {}}, {"title": BOTH, "config": {}}], who),
+        "scenario": save_scenario(document, who, "k1"),
+        "run": create_run(document, who),
+        "hunt": create_hunt({**PROTOCOL, "title": BOTH}, who, 10),
+        "comparison": create_comparison(document, [{"title": BOTH, "config": {}}, {"title": BOTH, "config": {}}], who),
     }
 
 
@@ -79,13 +81,13 @@ def test_filter_separates_precomputed_runs_from_user_runs(boss, run_of):
 
 
 def test_scenarios_are_listed_by_system(boss):
-    here, there = (service.save_scenario(document, Who(boss.user)) for document in (DOCUMENT, PROTOCOL))
+    here, there = (save_scenario(document, Who(boss.user)) for document in (DOCUMENT, PROTOCOL))
     page = boss.get("/admin/runs/scenario/", {"system": here.document["system"]}).content.decode()
     assert f"/scenario/{here.pk}/change/" in page and f"/scenario/{there.pk}/change/" not in page
 
 
 def test_delete_confirmation_omits_builtin_scenarios(boss):
-    own, builtin = (service.save_scenario({**DOCUMENT, "title": title}, Who(boss.user)) for title in ("Mine <b>", "Not mine"))
+    own, builtin = (save_scenario({**DOCUMENT, "title": title}, Who(boss.user)) for title in ("Mine <b>", "Not mine"))
     Scenario.objects.filter(pk=builtin.pk).update(builtin=True)
     chosen = {"action": "delete_selected", "_selected_action": [own.pk, builtin.pk]}
     page = boss.post("/admin/runs/scenario/", chosen).content.decode()

@@ -4,9 +4,9 @@ import json
 
 import pytest
 
-from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.models import Run, Scenario
+from simulator.runs.shelf import parsed, save_scenario
 from simulator.scenarios.library import builtin
 from tests.web.test_admin import act, upload
 
@@ -20,14 +20,14 @@ def save(boss, url, document, **more):
 
 def stored(key="mine"):
     """The stored document, as pages and runs read it."""
-    return service.parsed(Scenario.objects.get(key=key)).document()
+    return parsed(Scenario.objects.get(key=key)).document()
 
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("key", "option"), [("raft-isolated-leader", {"servers": 7}), ("one-slow-server", {})])
 def test_document_survives_every_admin_operation(boss, key, option):
     original = builtin()[key].document()
-    service.save_scenario(original, Who(boss.user), "original")
+    save_scenario(original, Who(boss.user), "original")
     copy = original | {"title": {"en": "Mine", "zh-hans": "我的"}, "config": original["config"] | option, "seed": 77}
     copy["keep_beats"] = True
     save(boss, "/admin/runs/scenario/add/?from=original", copy)
@@ -55,7 +55,7 @@ def test_a_built_in_story_is_left_out_of_another_setup(boss):
 def test_the_form_knows_the_source_of_a_story_that_was_copied_outside_the_admin(boss):
     original = builtin()["calm"].document()
     Scenario.objects.update_or_create({"document": original, "builtin": True}, key="calm")
-    row = service.save_scenario(original | {"title": "Mine"}, Who(boss.user))
+    row = save_scenario(original | {"title": "Mine"}, Who(boss.user))
     assert boss.get(f"/admin/runs/scenario/{row.pk}/change/").context["page_data"]["origin"]["document"] == original
 
 

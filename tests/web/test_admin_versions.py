@@ -4,9 +4,10 @@ import json
 
 import pytest
 
-from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.models import Run, Scenario
+from simulator.runs.shelf import change_scenario, parsed
+from simulator.stage.systems import systems
 from tests.builtin_rows import load_builtin
 from tests.web.conftest import DOCUMENT
 
@@ -35,9 +36,9 @@ def test_revert_restores_full_document(boss, person, scenario_of):
 def test_owner_edits_are_versioned_only_if_document_changes(boss, person, scenario_of):
     ada = Who(person("ada"))
     scenario = scenario_of(ada)
-    service.change_scenario(scenario, ada, visibility="public")
+    change_scenario(scenario, ada, visibility="public")
     assert not scenario.versions.exists()
-    service.change_scenario(scenario, ada, {**DOCUMENT, "seed": 8})
+    change_scenario(scenario, ada, {**DOCUMENT, "seed": 8})
     assert [version.author.username for version in scenario.versions.all()] == ["ada", "ada"]
 
 
@@ -78,7 +79,7 @@ def test_blank_key_is_generated_from_title(boss):
 
 @pytest.mark.proof
 def test_add_form_opens_for_every_system(boss):
-    for system in service.systems():
+    for system in systems():
         page = boss.get(f"/admin/runs/scenario/add/?system={system['key']}")
         assert page.context["page_data"]["card"]["system"] == system["key"]
     assert boss.get("/admin/runs/scenario/add/?system=nothing").context["card"] is None
@@ -99,4 +100,4 @@ def test_input_is_preserved_on_validation_error(boss, scenario_of):
 
 def test_clients_of_a_new_diagram_do_not_propagate_their_deadline(boss):
     text = boss.get("/admin/runs/scenario/add/?system=architecture").context["text"]
-    assert [clients.propagates_deadline for clients in service.parsed(json.loads(text)).options.clients] == [False]
+    assert [clients.propagates_deadline for clients in parsed(json.loads(text)).options.clients] == [False]

@@ -6,7 +6,6 @@ from uuid import uuid4
 import pytest
 from django.conf import settings
 
-from simulator.runs import service
 from simulator.runs.models import Run, State
 from tests.web.conftest import DOCUMENT, who_of
 
@@ -161,7 +160,7 @@ def test_a_database_that_does_not_answer(visitor, monkeypatch):
     def away(*arguments, **named):
         raise OperationalError("database is locked")
 
-    monkeypatch.setattr(service, "create_run", away)
+    monkeypatch.setattr("simulator.runs.runs.creation.create_run", away)
     refused(post(visitor, "/api/runs/", {"document": DOCUMENT}), 503)
 
 
@@ -171,7 +170,7 @@ def test_each_address_has_one_format_whatever_is_accepted(visitor, accept):
 
 
 def test_our_own_mistake_is_a_sentence_too(visitor, monkeypatch):
-    monkeypatch.setattr(service, "systems", lambda: 1 / 0)
+    monkeypatch.setattr("simulator.stage.systems.systems", lambda: 1 / 0)
     visitor.raise_request_exception = False
     refused(visitor.get("/api/systems/"), 500)
 

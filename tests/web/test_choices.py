@@ -7,7 +7,8 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from simulator.engine.system import registered
-from simulator.runs import service
+from simulator.runs.experiments.creation import create_experiment
+from simulator.runs.hunts.creation import create_hunt
 from simulator.runs.scheduling import task_queue
 from simulator.scenarios.library import builtin
 from tests.builtin_rows import load_builtin
@@ -60,7 +61,7 @@ def test_more_scenarios_need_no_more_queries(visitor, scenario_of, url):
 @pytest.mark.parametrize("url", [*ABLE, "/hunts/", "/experiments/"])
 def test_no_document_is_read_for_a_list(visitor, monkeypatch, url):
     load_builtin()
-    monkeypatch.setattr(service, "parsed", lambda _scenario: pytest.fail("a document was read"))
+    monkeypatch.setattr("simulator.runs.shelf.parse", lambda _scenario: pytest.fail("a document was read"))
     assert visitor.get(url).status_code == 200
 
 
@@ -69,8 +70,8 @@ def made(visitor):
     """{list: (URL of an item titled Ten servers, URL of an item with a bilingual title)}, all owned by the visitor."""
     who = who_of(visitor)
     both = {"title": {"en": "Nine lives", "zh-hans": "九条命"}}
-    hunts = [service.create_hunt({**PROTOCOL, **more}, who, 10) for more in ({"title": "Ten servers"}, both)]
-    experiments = [service.create_experiment({**DOCUMENT, **more}, who, GRID) for more in ({}, both)]
+    hunts = [create_hunt({**PROTOCOL, **more}, who, 10) for more in ({"title": "Ten servers"}, both)]
+    experiments = [create_experiment({**DOCUMENT, **more}, who, GRID) for more in ({}, both)]
     return {noun: [f"/{noun}/{row.pk}/" for row in some] for noun, some in (("hunts", hunts), ("experiments", experiments))}
 
 

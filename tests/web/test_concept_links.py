@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from simulator.runs import service
 from simulator.runs.challenges import repository
 from simulator.runs.models import Challenge, Run, Scenario
+from simulator.runs.runs.creation import create_run
 from simulator.scenarios.concepts import concepts
 from simulator.scenarios.course import library
 from simulator.stage.concept_links import with_concepts
@@ -48,7 +48,7 @@ def test_challenge_page_links_terms_and_the_concepts_that_lead_to_it(visitor):
 def test_stage_and_read_only_stage_get_the_same_concepts(visitor):
     load_builtin()
     row = Scenario.objects.get(key="raft-isolated-leader")
-    run = Run.objects.get(pk=service.create_run(row.document, who_of(visitor), None, row).pk)
+    run = Run.objects.get(pk=create_run(row.document, who_of(visitor), None, row).pk)
     data = visitor.get(f"/runs/{run.pk}/").context["page_data"]
     found = data["concepts"]
     assert found == display.data(run, [run])["concepts"] and found["tags"] == row.document["concepts"]

@@ -2,8 +2,10 @@
 
 import pytest
 
-from simulator.runs import service
+from simulator.runs.challenges import guarded
 from simulator.runs.models import Run
+from simulator.runs.runs import creation
+from simulator.runs.shelf import change_scenario
 from tests.web.conftest import DOCUMENT, who_of
 
 pytestmark = pytest.mark.django_db
@@ -14,9 +16,9 @@ def test_a_run_returns_to_the_form_that_it_came_from_whatever_its_title(visitor,
     _namesake, scenario = scenario_of(who), scenario_of(who)
     body, page = {"document": DOCUMENT | {"duration_s": 3}}, {"referer": f"/scenarios/{scenario.key}/"}
     first = Run.objects.get(pk=visitor.post("/api/runs/", body, content_type="application/json", headers=page).json()["id"])
-    service.cancel(first, who)
-    edited = service.branch(first, 1000, {"kind": "crash", "target": "server-0", "params": {}}, who)
-    other = service.create_run(DOCUMENT, who)
+    creation.cancel(first, who)
+    edited = guarded.branch(first, 1000, {"kind": "crash", "target": "server-0", "params": {}}, who)
+    other = creation.create_run(DOCUMENT, who)
     url, blank = (visitor.get(f"/runs/{run.pk}/").context["page_data"]["configure_url"] for run in (edited, other))
     assert (url, blank) == (f"/scenarios/{scenario.key}/?run={edited.pk}", f"/new/load_balancer/?run={other.pk}")
     assert visitor.get(blank).context["scenario"]["unsaved"]
@@ -31,15 +33,15 @@ def test_a_run_returns_to_the_form_that_it_came_from_whatever_its_title(visitor,
 def test_a_run_of_an_earlier_version_opens_its_own_options_without_the_current_revision(visitor, scenario_of):
     who = who_of(visitor)
     scenario = scenario_of(who)
-    run = service.create_run(scenario.document, who, scenario=scenario)
-    service.cancel(run, who)
-    branch = service.branch(run, 1000, {"kind": "crash", "target": "server-0", "params": {}}, who)
+    run = creation.create_run(scenario.document, who, scenario=scenario)
+    creation.cancel(run, who)
+    branch = guarded.branch(run, 1000, {"kind": "crash", "target": "server-0", "params": {}}, who)
     page, form = f"/runs/{branch.pk}/", f"/scenarios/{scenario.key}/?run={branch.pk}"
     data = visitor.get(form).context["page_data"]
     assert data["edited_from"] == {"id": str(run.pk), "revision": data["scenario"]["revision"]}
     assert visitor.get(page).context["page_data"]["configure_url"] is None
 
-    service.change_scenario(scenario, who, scenario.document | {"duration_s": 7})
+    change_scenario(scenario, who, scenario.document | {"duration_s": 7})
     assert visitor.get(page).context["page_data"]["configure_url"] == form
     data = visitor.get(form).context["page_data"]
     assert (data["edited"]["duration_s"], data["edited_from"]["revision"]) == (DOCUMENT["duration_s"], None)
@@ -49,7 +51,7 @@ def test_the_form_of_a_comparison_has_its_lanes_seed_and_faults(visitor, client_
     who, names = who_of(visitor), ("random", "peak_ewma")
     lanes = [{"title": name, "config": {"strategy": {"name": name}}} for name in names]
     crash = {"kind": "crash", "target": "server-0", "params": {}}
-    branch = service.branch_comparison(service.create_comparison(DOCUMENT, lanes, who, seed=9), 1000, crash, who)
+    branch = creation.branch_comparison(creation.create_comparison(DOCUMENT, lanes, who, seed=9), 1000, crash, who)
     url = f"/new/load_balancer/?comparison={branch.pk}"
     data = visitor.get(url).context["page_data"]
     document = data["scenario"]["document"]
@@ -67,7 +69,7 @@ def test_every_offered_system_has_a_form_whose_setup_can_be_run(visitor):
     for key in offered:
         card = visitor.get(f"/new/{key}/").context["scenario"]
         assert all(visitor.get(url).status_code == 200 for url in (card["compare_url"], card["experiment_url"]) if url)
-        service.cancel(service.create_run(card["document"], who_of(visitor)), who_of(visitor))
+        creation.cancel(creation.create_run(card["document"], who_of(visitor)), who_of(visitor))
     assert [visitor.get(f"/new/{key}/").status_code for key in ("maelstrom", "unknown")] == [404, 404]
 
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from simulator.runs import service as runs
 from simulator.runs.access import Who
+from simulator.runs.challenges.attempts import start_attempt
 from simulator.runs.course import service
 from simulator.runs.course.sequence import Step, next_step, opens
 from simulator.runs.models import Challenge
@@ -18,7 +18,7 @@ small = pytest.mark.usefixtures("small_course")
 
 def challenge_data(client, key: str) -> dict:
     attempt(Who(), key, met=False)
-    run = runs.start_attempt(Challenge.objects.get(key=key), who_of(client))
+    run = start_attempt(Challenge.objects.get(key=key), who_of(client))
     return client.get(f"/runs/{run.pk}/").context["page_data"]["challenge"]
 
 

@@ -3,10 +3,10 @@
 import pytest
 from django.contrib.sessions.models import Session
 
-from simulator.runs import service as runs
 from simulator.runs.access import Who
 from simulator.runs.course import service
 from simulator.runs.models import Answer, FinishedStory
+from simulator.runs.privacy.confirmations import account_deletion_warnings
 from tests.builtin_rows import load_builtin
 from tests.web.conftest import who_of
 from tests.web.small_course import answer, attempt, small_course  # noqa: F401  (a fixture)
@@ -93,6 +93,6 @@ def test_a_deployment_stores_progress_only_for_accounts(settings, client_of, per
 def test_progress_is_deleted_with_the_account(person):
     user = person()
     service.record_answer(Who(user), "raft", "yes")
-    assert [warning.say(str) for warning in runs.account_deletion_warnings(user, Who(user))] == ["Course answers: 1"]
+    assert [warning.say(str) for warning in account_deletion_warnings(user, Who(user))] == ["Course answers: 1"]
     user.delete()
     assert not Answer.objects.exists()

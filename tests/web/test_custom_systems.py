@@ -8,8 +8,9 @@ import pytest
 from django.test import Client
 
 from simulator.custom_systems import folder
-from simulator.runs import service
+from simulator.runs.hunts.creation import create_hunt
 from simulator.runs.models import Scenario, State
+from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.worker import execute
 from tests.own_folder import example, opened
 from tests.web.conftest import DOCUMENT, who_of
@@ -75,8 +76,8 @@ def test_exception_in_custom_code_is_reported_with_its_line(reader, own):
 
 def test_pages_still_open_after_custom_system_is_removed(reader, own):
     reader.get("/")
-    run = service.create_run(SCENARIO, who_of(reader))
-    service.create_hunt(SCENARIO, who_of(reader), seeds=1)
+    run = create_run(SCENARIO, who_of(reader))
+    create_hunt(SCENARIO, who_of(reader), seeds=1)
     execute(run.pk, "a task")
     own.remove("token_ring.py")
     folder._current.clear()

@@ -11,8 +11,10 @@ from rest_framework.exceptions import ParseError
 
 from simulator.exports import run_document
 from simulator.importers import logs
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
 from simulator.runs.recordings import storage
+from simulator.runs.runs.creation import create_run
+from simulator.runs.runs.exports import export_document
 from simulator.web.api import parsers
 from simulator.web.runs import document_export, document_import
 from tests.web.conftest import store, who_of
@@ -35,7 +37,7 @@ def replay(who, rows):
     numbers = np.arange(rows)
     log = logs.Recording("Log", numbers * 10**6, numbers % 7 * 10**5, endpoint=numbers % 2, endpoints=("/a", "/b"))
     storage.keep(log, who)
-    return service.create_run(logs.scenario(log) | {"duration_s": 1, "warm_up_s": 0}, who)
+    return create_run(logs.scenario(log) | {"duration_s": 1, "warm_up_s": 0}, who)
 
 
 def test_streamed_export_matches_document_and_round_trips(visitor, client_of, monkeypatch):
@@ -45,7 +47,7 @@ def test_streamed_export_matches_document_and_round_trips(visitor, client_of, mo
     run = replay(who_of(visitor), 100)
     store(run, 4)
     text = visitor.get(f"/api/runs/{run.pk}/document.json").content
-    assert json.loads(text) == json.loads(json.dumps(service.export_document(run, who_of(visitor))))
+    assert json.loads(text) == json.loads(json.dumps(export_document(run, who_of(visitor))))
     again = client_of().post("/api/runs/import/", text, "application/json")
     assert again.status_code == 201 and again.json()["config"] == run.document["config"]
 

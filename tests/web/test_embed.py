@@ -4,8 +4,9 @@ import re
 
 import pytest
 
-from simulator.runs import service
 from simulator.runs.models import State
+from simulator.runs.runs.creation import create_comparison
+from simulator.runs.shelf import set_visibility
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.test_pages import data_of
 
@@ -42,9 +43,9 @@ def test_embed_is_anonymous_even_for_the_owner(visitor, shared):
 
 def test_a_comparison_is_framed_with_all_its_lanes(client, visitor):
     lanes = [{"title": "a", "config": {}}, {"title": "b", "config": {"strategy": {"name": "random"}}}]
-    made = service.create_comparison(DOCUMENT, lanes, who_of(visitor))
+    made = create_comparison(DOCUMENT, lanes, who_of(visitor))
     assert client.get(f"/embed/compare/{made.pk}/").status_code == 404
-    service.set_visibility(made, "unlisted", who_of(visitor))
+    set_visibility(made, "unlisted", who_of(visitor))
     answer = client.get(f"/embed/compare/{made.pk}/")
     assert frameable(answer) and [run["lane_title"] for run in data_of(answer)["runs"]] == ["a", "b"]
 

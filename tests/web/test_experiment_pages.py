@@ -5,7 +5,8 @@ import re
 
 import pytest
 
-from simulator.runs import service
+from simulator.runs.experiments.creation import create_experiment
+from simulator.runs.runs.creation import create_run
 from simulator.runs.scheduling import task_queue
 from simulator.runs.experiments import worker as experiment_worker
 from simulator.runs.models import Experiment
@@ -42,7 +43,7 @@ def data_in(text: str) -> dict:
 @pytest.fixture
 def done(visitor):
     """The visitor's finished grid."""
-    return finish(service.create_experiment(DOCUMENT, who_of(visitor), GRID))
+    return finish(create_experiment(DOCUMENT, who_of(visitor), GRID))
 
 
 @pytest.mark.proof
@@ -67,14 +68,14 @@ def test_the_first_paint_holds_the_sentence_and_every_cell(visitor, done):
 
 
 def test_a_page_of_an_experiment_that_goes_on_reloads_without_a_script(visitor):
-    experiment = service.create_experiment(DOCUMENT, who_of(visitor), GRID)
+    experiment = create_experiment(DOCUMENT, who_of(visitor), GRID)
     text = visitor.get(f"/experiments/{experiment.pk}/").content.decode()
     assert '<noscript><meta http-equiv="refresh"' in text and "once every configuration has run with two seeds" in text
 
 
 @pytest.mark.proof
 def test_a_sizing_says_its_answers_without_a_script(visitor):
-    experiment = finish(service.create_experiment(DOCUMENT, who_of(visitor), SIZING))
+    experiment = finish(create_experiment(DOCUMENT, who_of(visitor), SIZING))
     text = visitor.get(f"/experiments/{experiment.pk}/").content.decode()
     sizes = visitor.get(f"/api/experiments/{experiment.pk}/").json()["answer"]["sizes"]
     assert all(size["said"].rstrip(".") in text for size in sizes) and "Sizing: up to 5 seeds" in text
@@ -96,7 +97,7 @@ def test_the_form_gets_a_proposal_and_what_was_asked_before(visitor, done, scena
 def test_an_experiment_of_a_run_begins_with_what_ran(visitor, scenario_of, client_of, person):
     """The Scenario is named beside it with its own document, so that a change is not lost."""
     scenario, objective = scenario_of(who_of(visitor)), {"percentile": 0.9, "below_ms": 250, "failure_share": 0.001}
-    run = service.create_run({**scenario.document, "objective": objective}, who_of(visitor), scenario=scenario)
+    run = create_run({**scenario.document, "objective": objective}, who_of(visitor), scenario=scenario)
     given = data_in(visitor.get(f"/experiments/new/?run={run.pk}").content.decode())
     assert given["document"]["objective"] == objective and given["before"] is None
     assert given["scenario"]["key"] == scenario.key and "objective" not in given["scenario"]["document"]

@@ -7,7 +7,7 @@ import pytest
 from django.test import AsyncClient
 
 from simulator.engine import ENGINE_VERSION
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
 from simulator.runs.models import Run, State
 from simulator.web.runs.exports_api import ROWS_A_CHUNK, as_csv, as_json
 from tests.web.conftest import who_of
@@ -46,7 +46,7 @@ def test_rows_are_not_taken_before_they_are_asked_for():
 @pytest.mark.django_db(transaction=True)
 def test_under_asgi_the_chunks_arrive_one_by_one(visitor, run_of, monkeypatch):
     run = run_of(who_of(visitor), 1, State.DONE)
-    monkeypatch.setattr(service, "export_series", lambda run: iter(ROWS))
+    monkeypatch.setattr("simulator.web.runs.exports_api.export_series", lambda run: iter(ROWS))
 
     async def whole():
         client = AsyncClient()
@@ -77,6 +77,6 @@ def test_what_cannot_be_exported_is_an_error_not_half_a_file(visitor, run_of, mo
         raise Mistake("run", "This run has no series.", status=409)
         yield
 
-    monkeypatch.setattr(service, "export_series", refused)
+    monkeypatch.setattr("simulator.web.runs.exports_api.export_series", refused)
     answer = visitor.get(f"/api/runs/{run.pk}/series.csv")
     assert answer.status_code == 409 and answer.json()["field"] == "run"

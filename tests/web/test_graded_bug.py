@@ -4,11 +4,15 @@ import asyncio
 
 import pytest
 
-from simulator.runs import service
 from simulator.runs.access import Who
+from simulator.runs.challenges import guarded
+from simulator.runs.challenges.attempts import option_of, start_attempt
+from simulator.runs.challenges.submissions import create_assignment, submit
 from simulator.runs.models import Challenge, Run
 from simulator.runs.runs import worker
+from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.worker import prepare
+from simulator.runs.shelf import set_visibility
 from simulator.scenarios.challenges.library import challenges
 from tests.web.conftest import who_of
 from tests.web.every_route import addresses, read
@@ -29,10 +33,10 @@ def bug_in(client, run: Run | str) -> str:
 
 def violating(challenge: Challenge, who: Who) -> Run:
     """A finished run with the faults of the stored solution."""
-    run = service.start_attempt(challenge, who)
+    run = start_attempt(challenge, who)
     worker.execute(run.pk, "here")
     for action in challenges()[challenge.key].solution.journal:
-        run = service.branch(Run.objects.get(pk=run.pk), action.at_ns, action.model_dump(), who)
+        run = guarded.branch(Run.objects.get(pk=run.pk), action.at_ns, action.model_dump(), who)
         worker.execute(run.pk, "here")
     return Run.objects.get(pk=run.pk)
 
@@ -43,9 +47,9 @@ def test_no_route_reveals_the_bug(visitor, key):
     """Pages list all bugs of a system, so the right one must appear exactly as often as some wrong one."""
     challenge, document = stored(key), challenges()[key]
     run = violating(challenge, who_of(visitor))
-    service.set_visibility(run, "unlisted", who_of(visitor))
-    assignment = service.create_assignment("My own", [challenge], who_of(visitor))
-    service.submit(assignment, challenge, run, who_of(visitor), "Me")
+    set_visibility(run, "unlisted", who_of(visitor))
+    assignment = create_assignment("My own", [challenge], who_of(visitor))
+    submit(assignment, challenge, run, who_of(visitor), "Me")
     objects = {name: [] for name in ("scenarios", "comparisons", "hunts", "experiments", "questions", "repeats", "recordings", "classes")}
     objects |= {"stress-tests": [], "fixes": [], "runs": [str(run.pk)], "challenges": [key], "assignments": [str(assignment.pk)]}
     breaches = tuple(row["event"] for row in prepare(run).story().breaches[:1])
@@ -71,31 +75,31 @@ def test_branches_and_recomputed_runs_keep_the_secret_after_the_original_is_dele
 
 
 def test_students_own_challenge_cannot_reveal_bug(visitor):
-    run = service.start_attempt(stored(), who_of(visitor))
+    run = start_attempt(stored(), who_of(visitor))
     own = stored("commit-bug", **who_of(visitor).marks())
     assert "another challenge" in post(visitor, f"/api/challenges/{own.key}/judge/", {"run": str(run.pk), "answer": BUG}).json()["error"]
     refused = visitor.post(f"/challenges/new/?run={run.pk}", {"goal": '{"kind":"bug"}'})
     assert refused.status_code == 409 and b"Solve the challenge first" in refused.content
-    assert service.option_of(run, "faulty", "none") == "none"
+    assert option_of(run, "faulty", "none") == "none"
 
 
 def test_bug_is_visible_to_author_and_staff_and_in_ordinary_runs(visitor, boss, person, client_of):
     author = person()
-    run = service.start_attempt(stored(owner=author), who_of(visitor))
-    service.set_visibility(run, "unlisted", who_of(visitor))
+    run = start_attempt(stored(owner=author), who_of(visitor))
+    set_visibility(run, "unlisted", who_of(visitor))
     assert [bug_in(client, run) for client in (client_of(author), boss, visitor)] == [BUG, BUG, "hidden"]
-    assert bug_in(visitor, service.create_run(run.document, who_of(visitor))) == BUG
+    assert bug_in(visitor, create_run(run.document, who_of(visitor))) == BUG
 
 
 @pytest.mark.proof
 def test_solving_reveals_bug_to_student_and_teacher_but_not_classmates(visitor, person, client_of):
     challenge, teacher, who = stored(), person(), who_of(visitor)
-    assignment, run = service.create_assignment("Week 3", [challenge], Who(teacher)), violating(challenge, who)
-    service.set_visibility(run, "unlisted", who)
+    assignment, run = create_assignment("Week 3", [challenge], Who(teacher)), violating(challenge, who)
+    set_visibility(run, "unlisted", who)
     viewers = (visitor, client_of(teacher), client_of())
-    assert not service.submit(assignment, challenge, run, who, "Ada", "lease_is_too_long").met
+    assert not submit(assignment, challenge, run, who, "Ada", "lease_is_too_long").met
     assert [bug_in(client, run) for client in viewers] == ["hidden"] * 3
-    assert service.submit(assignment, challenge, run, who, "Ada", BUG).met
+    assert submit(assignment, challenge, run, who, "Ada", BUG).met
     assert [bug_in(client, run) for client in viewers] == [BUG, BUG, "hidden"]
     assert [client.get(f"/api/runs/{run.pk}/document.json").status_code for client in viewers] == [200, 200, 409]
     assert [client.get(f"/runs/{run.pk}/").context["page_data"]["challenge"]["answer"] for client in viewers] == [BUG, BUG, ""]
@@ -103,13 +107,13 @@ def test_solving_reveals_bug_to_student_and_teacher_but_not_classmates(visitor, 
 
 @pytest.mark.django_db(transaction=True)
 def test_websocket_hides_bug(visitor):
-    run = service.start_attempt(stored(), who_of(visitor))
+    run = start_attempt(stored(), who_of(visitor))
     assert asyncio.run(watch_run(visitor, run))["run"]["config"]["faulty"] == "hidden"
 
 
 @pytest.mark.proof
 def test_run_without_violation_confirms_no_guess(visitor):
-    run = service.start_attempt(stored(), who_of(visitor))
+    run = start_attempt(stored(), who_of(visitor))
     worker.execute(run.pk, "here")
     wrong = next(bug for bug in challenges()[KEY].facts.twins if bug != BUG)
     right, other = (post(visitor, f"/api/challenges/{KEY}/judge/", {"run": str(run.pk), "answer": bug}).json() for bug in (BUG, wrong))

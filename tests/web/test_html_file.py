@@ -6,9 +6,11 @@ import zlib
 import msgpack
 import pytest
 
-from simulator.runs import service
 from simulator.runs.models import Run, State
 from simulator.runs.runs import worker
+from simulator.runs.runs.bundle import bundle_of
+from simulator.runs.runs.creation import create_comparison, create_run
+from simulator.runs.runs.presentation import segment_payload
 from simulator.scenarios.library import builtin
 from simulator.stage import bundle, codec
 from simulator.web.sharing import html_file
@@ -31,7 +33,7 @@ def played(visitor, monkeypatch):
     monkeypatch.setattr("simulator.runs.scheduling.leased_work.announce", lambda *what: None)
 
     def play(document: dict) -> Run:
-        run = service.create_run(document, who_of(visitor))
+        run = create_run(document, who_of(visitor))
         worker.execute(run.pk, "here")
         run.refresh_from_db()
         assert run.state == State.DONE, run.error
@@ -54,7 +56,7 @@ def test_file_is_self_contained_and_bilingual(visitor, played):
     content = content_of(page)
     assert not re.search(r"""(src|href)=["'](?!data:)""", page.replace(content["made_in"], "")), "it must ask for nothing"
     assert [segment["number"] for segment in segments_of(page)] == list(range(run.segment_count))
-    stored = msgpack.unpackb(zlib.decompress(service.segment_payload(run, 3)))
+    stored = msgpack.unpackb(zlib.decompress(segment_payload(run, 3)))
     seen = {name: table for name, table in stored["tables"].items() if name not in codec.UNSEEN}
     assert segments_of(page)[3] == stored | {"tables": seen}
     english, chinese = content["languages"]["en"], content["languages"]["zh-hans"]
@@ -106,8 +108,8 @@ def test_unfinished_run_cannot_be_exported(visitor, run_of):
 @pytest.mark.proof
 def test_long_run_is_downsampled_and_reports_stride(visitor, played, monkeypatch):
     run = played(builtin()["raft-first-election"].document())
-    whole = service.bundle_of(run, 10**9)
-    thinner = service.bundle_of(run, len(whole.block) - 1)
+    whole = bundle_of(run, 10**9)
+    thinner = bundle_of(run, len(whole.block) - 1)
     assert (whole.stride, thinner.stride) == (1, 2) and len(thinner.block) < len(whole.block)
     monkeypatch.setattr(html_file, "MAX_BLOCKS", len(whole.block) - 1)
     for segment in segments_of(file_of(visitor, run)):
@@ -128,7 +130,7 @@ def test_oversized_run_is_rejected_with_a_message(visitor, played, monkeypatch):
 def test_a_comparison_is_one_file_with_a_trace_for_each_lane(visitor, played):
     document = builtin()["paxos-bug"].document()
     lanes = [{"title": "Sound", "config": {"faulty": "none"}}, {"title": "Faulty", "config": {}}]
-    made = service.create_comparison(document, lanes, who_of(visitor))
+    made = create_comparison(document, lanes, who_of(visitor))
     for lane in made.runs.all():
         worker.execute(lane.pk, "here")
     page = visitor.get(f"/api/comparisons/{made.pk}/file.html").content.decode()

@@ -9,7 +9,8 @@ import pytest
 from django.test import Client
 
 from simulator.engine import ENGINE_VERSION
-from simulator.runs import service
+from simulator.runs.hunts.creation import create_hunt
+from simulator.runs.runs.creation import create_run
 from simulator.runs.scheduling import task_queue
 from simulator.runs.hunts import worker as hunt_worker
 from simulator.runs.models import Hunt, Run, Scenario
@@ -57,13 +58,13 @@ def post(client: Client, url: str, body: dict):
 @pytest.fixture
 def found(visitor):
     """The visitor's finished Hunt, with something found."""
-    return finish(service.create_hunt(PROTOCOL, who_of(visitor), SEEDS, config=BUG))
+    return finish(create_hunt(PROTOCOL, who_of(visitor), SEEDS, config=BUG))
 
 
 @pytest.fixture
 def done(visitor):
     """The visitor's finished Run of a protocol."""
-    run = service.create_run(parse(PROTOCOL).document(), who_of(visitor))
+    run = create_run(parse(PROTOCOL).document(), who_of(visitor))
     run_worker.execute(run.pk, "task")
     run.refresh_from_db()
     assert run.state == "done"
@@ -191,7 +192,7 @@ def test_the_page_says_when_shrinking_ran_out_of_attempts(visitor, found):
 
 
 def test_a_page_of_a_hunt_that_goes_on_reloads_without_a_script(visitor, protocol):
-    hunt = service.create_hunt(PROTOCOL, who_of(visitor), SEEDS)
+    hunt = create_hunt(PROTOCOL, who_of(visitor), SEEDS)
     text = visitor.get(f"/hunts/{hunt.pk}/").content.decode()
     assert '<noscript><meta http-equiv="refresh"' in text and f'action="/hunts/{hunt.pk}/cancel/"' in text
     assert visitor.post(f"/hunts/{hunt.pk}/cancel/").status_code == 302
@@ -200,7 +201,7 @@ def test_a_page_of_a_hunt_that_goes_on_reloads_without_a_script(visitor, protoco
 
 
 def test_nothing_found_is_said_with_what_it_means(visitor):
-    hunt = finish(service.create_hunt(PROTOCOL, who_of(visitor), SEEDS))
+    hunt = finish(create_hunt(PROTOCOL, who_of(visitor), SEEDS))
     text = visitor.get(f"/hunts/{hunt.pk}/").content.decode()
     assert f"No invariant was violated in {SEEDS} seeds." in text and "fewer than 13.3 % of all possible seeds fail." in text
 

@@ -7,7 +7,9 @@ import json
 import pytest
 
 from simulator.judges.telling import jepsen
-from simulator.runs import access, service
+from simulator.runs import access
+from simulator.runs.runs.creation import create_run
+from simulator.runs.shelf import parsed
 from simulator.runs.jobs import web_jobs
 from simulator.runs.histories import verdicts
 from simulator.stage.summary import has_history
@@ -98,7 +100,7 @@ def test_who_may_not_create_may_not_judge_either(client_of, settings, monkeypatc
 
 
 def test_a_run_is_judged_from_its_own_history_once_it_is_done(visitor, monkeypatch):
-    run = service.create_run(PROTOCOL, who_of(visitor))
+    run = create_run(PROTOCOL, who_of(visitor))
     assert visitor.get(f"/api/runs/{run.pk}/verdicts/").status_code == 409
     Run.objects.filter(pk=run.pk).update(state=State.DONE)
     answer = visitor.get(f"/api/runs/{run.pk}/verdicts/").json()
@@ -114,9 +116,9 @@ def test_a_run_of_requests_has_no_history_of_clients(visitor, run_of):
 
 
 def test_files_are_no_registers_and_nobody_says_that_a_read_of_one_is_stale(visitor):
-    run = service.create_run({"format": "distviz-scenario/1", "system": "sharded_files", "duration_s": 60}, who_of(visitor))
+    run = create_run({"format": "distviz-scenario/1", "system": "sharded_files", "duration_s": 60}, who_of(visitor))
     Run.objects.filter(pk=run.pk).update(state=State.DONE)
-    assert not has_history(service.parsed(run.document))
+    assert not has_history(parsed(run.document))
     answer = visitor.get(f"/api/runs/{run.pk}/verdicts/")
     assert answer.status_code == 409 and answer.json()["error"].startswith("Clients see files and their sizes")
 
@@ -128,7 +130,7 @@ STORE = {"format": "distviz-scenario/1", "system": "replicated_store", "title": 
 
 @pytest.mark.proof
 def test_what_was_wrong_for_clients_is_flagged_when_a_run_is_done_and_how_stale_it_was_beside_theory(visitor):
-    run = service.create_run(STORE, who_of(visitor))
+    run = create_run(STORE, who_of(visitor))
     run_worker.execute(run.pk, "task")
     summary = visitor.get(f"/api/runs/{run.pk}/summary/").json()
     judged = visitor.get(f"/api/runs/{run.pk}/verdicts/").json()

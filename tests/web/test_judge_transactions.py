@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from simulator.runs import service
 from simulator.runs.runs import worker
+from simulator.runs.runs.creation import create_run
 from tests.runs.write_skew import SKEW
 from tests.web.conftest import who_of
 from tests.web.test_judge import STALE, post
@@ -58,7 +58,7 @@ def test_transactional_run_is_checked_by_isolation_level(visitor):
         "seed": 1,
         "config": {"replication": replication, "replicas": 2, "keys": 2, "think_ms": 5},
     }
-    run = service.create_run(scenario, who_of(visitor))
+    run = create_run(scenario, who_of(visitor))
     worker.execute(run.pk, "task")
     judged = visitor.get(f"/api/runs/{run.pk}/verdicts/").json()
     answers = {row["model"]: row["verdict"] for row in judged["verdicts"]}

@@ -2,8 +2,8 @@
 
 import pytest
 
-from simulator.runs import service
 from simulator.runs.models import Run, Scenario
+from simulator.runs.runs.creation import create_run
 from tests.importers.logs.verdicts import ERRORS, IN_STEP, NO_PREDICTION, WITH_FAILURES, simulated
 from tests.web.conftest import who_of
 from tests.web.proxy_uploads import LOG, created, file
@@ -18,7 +18,7 @@ LOGS = {"failed": (ERRORS, {}, WITH_FAILURES), "missed": (IN_STEP, {"servers": 1
 def run_of(client, name: str) -> Run:
     path, setup, _headline = LOGS[name]
     created(client.post(LOG, {"file": file(path.read_bytes(), path.name), **setup}))
-    return service.create_run(Scenario.objects.latest("created").document, who_of(client))
+    return create_run(Scenario.objects.latest("created").document, who_of(client))
 
 
 def headline_of(client, run: Run) -> str:

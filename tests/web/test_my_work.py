@@ -11,13 +11,17 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from simulator.rendering.series_colours import series_colours
-from simulator.runs import service
 from simulator.runs.challenges import repository
 from simulator.runs.experiments.stress_results import Opened
 from simulator.runs.models import Challenge, Comparison, Experiment, Recording, Run, Scenario, WorkItem
 from simulator.runs.my_work import changes
+from simulator.runs.owners.ownership import adopt
+from simulator.runs.recordings.storage import described
+from simulator.runs.recordings.uploads import store_recording
+from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.worker import execute
 from simulator.runs.scheduling import task_queue
+from simulator.runs.shelf import parsed, save_scenario
 from simulator.web.my_work import entries
 from tests.runs.challenge_actions import SOLVES
 from tests.web.conftest import DOCUMENT, who_of
@@ -90,9 +94,9 @@ def test_a_scenario_has_one_row_for_everything_made_from_it(visitor, scenario_of
 
 @pytest.mark.parametrize("document", [DOCUMENT, diagram("api")], ids=["scenario", "diagram"])
 def test_work_that_only_shares_a_title_is_shared_and_deleted_separately(visitor, document):
-    whole = service.parsed(document).document()
+    whole = parsed(document).document()
     Scenario.objects.create(key="built-in", builtin=True, document=whole)
-    saved = [service.save_scenario(whole, who_of(visitor)) for _ in range(2)]
+    saved = [save_scenario(whole, who_of(visitor)) for _ in range(2)]
     sources = [{"scenario": "built-in"}, {"scenario": saved[0].key}, {"document": document}, {"document": document}]
     runs = [post(visitor, "runs", source)["id"] for source in sources]
     assert [contents for *_, contents in listed(visitor)] == ["1 run", "1 run", "1 run, 1 saved scenario", "1 run", "1 saved scenario"]
@@ -104,7 +108,7 @@ def test_work_that_only_shares_a_title_is_shared_and_deleted_separately(visitor,
 
 
 def test_each_edit_of_a_built_in_scenario_begins_a_row(visitor):
-    Scenario.objects.create(key="ten", builtin=True, document=service.parsed(DOCUMENT).document())
+    Scenario.objects.create(key="ten", builtin=True, document=parsed(DOCUMENT).document())
     first, _second = (post(visitor, "runs", {"document": DOCUMENT | {"seed": seed}}, "/scenarios/ten/") for seed in (1, 2))
     post(visitor, "runs", {"document": DOCUMENT | {"seed": 3}}, f"/new/load_balancer/?run={first['id']}")
     assert [contents for *_, contents in listed(visitor)] == ["2 runs", "1 run"]
@@ -114,7 +118,7 @@ def test_a_row_opens_the_diagram_and_not_a_cell_of_its_stress_test(visitor):
     drawn = post(visitor, "runs", {"document": diagram("api")}, "/draw/")
     stress = post(visitor, "stress-tests", {"run": drawn["id"], "seeds": 2}, drawn["url"])
     visitor.get(stress["url"])
-    cell = service.create_run(diagram("api") | {"duration_s": 9}, who_of(visitor))
+    cell = create_run(diagram("api") | {"duration_s": 9}, who_of(visitor))
     with mock.patch("simulator.runs.experiments.stress_results.open_cell", return_value=Opened(cell, 0)):
         watched = post(visitor, f"stress-tests/{stress['id']}/watch", {"row": "api", "test": "crash"})
     visitor.get(watched["url"])
@@ -140,7 +144,7 @@ def test_any_other_referrer_is_ignored(visitor, page):
 def test_a_log_and_its_replays_share_a_row(visitor, recording_of):
     log = recording_of(who_of(visitor))
     assert listed(visitor) == [("A log", "imported log", "1 saved scenario, 1 imported log")]
-    post(visitor, "runs", {"document": service.described(log)["document"] | {"title": "Friday"}})
+    post(visitor, "runs", {"document": described(log)["document"] | {"title": "Friday"}})
     post(visitor, "runs", {"document": PAXOS})
     assert listed(visitor, only="log") == [("Friday", "imported log", "1 run, 1 saved scenario, 1 imported log")]
     row = f"/runs/rows/{rows(visitor, only='log')[0].key}/"
@@ -238,17 +242,17 @@ def test_deleting_a_row_says_what_goes_and_spares_the_rest(visitor, client_of, p
 
 def test_sharing_names_every_private_log_in_the_row(visitor, recording_of):
     who = who_of(visitor)
-    other = service.store_recording(io.BytesIO(b"time,work\n0,1\n1,5\n2,3\n"), "b.csv", None, "Other log", who)
-    first = post(visitor, "runs", {"document": service.described(recording_of(who, "public"))["document"]})
+    other = store_recording(io.BytesIO(b"time,work\n0,1\n1,5\n2,3\n"), "b.csv", None, "Other log", who)
+    first = post(visitor, "runs", {"document": described(recording_of(who, "public"))["document"]})
     assert "Others can see" in expanded(visitor) and "Only you" not in expanded(visitor)
     Recording.objects.update(visibility="private")
-    post(visitor, "runs", {"document": service.described(other)["document"]}, first["url"])
+    post(visitor, "runs", {"document": described(other)["document"]}, first["url"])
     error = visitor.patch(f"/runs/rows/{rows(visitor)[0].key}/", {"visibility": "public"}, content_type=JSON).json()["error"]
     assert "A log" in error and "Other log" in error
 
 
 def test_a_built_in_diagram_that_is_given_a_name_gets_its_own_row(visitor):
-    Scenario.objects.create(key="shop", builtin=True, document=service.parsed(diagram("api", title="Shop")).document())
+    Scenario.objects.create(key="shop", builtin=True, document=parsed(diagram("api", title="Shop")).document())
     edited = post(visitor, "runs", {"document": diagram("api", "cart", title="Shop")}, post(visitor, "runs", {"scenario": "shop"})["url"])
     assert listed(visitor) == [("Shop", "scenario", "2 runs")]
     visitor.patch(f"/api/runs/{edited['id']}/layout/", {"title": "Mine"}, content_type=JSON)
@@ -265,7 +269,7 @@ def test_an_error_is_not_kept_as_the_verdict(visitor, monkeypatch):
 
 
 def test_a_renamed_row_leaves_the_built_in_scenario_to_later_runs(visitor):
-    Scenario.objects.create(key="ten", builtin=True, document=service.parsed(DOCUMENT).document())
+    Scenario.objects.create(key="ten", builtin=True, document=parsed(DOCUMENT).document())
     post(visitor, "runs", {"scenario": "ten"})
     visitor.patch(f"/runs/rows/{rows(visitor)[0].key}/", {"title": "Checkout"}, content_type=JSON)
     post(visitor, "runs", {"scenario": "ten"})
@@ -291,12 +295,12 @@ def test_a_solved_challenge_is_marked_on_its_row_and_its_solution(visitor):
 def test_work_follows_its_owner(visitor, person, client_of):
     post(visitor, "runs", {"document": DOCUMENT})
     assert rows(visitor)
-    service.adopt(visitor.session.session_key, user := person())
+    adopt(visitor.session.session_key, user := person())
     assert not rows(visitor) and len(rows(client_of(user))) == 1
 
 
 def test_the_number_of_queries_does_not_grow_with_the_runs(visitor):
-    Scenario.objects.create(key="ten", builtin=True, document=service.parsed(DOCUMENT).document())
+    Scenario.objects.create(key="ten", builtin=True, document=parsed(DOCUMENT).document())
     original = Run.objects.get(pk=post(visitor, "runs", {"scenario": "ten"})["id"])
 
     def queries_with(count: int) -> int:

@@ -5,8 +5,8 @@ from html import unescape
 import pytest
 
 from simulator.rendering.series_colours import series_colours
-from simulator.runs import service
 from simulator.runs.my_work import chart
+from simulator.runs.runs.creation import create_comparison
 from simulator.web.my_work import entries
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.my_work import expanded, rows
@@ -81,7 +81,7 @@ def test_a_sizing_shows_the_sizes_that_it_tried(visitor):
 @pytest.mark.proof
 def test_repeats_show_each_lane_in_its_colour(visitor):
     lanes = [LANES[1], {"title": "<i>Mine", "config": {"strategy": {"name": "least_connections"}}}]
-    report = repeated(visitor, service.create_comparison(DOCUMENT, lanes, who_of(visitor)))["report"]
+    report = repeated(visitor, create_comparison(DOCUMENT, lanes, who_of(visitor)))["report"]
     series = next(finding["chart"]["series"] for finding in report["findings"] if finding["chart"])
     lines = rows(visitor)[0].lead.chart["lines"]
     assert [(line["label"], line["colour"]) for line in lines] == [*zip(["Random", "<i>Mine"], STRATEGY_COLOURS, strict=True)]

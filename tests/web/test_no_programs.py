@@ -36,7 +36,7 @@ from django.db import connection
 for package in (simulator.runs, simulator.web):
     for module in pkgutil.walk_packages(package.__path__, f"{package.__name__}."):
         importlib.import_module(module.name)
-from simulator.runs import service
+from simulator.runs.runs.exports import import_document
 from simulator.runs.access import Who
 from simulator.runs.models import Run
 from simulator.runs.runs import worker
@@ -50,7 +50,7 @@ task_queue.queue = worker.announce = leased_work.announce = lambda *_arguments: 
 started = []
 sys.addaudithook(lambda event, _arguments: event.startswith(("subprocess.", "os.exec", "os.fork", "os.posix_spawn", "os.spawn",
                                                              "os.system")) and started.append(event))
-run = service.import_document(json.load(open(sys.argv[1])), Who(None, "browser-1", True))
+run = import_document(json.load(open(sys.argv[1])), Who(None, "browser-1", True))
 worker.execute(run.pk, "here")
 try:
     refusal = parse({"format": "distviz-scenario/1", "system": "maelstrom_program"}) and ""

@@ -10,8 +10,8 @@ from django.db import OperationalError
 from django.test import override_settings
 from prometheus_client.parser import text_string_to_metric_families
 
-from simulator.runs import service
 from simulator.runs.models import Run
+from simulator.runs.runs.creation import create_run
 from simulator.runs.scheduling import workers
 from simulator.web import health, metrics
 from simulator.web.monitoring import Operators
@@ -118,7 +118,7 @@ def test_probe_result_is_cached(monkeypatch):
 
 
 def test_metrics_reflect_database_queue_and_workers(client_of, transactional_db, valkey):  # noqa: F811
-    runs = [service.create_run(DOCUMENT, who_of(client_of())) for _number in range(3)]
+    runs = [create_run(DOCUMENT, who_of(client_of())) for _number in range(3)]
     Run.objects.filter(pk=runs[0].pk).update(state="done")
     workers.heartbeat("one")
     workers.spend("simulator.runs.simulate", 1.5)

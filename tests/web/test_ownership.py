@@ -10,10 +10,11 @@ from django.core.management import CommandError, call_command
 from django.test import Client
 from django.utils import timezone
 
-from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.models import Recording, Run, Scenario
 from simulator.runs.owners import ownership
+from simulator.runs.recordings.storage import traffic_of
+from simulator.runs.runs.creation import create_run
 from simulator.web import single_user
 from tests.web.browser import Browser, opened
 from tests.web.conftest import DOCUMENT
@@ -45,7 +46,7 @@ def listed(client: Client) -> set[str]:
 
 
 def old_run() -> str:
-    return str(service.create_run(DOCUMENT, Who(None, OLD_KEY, True)).pk)
+    return str(create_run(DOCUMENT, Who(None, OLD_KEY, True)).pk)
 
 
 def sign_in(client: Client, user) -> None:
@@ -75,7 +76,7 @@ def test_a_new_run_keeps_the_statistics_of_a_recording_of_an_earlier_release(rec
     recording_of(Who(None, OLD_KEY, True))
     made = browser().post("/api/runs/", {"scenario": Scenario.objects.get().key}, "application/json").json()
     run = Run.objects.get(pk=made["id"])
-    assert service.traffic_of(run.document, run)["rows"] == 3
+    assert traffic_of(run.document, run)["rows"] == 3
 
 
 @pytest.mark.parametrize(

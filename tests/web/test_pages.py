@@ -7,7 +7,7 @@ import re
 import pytest
 from django.contrib.staticfiles import finders
 
-from simulator.runs import service
+from simulator.runs.runs.creation import create_comparison
 from simulator.runs.models import Run, State
 from tests.web.conftest import DOCUMENT, who_of
 
@@ -26,7 +26,7 @@ def made(visitor, scenario_of, run_of, recording_of):
     who = who_of(visitor)
     scenario, run, recording = scenario_of(who), run_of(who, 3, State.DONE), recording_of(who)
     lanes = [{"title": "a", "config": {}}, {"title": "b", "config": {"strategy": {"name": "random"}}}]
-    comparison = service.create_comparison(DOCUMENT, lanes, who)
+    comparison = create_comparison(DOCUMENT, lanes, who)
     return {
         "gallery": "/", "scenario": f"/scenarios/{scenario.key}/", "runs": "/runs/", "stage": f"/runs/{run.pk}/?t=4.21",
         "compare": f"/compare/{comparison.pk}/", "compare_new": f"/compare/new/?scenario={scenario.key}",

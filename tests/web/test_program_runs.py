@@ -16,8 +16,9 @@ from simulator.maelstrom import recording as recordings
 from simulator.maelstrom.definition import NO_PROGRAM
 from simulator.maelstrom.entries import DAMAGED
 from simulator.maelstrom.recording import FIXED, ProgramRecording
-from simulator.runs import access, service
+from simulator.runs import access, shelf
 from simulator.runs.models import Comparison, Experiment, Hunt, Recording, Run, Scenario, State, StoredRecording
+from simulator.runs.owners.quota import stored_bytes
 from simulator.runs.owners.retention import delete_expired
 from simulator.runs.runs import worker
 from simulator.scenarios.program_replay import NOT_INCLUDED
@@ -187,7 +188,7 @@ def test_a_programs_text_is_stored_without_nul_characters(visitor, imported):
 @pytest.mark.proof
 def test_the_recording_is_private_counts_for_the_quota_and_expires_with_its_run(visitor, imported, client_of, person, settings):
     run = imported(visitor)
-    assert service.stored_bytes(who_of(visitor)) == run.trace_bytes + len(STORED)
+    assert stored_bytes(who_of(visitor)) == run.trace_bytes + len(STORED)
     stranger = client_of(person())
     assert stranger.get(f"/api/runs/{run.pk}/document.json").status_code == 404
     assert post(stranger, "/api/runs/import/", GOOD | {"recordings": {}}).json()["error"] == NOT_INCLUDED
@@ -201,5 +202,5 @@ def test_an_identical_import_outlives_the_run_whose_trace_it_shares(visitor, imp
     first = imported(visitor)
     second = post(visitor, "/api/runs/import/", GOOD).json()["id"]
     worker.execute(second, "here")
-    service.delete(first, who_of(visitor))
+    shelf.delete(first, who_of(visitor))
     assert b'"broadcast_ok"' in downloaded(visitor, f"/api/runs/{second}/messages.json")

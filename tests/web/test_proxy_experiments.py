@@ -6,7 +6,7 @@ import pytest
 
 from simulator.answers.advice.changes import comparison_changes
 from simulator.reports.units import estimate
-from simulator.runs import service
+from simulator.runs.experiments.creation import proposed_experiment
 from simulator.scenarios.document import bare
 from simulator.web.runs import comparison_lanes
 from tests.web.conftest import who_of
@@ -38,10 +38,10 @@ def loads(*rates: float) -> dict:
 @pytest.mark.parametrize("config", [NGINX, WEIGHTED, HAPROXY, ENVOY], ids=["nginx", "backup", "haproxy", "envoy"])
 def test_the_defaults_are_the_current_strategy_and_those_of_the_product(visitor, config):
     document = imported(visitor, config)
-    proposal = service.proposed_experiment(document, who_of(visitor))
+    proposal = proposed_experiment(document, who_of(visitor))
     lanes = [lane["config"]["strategy"] for lane in document["compare"]]
     assert proposal["axes"] == proposal["sizing_axes"] == [{"path": "strategy", "values": lanes}]
-    [of_a_run] = service.proposed_experiment(bare(document), who_of(visitor))["axes"]
+    [of_a_run] = proposed_experiment(bare(document), who_of(visitor))["axes"]
     assert of_a_run["values"][0] == lanes[0] and 2 <= len(of_a_run["values"]) <= 5
 
 

@@ -5,8 +5,11 @@ import json
 
 import pytest
 
-from simulator.runs import service
+from simulator.runs.challenges import guarded
 from simulator.runs.models import Recording, Scenario, State
+from simulator.runs.runs.creation import create_comparison, create_run
+from simulator.runs.runs.exports import import_document
+from simulator.runs.shelf import set_visibility
 from tests.web.conftest import store, who_of
 from tests.web.html_files import BLOCK, content_of
 from tests.web.socket_viewer import watch_run
@@ -33,9 +36,9 @@ def replaying(owner, recording_of):
     text = json.dumps(scenario.document, ensure_ascii=False).replace("A log", LOG)
     scenario.document, scenario.key = json.loads(text), "payments-of-acme"
     scenario.save()
-    run = service.create_run(scenario.document, owner.who, scenario=scenario)
+    run = create_run(scenario.document, owner.who, scenario=scenario)
     lanes = [{"title": "a", "config": {}}, {"title": "b", "config": {"strategy": {"name": "random"}}}]
-    comparison = service.create_comparison(scenario.document, lanes, owner.who, scenario)
+    comparison = create_comparison(scenario.document, lanes, owner.who, scenario)
     for lane in (run, *comparison.runs.all()):
         store(lane, 1, State.DONE)
     return run, comparison
@@ -81,7 +84,7 @@ def test_sharing_private_recording_needs_confirmation(owner, replaying):
 def test_no_route_leaks_private_names(owner, client_of, replaying):
     run, comparison = replaying
     for thing in replaying:
-        service.set_visibility(thing, "unlisted", owner.who, confirmed=True)
+        set_visibility(thing, "unlisted", owner.who, confirmed=True)
     stranger = client_of()
     for url in ways(run, comparison):
         answer = stranger.get(url)
@@ -95,10 +98,10 @@ def test_no_route_leaks_private_names(owner, client_of, replaying):
 @pytest.mark.proof
 def test_branch_of_shared_run_is_redacted(owner, visitor, replaying):
     run, _comparison = replaying
-    service.set_visibility(run, "unlisted", owner.who, confirmed=True)
+    set_visibility(run, "unlisted", owner.who, confirmed=True)
     # gives the visitor the recorded requests too
-    service.import_document(visitor.get(f"/api/runs/{run.pk}/document.json").json(), who_of(visitor))
-    branch = service.branch(run, 0, {"kind": "crash", "target": "server-0"}, who_of(visitor))
+    import_document(visitor.get(f"/api/runs/{run.pk}/document.json").json(), who_of(visitor))
+    branch = guarded.branch(run, 0, {"kind": "crash", "target": "server-0"}, who_of(visitor))
     for url in (f"/runs/{branch.pk}/", f"/api/runs/{branch.pk}/", f"/api/runs/{branch.pk}/document.json"):
         assert secrets_in(unpacked(visitor.get(url))) == [], url
 
@@ -106,7 +109,7 @@ def test_branch_of_shared_run_is_redacted(owner, visitor, replaying):
 @pytest.mark.proof
 def test_lanes_that_replace_the_recording_stay_redacted(owner, visitor, replaying):
     _run, comparison = replaying
-    service.set_visibility(comparison, "unlisted", owner.who, confirmed=True)
+    set_visibility(comparison, "unlisted", owner.who, confirmed=True)
     comparison.runs.update(lane_title=LOG)
     lane = {"lane": 0, "config": {"arrivals": {"law": "poisson", "rate_per_s": 5}, "service": {"law": "exponential", "mean_ms": 10}}}
     made = visitor.post(f"/api/comparisons/{comparison.pk}/lanes/", {"lanes": [lane, lane]}, "application/json")
@@ -126,7 +129,7 @@ def test_owners_html_export_is_redacted(owner, replaying):
 @pytest.mark.proof
 def test_shared_recording_name_is_not_redacted(owner, client_of, replaying):
     run, _comparison = replaying
-    service.set_visibility(run, "unlisted", owner.who, confirmed=True)
+    set_visibility(run, "unlisted", owner.who, confirmed=True)
     Recording.objects.update(visibility="unlisted")
     assert LOG in client_of().get(f"/runs/{run.pk}/").content.decode()
 
@@ -135,6 +138,6 @@ def test_shared_recording_name_is_not_redacted(owner, client_of, replaying):
 @pytest.mark.django_db(transaction=True)
 def test_websocket_messages_are_redacted(owner, client_of, replaying):
     run, _comparison = replaying
-    service.set_visibility(run, "unlisted", owner.who, confirmed=True)
+    set_visibility(run, "unlisted", owner.who, confirmed=True)
     heard = asyncio.run(watch_run(client_of(), run))
     assert heard["run"]["id"] == str(run.pk) and secrets_in(json.dumps(heard)) == []

@@ -7,8 +7,8 @@ import pytest
 import distviz
 from simulator.reports.lanes import Lanes
 from simulator.reports.repeats import Repeat, repeats_report, verdict
-from simulator.runs import service
 from simulator.runs.experiments.former_repeats import report_former_repeats
+from simulator.runs.runs.creation import branch_comparison, create_comparison, create_run
 from simulator.scenarios.library import builtin_scenario
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.my_work import expanded
@@ -24,8 +24,8 @@ LANES = {"Round robin": {"strategy": {"name": "round_robin"}}, "Peak EWMA": {"st
 @pytest.mark.proof
 def test_the_repeats_of_a_comparison_are_those_of_the_python_api(visitor):
     who, lanes = who_of(visitor), [{"title": title, "config": config} for title, config in LANES.items()]
-    parent = service.create_comparison(SLOW_SERVER, lanes, who)
-    found = repeated(visitor, service.branch_comparison(parent, 5 * S, {"kind": "crash", "target": "server-2", "params": {}}, who))
+    parent = create_comparison(SLOW_SERVER, lanes, who)
+    found = repeated(visitor, branch_comparison(parent, 5 * S, {"kind": "crash", "target": "server-2", "params": {}}, who))
     base, *others = (distviz.compare(SLOW_SERVER, LANES, seed=seed, actions=[(5, "crash", "server-2")]) for seed in range(7, 18))
     report, held = found["report"], sum(other.report.outcome == base.report.outcome for other in others)
     assert report["headline"] == f"The verdict holds in {held} of 10 seeds." and base.report.headline in report["basis"]
@@ -50,13 +50,13 @@ def test_an_action_that_does_not_apply_under_another_seed_is_skipped(visitor):
     document = DOCUMENT | {"system": "paxos", "config": {}, "duration_s": 1}
     message = distviz.simulate(document).messages.rows[0]
     drop = {"at_ns": message["arrive_ns"] - 1, "kind": "drop", "target": str(message["id"]), "params": {}}
-    report = repeated(visitor, service.create_run(document, who_of(visitor), journal=[drop]))["report"]
+    report = repeated(visitor, create_run(document, who_of(visitor), journal=[drop]))["report"]
     skipped = sum("was skipped" in str(distviz.simulate(document | {"actions": [drop]}, seed=seed).warnings) for seed in range(8, 18))
     assert 0 < skipped < 10 and report["warnings"][0].startswith(f"In {skipped} of 10 seeds, an action was skipped")
 
 
 def test_repeats_are_an_experiment_for_lists_limits_and_access(visitor, client_of, boss):
-    run = service.create_run(DOCUMENT | {"duration_s": 1}, who_of(visitor))
+    run = create_run(DOCUMENT | {"duration_s": 1}, who_of(visitor))
     assert post(visitor, "/api/repeats/", {"run": str(run.pk)}).status_code == 409
     body, stranger = finished(run), client_of()
     assert [post(client, "/api/repeats/", sent).status_code for client, sent in ((stranger, body), (visitor, {}))] == [404, 400]
@@ -96,7 +96,7 @@ def test_all_seeds_together_answer_what_one_is_too_noisy_for(visitor):
     }
     document = DOCUMENT | {"config": config, "duration_s": 6}
     lanes = [{"title": title, "config": {"servers": [{"count": 6, "speed": speed}]}} for title, speed in (("Slow", 2), ("Fast", 2.6))]
-    report = repeated(visitor, service.create_comparison(document, lanes, who_of(visitor)))["report"]
+    report = repeated(visitor, create_comparison(document, lanes, who_of(visitor)))["report"]
     assert "The original verdict: Too noisy to tell" in report["basis"]
     assert report["headline"].startswith("Over 10 seeds, “Fast” is better: a p99 latency of")
     estimate = next(finding["evidence"] for finding in report["findings"] if finding["kind"] == "estimate")

@@ -11,7 +11,10 @@ from hypothesis import settings as hypothesis
 from hypothesis.strategies import booleans
 from schemathesis import GenerationMode, checks
 
-from simulator.runs import service
+from simulator.runs.challenges.submissions import create_assignment
+from simulator.runs.experiments.creation import create_experiment
+from simulator.runs.hunts.creation import create_hunt
+from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.runs.experiments.creation import create_question, create_repeats
 from simulator.runs.experiments.fix_creation import create_search
 from simulator.runs.experiments.staged_creation import Source
@@ -63,7 +66,7 @@ def known(visitor, scenario_of, run_of, recording_of, monkeypatch, settings, pat
     def run() -> str:
         if path.endswith("/file.html"):  # the interactive file needs a real summary
             return str(compute_run().pk)
-        made = service.create_run(PROTOCOL, who) if protocol(path) else run_of(who, 2, State.DONE)
+        made = create_run(PROTOCOL, who) if protocol(path) else run_of(who, 2, State.DONE)
         Run.objects.filter(pk=made.pk).update(state=State.DONE)
         return str(made.pk)
 
@@ -80,10 +83,10 @@ def known(visitor, scenario_of, run_of, recording_of, monkeypatch, settings, pat
 
     make = {
         "runs": run, "repeats": repeats,
-        "challenges": lambda: challenge().key, "assignments": lambda: str(service.create_assignment("Week 3", [challenge()], who).pk),
-        "comparisons": lambda: str(service.create_comparison(DOCUMENT, [{"title": "a", "config": {}}, {"title": "b", "config": {}}], who).pk),
-        "hunts": lambda: str(service.create_hunt(PROTOCOL, who, 10).pk),
-        "experiments": lambda: str(service.create_experiment(DOCUMENT, who, {"axes": [{"path": "servers.0.count", "values": [1, 2]}], "seeds": 2}).pk),
+        "challenges": lambda: challenge().key, "assignments": lambda: str(create_assignment("Week 3", [challenge()], who).pk),
+        "comparisons": lambda: str(create_comparison(DOCUMENT, [{"title": "a", "config": {}}, {"title": "b", "config": {}}], who).pk),
+        "hunts": lambda: str(create_hunt(PROTOCOL, who, 10).pk),
+        "experiments": lambda: str(create_experiment(DOCUMENT, who, {"axes": [{"path": "servers.0.count", "values": [1, 2]}], "seeds": 2}).pk),
         "questions": lambda: str(create_question(single(10), who, "down", "api").pk),
         "stress-tests": lambda: str(create_stress_test(Source(DOCUMENT), {"seeds": 2}, who).pk),
         "fixes": lambda: str(create_search(Source(DOCUMENT), {"seeds": 2}, who).pk),

@@ -6,10 +6,11 @@ import zlib
 import msgpack
 import pytest
 
-from simulator.runs import service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, Segment, State
 from simulator.runs.runs import stream_queries
+from simulator.runs.runs.creation import create_run
+from simulator.runs.runs.presentation import segment_payload
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from simulator.stage import codec
@@ -25,7 +26,7 @@ DOCUMENT = {"format": "distviz-scenario/1", "system": "raft", "duration_s": 0.4,
 @pytest.fixture
 def run(visitor) -> Run:
     """A Raft Run whose last three Segments contain edits, stored as a worker stores them."""
-    run = service.create_run(DOCUMENT, who_of(visitor))
+    run = create_run(DOCUMENT, who_of(visitor))
     segments = list(play.prepare(parse(DOCUMENT)).segments())[-3:]
     for number, segment in enumerate(segments):
         Segment.objects.create(run=run, number=number, from_ns=segment.from_ns, until_ns=segment.until_ns, payload=codec.pack(segment))
@@ -36,7 +37,7 @@ def run(visitor) -> Run:
 
 
 def stored(run: Run) -> list[bytes]:
-    return [service.segment_payload(run, number) for number in range(run.segment_count)]
+    return [segment_payload(run, number) for number in range(run.segment_count)]
 
 
 def is_as_released(payload: bytes) -> bool:
@@ -60,10 +61,10 @@ def test_rest_defaults_to_version_1(visitor, run):
 @pytest.mark.proof
 def test_each_socket_gets_its_requested_version(visitor, run, monkeypatch):
     reads, written = [], []
-    read, write = stream_queries.payloads_from, service.written_out
+    read, write = stream_queries.payloads_from, codec.written_out
     expected = stored(run)
     monkeypatch.setattr(stream_queries, "payloads_from", lambda run, number: reads.append(number) or read(run, number))
-    monkeypatch.setattr(service, "written_out", lambda payload: written.append(bytes(payload)) or write(payload))
+    monkeypatch.setattr("simulator.web.socket.shared_state.written_out", lambda payload: written.append(bytes(payload)) or write(payload))
 
     async def whole():
         browsers = [Browser(opened(visitor)) for _ in range(4)]

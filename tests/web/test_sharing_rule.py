@@ -5,13 +5,22 @@ import json
 
 import pytest
 
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
 from simulator.runs.access import Who
+from simulator.runs.challenges import guarded
+from simulator.runs.challenges.repository import save_challenge
+from simulator.runs.challenges.submissions import create_assignment
 from simulator.runs.course.models import Answer, CourseClass, FinishedStory, Membership
-from simulator.runs.experiments.creation import create_question, create_repeats
+from simulator.runs.experiments.creation import create_experiment, create_question, create_repeats
+from simulator.runs.hunts.creation import create_hunt
 from simulator.runs.models import Assignment, Challenge, Comparison, Experiment, HandIn, Hunt, Recording, Run, Scenario, Try
 from simulator.runs.owners.ownership import owned_models
+from simulator.runs.privacy.redaction import redact
+from simulator.runs.recordings.storage import endpoints_of
+from simulator.runs.recordings.uploads import store_recording
 from simulator.runs.runs import worker
+from simulator.runs.runs.creation import create_comparison, create_run
+from simulator.runs.shelf import save_scenario, set_visibility
 from simulator.scenarios.challenges.library import challenges
 from simulator.scenarios.recordings.recording import sealed
 from tests.scenarios.questions import single
@@ -36,7 +45,7 @@ WITHOUT_RECORDINGS = {Recording, Challenge, Assignment, Try, HandIn, CourseClass
 @pytest.fixture
 def owner(visitor):
     visitor.who = who_of(visitor)
-    service.store_recording(io.BytesIO(LOG.encode()), "access.log", None, NAME, visitor.who)
+    store_recording(io.BytesIO(LOG.encode()), "access.log", None, NAME, visitor.who)
     visitor.replay = Scenario.objects.get()
     return visitor
 
@@ -45,17 +54,17 @@ def owner(visitor):
 def things(owner) -> list:
     """Private objects of every kind, created from private scenarios. All replay the private recording except the hunt, which cannot."""
     who, document = owner.who, owner.replay.document
-    source = service.save_scenario(document, who, "hush-hush")
+    source = save_scenario(document, who, "hush-hush")
     classes = {"path": "classes", "values": [document["config"]["classes"], []]}
     sizing = {"kind": "sizing", "axes": [], "seeds": 3, "sizing": {"low": 9, "high": 10, "below_ms": 100_000}}
-    protocol = service.save_scenario(DOCUMENT | {"system": "paxos", "duration_s": 1, "config": {}}, who, "hush-hush-too")
+    protocol = save_scenario(DOCUMENT | {"system": "paxos", "duration_s": 1, "config": {}}, who, "hush-hush-too")
     return [
         owner.replay,
-        service.create_run(document, who, scenario=source),
-        service.create_comparison(document, LANES, who, source),
-        service.create_experiment(document, who, {"axes": [classes], "seeds": 3, "warm_up_s": 0}, source),
-        service.create_experiment(document, who, sizing | {"warm_up_s": 0}, source),
-        service.create_hunt(protocol.document, who, 2, scenario=protocol),
+        create_run(document, who, scenario=source),
+        create_comparison(document, LANES, who, source),
+        create_experiment(document, who, {"axes": [classes], "seeds": 3, "warm_up_s": 0}, source),
+        create_experiment(document, who, sizing | {"warm_up_s": 0}, source),
+        create_hunt(protocol.document, who, 2, scenario=protocol),
     ]
 
 
@@ -73,8 +82,8 @@ def shared_tables(owner, compute) -> list[str]:
     keys = [compute(owner, source | {"tests": ["slow"]})["id"] for source in sources]
     for row in Experiment.objects.filter(pk__in=keys):
         with pytest.raises(Mistake, match="private recordings"):
-            service.set_visibility(row, "public", owner.who)
-        service.set_visibility(row, "public", owner.who, confirmed=True)
+            set_visibility(row, "public", owner.who)
+        set_visibility(row, "public", owner.who, confirmed=True)
     return keys
 
 
@@ -82,7 +91,7 @@ def shared_question(owner) -> str:
     """The id of an answered, public question about a diagram that replays the private recording."""
     question = create_question(build_diagram(owner), owner.who, "slower", "api")
     finish(question.pk)
-    service.set_visibility(question, "public", owner.who, confirmed=True)
+    set_visibility(question, "public", owner.who, confirmed=True)
     return str(question.pk)
 
 
@@ -91,8 +100,8 @@ def shared_repeats(owner, original: Run | Comparison) -> str:
     repeats = create_repeats(type(original).objects.get(pk=original.pk), owner.who)
     finish(repeats.pk)
     with pytest.raises(Mistake, match="private recordings"):
-        service.set_visibility(repeats, "public", owner.who)
-    service.set_visibility(repeats, "public", owner.who, confirmed=True)
+        set_visibility(repeats, "public", owner.who)
+    set_visibility(repeats, "public", owner.who, confirmed=True)
     return str(repeats.pk)
 
 
@@ -130,7 +139,7 @@ def test_sharing_needs_confirmation_and_redacts_names(owner, things, client_of):
 def test_no_route_leaks_names_or_endpoints(owner, things, client_of):
     crash = {"kind": "crash", "target": "server-0"}
     worker.execute(things[1].pk, "here")
-    things.append(service.branch(Run.objects.get(pk=things[1].pk), 10**9, crash, owner.who))
+    things.append(guarded.branch(Run.objects.get(pk=things[1].pk), 10**9, crash, owner.who))
     for run in Run.objects.filter(state="queued"):
         worker.execute(run.pk, "here")
     objects = {name: [] for name in ("challenges", "assignments", "classes", *COLLECTIONS.values())}
@@ -138,7 +147,7 @@ def test_no_route_leaks_names_or_endpoints(owner, things, client_of):
     for thing in things:
         if isinstance(thing, Experiment):
             finish(thing.pk)
-        service.set_visibility(thing, "public", owner.who, confirmed=True)
+        set_visibility(thing, "public", owner.who, confirmed=True)
         objects[COLLECTIONS[type(thing)]].append(key_of(thing))
     objects["questions"] = [shared_question(owner)]
     objects["repeats"] = [shared_repeats(owner, thing) for thing in things if isinstance(thing, Run | Comparison)]
@@ -148,7 +157,7 @@ def test_no_route_leaks_names_or_endpoints(owner, things, client_of):
     stranger = client_of()
     answers = {address: read(stranger, address) for address in addresses(objects)}
     assert {address: secrets_in(text) for address, (_status, text) in answers.items() if secrets_in(text)} == {}
-    endpoints = service.endpoints_of(Recording.objects.get())
+    endpoints = endpoints_of(Recording.objects.get())
     hashes = [*objects["recordings"], *map(sealed, endpoints), *Run.objects.values_list("digest", flat=True)]
     echoed = {address: text for address, (_status, text) in answers.items() if any(word in text for word in hashes)}
     assert [address for address in echoed if objects["recordings"][0] not in address] == []
@@ -158,7 +167,7 @@ def test_no_route_leaks_names_or_endpoints(owner, things, client_of):
 
 @pytest.mark.proof
 def test_redacted_export_reproduces_results_with_aliases(owner, client_of):
-    run = service.create_run(owner.replay.document, owner.who, visibility="unlisted")
+    run = create_run(owner.replay.document, owner.who, visibility="unlisted")
     worker.execute(run.pk, "here")
     stranger = client_of()
     exported = json.loads(b"".join(stranger.get(f"/api/runs/{run.pk}/document.json")))
@@ -171,9 +180,9 @@ def test_redacted_export_reproduces_results_with_aliases(owner, client_of):
 
 @pytest.mark.parametrize("named", [0, 1])
 def test_an_export_for_others_confirms_no_guessed_endpoint(owner, client_of, named):
-    document, endpoints = owner.replay.document, service.endpoints_of(Recording.objects.get())
+    document, endpoints = owner.replay.document, endpoints_of(Recording.objects.get())
     classes = [*({"endpoint": name} for name in endpoints[1 : 1 + named]), {"name": "rest"}, {"name": "more"}]
-    run = service.create_run(document | {"config": document["config"] | {"classes": classes}}, owner.who, visibility="unlisted")
+    run = create_run(document | {"config": document["config"] | {"classes": classes}}, owner.who, visibility="unlisted")
     worker.execute(run.pk, "here")
     run.refresh_from_db()
     stranger = client_of()
@@ -198,7 +207,7 @@ def test_a_hunt_cannot_replay_a_recording(owner):
     clients = {"name": "users", "kind": "clients", "arrivals": owner.replay.document["config"]["arrivals"], "asks": [{"part": "shop"}]}
     document = DOCUMENT | {"system": "architecture", "config": {"parts": [clients, {"name": "shop", "kind": "service"}]}}
     with pytest.raises(Mistake, match=r"Recording \w+ was not found"):
-        service.create_hunt(document, owner.who, 2)
+        create_hunt(document, owner.who, 2)
 
 
 def test_adding_recording_to_shared_scenario_needs_confirmation(owner):
@@ -211,7 +220,7 @@ def test_adding_recording_to_shared_scenario_needs_confirmation(owner):
 
 
 def test_deleting_the_recording_does_not_publish_its_name(owner, client_of):
-    run = service.create_run(owner.replay.document, owner.who, visibility="unlisted")
+    run = create_run(owner.replay.document, owner.who, visibility="unlisted")
     Recording.objects.all().delete()
     assert secrets_in(read(client_of(), address_of(run))[1]) == [] and NAME in read(owner, address_of(run))[1]
 
@@ -220,21 +229,21 @@ def test_a_deleted_recording_is_redacted_in_every_generated_title(owner):
     Recording.objects.all().delete()
     for ending in (": traffic replay", ": keep-alive policies", ", as recorded", ", and how long to keep what is idle"):
         run = Run(document=owner.replay.document | {"title": NAME + ending})
-        assert service.redact(NAME + ending, run, Who()) == f"A private log{ending}"
+        assert redact(NAME + ending, run, Who()) == f"A private log{ending}"
 
 
 def test_second_uploader_of_same_log_sees_endpoints(owner, person, client_of):
     user = person()
     other = client_of(user)
-    service.store_recording(io.BytesIO(LOG.encode()), "access.log", None, "Mine", who_of(other, user))
-    run = service.create_run(Scenario.objects.get(owner=user).document, who_of(other, user))
+    store_recording(io.BytesIO(LOG.encode()), "access.log", None, "Mine", who_of(other, user))
+    run = create_run(Scenario.objects.get(owner=user).document, who_of(other, user))
     assert secrets_in(read(other, address_of(run))[1]) == list(ENDPOINTS)
 
 
 def test_challenge_rejects_recording_and_submission_needs_confirmation(owner):
     document = challenges()["slow-server"].document()
     with pytest.raises(Mistake, match="cannot use a recording"):
-        service.save_challenge(document | {"scenario": owner.replay.document}, owner.who)
-    assignment = service.create_assignment("Week 1", [Challenge.objects.create(key="slow", document=document)], owner.who)
-    body = {"challenge": "slow", "run": str(service.create_run(owner.replay.document, owner.who).pk), "name": "Ada"}
+        save_challenge(document | {"scenario": owner.replay.document}, owner.who)
+    assignment = create_assignment("Week 1", [Challenge.objects.create(key="slow", document=document)], owner.who)
+    body = {"challenge": "slow", "run": str(create_run(owner.replay.document, owner.who).pk), "name": "Ada"}
     assert owner.post(f"/api/assignments/{assignment.pk}/hand-ins/", body, "application/json").json()["field"] == "confirm"

@@ -5,7 +5,8 @@ import asyncio
 import pytest
 from channels.db import database_sync_to_async
 
-from simulator.runs import reader, service
+from simulator.runs import reader
+from simulator.runs.runs.creation import create_comparison
 from simulator.runs.models import Run, State
 from simulator.runs.runs import stream_queries
 from simulator.web.socket import consumer, send_window
@@ -141,7 +142,7 @@ def test_a_click_makes_a_branch(visitor, run_of):
 def lanes(who, count: int = 2):
     """A Comparison."""
     chosen = [{"title": name, "config": {"strategy": {"name": name}}} for name in ("random", "round_robin", "power_of_two")]
-    return service.create_comparison(DOCUMENT, chosen[:count], who)
+    return create_comparison(DOCUMENT, chosen[:count], who)
 
 
 def test_a_click_on_all_lanes_makes_a_comparison(visitor):

@@ -8,10 +8,14 @@ import pytest
 from channels.db import database_sync_to_async
 from django.test import Client
 
-from simulator.runs import Forbidden, access, plain_sql, service
+from simulator.runs import Forbidden, access, plain_sql
 from simulator.runs.access import Who
+from simulator.runs.challenges import guarded
 from simulator.runs.models import Comparison, Run, Scenario, State
 from simulator.runs.runs import stream_queries, worker
+from simulator.runs.runs.creation import create_comparison, create_run
+from simulator.runs.runs.presentation import segment_payload
+from simulator.runs.shelf import save_scenario
 from simulator.web.socket import action_batches, actions, consumer, shared_state, subscription
 from simulator.web.socket.messages import Message
 from tests.runs.stub_runs import payloads
@@ -44,9 +48,9 @@ async def received(browser: Browser, run: str, count: int) -> list[bytes]:
 
 
 def test_identical_branches_of_different_students_are_read_once(visitor, monkeypatch):
-    parent = computed(service.create_run(SHORT, who_of(visitor), visibility="public"))
+    parent = computed(create_run(SHORT, who_of(visitor), visibility="public"))
     at_ns = 76 * parent.window_ns
-    first = service.branch(parent, at_ns, CRASH, who_of(visitor))
+    first = guarded.branch(parent, at_ns, CRASH, who_of(visitor))
     reads, read = [], stream_queries.payloads_from
     monkeypatch.setattr(stream_queries, "payloads_from", lambda *key: reads.append(key) or read(*key))
     browsers = [Browser(opened(student())) for _ in range(3)]
@@ -107,7 +111,7 @@ def test_revoking_access_ends_a_stream_of_cached_segments(visitor, run_of, monke
 def test_a_viewer_follows_a_run_whose_segments_turn_out_to_be_stored_by_another(visitor, monkeypatch):
     monkeypatch.setattr(consumer, "LOOK_S", 10**6)
     monkeypatch.setattr(subscription, "PAUSE_S", 10**6)
-    watched, other = (service.create_run(SHORT, who_of(visitor)) for _ in range(2))
+    watched, other = (create_run(SHORT, who_of(visitor)) for _ in range(2))
 
     async def tell(browser):
         await browser.say(do="watch", run=watched.pk, v=2)
@@ -118,7 +122,7 @@ def test_a_viewer_follows_a_run_whose_segments_turn_out_to_be_stored_by_another(
         await browser.numbers(1)
         return browser.payloads[0]
 
-    assert story(visitor, tell) == service.segment_payload(other, 0)
+    assert story(visitor, tell) == segment_payload(other, 0)
     assert watched.holder(0) == other.pk
 
 
@@ -143,9 +147,9 @@ def test_a_backlog_of_actions_holds_back_all_but_the_needed_segments(visitor, ru
 
 
 def test_plain_sql_loads_what_the_orm_loads(visitor):
-    scenario = service.save_scenario(SHORT, who_of(visitor))
+    scenario = save_scenario(SHORT, who_of(visitor))
     lanes = [{"title": title, "config": {}} for title in "ab"]
-    computed(service.create_comparison(SHORT, lanes, who_of(visitor), scenario).runs.first())
+    computed(create_comparison(SHORT, lanes, who_of(visitor), scenario).runs.first())
     for model in (Run, Comparison, Scenario):
         rows = model.objects.order_by("pk")
         loaded = sorted(plain_sql.by_key(model, [row.pk for row in rows]), key=lambda row: row.pk)
@@ -154,7 +158,7 @@ def test_plain_sql_loads_what_the_orm_loads(visitor):
 
 def test_reading_ahead_is_bounded_in_bytes(visitor, run_of, monkeypatch):
     run = run_of(who_of(visitor), 9, State.DONE)
-    stored = {number: service.segment_payload(run, number) for number in range(9)}
+    stored = {number: segment_payload(run, number) for number in range(9)}
     assert stream_queries.payloads_from(run.pk, 7) == {7: stored[7], 8: stored[8]}
     assert stream_queries.payloads_from(run.pk, 9) == {}
     for most, numbers in ((1, [2]), (len(stored[2]) + 1, [2, 3])):
@@ -188,9 +192,9 @@ def copied(monkeypatch):
 
 def test_simultaneous_actions_fail_separately(copied, monkeypatch):
     a, b, busy, last = (Who(None, name, True) for name in ("a", "b", "busy", "last"))
-    parent = computed(service.create_run(SHORT, a, visibility="unlisted"))
+    parent = computed(create_run(SHORT, a, visibility="unlisted"))
     monkeypatch.setitem(access.BUDGETS, "visitor", replace(access.BUDGETS["visitor"], concurrent_runs=1))
-    service.create_run(SHORT, busy, seed=99)
+    create_run(SHORT, busy, seed=99)
     found = at_once(
         [parent], [(a, "server-1"), (b, "server-1"), (Who(), "server-1"), (last, "server-99"), (busy, "server-1"), (last, "server-1")]
     )
@@ -203,7 +207,7 @@ def test_simultaneous_actions_fail_separately(copied, monkeypatch):
 def test_a_copied_branch_is_its_owners_and_otherwise_equals_a_checked_one(copied, django_user_model):
     teacher, *members = (Who(django_user_model.objects.create(username=name)) for name in "tab")
     lanes = [{"title": name, "config": {"strategy": {"name": name}}} for name in ("random", "round_robin")]
-    parents = [*map(computed, service.create_comparison(SHORT, lanes, teacher, visibility="public").runs.order_by("lane"))]
+    parents = [*map(computed, create_comparison(SHORT, lanes, teacher, visibility="public").runs.order_by("lane"))]
     leaders, checked, copies, _visitors = at_once(parents, [(who, "server-1") for who in (*members, teacher, Who(None, "visitor", True))])
     assert copied == [teacher], "a visitor has another budget"
     for leader in leaders:
@@ -224,7 +228,7 @@ def test_a_copied_branch_is_its_owners_and_otherwise_equals_a_checked_one(copied
 
 def test_a_users_finished_branch_is_not_copied_for_others(copied):
     a, b = Who(None, "a", True), Who(None, "b", True)
-    parent = computed(service.create_run(SHORT, Who(None, "teacher", True), visibility="public"))
+    parent = computed(create_run(SHORT, Who(None, "teacher", True), visibility="public"))
     computed(at_once([parent], [(a, "server-1")])[0][0])
     (own,), (strangers,) = at_once([parent], [(who, "server-1") for who in (a, b)])
     assert (own.state, strangers.state, strangers.follows_id, copied) == ("done", "queued", None, [])

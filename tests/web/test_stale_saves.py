@@ -8,11 +8,12 @@ from django.contrib import admin
 from django.contrib.auth.models import Group
 from django.test import RequestFactory
 
-from simulator.runs import service
 from simulator.runs.challenges import repository
 from simulator.runs.course import service as courses
 from simulator.runs.gallery import home_choice
 from simulator.runs.models import Challenge, Course, CourseClass, Run, Scenario
+from simulator.runs.runs.creation import create_run
+from simulator.runs.shelf import load_builtin, parsed, save_scenario
 from simulator.web.admin.revisions import RevisionAdmin
 from tests.web.conftest import DOCUMENT, who_of
 
@@ -125,7 +126,7 @@ def test_a_scenario_over_rest(visitor, scenario_of):
 
 def test_the_layout_of_a_diagram(visitor):
     parts = [{"kind": "clients", "name": "users"}, {"kind": "service", "name": "api"}]
-    run = service.create_run(DOCUMENT | {"system": "architecture", "config": {"parts": parts}}, who_of(visitor))
+    run = create_run(DOCUMENT | {"system": "architecture", "config": {"parts": parts}}, who_of(visitor))
 
     def save(name: str, value: object, seen: object) -> int:
         return visitor.patch(f"/api/runs/{run.pk}/layout/", {name: value, "replaces": {name: seen}}, content_type=JSON).status_code
@@ -137,9 +138,9 @@ def test_the_layout_of_a_diagram(visitor):
 
 
 def test_a_new_built_in_scenario_does_not_overwrite_one_with_its_key(visitor, monkeypatch):
-    own = service.save_scenario(DOCUMENT, who_of(visitor), "ten-servers")
-    monkeypatch.setattr("simulator.runs.shelf.builtin", lambda: {"ten-servers": service.parsed(DOCUMENT | {"seed": 1})})
-    service.load_builtin()
+    own = save_scenario(DOCUMENT, who_of(visitor), "ten-servers")
+    monkeypatch.setattr("simulator.runs.shelf.builtin", lambda: {"ten-servers": parsed(DOCUMENT | {"seed": 1})})
+    load_builtin()
     own.refresh_from_db()
     assert (own.builtin, own.visibility, own.document["seed"]) == (False, "private", 7)
     assert Scenario.objects.get(key="ten-servers").builtin

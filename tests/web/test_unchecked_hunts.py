@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulator.runs import service
+from simulator.runs.hunts.creation import create_hunt, hunt_json, proposed_hunt
 from simulator.runs.models import Hunt
 from tests.own_folder import example, opened
 from tests.runs.conftest import PROTOCOL
@@ -18,7 +18,7 @@ def test_unchecked_seeds_are_shown_and_are_no_pass(visitor):
     def shown():
         return visitor.get(f"/api/hunts/{hunt.pk}/").json()["unchecked"], visitor.get(f"/hunts/{hunt.pk}/").content.decode()
 
-    hunt = finish(service.create_hunt(COMMIT, who_of(visitor), 3, model="linearizable"))
+    hunt = finish(create_hunt(COMMIT, who_of(visitor), 3, model="linearizable"))
     count, page = shown()
     assert count == 3 and "Nothing was checked in 3 seeds: the history is empty, or undecided" in page and "tag ok" not in page
     assert "hunt-answer unknown" in page and "nothing checked" in visitor.get("/hunts/").content.decode()
@@ -30,13 +30,13 @@ def test_unchecked_seeds_are_shown_and_are_no_pass(visitor):
 
 
 def test_the_next_seeds_keep_a_fault_rate_of_zero(visitor):
-    hunt = service.create_hunt(PROTOCOL, who_of(visitor), 1, config={"nemesis": {"rate_per_s": 0}})
-    assert service.proposed_hunt(hunt.document, hunt)["config"]["nemesis"]["rate_per_s"] == 0
+    hunt = create_hunt(PROTOCOL, who_of(visitor), 1, config={"nemesis": {"rate_per_s": 0}})
+    assert proposed_hunt(hunt.document, hunt)["config"]["nemesis"]["rate_per_s"] == 0
 
 
 def test_an_exception_in_a_custom_system_names_its_seed(visitor, tmp_path):
     with opened(tmp_path) as folder:
         folder.save("token_ring.py", example("add-a-system.md").replace("self.working = True", "self.working = 1 // 0"))
-        hunt = finish(service.create_hunt({"format": "distviz-scenario/1", "system": "token_ring"}, who_of(visitor), 2, first_seed=7))
-        error = service.hunt_json(hunt, who_of(visitor))["error"]
+        hunt = finish(create_hunt({"format": "distviz-scenario/1", "system": "token_ring"}, who_of(visitor), 2, first_seed=7))
+        error = hunt_json(hunt, who_of(visitor))["error"]
     assert error.startswith("token_ring.py, line") and error.endswith("(seed 7)")

@@ -12,9 +12,10 @@ from simulator.engine import ENGINE_VERSION
 from simulator.engine.clock import ns_from_s
 from simulator.engine.simulation import Segment
 from simulator.engine.words import N_
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Scenario
+from simulator.runs.runs.creation import branch_comparison, create_comparison
 from simulator.runs.runs.playback import Playback, PlaybackLane
 from simulator.scenarios.document import Lane, ScenarioDocument, parse, with_config
 from simulator.scenarios.home import home
@@ -53,8 +54,8 @@ def start(who: Who, at_ns: int = 0, server: str = "") -> Comparison:
     if scenario is None:
         raise Mistake("scenario", N_("Scenario not found."), status=404)
     lanes = [{"title": title, "config": config} for title, config in _lanes_of(parse(scenario.document))]
-    comparison = service.create_comparison(scenario.document, lanes, who, scenario)
-    return service.branch_comparison(comparison, at_ns, {"kind": "crash", "target": server}, who) if server else comparison
+    comparison = create_comparison(scenario.document, lanes, who, scenario)
+    return branch_comparison(comparison, at_ns, {"kind": "crash", "target": server}, who) if server else comparison
 
 
 def link() -> str:

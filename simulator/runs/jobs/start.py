@@ -3,9 +3,21 @@
 import gc
 import os
 import sys
+from importlib import import_module
 from typing import NoReturn
 
 import django
+
+PRELOADED = (
+    "challenges.guarded",
+    "experiments.creation",
+    "experiments.exports",
+    "histories.verdicts",
+    "hunts.creation",
+    "recordings.uploads",
+    "runs.bundle",
+    "runs.exports",
+)
 
 
 def main() -> NoReturn:
@@ -14,7 +26,8 @@ def main() -> NoReturn:
     os.nice(niceness)
     gc.disable()  # nothing that is imported here is garbage
     django.setup()
-    import simulator.runs.service  # noqa: F401
+    for name in PRELOADED:
+        import_module(f"simulator.runs.{name}")
     from simulator.runs.jobs import child
     from simulator.scenarios.play import GARBAGE_AFTER
 

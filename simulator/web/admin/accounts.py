@@ -13,8 +13,8 @@ from django.urls import URLPattern, path
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as __
 
-from simulator.runs import service
 from simulator.runs.models import UNFINISHED, Experiment, Hunt, Run
+from simulator.runs.privacy.confirmations import account_deletion_warnings
 from simulator.web.accounts import admin_pages
 from simulator.web.admin import work_actions
 from simulator.web.admin.revisions import RevisionAdmin
@@ -58,7 +58,7 @@ class AccountAdmin(RevisionAdmin, UserAdmin):
             for person in people
             for part in (
                 person.get_username(),
-                [sentence.say(_) for sentence in service.account_deletion_warnings(person, who_of(request))],
+                [sentence.say(_) for sentence in account_deletion_warnings(person, who_of(request))],
             )
         ]
         return summary, {str(self.opts.verbose_name_plural): len(people)}, set(), []

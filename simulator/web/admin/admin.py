@@ -14,7 +14,9 @@ from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as __
 
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
+from simulator.runs.runs.creation import create_run
+from simulator.runs.shelf import parsed_scenario, save_scenario
 from simulator.runs.gallery import search, versions
 from simulator.runs.models import Comparison, Experiment, Hunt, Recording, Run, Scenario
 from simulator.web.admin import accounts, challenges, courses, editor, home_page, revisions, version_history, work_actions  # noqa: F401  accounts register themselves
@@ -39,7 +41,7 @@ class DocumentField(CharField):
     def clean(self, value):
         """The document with every default spelled out."""
         try:
-            return service.parsed_scenario(json.loads(super().clean(value))).document()
+            return parsed_scenario(json.loads(super().clean(value))).document()
         except (ValueError, RecursionError) as trouble:
             raise ValidationError(trouble.say(_) if isinstance(trouble, Mistake) else _("This is not valid JSON.")) from trouble
 
@@ -154,7 +156,7 @@ class ScenarioAdmin(revisions.RevisionAdmin):
         if "_run" not in request.POST:
             return None
         try:
-            return redirect("run", id=service.create_run(scenario.document, who_of(request), scenario=scenario).pk)
+            return redirect("run", id=create_run(scenario.document, who_of(request), scenario=scenario).pk)
         except Mistake as slip:
             self.message_user(request, slip.say(_), messages.ERROR)
             return redirect("admin:runs_scenario_change", scenario.pk)
@@ -174,7 +176,7 @@ class ScenarioAdmin(revisions.RevisionAdmin):
         """Start a Run of each."""
         for scenario in queryset:
             try:
-                run = service.create_run(scenario.document, who_of(request), scenario=scenario)
+                run = create_run(scenario.document, who_of(request), scenario=scenario)
             except Mistake as slip:
                 self.message_user(request, f"{scenario.key}: {slip.say(_)}", messages.ERROR)
             else:
@@ -185,7 +187,7 @@ class ScenarioAdmin(revisions.RevisionAdmin):
     def duplicate(self, request, queryset):
         """A private copy of each, of one's own."""
         for scenario in queryset:
-            copy = service.save_scenario(editor.build_copy(scenario), who_of(request), origin=scenario)
+            copy = save_scenario(editor.build_copy(scenario), who_of(request), origin=scenario)
             self.message_user(request, _("{key} is a copy of {original}.").format(key=copy.key, original=scenario.key))
         return redirect("admin:runs_scenario_change", copy.pk) if len(queryset) == 1 else None
 

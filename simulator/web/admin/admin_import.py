@@ -4,7 +4,8 @@ from django.db import transaction
 from django.utils.translation import gettext_noop as N_
 from rest_framework.exceptions import ParseError
 
-from simulator.runs import Mistake, Phrase, service
+from simulator.runs import Mistake, Phrase
+from simulator.runs.shelf import save_scenario
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Scenario
 from simulator.web.api.parsers import parse
@@ -34,7 +35,7 @@ def _kept(number: int, row, who) -> Scenario:
         raise Mistake(str(number), N_("The file must contain a scenario document or a list of scenario documents."))
     document = row.get("document", row)
     try:
-        return service.save_scenario(document, who, _free_key(row.get("key")))
+        return save_scenario(document, who, _free_key(row.get("key")))
     except Mistake as slip:
         sentence = Phrase(N_("Scenario {number}: {sentence}"), number=number + 1, sentence=slip.sentence)
         raise Mistake(f"{number}.{slip.field}", sentence) from slip

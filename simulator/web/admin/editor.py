@@ -23,9 +23,11 @@ from django.utils.text import slugify
 from django.utils.translation import gettext as _
 from django.utils.translation import override
 
-from simulator.runs import Mistake, access, service
+from simulator.runs import Mistake, access
 from simulator.runs.gallery import catalogue
 from simulator.runs.models import Recording, Scenario
+from simulator.runs.shelf import parsed, parsed_scenario
+from simulator.scenarios.content import MAX_TITLE
 from simulator.stage.systems import first_config
 from simulator.web import shown
 from simulator.web.pages import data_of, proposed
@@ -92,7 +94,7 @@ def build_copy(origin: Scenario) -> dict[str, object]:
 
 def free_key(document: dict[str, object]) -> str:
     """An unused key derived from the English title, with a numeric suffix if needed."""
-    stem = slugify(service.parsed(document).told("en")["title"])[:KEY_LENGTH] or "scenario"
+    stem = slugify(parsed(document).told("en")["title"])[:KEY_LENGTH] or "scenario"
     taken = set(Scenario.objects.filter(key__startswith=stem).values_list("key", flat=True))
     return next(key for key in chain([stem], (f"{stem}-{number}" for number in count(2))) if key not in taken)
 
@@ -106,13 +108,13 @@ def _mark_as_copy(title: str, language: str) -> str:
     """A title that has no room for the mark stays as it is."""
     with override(language):
         marked = _("{title} (my copy)").format(title=title)
-    return marked if len(marked) <= service.MAX_TITLE else title
+    return marked if len(marked) <= MAX_TITLE else title
 
 
 def _card(text: str, scenario: Scenario | None, who: access.Who) -> dict[str, Any] | None:
     """The scenario's card, or None if the text is invalid and has to be fixed in the text editor."""
     try:
-        document = service.parsed_scenario(json.loads(text)).document()
+        document = parsed_scenario(json.loads(text)).document()
         row = Scenario(key=scenario.key if scenario else "new", document=document, owner=who.user)
         return {**shown.card(row, who), "document": document}
     except (ValueError, RecursionError, Mistake):
@@ -140,7 +142,7 @@ def _find_by_story(scenario: Scenario | None) -> Scenario | None:
 
 def _origin(origin: Scenario | None) -> dict[str, object] | None:
     try:
-        return origin and {"title": service.parsed(origin).told(shown.language())["title"], "document": service.parsed(origin).document()}
+        return origin and {"title": parsed(origin).told(shown.language())["title"], "document": parsed(origin).document()}
     except Mistake:
         return None  # it is no longer valid in this version
 

@@ -7,8 +7,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as __
 
 from simulator.rendering.told import in_language
-from simulator.runs import service
 from simulator.runs.models import Owned, Scenario
+from simulator.stage.systems import systems
 
 
 def titled(item: Owned) -> str:
@@ -47,7 +47,7 @@ class BySystem(SimpleListFilter):
 
     def lookups(self, request: HttpRequest, model_admin: ModelAdmin) -> list[tuple[str, str]]:
         """All systems."""
-        return [(system["key"], _(system["title"])) for system in service.systems()]
+        return [(system["key"], _(system["title"])) for system in systems()]
 
     def queryset(self, request: HttpRequest, queryset: QuerySet[Owned]) -> QuerySet[Owned]:
         """Apply the filter."""
@@ -56,5 +56,5 @@ class BySystem(SimpleListFilter):
 
 def system_of(scenario: Scenario) -> str:
     """The title of the scenario's system."""
-    titles = {system["key"]: system["title"] for system in service.systems()}
+    titles = {system["key"]: system["title"] for system in systems()}
     return _(titles.get(scenario.document["system"], scenario.document["system"]))

@@ -12,8 +12,9 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
 from simulator.runs.models import Scenario
+from simulator.runs.shelf import change_scenario
 from simulator.web import shown
 from simulator.web.admin.home_page import version_of
 from simulator.web.pages import data_of
@@ -25,7 +26,7 @@ def view(request: HttpRequest, scenario: Scenario, context: dict[str, object]) -
     if request.method == "POST":
         version = version_of(scenario.versions.all(), request.POST.get("version", ""))
         try:
-            service.change_scenario(scenario, who_of(request), version.document, confirmed=True)
+            change_scenario(scenario, who_of(request), version.document, confirmed=True)
         except Mistake as error:
             messages.error(request, error.say(_))
         else:

@@ -9,10 +9,14 @@ from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
 
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake, shelf
 from simulator.runs.access import Who
 from simulator.runs.disk.failures import with_reserve
+from simulator.runs.experiments.creation import cancel_experiment
+from simulator.runs.hunts.creation import cancel_hunt
 from simulator.runs.models import Comparison, Experiment, Hunt, Owned, Recording, Run, Scenario
+from simulator.runs.privacy.confirmations import deletion_warning
+from simulator.runs.runs import creation
 from simulator.web.admin.lists import titled
 
 Work = Run | Comparison | Hunt | Experiment
@@ -32,11 +36,11 @@ def stop(item: Work, who: Who) -> bool:
     unfinished = [run for run in runs if run.unfinished]
     for work in unfinished:
         if isinstance(work, Run):
-            service.cancel(work, who)
+            creation.cancel(work, who)
         elif isinstance(work, Hunt):
-            service.cancel_hunt(work, who)
+            cancel_hunt(work, who)
         else:
-            service.cancel_experiment(work, who)
+            cancel_experiment(work, who)
     return bool(unfinished)
 
 
@@ -46,7 +50,7 @@ def remove(items: Iterable[Work], who: Who) -> list[Mistake]:
     for item in sorted(items, key=lambda work: work.created, reverse=True):
         stop(item, who)
         try:
-            service.delete(item, who, confirmed=True)
+            shelf.delete(item, who, confirmed=True)
         except Mistake as error:
             errors.append(error)
     return errors
@@ -56,7 +60,7 @@ def deletion_summary(items: Iterable[Owned], who: Who) -> list[str | list[str]]:
     """The titles of `items`, each followed by the side effects of deleting it."""
     found: list[str | list[str]] = []
     for item in items:
-        sentence = service.deletion_warning(item, who)
+        sentence = deletion_warning(item, who)
         found += [item.name if isinstance(item, Recording) else titled(item), *([[sentence.say(_)]] if sentence else [])]
     return found
 

@@ -5,7 +5,7 @@ from drf_spectacular.utils import OpenApiParameter
 from rest_framework.response import Response
 
 from simulator.routes.runs import DocumentOnly
-from simulator.runs import access, service
+from simulator.runs import access, shelf
 from simulator.answers.advice.warnings import scenario_notes
 from simulator.runs.models import Scenario
 from simulator.web import lookup, shown
@@ -32,7 +32,7 @@ class Scenarios(Api):
         shapes.WholeScenario, 400, 409, 413, 415, status=201, body=shapes.NewScenario, parameters=CONFIRM)
     def post(self, request):
         wanted = checked(shapes.NewScenario, request)
-        made = service.save_scenario(wanted["document"], self.who, wanted.get("key"), wanted["visibility"], confirmed=confirmed(request))
+        made = shelf.save_scenario(wanted["document"], self.who, wanted.get("key"), wanted["visibility"], confirmed=confirmed(request))
         return Response(shown.whole_card(made, self.who), status=201)
 
 
@@ -43,7 +43,7 @@ class Check(Api):
         N_("Validate a document. Returns it with all defaults filled in, or a validation error."),
         shapes.Checked, 400, 413, 415, body=DocumentOnly)
     def post(self, request):
-        document = service.parsed_scenario(read_request(DocumentOnly, request).document)
+        document = shelf.parsed_scenario(read_request(DocumentOnly, request).document)
         return Response({"document": document.document(), "needs": shown.missing(document, self.who),
                          "warnings": scenario_notes(document)["warnings"]})
 
@@ -61,11 +61,11 @@ class OneScenario(Api):
     def patch(self, request, key):
         scenario = lookup.scenario(key, self.who)
         wanted = checked(shapes.ChangedScenario, request)
-        changed = service.change_scenario(scenario, self.who, wanted.get("document"), wanted.get("visibility"), confirmed(request),
+        changed = shelf.change_scenario(scenario, self.who, wanted.get("document"), wanted.get("visibility"), confirmed(request),
                                           wanted.get("revision"))
         return Response(shown.whole_card(changed, self.who))
 
     @operation(N_("Delete one of your scenarios. Its runs are kept."), None, status=204)
     def delete(self, request, key):
-        service.delete(lookup.scenario(key, self.who), self.who)
+        shelf.delete(lookup.scenario(key, self.who), self.who)
         return Response(status=204)

@@ -13,7 +13,10 @@ from rest_framework.throttling import BaseThrottle
 
 from simulator.rendering.spreadsheet import cell
 from simulator.routes.challenges import Begin, Judging
-from simulator.runs import Mistake, access, service
+from simulator.runs import Mistake, access
+from simulator.runs.challenges.attempts import check_run, start_attempt
+from simulator.runs.challenges.repository import change_challenge, delete_challenge, export_challenge, save_challenge
+from simulator.runs.challenges.submissions import create_assignment, delete_assignment, submit
 from simulator.runs.models import Assignment, Challenge
 from simulator.runs.revisions import revision_of
 from simulator.web import lookup, shown
@@ -65,7 +68,7 @@ class Challenges(Played):
         body = checked(challenge_serializers.NewChallenge, request)
         if "key" in body:
             check_key_is_free("challenge", body["key"])
-        created = service.save_challenge(body["document"], self.who, body.get("key"))
+        created = save_challenge(body["document"], self.who, body.get("key"))
         return Response(presentation.challenge(created, self.who), status=201)
 
 
@@ -88,11 +91,11 @@ class OneChallenge(Played):
     def patch(self, request: Request, key: str) -> Response:
         row = lookup.challenge(key, self.who)
         wanted = checked(challenge_serializers.ChallengeDocumentOnly, request)
-        return self._show(service.change_challenge(row, self.who, wanted["document"], wanted.get("revision")))
+        return self._show(change_challenge(row, self.who, wanted["document"], wanted.get("revision")))
 
     @operation(N_("Delete one of your challenges. Its runs are kept."), None, 409, status=204)
     def delete(self, request: Request, key: str) -> Response:
-        service.delete_challenge(lookup.challenge(key, self.who), self.who)
+        delete_challenge(lookup.challenge(key, self.who), self.who)
         return Response(status=204)
 
     def _show(self, row: Challenge) -> Response:
@@ -107,7 +110,7 @@ class ChallengeFile(Api):
     @operation(N_("Export the document with its solution, for import on another server. Author and staff only."), OpenApiTypes.OBJECT)
     def get(self, request: Request, key: str) -> JsonResponse:
         row = lookup.challenge(key, self.who)
-        response = JsonResponse(service.export_challenge(row, self.who), json_dumps_params={"ensure_ascii": False, "indent": 1})
+        response = JsonResponse(export_challenge(row, self.who), json_dumps_params={"ensure_ascii": False, "indent": 1})
         response["Content-Disposition"] = f'attachment; filename="distviz-challenge-{row.key}.json"'
         return response
 
@@ -119,7 +122,7 @@ class Beginning(Api):
     def post(self, request: Request, key: str) -> Response:
         wanted = read_request(Begin, request)
         assignment = lookup.assignment(wanted.assignment, self.who) if wanted.assignment else None
-        created = service.start_attempt(lookup.challenge(key, self.who), self.who, wanted.options, assignment)
+        created = start_attempt(lookup.challenge(key, self.who), self.who, wanted.options, assignment)
         return Response(shown.run(created, self.who), status=201)
 
 
@@ -137,7 +140,7 @@ class Judge(Api):
     def post(self, request: Request, key: str) -> Response:
         wanted = read_request(Judging, request)
         run = lookup.run(wanted.run, self.who)
-        return Response(service.check_run(lookup.challenge(key, self.who), run, self.who, wanted.answer))
+        return Response(check_run(lookup.challenge(key, self.who), run, self.who, wanted.answer))
 
 
 class Assignments(Api):
@@ -166,7 +169,7 @@ class Assignments(Api):
     def post(self, request: Request) -> Response:
         body = checked(challenge_serializers.NewAssignment, request)
         chosen = [lookup.challenge(key, self.who) for key in dict.fromkeys(body["challenges"])]
-        return Response(presentation.brief(service.create_assignment(body["title"], chosen, self.who, body["due"]), self.who), status=201)
+        return Response(presentation.brief(create_assignment(body["title"], chosen, self.who, body["due"]), self.who), status=201)
 
 
 class OneAssignment(Api):
@@ -183,7 +186,7 @@ class OneAssignment(Api):
 
     @operation(N_("Delete one of your assignments and all its submissions. The runs are kept."), None, status=204)
     def delete(self, request: Request, id: UUID) -> Response:
-        service.delete_assignment(lookup.assignment(id, self.who), self.who)
+        delete_assignment(lookup.assignment(id, self.who), self.who)
         return Response(status=204)
 
 
@@ -207,7 +210,7 @@ class HandIns(Api):
         if challenge is None:
             raise Mistake("challenge", N_("This challenge is not part of the assignment."))
         run = lookup.run(body["run"], self.who)
-        created = service.submit(assignment, challenge, run, self.who, body["name"], body["answer"], confirmed(request))
+        created = submit(assignment, challenge, run, self.who, body["name"], body["answer"], confirmed(request))
         return Response(presentation.hand_in(created), status=201)
 
 

@@ -11,9 +11,13 @@ from django.utils.translation import gettext_noop as N_
 from rest_framework.exceptions import ParseError
 
 from simulator.challenges.types import OptionJson
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
 from simulator.runs.access import Who
+from simulator.runs.challenges.attempts import option_of
+from simulator.runs.challenges.guarded import challenge_of
+from simulator.runs.challenges.repository import save_challenge
 from simulator.runs.models import Challenge, Run
+from simulator.scenarios.typed_numbers import read_field
 from simulator.web.api.parsers import parse
 
 MAX_BYTES = 512 * 1024
@@ -52,7 +56,7 @@ def restore_posted(posted: QueryDict, options: list[OptionJson]) -> None:
 def begin_with(run: Run, options: list[OptionJson]) -> None:
     """Fill the options with the values of an existing run."""
     for option in options:
-        option["value"] = service.option_of(run, option["path"], option["value"])
+        option["value"] = option_of(run, option["path"], option["value"])
 
 
 def deadline(posted: QueryDict) -> datetime | None:
@@ -71,14 +75,14 @@ def create_challenge(request: HttpRequest, run: Run | None, who: Who) -> Challen
     """Create a challenge from the uploaded file, or from `run`."""
     file = request.FILES.get("file")
     if file is not None:
-        return service.save_challenge(_read(file), who)
+        return save_challenge(_read(file), who)
     if run is None:
         raise Mistake("file", N_("Choose a file."))
     posted = request.POST
     faults = posted.get("faults", "0")
     if not (faults.isascii() and faults.isdecimal() and len(faults) < 4):
         raise Mistake("faults", N_("faults must be a non-negative integer."))
-    return service.challenge_of(run, who, texts(posted), posted.getlist("goal"), posted.getlist("action"), int(faults))
+    return challenge_of(run, who, texts(posted), posted.getlist("goal"), posted.getlist("action"), int(faults))
 
 
 def texts(posted: QueryDict) -> dict[str, object]:
@@ -111,7 +115,7 @@ def _typed(text: str, option: OptionJson) -> object:
     for choice in option["choices"]:
         if str(choice["value"]) == text:
             return choice["value"]
-    return service.read_field(text)
+    return read_field(text)
 
 
 def _written(text: object, language: str) -> str:

@@ -28,8 +28,12 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from simulator.runs import Mistake, access, service
+from simulator.runs import Mistake, access
 from simulator.runs.access import Who
+from simulator.runs.challenges import attempts, guarded
+from simulator.runs.challenges.presentation import lesson
+from simulator.runs.challenges.repository import change_challenge, delete_challenge
+from simulator.runs.challenges.submissions import create_assignment, delete_assignment, own_submissions
 from simulator.runs.models import Assignment, Challenge
 from simulator.web import lookup
 from simulator.web.challenges import form, presentation
@@ -76,14 +80,14 @@ def challenge(request: HttpRequest, key: str) -> HttpResponse:
             return redirect(f"{reverse('login')}?next={request.get_full_path()}")
         try:
             check_commas(request.POST, {option["path"]: option["title"] for option in shown["options"] if not option["choices"]})
-            return redirect("run", id=service.start_attempt(row, who, form.chosen(request.POST, shown["options"]), assignment).pk)
+            return redirect("run", id=attempts.start_attempt(row, who, form.chosen(request.POST, shown["options"]), assignment).pk)
         except Mistake as error:
             messages.error(request, error.say(_))
             form.restore_posted(request.POST, shown["options"])
             status = 400
     elif request.GET.get("run"):
         form.begin_with(lookup.run(request.GET["run"], who), shown["options"])
-    solved = row.key in service.solved(who)
+    solved = row.key in attempts.solved(who)
     return render(
         request,
         "challenge.html",
@@ -91,7 +95,7 @@ def challenge(request: HttpRequest, key: str) -> HttpResponse:
             "challenge": {
                 **shown,
                 "solved": solved,
-                "lesson": service.lesson(row) if solved else "",
+                "lesson": lesson(row) if solved else "",
                 "exported": access.can_change(who, row),
             },
             "assignment": assignment and presentation.brief(assignment, who),
@@ -119,7 +123,7 @@ def new(request: HttpRequest) -> HttpResponse:
         except Mistake as error:
             context |= {"refused": describe_refusal(error, form.label_fields()), "typed": request.POST}
     if run is not None:
-        context["draft"] = service.draft(run, who)
+        context["draft"] = guarded.draft(run, who)
         context["ticked"] = request.POST.getlist("goal") if request.method == "POST" else None
     return render(request, "challenge_new.html", context, status=400 if "refused" in context else 200)
 
@@ -135,9 +139,7 @@ def assignment_new(request: HttpRequest) -> HttpResponse:
     if request.method == "POST":
         picked = request.POST.getlist("challenge")
         try:
-            created = service.create_assignment(
-                request.POST.get("title", ""), list(rows.filter(key__in=picked)), who, form.deadline(request.POST)
-            )
+            created = create_assignment(request.POST.get("title", ""), list(rows.filter(key__in=picked)), who, form.deadline(request.POST))
             return redirect("assignment", id=created.pk)
         except Mistake as error:
             refused = describe_refusal(error, form.label_fields())
@@ -161,11 +163,11 @@ def assignment(request: HttpRequest, id: str) -> HttpResponse:
     who = remembered(request)
     row = lookup.assignment(id, who)
     if request.method == "POST":
-        service.delete_assignment(row, who)
+        delete_assignment(row, who)
         messages.success(request, _("The assignment has been deleted."))
         return redirect("challenges")
     brief = presentation.brief(row, who)
-    own = {submission.challenge.key: presentation.hand_in(submission) for submission in service.own_submissions(row, who).values()}
+    own = {submission.challenge.key: presentation.hand_in(submission) for submission in own_submissions(row, who).values()}
     shown = presentation.challenges(row.challenges.all(), who, row)
     return render(
         request,
@@ -196,7 +198,7 @@ def edit(request: HttpRequest, key: str) -> HttpResponse:
     if request.method == "POST":
         sender(request, who).throttle("heavy")  # the solution is checked again
         try:
-            service.change_challenge(row, who, row.document | form.texts(request.POST), read_revision(request))
+            change_challenge(row, who, row.document | form.texts(request.POST), read_revision(request))
             return redirect("challenge", key=key)
         except Mistake as error:
             typed, refused = request.POST, describe_refusal(error, form.label_fields())
@@ -219,7 +221,7 @@ def edit(request: HttpRequest, key: str) -> HttpResponse:
 def delete(request: HttpRequest, key: str) -> HttpResponse:
     """Delete a custom challenge."""
     who = remembered(request)
-    service.delete_challenge(lookup.challenge(key, who), who)
+    delete_challenge(lookup.challenge(key, who), who)
     messages.success(request, _("The challenge has been deleted."))
     return redirect("challenges")
 

@@ -9,8 +9,11 @@ from django.utils.translation import gettext as _
 
 from simulator.challenges.types import ChallengeJson
 from simulator.rendering import told
-from simulator.runs import Mistake, access, service
+from simulator.runs import Mistake, access
 from simulator.runs.access import Who
+from simulator.runs.challenges import attempts, submissions
+from simulator.runs.challenges.presentation import action_kinds, challenge_json
+from simulator.runs.challenges.secret import attempt_of, hides_bug
 from simulator.runs.models import Assignment, Challenge, HandIn, Run
 from simulator.web.course.next_step import after_solving
 
@@ -76,12 +79,12 @@ class StudentJson(TypedDict):
 def challenge(row: Challenge, who: Who, assignment: Assignment | None = None) -> LinkedChallenge:
     """A challenge with its URL."""
     address = reverse("challenge", args=[row.key])
-    return {**service.challenge_json(row, who), "url": f"{address}?assignment={assignment.pk}" if assignment else address}
+    return {**challenge_json(row, who), "url": f"{address}?assignment={assignment.pk}" if assignment else address}
 
 
 def challenges(rows: Iterable[Challenge], who: Who, assignment: Assignment | None = None) -> list[ListedChallenge]:
     """The challenges, easiest first. One that is no longer valid in this version is logged and skipped."""
-    solved = service.solved(who)
+    solved = attempts.solved(who)
     items: list[ListedChallenge] = []
     for row in rows:
         try:
@@ -108,14 +111,14 @@ def catalogue(found: Sequence[LinkedChallenge], system: str = "") -> dict[str, o
 
 def attempt_json(run: Run, who: Who) -> dict[str, object] | None:
     """The stage's data about the challenge that `run` belongs to, or None."""
-    attempt = service.attempt_of(run)
+    attempt = attempt_of(run)
     if attempt is None or not access.can_see(who, attempt.challenge):
         return None
     try:
         shown = challenge(attempt.challenge, who, attempt.assignment)
     except Mistake:
         return None
-    answer = attempt.answer if who.made(attempt) or not service.hides_bug(run, who) else ""
+    answer = attempt.answer if who.made(attempt) or not hides_bug(run, who) else ""
     return {
         **shown,
         "answer": answer,
@@ -123,7 +126,7 @@ def attempt_json(run: Run, who: Who) -> dict[str, object] | None:
         "run": str(run.pk),
         "own": who.made(run),
         "course": after_solving(attempt.challenge, who),
-        **service.action_kinds(attempt.challenge),
+        **action_kinds(attempt.challenge),
     }
 
 
@@ -163,8 +166,8 @@ def hand_in(row: HandIn) -> SubmissionJson:
 
 def students(row: Assignment, who: Who) -> list[StudentJson]:
     """The teacher's results, one row for each student."""
-    found = service.students(row, who)
-    alike = service.identical_submissions(found)
+    found = submissions.students(row, who)
+    alike = submissions.identical_submissions(found)
     return [
         {
             "name": student.name,

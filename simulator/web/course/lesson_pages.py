@@ -19,10 +19,11 @@ from simulator.course.document import Lesson, Step
 from simulator.course.errors import LessonError
 from simulator.course.parser import LANGUAGES
 from simulator.course.playground import playground_scenario
-from simulator.runs import Mistake, Phrase, service
+from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who
 from simulator.runs.course import lesson_cache, lesson_prefetch
 from simulator.runs.course import service as course
+from simulator.runs.runs.creation import create_run
 from simulator.web import shown
 from simulator.web.course import lesson_context
 from simulator.web.course.pages import LINKS, YEAR_S, render_with_progress
@@ -90,7 +91,7 @@ def start(request: HttpRequest, chapter: str, language: str, index: int) -> Http
         _require_version(request, lesson_cache.built_step(found, found.playground)["version"])
     if index >= len(built["playground"]["runs"]):
         raise Http404
-    return redirect("run", service.create_run(playground_scenario(built, index), who).pk)
+    return redirect("run", create_run(playground_scenario(built, index), who).pk)
 
 
 @contextmanager

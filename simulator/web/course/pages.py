@@ -8,11 +8,11 @@ from django.urls import reverse
 from django.utils.cache import patch_cache_control
 
 from simulator.course.library import unusable_files
-from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.course import content, live
 from simulator.runs.course import service as course
 from simulator.runs.course.sequence import opens
+from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.web import lookup, shown
 from simulator.web.course import contexts
 from simulator.web.course.contexts import Context
@@ -78,14 +78,14 @@ def start(request: HttpRequest, key: str) -> HttpResponse:
         if not opens(key, chosen):
             raise Http404
         row = lookup.scenario(chosen, who)
-        return redirect(f"{reverse('run', args=[service.create_run(row.document, who, scenario=row).pk])}?{urlencode({'concept': key})}")
+        return redirect(f"{reverse('run', args=[create_run(row.document, who, scenario=row).pk])}?{urlencode({'concept': key})}")
     row = lookup.scenario(found.scenario, who)
     query = urlencode({"concept": key, "t": f"{int(str(found.question['pause_ns'])) / 1e9:.6f}"})
     lanes = content.question_lanes(key)
     if len(lanes) > 1:
-        return redirect(f"{reverse('compare', args=[service.create_comparison(row.document, lanes, who, row).pk])}?{query}")
+        return redirect(f"{reverse('compare', args=[create_comparison(row.document, lanes, who, row).pk])}?{query}")
     document = live.question_runs(key, shown.language())[0].document if lanes else row.document
-    return redirect(f"{reverse('run', args=[service.create_run(dict(document), who, scenario=row).pk])}?{query}")
+    return redirect(f"{reverse('run', args=[create_run(dict(document), who, scenario=row).pk])}?{query}")
 
 
 def _known(key: str) -> str:

@@ -1,11 +1,11 @@
 """The template contexts of the static site's scenarios, in the active language."""
 
 from simulator.rendering.words import in_language
-from simulator.runs import service
 from simulator.runs.course import content
 from simulator.runs.course.live import Recorded
 from simulator.runs.course.sequence import Step, next_step, opens
 from simulator.runs.course.service import builtin_outline
+from simulator.stage.explanation import in_words
 from simulator.stage.page_data import read_only_data
 from simulator.web import shown
 from simulator.web.course.contexts import Context, Link
@@ -55,7 +55,7 @@ def recorded_stage(recorded: Recorded, trace_url: str, page_data: Context, links
         "page_data": {
             **data,
             "trace": trace_url,
-            "explanations": {why["event"]: service.in_words(why) for why in recorded.explanations},
+            "explanations": {why["event"]: in_words(why) for why in recorded.explanations},
             "verdicts": recorded.verdicts and told_verdicts(recorded.verdicts),
             **page_data,
         },

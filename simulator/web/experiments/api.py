@@ -5,7 +5,9 @@ from django.utils.translation import gettext_noop as N_
 from drf_spectacular.utils import OpenApiParameter
 from rest_framework.response import Response
 
-from simulator.runs import Mistake, access, service
+from simulator.runs import Mistake, access, shelf
+from simulator.runs.experiments.creation import cancel_experiment, create_experiment
+from simulator.runs.privacy.redaction import redact
 from simulator.runs.deduplication.idempotency import attempt
 from simulator.runs.models import Experiment, ExperimentCell, State
 from simulator.web import lookup
@@ -38,7 +40,7 @@ class Experiments(Api):
         wanted = checked(experiment_shapes.NewExperiment, request)
         key, document = wanted.pop("scenario", None), wanted.pop("document", None)
         scenario = lookup.scenario(key, self.who) if key is not None else None
-        made = service.create_experiment(scenario.document if scenario else document, self.who, wanted, scenario, attempt=again)
+        made = create_experiment(scenario.document if scenario else document, self.who, wanted, scenario, attempt=again)
         return Response(experiment_presentation.experiment(made, self.who), status=201)
 
 
@@ -49,7 +51,7 @@ class Proposal(Api):
                parameters=[OpenApiParameter("scenario", str, required=True)])
     def get(self, request):
         row = lookup.scenario(request.query_params.get("scenario", ""), self.who)
-        return Response(service.redact(experiment_presentation.proposal(row.document, self.who), row, self.who))
+        return Response(redact(experiment_presentation.proposal(row.document, self.who), row, self.who))
 
 
 class OneExperiment(Api):
@@ -68,12 +70,12 @@ class OneExperiment(Api):
                parameters=CONFIRM)
     def patch(self, request, id):
         row = lookup.experiment(id, self.who)
-        service.set_visibility(row, checked(shapes.VisibilityOnly, request)["visibility"], self.who, confirmed(request))
+        shelf.set_visibility(row, checked(shapes.VisibilityOnly, request)["visibility"], self.who, confirmed(request))
         return Response(experiment_presentation.experiment(row, self.who))
 
     @operation(N_("Delete one of your experiments."), None, 409, status=204)
     def delete(self, request, id):
-        service.delete(lookup.experiment(id, self.who), self.who)
+        shelf.delete(lookup.experiment(id, self.who), self.who)
         return Response(status=204)
 
 
@@ -82,7 +84,7 @@ class Cancel(Api):
 
     @operation(N_("Cancel the experiment and keep the results so far. Has no effect on a finished experiment."), experiment_shapes.ExperimentShape, body=None)
     def post(self, request, id):
-        service.cancel_experiment(lookup.experiment(id, self.who), self.who)
+        cancel_experiment(lookup.experiment(id, self.who), self.who)
         return Response(experiment_presentation.experiment(lookup.experiment(id, self.who), self.who))
 
 

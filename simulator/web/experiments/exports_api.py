@@ -8,7 +8,9 @@ from django.http import HttpResponse, JsonResponse
 from django.utils.translation import gettext_noop as N_
 from drf_spectacular.types import OpenApiTypes
 
-from simulator.runs import service
+from simulator.runs.experiments.exports import export_cells, export_parquet, export_results, like_replications, replication_rows
+from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
+from simulator.runs.privacy.redaction import redact
 from simulator.answers.experiments.tables import export_records
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment
@@ -40,7 +42,7 @@ class Table(Api):
 
     def rows(self, row, who) -> Iterator[dict]:
         """The rows of the table, as `who` may read them."""
-        return iter(_discreet(service.export_cells(row), row, who))
+        return iter(_discreet(export_cells(row), row, who))
 
     def csv(self, id) -> HttpResponse:
         """The table as CSV."""
@@ -66,7 +68,7 @@ class Table(Api):
 
 
 def _discreet(rows: list[dict], row: Experiment, who) -> list[dict]:
-    return service.redact({"rows": rows}, row, who)["rows"]
+    return redact({"rows": rows}, row, who)["rows"]
 
 
 def _csv(view: type[Table], row: Experiment, who) -> Iterator[str]:
@@ -77,7 +79,7 @@ def _csv(view: type[Table], row: Experiment, who) -> Iterator[str]:
 def _parquet(view: type[Table], row: Experiment, who) -> Iterator[bytes]:
     rows = view().rows(row, who)
     first = list(islice(rows, 1))
-    content = service.export_parquet(chain(first, rows), None if first else view().like(row))
+    content = export_parquet(chain(first, rows), None if first else view().like(row))
     yield from (content[start:start + PIECE_BYTES] for start in range(0, len(content), PIECE_BYTES))
 
 
@@ -112,11 +114,11 @@ class ReplicationsCSV(Table):
 
     def rows(self, row, who):
         """One row per seed of every cell."""
-        return (one for rows in service.replication_rows(row) for one in _discreet(rows, row, who))
+        return (one for rows in replication_rows(row) for one in _discreet(rows, row, who))
 
     def like(self, row):
         """Before the first seed there is none."""
-        return service.like_replications(row)
+        return like_replications(row)
 
     @operation(N_("One row per configuration and seed."), OpenApiTypes.STR, media="text/csv")
     def get(self, request, id):
@@ -136,7 +138,7 @@ class ResultsJSON(Table):
 
     @operation(N_("The whole experiment, including the scenario and plan needed to reproduce it exactly."), OpenApiTypes.OBJECT)
     def get(self, request, id):
-        found = service.export_results(self.experiment(id), self.who)
+        found = export_results(self.experiment(id), self.who)
         return named(JsonResponse(found, json_dumps_params={"ensure_ascii": False, "indent": 1}), id, self.name, "json")
 
 
@@ -156,7 +158,7 @@ def _records(row: Experiment, who) -> Iterator[str]:
     yield "["
     for number, cell in enumerate(export_records(row)):
         tail = cell.pop("tail")  # only numbers, but Base64 can look like the endpoint "/"
-        yield "," * bool(number) + json.dumps(service.redact(cell, row, who) | {"tail": tail})
+        yield "," * bool(number) + json.dumps(redact(cell, row, who) | {"tail": tail})
     yield "]"
 
 
@@ -169,7 +171,7 @@ class Report(Table):
                parameters=CONFIRM)
     def get(self, request, id):
         row = self.experiment(id)  # like the HTML file of a run, a report is made to be sent to others
-        service.needs_consent(service.sharing_warning(row, str(Visibility.UNLISTED)), confirmed(request))
+        needs_consent(sharing_warning(row, str(Visibility.UNLISTED)), confirmed(request))
         return self.file(id, web_jobs.call(report.html, row, ANONYMOUS), "html", "text/html; charset=utf-8")
 
 

@@ -10,7 +10,7 @@ from rest_framework.response import Response
 
 from simulator.answers.fix import exports
 from simulator.routes.stress import StressPosition, StressSource
-from simulator.runs import access, service
+from simulator.runs import access
 from simulator.runs.access import Who
 from simulator.runs.deduplication.idempotency import attempt
 from simulator.runs.experiments import fix, fix_results
@@ -19,6 +19,7 @@ from simulator.runs.experiments.fix_creation import create_search
 from simulator.runs.experiments.staged import select_shared
 from simulator.runs.models import Experiment
 from simulator.runs.recordings.proxy_config import proxy_file
+from simulator.runs.shelf import save_scenario
 from simulator.web import shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, Api, checked, whole
@@ -117,7 +118,7 @@ class FixedScenario(Api):
     def post(self, request: Request, id: UUID) -> Response:
         """The original stays as it is."""
         row, wanted = find_search(id, self.who), checked(ChosenFix, request)
-        saved = service.save_scenario(fix_results.build_copy(row, self.who, wanted["key"]), self.who)
+        saved = save_scenario(fix_results.build_copy(row, self.who, wanted["key"]), self.who)
         return Response(shown.whole_card(saved, self.who), status=201)
 
 

@@ -33,7 +33,9 @@ from django.core.paginator import Paginator
 from django.http import HttpRequest
 from django.shortcuts import render
 
-from simulator.runs import access, service
+from simulator.runs import access
+from simulator.runs.privacy.redaction import redact, redacted_document
+from simulator.runs.shelf import parsed
 from simulator.runs.experiments.fix_results import show_suite
 from simulator.runs.models import Experiment, Recording, Run
 from simulator.runs.gallery.search import matching
@@ -75,7 +77,7 @@ def new(request: HttpRequest):
     if document is None:
         offered = choices(who, "experiment-new", lambda system: system["experiments"])
         return render(request, "experiment_new.html", {"scenario": None, "choices": offered, "page_data": data_of(request)})
-    title = card["title"] if card else service.parsed(document).told(shown.language())["title"]
+    title = card["title"] if card else parsed(document).told(shown.language())["title"]
     return render(request, "experiment_new.html", {
         "scenario": card, "title": title,
         "page_data": data_of(
@@ -88,10 +90,10 @@ def _subject(request: HttpRequest, who) -> tuple[dict | None, dict | None, dict 
     """(CARD or null, the document that is varied or null, ENTRY of the experiment that is made again or null)."""
     if request.GET.get("experiment"):
         row = lookup.grid_or_sizing(request.GET["experiment"], who)
-        return _card(row, who), service.redacted_document(row, who), experiment_presentation.entry(row, who)
+        return _card(row, who), redacted_document(row, who), experiment_presentation.entry(row, who)
     if request.GET.get("run"):
         run = lookup.run(request.GET["run"], who)
-        return _card(run, who), service.parsed(service.redacted_document(run, who)).document(), None
+        return _card(run, who), parsed(redacted_document(run, who)).document(), None
     if request.GET.get("scenario"):
         card = shown.whole_card(lookup.scenario(request.GET["scenario"], who), who)
         return card, card["document"], None
@@ -99,14 +101,14 @@ def _subject(request: HttpRequest, who) -> tuple[dict | None, dict | None, dict 
         return None, blank_document(request.GET["system"]), None
     if request.GET.get("recording"):
         whole = shown.whole_recording(lookup.recording(request.GET["recording"], who), who)
-        return None, service.parsed(whole["document"]).document(), None
+        return None, parsed(whole["document"]).document(), None
     return None, None, None
 
 
 def _card(thing: Experiment | Run, who) -> dict | None:
     """The CARD of the Scenario that `thing` was made of, with its own "document"; None where there is none that one may see."""
     card = shown.scenario_card(thing, who)
-    return card and {**card, "document": service.redact(service.parsed(thing.scenario).document(), thing.scenario, who)}
+    return card and {**card, "document": redact(parsed(thing.scenario).document(), thing.scenario, who)}
 
 
 @page("GET")

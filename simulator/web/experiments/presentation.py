@@ -11,7 +11,9 @@ import orjson
 from django.urls import NoReverseMatch, reverse
 from django.utils.translation import gettext
 
-from simulator.runs import service
+from simulator.runs.experiments.creation import proposed_experiment, run_cell
+from simulator.runs.experiments.presentation import cell_json, experiment_entry, experiment_json
+from simulator.runs.privacy.redaction import redact
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.web import shown
@@ -23,12 +25,12 @@ SMALL_DOCUMENT = 16 * 1024
 
 def experiment(row: Experiment, who, since: int = -1) -> dict:
     """An EXPERIMENT; of its Cells those that changed after the stamp `since`."""
-    return service.experiment_json(row, who, since) | _beside(row, who)
+    return experiment_json(row, who, since) | _beside(row, who)
 
 
 def entry(row: Experiment, who) -> dict:
     """An ENTRY."""
-    return service.experiment_entry(row, who) | _beside(row, who)
+    return experiment_entry(row, who) | _beside(row, who)
 
 
 def entries(rows: Iterable[Experiment], who) -> list[dict]:
@@ -38,7 +40,7 @@ def entries(rows: Iterable[Experiment], who) -> list[dict]:
 
 def cell(row: ExperimentCell, who) -> dict:
     """A WHOLE_CELL."""
-    return service.redact(service.cell_json(row), row.experiment, who)
+    return redact(cell_json(row), row.experiment, who)
 
 
 def proposal(document: dict, who) -> dict:
@@ -47,13 +49,13 @@ def proposal(document: dict, who) -> dict:
 
 
 def _proposal(document: dict, who) -> dict:
-    made = service.proposed_experiment(document, who)
+    made = proposed_experiment(document, who)
     return {**made, "paths": [_path(option) for option in made["paths"]]}
 
 
 def ran(row: ExperimentCell, who, seed: int | None = None) -> dict:
     """A new Run of a Cell: {"run": RUN, "url" of its stage at the Cell's worst moment}."""
-    run, at_ns = service.run_cell(row, who, seed)
+    run, at_ns = run_cell(row, who, seed)
     url = reverse("run", args=[run.pk])
     return {"run": shown.run(run, who), "url": url if at_ns is None else f"{url}?t={at_ns / S:.9f}"}
 

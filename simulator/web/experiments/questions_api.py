@@ -9,11 +9,11 @@ from drf_spectacular.types import OpenApiTypes
 from rest_framework.request import Request
 from rest_framework.response import Response
 
-from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.experiments import question_results
 from simulator.runs.experiments.creation import create_question
 from simulator.runs.models import Experiment, Run
+from simulator.runs.privacy.redaction import redact, redacted_document
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import Api, checked
@@ -50,7 +50,7 @@ class Questions(Api):
         wanted = checked(NewQuestion, request)
         scenario = lookup.scenario(wanted["scenario"], self.who) if "scenario" in wanted else None
         if "like" in wanted:
-            document = service.redacted_document(lookup.question(wanted["like"], self.who), self.who)
+            document = redacted_document(lookup.question(wanted["like"], self.who), self.who)
         else:
             document = scenario.document if scenario else wanted["document"]
         component, mitigation = wanted.get("component") or "", wanted.get("mitigation") or ""
@@ -124,5 +124,5 @@ class ResultsCSV(Api):
     def get(self, request: Request, id: UUID) -> HttpResponse:
         """The finished rows."""
         row = lookup.question(id, self.who)
-        rows = service.redact({"rows": question_results.question_rows(row)}, row, self.who)["rows"]
+        rows = redact({"rows": question_results.question_rows(row)}, row, self.who)["rows"]
         return named(HttpResponse("".join(as_csv(rows[:1], iter(rows[1:]))), content_type="text/csv; charset=utf-8"), id, "results", "csv")

@@ -8,10 +8,11 @@ from rest_framework import serializers as s
 from rest_framework.request import Request
 from rest_framework.response import Response
 
-from simulator.runs import Mistake, access, service
+from simulator.runs import Mistake, access
 from simulator.runs.access import Who
 from simulator.runs.experiments import repeats
 from simulator.runs.experiments.creation import create_repeats
+from simulator.runs.experiments.presentation import experiment_entry
 from simulator.runs.models import Experiment
 from simulator.web import lookup
 from simulator.web.api import shapes
@@ -39,7 +40,7 @@ class RepeatsShape(TaskExperiment):
 
 def shown_repeats(row: Experiment, who: Who) -> dict[str, object]:
     """Repeats as their page and the API show them."""
-    found = service.experiment_entry(row, who) | {"url": reverse("experiment", args=[row.pk]), "report": repeats.report_json(row, who)}
+    found = experiment_entry(row, who) | {"url": reverse("experiment", args=[row.pk]), "report": repeats.report_json(row, who)}
     return {name: found[name] for name in RepeatsShape().fields}
 
 

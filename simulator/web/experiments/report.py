@@ -2,9 +2,10 @@
 
 from simulator.answers.experiment_report.report import render, request_body
 from simulator.moved import forward
-from simulator.runs import service
 from simulator.runs.access import Who
+from simulator.runs.experiments.presentation import experiment_json
 from simulator.runs.models import Experiment
+from simulator.runs.privacy.redaction import redact
 from simulator.web import shown
 
 forward(__name__, "simulator.answers.experiment_report.report", "simulator.former.web")
@@ -12,5 +13,5 @@ forward(__name__, "simulator.answers.experiment_report.report", "simulator.forme
 
 def html(row: Experiment, who: Who) -> str:
     """The report as `who` may see it, in the active language."""
-    facts = service.experiment_json(row, who)
-    return render(row, facts, shown.system(facts["system"]) or {}, service.redact(request_body(row), row, who))
+    facts = experiment_json(row, who)
+    return render(row, facts, shown.system(facts["system"]) or {}, redact(request_body(row), row, who))

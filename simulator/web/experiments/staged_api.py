@@ -11,16 +11,17 @@ from rest_framework.response import Response
 from rest_framework.throttling import BaseThrottle
 
 from simulator.routes.stress import StressSource
-from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.experiments import fix, stress
 from simulator.runs.experiments.counterparts import find_counterpart
+from simulator.runs.experiments.presentation import experiment_entry
 from simulator.runs.experiments.staged import Json
 from simulator.runs.experiments.staged_creation import Source
 from simulator.runs.experiments.stress_creation import read_pool, read_source
 from simulator.runs.experiments.stress_results import Opened
 from simulator.runs.models import Comparison, Experiment
 from simulator.runs.owners.owned import Owned, Visibility
+from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
 from simulator.web import lookup
 from simulator.web.api.base import Api, confirmed
 from simulator.web.api.throttles import Heavy
@@ -64,7 +65,7 @@ def find_source(wanted: StressSource, who: Who) -> Source:
 
 def show_entry(row: Experiment, result: Json, who: Who) -> dict[str, object]:
     """The fields of a TaskExperiment, and `counterpart`. result: a StressResult or FixResult, as JSON."""
-    entry = service.experiment_entry(row, who) | {"url": reverse("experiment", args=[row.pk]), "report": result["report"]}
+    entry = experiment_entry(row, who) | {"url": reverse("experiment", args=[row.pk]), "report": result["report"]}
     counterpart = find_counterpart(row, who)
     link = counterpart and reverse("experiment", args=[counterpart.pk])
     return {name: entry[name] for name in TaskExperiment().fields} | {"counterpart": link}
@@ -83,7 +84,7 @@ def respond_with_json(value: object, key: UUID, name: str) -> HttpResponse:
 
 def respond_with_report(row: Experiment, request: Request, write_page: Callable[[], str]) -> HttpResponse:
     """A report is made to be sent to others, so it needs the same consent as sharing."""
-    service.needs_consent(service.sharing_warning(row, str(Visibility.UNLISTED)), confirmed(request))
+    needs_consent(sharing_warning(row, str(Visibility.UNLISTED)), confirmed(request))
     return named(HttpResponse(write_page(), content_type="text/html; charset=utf-8"), row.pk, "report", "html")
 
 

@@ -8,7 +8,9 @@ from rest_framework.parsers import MultiPartParser
 from rest_framework.response import Response
 
 from simulator.reports.history import histories_report
-from simulator.runs import Mistake, access, service
+from simulator.histories.uploads import Hints, parse_value
+from simulator.runs import Mistake, access
+from simulator.runs.histories.verdicts import judge_file, judge_text, verdicts
 from simulator.runs.histories.verdicts import has_cached_verdicts
 from simulator.runs.jobs import web_jobs
 from simulator.web import lookup
@@ -44,8 +46,8 @@ class Judge(Api):
             found = _judge_fields(checked(history_shapes.NewJudgement, request))
         else:
             wanted = checked(history_shapes.JudgedFile, request)
-            initial = (service.parse_value(wanted["initial"]),) if wanted.get("initial") else None
-            found = service.judge_file(wanted["file"].read(), **_asked(wanted, initial))
+            initial = (parse_value(wanted["initial"]),) if wanted.get("initial") else None
+            found = judge_file(wanted["file"].read(), **_asked(wanted, initial))
         report = histories_report([(one["name"], one["report"]) for one in found])
         return Response({"histories": [told(one) for one in found], "report": report.document()})
 
@@ -58,7 +60,7 @@ def _judge_body(path: str) -> list[dict]:
 
 def _judge_fields(wanted: dict) -> list[dict]:
     initial = (wanted["initial"],) if "initial" in wanted else None
-    return service.judge_text(_text(wanted["history"]), **_asked(wanted, initial))
+    return judge_text(_text(wanted["history"]), **_asked(wanted, initial))
 
 
 class Verdicts(Api):
@@ -70,7 +72,7 @@ class Verdicts(Api):
 
     @operation(N_("Checks a run's client history and returns a verdict for each consistency model."), history_shapes.VerdictsShape, 409, 413)
     def get(self, request, id):
-        return Response(told(service.verdicts(lookup.run(id, self.who))))
+        return Response(told(verdicts(lookup.run(id, self.who))))
 
 
 def _text(history) -> str:
@@ -83,5 +85,5 @@ def _text(history) -> str:
 
 def _asked(wanted: dict, initial: tuple | None) -> dict:
     """What is said of a history besides its text."""
-    said = {"said": service.Hints(initial, wanted.get("object"))}
+    said = {"said": Hints(initial, wanted.get("object"))}
     return said | ({"models": wanted["models"]} if wanted.get("models") else {})

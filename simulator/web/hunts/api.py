@@ -4,7 +4,9 @@ from django.utils.translation import gettext_noop as N_
 from drf_spectacular.utils import OpenApiParameter
 from rest_framework.response import Response
 
-from simulator.runs import access, service
+from simulator.runs import access, shelf
+from simulator.runs.hunts.creation import cancel_hunt, create_hunt
+from simulator.runs.privacy.redaction import redact
 from simulator.runs.models import Hunt, State
 from simulator.web import lookup
 from simulator.web.api import shapes
@@ -32,7 +34,7 @@ class Hunts(Api):
         wanted = checked(hunt_shapes.NewHunt, request)
         scenario = lookup.scenario(wanted["scenario"], self.who) if "scenario" in wanted else None
         document = scenario.document if scenario else wanted["document"]
-        made = service.create_hunt(document, self.who, wanted["seeds"], wanted["first_seed"], wanted.get("config"), scenario,
+        made = create_hunt(document, self.who, wanted["seeds"], wanted["first_seed"], wanted.get("config"), scenario,
                                    model=wanted["model"])
         return Response(hunt_presentation.hunt(made, self.who), status=201)
 
@@ -44,18 +46,18 @@ class OneHunt(Api):
     def get(self, request, id):
         hunt = lookup.hunt(id, self.who)
         raw = {"raw": {"tally": hunt.tally, "shrinking": hunt.shrinking}} if request.query_params.get("raw") == "true" else {}
-        return Response(hunt_presentation.hunt(hunt, self.who) | service.redact(raw, hunt, self.who))
+        return Response(hunt_presentation.hunt(hunt, self.who) | redact(raw, hunt, self.who))
 
     @operation(N_("Change the visibility of the hunt and its runs."), hunt_shapes.HuntShape, 400, 409, 415, body=shapes.VisibilityOnly,
                parameters=CONFIRM)
     def patch(self, request, id):
         hunt = lookup.hunt(id, self.who)
-        service.set_visibility(hunt, checked(shapes.VisibilityOnly, request)["visibility"], self.who, confirmed(request))
+        shelf.set_visibility(hunt, checked(shapes.VisibilityOnly, request)["visibility"], self.who, confirmed(request))
         return Response(hunt_presentation.hunt(hunt, self.who))
 
     @operation(N_("Delete one of your hunts. Its runs are kept."), None, 409, status=204)
     def delete(self, request, id):
-        service.delete(lookup.hunt(id, self.who), self.who)
+        shelf.delete(lookup.hunt(id, self.who), self.who)
         return Response(status=204)
 
 
@@ -64,5 +66,5 @@ class Cancel(Api):
 
     @operation(N_("Cancel the hunt and keep its findings. Has no effect on a finished hunt."), hunt_shapes.HuntShape, body=None)
     def post(self, request, id):
-        service.cancel_hunt(lookup.hunt(id, self.who), self.who)
+        cancel_hunt(lookup.hunt(id, self.who), self.who)
         return Response(hunt_presentation.hunt(lookup.hunt(id, self.who), self.who))

@@ -8,7 +8,7 @@ FORM: {"seeds", "first_seed" (as typed), "models": [{"key", "title", "chosen"}],
 
 from django.utils.translation import gettext as _
 
-from simulator.runs.service import read_field
+from simulator.scenarios.typed_numbers import read_field
 from simulator.stage.systems import SETTINGS
 from simulator.web.sheet import bounds, resolved
 from simulator.rendering.words import after_number

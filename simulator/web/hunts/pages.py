@@ -24,7 +24,10 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from simulator.runs import Mistake, access, service
+from simulator.runs import Mistake, access
+from simulator.runs.hunts.creation import cancel_hunt, create_hunt, proposed_hunt
+from simulator.runs.privacy.redaction import redacted_document
+from simulator.runs.runs.creation import create_run
 from simulator.runs.models import Hunt
 from simulator.runs.gallery.search import matching
 from simulator.runs.my_work.grouping import join
@@ -63,9 +66,9 @@ def new(request: HttpRequest):
     if row is None and before is None:
         offered = choices(who, "hunt-new", lambda system: system["properties"])
         return render(request, "hunt_new.html", {"scenario": None, "form": None, "choices": offered, "page_data": data_of(request)})
-    document = service.redacted_document(before or row, who)
+    document = redacted_document(before or row, who)
     system = shown.system(document["system"])
-    proposal = service.proposed_hunt(document, before, request.GET.get("faulty"))
+    proposal = proposed_hunt(document, before, request.GET.get("faulty"))
     values, refused = None, ""
     if request.method == "POST":
         if not who.may_create:
@@ -73,7 +76,7 @@ def new(request: HttpRequest):
         try:
             values = asked(request.POST, system, proposal)
             check_commas(request.POST, label_numbers(system))
-            made = service.create_hunt(document, who, values["seeds"], values["first_seed"], values["config"], row, model=values["model"])
+            made = create_hunt(document, who, values["seeds"], values["first_seed"], values["config"], row, model=values["model"])
             return redirect("hunt", id=made.pk)
         except Mistake as slip:
             refused = describe_refusal(slip, label_fields(system))
@@ -103,7 +106,7 @@ def hunt(request: HttpRequest, id):
 def cancel(request: HttpRequest, id):
     """Stop it."""
     who = remembered(request)
-    service.cancel_hunt(lookup.hunt(id, who), who)
+    cancel_hunt(lookup.hunt(id, who), who)
     return redirect("hunt", id=id)
 
 
@@ -116,7 +119,7 @@ def run(request: HttpRequest, id):
         return redirect(f"{reverse('login')}?next={reverse('hunt', args=[id])}")
     try:
         seed, at_ns = _moment(request.POST.get("moment", ""))
-        made = service.create_run(service.redacted_document(row, who), who, seed, row.scenario)
+        made = create_run(redacted_document(row, who), who, seed, row.scenario)
         join(made, row, who)
     except Mistake as slip:
         messages.error(request, slip.say(_))

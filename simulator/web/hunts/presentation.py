@@ -7,7 +7,8 @@ and "run" and "worst_run" as addresses of the stage at the moment when the promi
 from django.urls import reverse
 
 from simulator.moved import forward
-from simulator.runs import service
+from simulator.runs.hunts.creation import hunt_json
+from simulator.runs.privacy.redaction import redact
 from simulator.runs.models import Hunt
 from simulator.web import shown
 
@@ -18,8 +19,8 @@ S = 1_000_000_000
 
 def hunt(row: Hunt, who) -> dict:
     """A HUNT."""
-    facts = service.hunt_json(row, who)
-    return service.redact({
+    facts = hunt_json(row, who)
+    return redact({
         **facts, "url": reverse("hunt", args=[row.pk]), "scenario": shown.scenario_key(row, who),
         "worst_run": moment(facts["worst_run"], facts["worst"]), "run": moment(facts["run"], facts["shrunk"]),
     }, row, who)

@@ -22,9 +22,11 @@ from django.utils.translation import gettext_noop as N_
 from simulator.rendering.series_colours import series_colours, strategy_of
 from simulator.rendering.told import in_language, told
 from simulator.reports.report_json import ReportJson
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
 from simulator.runs.access import Who
 from simulator.runs.experiments import fix
+from simulator.runs.experiments.presentation import experiment_json
+from simulator.runs.hunts.creation import hunt_json
 from simulator.runs.jobs.web_jobs import ClientGone
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Hunt, Recording, Run, Scenario, State
 from simulator.runs.my_work.chart import Chart, ChartedExperiment, experiment_chart, repeats_chart
@@ -32,6 +34,7 @@ from simulator.runs.my_work.grouping import items_of
 from simulator.runs.my_work.listing import loaded
 from simulator.runs.my_work.models import WorkItem
 from simulator.runs.my_work.names import name_of
+from simulator.runs.privacy.redaction import redact
 from simulator.runs.write_turns import write_turn
 from simulator.stage.lane_titles import lane_title
 from simulator.web import shown
@@ -153,7 +156,7 @@ class Entries:
             name = _("Experiment")
         if isinstance(subject, Recording):
             return subject.name, name
-        return service.redact(in_language(subject.document["title"]), subject, self.who), service.redact(name, subject, self.who)
+        return redact(in_language(subject.document["title"]), subject, self.who), redact(name, subject, self.who)
 
     def _refresh(self, item: WorkItem, lanes: Sequence[Run], title: str, name: str) -> bool:
         """Give `item` its verdict, unless this request has used up its time. An error may pass, so it is shown but not cached."""
@@ -188,16 +191,16 @@ class Entries:
         stopped = next((part for part in lanes or [subject] if part.state != State.DONE), None)
         if stopped is None:
             raise Mistake("", N_("The results cannot be read at the moment."))
-        return service.redact(told(stopped.error), stopped, who) or _("Cancelled before there was a result."), "", None
+        return redact(told(stopped.error), stopped, who) or _("Cancelled before there was a result."), "", None
 
 
 def _results(subject: Experiment | Hunt, who: Who) -> tuple[ReportJson | None, Chart | None]:
     """The report, and the chart of an experiment."""
     if isinstance(subject, Hunt):
-        return service.redact(service.hunt_json(subject, who), subject, who)["report"], None
+        return redact(hunt_json(subject, who), subject, who)["report"], None
     kind = subject.plan["kind"]
     if kind not in SHOW_BY_KIND:
-        found = cast(ChartedExperiment, service.experiment_json(subject, who))
+        found = cast(ChartedExperiment, experiment_json(subject, who))
         return found["report"], experiment_chart(found)
     report = cast(ReportJson | None, SHOW_BY_KIND[kind](subject, who)["report"])
     if kind == "repeats" and report:

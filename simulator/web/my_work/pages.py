@@ -11,7 +11,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils.translation import gettext as _
 
-from simulator.runs import access, service
+from simulator.runs import access
 from simulator.runs.access import Who
 from simulator.runs.disk.failures import with_reserve
 from simulator.runs.models import Comparison, Recording, Run
@@ -20,6 +20,8 @@ from simulator.runs.my_work.grouping import group
 from simulator.runs.my_work.models import Category
 from simulator.runs.owners.owner_keys import LOCAL
 from simulator.runs.owners.ownership import has_work
+from simulator.runs.owners.quota import most_bytes, stored_bytes
+from simulator.runs.privacy.redaction import redact
 from simulator.stage.systems import nodes_of
 from simulator.web.my_work.details import Details, contents, details_of
 from simulator.web.my_work.entries import Entries, Entry
@@ -76,7 +78,7 @@ def my_work(request: HttpRequest) -> HttpResponse:
     )
     rows = _shown(list(listed), request, entries, who)
     cards = [_card(row.lead, who) for row in rows if not isinstance(row.lead.item.subject, Recording)]
-    most = service.most_bytes(who)
+    most = most_bytes(who)
     context = {
         "page": listed,
         "rows": rows,
@@ -86,7 +88,7 @@ def my_work(request: HttpRequest) -> HttpResponse:
         "unsearched": unsearched,
         "is_pending": entries.is_pending,
         "keep_days": settings.DISTVIZ_KEEP_DAYS,
-        "stored": most and {"mb": service.stored_bytes(who) // access.MB, "most_mb": most // access.MB},
+        "stored": most and {"mb": stored_bytes(who) // access.MB, "most_mb": most // access.MB},
         "single_user": who.single_user,
         "local_work": who.open_mode and not who.signed_in and not who.single_user and has_work(LOCAL),
         "loopback": on_loopback(request),
@@ -146,4 +148,4 @@ def _card(lead: Entry, who: Who) -> dict[str, object]:
         "actions": [*document["actions"], *getattr(subject, "journal", ())],
         **{name: document[name] for name in ("system", "config", "duration_s")},
     }
-    return service.redact(card, subject, who)
+    return redact(card, subject, who)

@@ -5,7 +5,7 @@ from django.utils.translation import gettext_noop as N_
 from rest_framework.parsers import MultiPartParser
 from rest_framework.response import Response
 
-from simulator.runs import Mistake, access, service
+from simulator.runs import Mistake, access, shelf
 from simulator.runs.models import Recording
 from simulator.runs.recordings.proxy_config import LogSetup, proxy_file
 from simulator.runs.recordings.uploads import ACCEPTED_FIELDS, import_architecture, store_replay
@@ -100,12 +100,12 @@ class OneRecording(Api):
     @operation(N_("Change its visibility."), shapes.RecordingShape, 400, 415, body=shapes.VisibilityOnly)
     def patch(self, request, key):
         recording = lookup.recording(key, self.who)
-        service.set_visibility(recording, checked(shapes.VisibilityOnly, request)["visibility"], self.who)
+        shelf.set_visibility(recording, checked(shapes.VisibilityOnly, request)["visibility"], self.who)
         return Response(shown.recording(recording, self.who))
 
     @operation(N_("Delete one of your recordings."), None, 409, status=204, parameters=CONFIRM)
     def delete(self, request, key):
-        service.delete(lookup.recording(key, self.who), self.who, confirmed(request))
+        shelf.delete(lookup.recording(key, self.who), self.who, confirmed(request))
         return Response(status=204)
 
 

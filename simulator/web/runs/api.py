@@ -8,7 +8,16 @@ from rest_framework.response import Response
 
 from simulator.routes.results import ChosenEvent
 from simulator.routes.runs import Branching, NewRun
-from simulator.runs import Mistake, access, service
+from simulator.runs import Mistake, access, shelf
+from simulator.runs.challenges import guarded
+from simulator.runs.owners.retention import set_kept
+from simulator.runs.privacy.redaction import redact
+from simulator.runs.runs import creation
+from simulator.runs.runs.explanation import explained
+from simulator.runs.runs.exports import import_document
+from simulator.runs.runs.presentation import segment_payload
+from simulator.stage import run_json
+from simulator.stage.codec import version as version_of_segment, written_out
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, State
 from simulator.web import lookup, shown
@@ -43,7 +52,7 @@ class Runs(Api):
         scenario = lookup.scenario(wanted.scenario, self.who) if wanted.scenario else None
         document = (scenario.document if scenario else wanted.document) | wanted.pick_overrides("objective")
         journal = [action.model_dump() for action in wanted.journal or ()]
-        made = service.create_run(document, self.who, wanted.seed, scenario, journal)
+        made = creation.create_run(document, self.who, wanted.seed, scenario, journal)
         return Response(shown.run(made, self.who), status=201)
 
 
@@ -62,7 +71,7 @@ class Import(Api):
     def post(self, request):
         access.needs_create(self.who)
         if not isinstance(request.data, Spooled):  # there is no body
-            service.import_document(whole(request), self.who)
+            import_document(whole(request), self.who)
         with request.data as path:
             made = Run.objects.get(pk=web_jobs.call(import_file, path, self.who))
         return Response(shown.run(made, self.who), status=201)
@@ -83,16 +92,16 @@ class OneRun(Api):
 
     @operation(N_("Delete one of your runs. Its branches are kept."), None, 409, status=204, parameters=CONFIRM)
     def delete(self, request, id):
-        service.delete(lookup.run(id, self.who), self.who, confirmed(request))
+        shelf.delete(lookup.run(id, self.who), self.who, confirmed(request))
         return Response(status=204)
 
 
 def change(thing, wanted, who, sure):
     """Who may see a run or a comparison, and whether it is kept: what `wanted` says of them. sure: see confirmed()."""
     if "visibility" in wanted:
-        service.set_visibility(thing, wanted["visibility"], who, sure)
+        shelf.set_visibility(thing, wanted["visibility"], who, sure)
     if "kept" in wanted:
-        service.set_kept(thing, wanted["kept"], who)
+        set_kept(thing, wanted["kept"], who)
 
 
 class Branch(Api):
@@ -104,7 +113,7 @@ class Branch(Api):
     def post(self, request, id):
         run = lookup.run(id, self.who)
         wanted = read_request(Branching, request)
-        made = service.branch(run, wanted.at_ns, wanted.action.model_dump(), self.who)
+        made = guarded.branch(run, wanted.at_ns, wanted.action.model_dump(), self.who)
         return Response(shown.run(made, self.who), status=201)
 
 
@@ -116,7 +125,7 @@ class Cancel(Api):
         shapes.RunShape, body=None)
     def post(self, request, id):
         run = lookup.run(id, self.who)
-        service.cancel(run, self.who)
+        creation.cancel(run, self.who)
         return Response(shown.run(lookup.run(id, self.who), self.who))
 
 
@@ -127,7 +136,7 @@ class Anew(Api):
         N_("Recompute the run with the current engine. The new run also shows the older result."),
         shapes.RunShape, 400, 413, status=201, body=None)
     def post(self, request, id):
-        made = service.compute_anew(lookup.run(id, self.who), self.who)
+        made = guarded.compute_anew(lookup.run(id, self.who), self.who)
         return Response(shown.run(made, self.who), status=201)
 
 
@@ -152,11 +161,11 @@ class OneSegment(Api):
         newest = request.query_params.get("v", "1")
         if not (newest.isascii() and newest.isdecimal() and len(newest) <= DIGITS and int(newest)):
             raise Mistake("v", N_("v must be a positive integer: the newest format version that the client supports."))
-        payload = service.segment_payload(run, number) if number < run.segment_count else None
+        payload = segment_payload(run, number) if number < run.segment_count else None
         if payload is None:
             raise Http404(f"no segment {number}")
-        if service.version_of_segment(payload) > int(newest):
-            payload = web_jobs.call(service.written_out, payload)
+        if version_of_segment(payload) > int(newest):
+            payload = web_jobs.call(written_out, payload)
         answer = HttpResponse(payload, content_type="application/octet-stream")
         answer["Cache-Control"] = "private, max-age=31536000, immutable"
         return answer
@@ -167,7 +176,7 @@ class Why(Api):
 
     def get_throttles(self):
         """The run is computed again up to the event, but for a class that asks what its teacher has asked."""
-        known = service.explained(self.kwargs["id"], self.request.query_params.get("event", ""))
+        known = explained(self.kwargs["id"], self.request.query_params.get("event", ""))
         return [*super().get_throttles(), *([] if known else [Heavy()])]
 
     @operation(
@@ -175,7 +184,7 @@ class Why(Api):
         hunt_shapes.WhyShape, 400, 409, 413, query=ChosenEvent)
     def get(self, request, id):
         run = lookup.run(id, self.who)
-        return Response(service.why(run, read_request(ChosenEvent, request).event, self.who))
+        return Response(guarded.why(run, read_request(ChosenEvent, request).event, self.who))
 
 
 class Summary(Api):
@@ -184,7 +193,7 @@ class Summary(Api):
     @operation(N_("The run's summary; 404 until it is available."), OpenApiTypes.OBJECT)
     def get(self, request, id):
         run = lookup.run(id, self.who)
-        summary = service.redact(service.summary(run), run, self.who)
+        summary = redact(run_json.summary(run), run, self.who)
         if summary is None:
             raise Http404("no summary yet")
         return Response(summary)

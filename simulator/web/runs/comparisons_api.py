@@ -7,7 +7,8 @@ from rest_framework.request import Request
 from rest_framework.response import Response
 
 from simulator.routes import runs as declared
-from simulator.runs import access, service
+from simulator.runs import access, shelf
+from simulator.runs.runs.creation import branch_comparison, change_lanes, create_comparison
 from simulator.runs.models import Comparison
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
@@ -35,7 +36,7 @@ class Comparisons(Api):
         wanted = read_request(declared.NewComparison, request)
         scenario = lookup.scenario(wanted.scenario, self.who) if wanted.scenario else None
         document = (scenario.document if scenario else wanted.document) | wanted.pick_overrides("seed", "objective")
-        made = service.create_comparison(document, [lane.model_dump() for lane in wanted.lanes], self.who, scenario)
+        made = create_comparison(document, [lane.model_dump() for lane in wanted.lanes], self.who, scenario)
         return Response(shown.comparison(made, self.who), status=201)
 
 
@@ -54,7 +55,7 @@ class OneComparison(Api):
 
     @operation(N_("Delete the comparison and its runs. Branches created from those runs are kept."), None, 409, status=204, parameters=CONFIRM)
     def delete(self, request, id):
-        service.delete(lookup.comparison(id, self.who), self.who, confirmed(request))
+        shelf.delete(lookup.comparison(id, self.who), self.who, confirmed(request))
         return Response(status=204)
 
 
@@ -68,7 +69,7 @@ class Branch(Api):
     def post(self, request, id):
         wanted = read_request(declared.Branching, request)
         comparison = lookup.comparison(id, self.who)
-        made = service.branch_comparison(comparison, wanted.at_ns, wanted.action.model_dump(), self.who)
+        made = branch_comparison(comparison, wanted.at_ns, wanted.action.model_dump(), self.who)
         return Response(shown.comparison(made, self.who), status=201)
 
 
@@ -84,5 +85,5 @@ class Lanes(Api):
         shapes.ComparisonShape, 400, 413, 415, status=201, body=declared.NewLanes)
     def post(self, request: Request, id: UUID) -> Response:
         lanes = [lane.model_dump(exclude_none=True) for lane in read_request(declared.NewLanes, request).lanes]
-        made = service.change_lanes(lookup.comparison(id, self.who), lanes, self.who)
+        made = change_lanes(lookup.comparison(id, self.who), lanes, self.who)
         return Response(shown.comparison(made, self.who), status=201)

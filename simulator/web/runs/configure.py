@@ -5,12 +5,15 @@ from typing import TypedDict
 from django.http import HttpRequest
 from django.urls import reverse
 
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
 from simulator.runs.access import Who, can_see
+from simulator.runs.challenges.secret import hides_bug
 from simulator.runs.models import Comparison, Run, Scenario
 from simulator.runs.my_work.grouping import find_base
+from simulator.runs.privacy.redaction import redact
 from simulator.runs.program_runs.storage import is_recorded
 from simulator.runs.revisions import revision_of
+from simulator.runs.shelf import parsed
 from simulator.stage.run_setup import RunSetup, setup_of
 from simulator.web import lookup
 
@@ -62,8 +65,8 @@ def edited_setup(request: HttpRequest, system: str, who: Who) -> RunSetup | None
         return None
     setup = setup_of(lanes, comparison)
     for item in filter(None, [comparison, *lanes]):  # each may replay a private recording of its own
-        setup = service.redact(setup, item, who)
-    return {"document": service.parsed(setup["document"]).document(), "lanes": setup["lanes"]}
+        setup = redact(setup, item, who)
+    return {"document": parsed(setup["document"]).document(), "lanes": setup["lanes"]}
 
 
 def _find_named(request: HttpRequest, who: Who) -> Run | Comparison | None:
@@ -75,10 +78,10 @@ def _find_named(request: HttpRequest, who: Who) -> Run | Comparison | None:
 def _has_document_of(made: Run | Comparison, scenario: Scenario) -> bool:
     """A stored document may lack defaults that a run spells out."""
     try:
-        return bool(made.document == scenario.document or made.document == service.parsed(scenario).document())
+        return bool(made.document == scenario.document or made.document == parsed(scenario).document())
     except Mistake:
         return False
 
 
 def _is_configurable(run: Run, who: Who) -> bool:
-    return not is_recorded(run) and not service.hides_bug(run, who)
+    return not is_recorded(run) and not hides_bug(run, who)

@@ -4,13 +4,13 @@ from collections.abc import Iterator
 
 from simulator.exports.run_document import document_text
 from simulator.moved import forward
-from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.models import Run
+from simulator.runs.runs.exports import document_parts
 
 forward(__name__, "simulator.exports.run_document")
 
 
 def pieces(run: Run, who: Who) -> Iterator[str]:
     """The JSON text of `service.export_document`. Errors are raised before the first piece."""
-    yield from document_text(service.document_parts(run, who))
+    yield from document_text(document_parts(run, who))

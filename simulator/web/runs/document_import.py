@@ -17,9 +17,10 @@ import orjson
 from django.utils.translation import gettext_noop as N_
 from numpy.typing import NDArray
 
-from simulator.runs import Mistake, Phrase, service
+from simulator.runs import Mistake, Phrase
 from simulator.runs.access import BUDGETS, Who
 from simulator.runs.program_runs.importing import too_large
+from simulator.runs.runs.exports import import_document
 from simulator.web.api.parsers import parse
 
 REST_BYTES = 32 * 1024 * 1024
@@ -41,7 +42,7 @@ Part = Column | str | None
 
 def import_file(path: str, who: Who) -> UUID:
     """Start a run from the document in the file, and return its id."""
-    return UUID(str(service.import_document(read(Path(path), who.budget.upload_bytes), who).pk))
+    return UUID(str(import_document(read(Path(path), who.budget.upload_bytes), who).pk))
 
 
 def read(path: Path, program_bytes: int = BUDGETS["staff"].upload_bytes) -> dict[str, object]:

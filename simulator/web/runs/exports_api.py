@@ -12,7 +12,7 @@ from django.http import HttpResponse, StreamingHttpResponse
 from django.utils.translation import gettext_noop as N_
 from drf_spectacular.types import OpenApiTypes
 
-from simulator.runs import service
+from simulator.runs.runs.exports import engine_of_export, export_history, export_messages, export_requests, export_series, export_text
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
 from simulator.exports.contents import flat_messages
@@ -52,7 +52,7 @@ def _table(view: type[Export], run: Run, suffix: str) -> Iterator[str]:
 
 
 def _text(run: Run, form: str) -> Iterator[str]:
-    yield from gathered(iter(service.export_text(run, form)))
+    yield from gathered(iter(export_text(run, form)))
 
 
 def download(request, media: str, function, *arguments, whole_up_to: int = 0) -> HttpResponse | StreamingHttpResponse:
@@ -75,7 +75,7 @@ class RequestsCSV(Export):
 
     def rows(self, run):
         """Every request, computed again, none left out."""
-        return service.export_requests(run)
+        return export_requests(run)
 
     @operation(N_("Every request: times in ns, server, outcome."), OpenApiTypes.STR, 400, 409, 413, media="text/csv")
     def get(self, request, id):
@@ -97,7 +97,7 @@ class MessagesCSV(Export):
 
     def rows(self, run):
         """Every message, computed again, none left out; its fields as JSON text."""
-        return flat_messages(service.export_messages(run))
+        return flat_messages(export_messages(run))
 
     @operation(N_("Every protocol message: times in ns, sender, receiver, outcome, cause, values."), OpenApiTypes.STR, 400, 409, 413, media="text/csv")
     def get(self, request, id):
@@ -111,7 +111,7 @@ class MessagesJSON(Export):
 
     def rows(self, run):
         """Every message, computed again, none left out."""
-        return service.export_messages(run)
+        return export_messages(run)
 
     @operation(N_("Every protocol message: times in ns, sender, receiver, outcome, cause, values."), shapes.Row(many=True), 400, 409, 413, media="application/json")
     def get(self, request, id):
@@ -125,7 +125,7 @@ class HistoryJSON(Export):
 
     def rows(self, run):
         """Every invocation and every end."""
-        return service.export_history(run)
+        return export_history(run)
 
     @operation(N_("The client history, in Jepsen's format."), shapes.Row(many=True), 400, 409, 413, media="application/json")
     def get(self, request, id):
@@ -181,7 +181,7 @@ class SeriesCSV(Export):
 
     def rows(self, run):
         """Every sample."""
-        return service.export_series(run)
+        return export_series(run)
 
     @operation(N_("Every sample: rates, queues, latency."), OpenApiTypes.STR, 400, 409, 413, media="text/csv")
     def get(self, request, id):
@@ -208,7 +208,7 @@ class WholeDocument(Export):
 
 def named(answer: HttpResponse | StreamingHttpResponse, run: Run, name: str, suffix: str) -> HttpResponse | StreamingHttpResponse:
     """`answer` as a download whose name tells the engine that made it; in the heads stands that of the run, too."""
-    engine = service.engine_of_export(run, name)
+    engine = engine_of_export(run, name)
     answer["Content-Disposition"] = f'attachment; filename="distviz-{run.pk}-{name}-engine-{engine}.{suffix}"'
     answer["Distviz-Engine"], answer["Distviz-Run-Engine"] = engine, run.engine_version
     return answer

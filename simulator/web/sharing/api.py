@@ -11,9 +11,9 @@ from drf_spectacular.types import OpenApiTypes
 from drf_spectacular.utils import OpenApiParameter
 from rest_framework.throttling import BaseThrottle
 
-from simulator.runs import service
 from simulator.runs.models import Comparison, Run
 from simulator.runs.owners.owned import Visibility
+from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
 from simulator.web import lookup
 from simulator.web.api.base import CONFIRM, Api, confirmed
 from simulator.web.api.schema import operation
@@ -37,7 +37,7 @@ class HTMLFile(Api):
 
     def file(self, item: Run | Comparison, address: str) -> HttpResponse:
         """The file as a download. `address` is the item's path on this server. Exporting counts as sharing, so it may need confirmation."""
-        service.needs_consent(service.sharing_warning(item, str(Visibility.UNLISTED)), confirmed(self.request))
+        needs_consent(sharing_warning(item, str(Visibility.UNLISTED)), confirmed(self.request))
         reachable = item.visibility != Visibility.PRIVATE and not on_loopback(self.request)
         return self.download(item, html_file.page(item, self.request.build_absolute_uri(address) if reachable else ""))
 

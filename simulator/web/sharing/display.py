@@ -6,9 +6,9 @@ from django.urls import reverse
 
 from simulator.moved import forward
 from simulator.rendering.words import in_language
-from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Run
+from simulator.runs.privacy.redaction import redact
 from simulator.stage.json_types import PageData
 from simulator.stage.page_data import read_only_data
 from simulator.web import shown
@@ -41,4 +41,4 @@ def with_urls(page_data: PageData) -> PageData:
 def title_of(item: Run | Comparison) -> str:
     """The stage's title in the active language."""
     whole = item.title if isinstance(item, Comparison) else item.document["title"]
-    return str(service.redact(in_language(whole), item, ANONYMOUS))
+    return str(redact(in_language(whole), item, ANONYMOUS))

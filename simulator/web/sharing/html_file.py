@@ -7,10 +7,13 @@ from django.utils.translation import gettext_noop as N_
 from simulator.browser_engine import interactive_file
 from simulator.browser_engine.runtime import bundle
 from simulator.moved import forward
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
+from simulator.runs.challenges.guarded import explanations
+from simulator.runs.histories.verdicts import verdicts
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import UNFINISHED, Comparison, Run
 from simulator.runs.runs import interactive, timelines
+from simulator.runs.runs.bundle import bundle_of
 from simulator.stage import html_file as plain
 from simulator.stage.data import JsonObject
 from simulator.stage.html_file import MAX_BLOCKS, Analyses
@@ -28,7 +31,7 @@ def page(subject: Run | Comparison, original: str = "") -> str:
     lanes = display.lanes_of(subject)
     if any(lane.state in UNFINISHED for lane in lanes):
         raise Mistake("run", N_("The file can be created after the run has finished."), status=409)
-    blocks = [service.bundle_of(lane, MAX_BLOCKS // len(lanes)) for lane in lanes]
+    blocks = [bundle_of(lane, MAX_BLOCKS // len(lanes)) for lane in lanes]
     beats_ns = beat_times_ns(lanes, subject if isinstance(subject, Comparison) else None)
     analyses = [_explanations(lane, beats_ns) for lane in lanes], [_verdicts(lane) for lane in lanes]  # each in a job, which may fail
     return web_jobs.call(assemble, subject, lanes, original, [block.block for block in blocks], analyses)
@@ -46,7 +49,7 @@ def interactive_page(run: Run) -> str:
         raise interactive_file.refusal(sentence)
     timelines.complete(run)
     analyses = [_explanations(run, beat_times_ns([run]))], [_verdicts(run)]
-    return web_jobs.call(interactive_file.assemble, interactive.run_data(run), service.bundle_of(run, MAX_BLOCKS).block, analyses, engine)
+    return web_jobs.call(interactive_file.assemble, interactive.run_data(run), bundle_of(run, MAX_BLOCKS).block, analyses, engine)
 
 
 def assemble(
@@ -58,13 +61,13 @@ def assemble(
 
 def _explanations(lane: Run, beats_ns: Iterable[int]) -> list[JsonObject]:
     try:
-        return service.explanations(lane, beats_ns)
+        return explanations(lane, beats_ns)
     except Mistake:  # a traffic run, a very long run or one of an older engine: the stage then offers no "Why?"
         return []
 
 
 def _verdicts(lane: Run) -> JsonObject | None:
     try:
-        return service.verdicts(lane)
+        return verdicts(lane)
     except Mistake:  # no checker applies
         return None

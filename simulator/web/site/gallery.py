@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Sequence
 
 from simulator.browser_engine import site_files
-from simulator.runs import service
 from simulator.runs.gallery import catalogue, demonstration, home_choice, search_index
+from simulator.stage import systems as stage_systems
 from simulator.web import home
 from simulator.web.catalogue import by_system
 from simulator.web.site.page import DataFile, Page, json_file
@@ -13,7 +13,7 @@ from simulator.web.site.urls import FILES
 
 def pages(_scenarios: Sequence[str]) -> Iterator[Page | DataFile]:
     """See contents.py."""
-    lines, systems = home_choice.in_default_order(catalogue.builtin_lines()), service.systems()
+    lines, systems = home_choice.in_default_order(catalogue.builtin_lines()), stage_systems.systems()
     comparison = demonstration.link()
     context = {
         "home": home.listing(lines, systems, home_choice.default_choice()),

@@ -6,7 +6,7 @@ from django.templatetags.static import static
 
 from simulator.browser_engine import site_files
 from simulator.browser_engine.stage_page import recorded_page_data
-from simulator.runs import service
+from simulator.stage import systems as stage_systems
 from simulator.stage.data import JsonObject, RunData
 from simulator.stage.json_types import PageData
 from simulator.stage.system_modules import system_styles
@@ -29,7 +29,7 @@ def linked_stage() -> Context:
     """The page that opens any link; see static/distviz/site/run_page.js."""
     systems = {
         system["key"]: {"kernel": system["kernel"], "stage": _files(system["key"], False), "workbench": _files(system["key"], True)}
-        for system in filter(None, (*service.systems(), service.system("maelstrom")))
+        for system in filter(None, (*stage_systems.systems(), stage_systems.system("maelstrom")))
     }
     return {"page_data": {"systems": dict(sorted(systems.items()))}}
 

@@ -7,7 +7,10 @@ from django.http import Http404
 from django.utils import translation
 from django.utils.translation import gettext_noop as N_
 
-from simulator.runs import Mistake, plain_sql, service
+from simulator.runs import Mistake, plain_sql
+from simulator.runs.challenges import guarded
+from simulator.runs.challenges.submissions import with_teachers
+from simulator.runs.runs import creation
 from simulator.runs.access import can_see
 from simulator.runs.models import Comparison, Run
 from simulator.runs.runs.branch_copies import can_be_copied, copy_branches
@@ -26,13 +29,13 @@ def act(message: Message, who, address: str, language: str, batch: Batch | None 
         throttle("write", who, address)
         folder.refresh(settings.DISTVIZ_SYSTEMS)
         runs, examples = batch or Batch(loaded(message.runs), {})
-        if len(runs) < len(message.runs) or not all(can_see(who, run) or can_see(who, service.with_teachers(run)) for run in runs):
+        if len(runs) < len(message.runs) or not all(can_see(who, run) or can_see(who, with_teachers(run)) for run in runs):
             raise Http404
         key = key_of(message, who)
         if key in examples:
             return [Snapshot(run) for run in copy_branches(examples[key], who)]
         if len(runs) == 1:
-            made = [service.branch(runs[0], message.at_ns, message.action, who)]
+            made = [guarded.branch(runs[0], message.at_ns, message.action, who)]
         else:
             made = branch_lanes(_shared(runs), sorted(runs, key=lambda run: run.lane), message.at_ns, message.action, who)[1]
         if all(map(can_be_copied, made)):
@@ -48,7 +51,7 @@ def key_of(message: Message, who) -> tuple[int, str, str]:
 def cancel(run: UUID, who, address: str) -> None:
     """Stop computing a Run."""
     throttle("write", who, address)
-    service.cancel(lookup.run(run, who), who)
+    creation.cancel(lookup.run(run, who), who)
 
 
 def _shared(runs: list):

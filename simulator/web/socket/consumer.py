@@ -19,7 +19,8 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop as N_
 
-from simulator.runs import Forbidden, Mistake, Phrase, service
+from simulator.runs import Forbidden, Mistake, Phrase
+from simulator.runs.runs.presentation import status_key
 from simulator.runs.reader import Pointer, Queue, subscribe
 from simulator.web.errors import SENTENCES, outage_status
 from simulator.web.presentations.attendance import Attendance
@@ -136,7 +137,7 @@ class Socket:
         await self.live.turn()
         run = snapshot.run
         window = Window(message.number, run.segment_count, message.also, message.need)
-        self.watches[run.pk] = Watch(run.pk, window, service.status_key(run), run.unfinished, run.segment_count, time.monotonic(), message.newest)
+        self.watches[run.pk] = Watch(run.pk, window, status_key(run), run.unfinished, run.segment_count, time.monotonic(), message.newest)
         await self._say({"is": "run", "run": snapshot.json(self.who, self.language)})
         if run.pk in self.early:
             self.queue.put(run.pk, self.early.pop(run.pk))
@@ -270,8 +271,8 @@ class Socket:
             return await self._complain(Http404(), "")
         run = snapshot.run
         self._heard(run.pk, Pointer(run.segment_count, run.state))
-        if watch.due(run.segment_count, service.status_key(run), time.monotonic()):
-            watch.told(run.segment_count, service.status_key(run), run.unfinished, time.monotonic())
+        if watch.due(run.segment_count, status_key(run), time.monotonic()):
+            watch.told(run.segment_count, status_key(run), run.unfinished, time.monotonic())
             await self._say({"is": "run", "run": snapshot.json(self.who, self.language)})
 
     async def _stuck(self, now: float) -> bool:

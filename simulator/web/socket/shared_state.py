@@ -3,7 +3,7 @@
 import asyncio
 from weakref import WeakKeyDictionary
 
-from simulator.runs import service
+from simulator.stage.codec import version as version_of_segment, written_out
 from simulator.runs.jobs import web_jobs
 from simulator.runs.runs import stream_queries
 from simulator.stage.codec import EDITS, WHOLE
@@ -57,7 +57,7 @@ class SharedState:
         payload = await self.payloads.get(source, number)
         if payload is None:
             return {}
-        if service.version_of_segment(payload) == WHOLE:
+        if version_of_segment(payload) == WHOLE:
             return {number: payload}
         async with self.writing:
             return {number: await asyncio.to_thread(_in_version_1, payload)}
@@ -65,7 +65,7 @@ class SharedState:
 
 def _in_version_1(payload: bytes) -> bytes:
     with web_jobs.serving(web_jobs.Client("sockets")):  # several sockets may wait for it, so it does not end with one of them
-        return web_jobs.call(service.written_out, payload, small=len(payload) <= SMALL_SEGMENT)
+        return web_jobs.call(written_out, payload, small=len(payload) <= SMALL_SEGMENT)
 
 
 _lives: WeakKeyDictionary[asyncio.AbstractEventLoop, SharedState] = WeakKeyDictionary()

@@ -10,10 +10,13 @@ from uuid import UUID
 import orjson
 from django.utils import translation
 
-from simulator.runs import access, plain_sql, service
+from simulator.runs import access, plain_sql
+from simulator.runs.challenges.submissions import with_teachers
 from simulator.runs.models import Run, Scenario
+from simulator.runs.privacy.redaction import hidden_from
 from simulator.runs.reader import Pointer
 from simulator.runs.runs import stream_queries
+from simulator.runs.runs.presentation import status_key
 from simulator.runs.runs.stream_queries import Status
 from simulator.runs.scheduling.workers import has_attendance_changed
 from simulator.web import shown
@@ -38,8 +41,8 @@ class Snapshot:
 
     def __post_init__(self) -> None:
         # Both calls cache their answers on the run. They run here, in a database thread, so that `json` never blocks the event loop.
-        service.status_key(self.run)
-        service.hidden_from(self.run, access.Who())
+        status_key(self.run)
+        hidden_from(self.run, access.Who())
         self._sources = [(first, Source(UUID(holder), self.run.engine_version)) for first, holder in reversed(self.run.lineage)]
 
     def source(self, number: int) -> Source:
@@ -50,7 +53,7 @@ class Snapshot:
         """The RUN for this viewer. It is serialised once for all viewers with the same permissions."""
         run = self.run
         knows_scenario = run.scenario is not None and access.can_see(who, run.scenario)
-        kind = (who.made(run), access.can_change(who, run), who.may_create, knows_scenario, service.hidden_from(run, who), language)
+        kind = (who.made(run), access.can_change(who, run), who.may_create, knows_scenario, hidden_from(run, who), language)
         if kind not in self._shown:
             with translation.override(language):
                 self._shown[kind] = orjson.Fragment(orjson.dumps(shown.run(run, who)))
@@ -102,7 +105,7 @@ class Snapshots:
         if snapshot is None or access.can_see(who, snapshot.run):
             return snapshot
         if not hasattr(snapshot.run, "teachers"):
-            await self._read(service.with_teachers, snapshot.run)
+            await self._read(with_teachers, snapshot.run)
         return snapshot if access.can_see(who, snapshot.run) else None
 
     async def _refreshed(self, run_id: UUID, whole: bool) -> Snapshot | None:

@@ -2,11 +2,12 @@
 
 import pytest
 
-from simulator.runs import service
 from simulator.runs.hunts import worker as hunts
+from simulator.runs.hunts.creation import create_hunt
 from simulator.runs.jobs import notes
 from simulator.runs.models import Run, State
 from simulator.runs.runs import long_runs, requeue, worker
+from simulator.runs.runs.creation import create_run
 from simulator.runs.scheduling import long_steps, task_queue
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
 
@@ -21,7 +22,7 @@ def again(monkeypatch):
 
 
 def running(who, seed):
-    return worker.take(service.create_run(DOCUMENT, who, seed).pk, f"task {seed}")
+    return worker.take(create_run(DOCUMENT, who, seed).pk, f"task {seed}")
 
 
 def test_next_slot_goes_to_user_with_fewest_active_runs(db, who, other, again, monkeypatch):
@@ -36,7 +37,7 @@ def test_next_slot_goes_to_user_with_fewest_active_runs(db, who, other, again, m
 
 
 def test_deferred_chunk_keeps_attempt_count_and_queues_behind_long_runs(db, who, again):
-    hunt = service.create_hunt(PROTOCOL, who, seeds=5, config=BUG)
+    hunt = create_hunt(PROTOCOL, who, seeds=5, config=BUG)
     chunk = hunts.claim(hunt)
     assert not long_steps.must_wait(hunt)
     long_steps.defer_chunk(hunt, chunk)
