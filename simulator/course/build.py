@@ -5,7 +5,7 @@ import keyword
 from collections.abc import Callable
 from itertools import product
 
-from simulator.course.built import BuiltChoice, BuiltControl, BuiltLesson, BuiltQuestion, BuiltRun, BuiltStep, Introduction
+from simulator.course.built import BuiltChoice, BuiltControl, BuiltQuestion, BuiltRun, BuiltStep, Introduction
 from simulator.course.claims import check_claims
 from simulator.course.document import Choice, Control, Lesson, Question, Step, Template, number_text
 from simulator.course.errors import Place
@@ -20,13 +20,6 @@ from simulator.engine.words import N_
 
 Simulate = Callable[[str], RunData]
 """`cache(RunData)` shares runs between the languages of a lesson."""
-
-
-def build_lesson(lesson: Lesson, simulate: Simulate = RunData) -> BuiltLesson:
-    """Raises LessonError."""
-    introduction = build_introduction(lesson)
-    *steps, playground = (build_step(lesson, step, simulate) for step in lesson.sections)
-    return {**introduction, "steps": steps, "playground": playground}
 
 
 def build_introduction(lesson: Lesson) -> Introduction:

@@ -14,7 +14,7 @@ from simulator.engine.clock import S
 from simulator.engine.simulation import plan
 from simulator.systems.load_balancer import build
 from simulator.systems.load_balancer.config import Config
-from simulator.systems.load_balancer.oracle import Oracle
+from tests.systems.load_balancer.oracle import Oracle
 from tests.bench import _peers as peers
 from tests.bench._peers import BACKOFF_S, CHECK_EVERY_S, LOAD, RETRIES, SERVICE_S, TIMEOUT_S
 

@@ -11,13 +11,13 @@ import pytest
 from playwright.sync_api import Page
 
 from simulator.course import library
-from simulator.course.build import build_lesson
 from simulator.course.document import Tone
 from simulator.course.run_data import RunData
 from simulator.course.scenes import KINDS, Scene
 from simulator.rendering.series_colours import series_colours
 from tests.front.lesson_scenes import TIME, TURN_MS, node, scenes
 from tests.front.site import ROOT
+from tests.lessons.sample import build_lesson
 
 pytestmark = pytest.mark.slow
 

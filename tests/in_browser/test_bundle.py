@@ -11,7 +11,7 @@ import polib
 import pytest
 
 from simulator.browser_engine.runtime import archives, bytecode, cache, contents, third_party
-from simulator.browser_engine.runtime.bundle import MANIFEST, cached_engine_files, files_for
+from simulator.browser_engine.runtime.bundle import MANIFEST, cached_engine_files
 from simulator.browser_engine.runtime.errors import RuntimeUnavailableError
 from simulator.browser_engine.runtime.interpreter import SITE_PACKAGES, STANDARD_LIBRARY
 from simulator.browser_engine.runtime.pins import PINS
@@ -144,3 +144,10 @@ def test_a_run_needs_only_the_packages_that_a_saved_file_has(system, scenario):
         ask("GET", f"stages/{run}/")
         assert re.search("[一-鿿]", ask("GET", f"runs/{run}/report/")["headline"])
         assert worker.systems + worker.installed == json.loads(bundle()[MANIFEST])["systems"][system]
+
+
+def files_for(files: dict[str, bytes], system: str) -> dict[str, bytes]:
+    """The manifest and those of `engine_files()` that `Engine.start(system)` reads."""
+    manifest = json.loads(files[MANIFEST])
+    optional = [name for package in manifest["systems"].get(system, []) for name in manifest["packages"][package]]
+    return {name: files[name] for name in (MANIFEST, manifest["worker"], manifest["wasm"], *manifest["archives"], *optional)}

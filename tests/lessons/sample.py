@@ -2,7 +2,9 @@
 
 from functools import cache
 
-from simulator.course.build import build_lesson
+from simulator.course.build import Simulate, build_introduction, build_step
+from simulator.course.built import BuiltLesson
+from simulator.course.document import Lesson
 from simulator.course.parser import parse_lesson
 from simulator.course.run_data import RunData
 
@@ -93,3 +95,10 @@ def edited(old, new):
 
 def built(text=TEXT, lesson=None):
     return build_lesson(lesson or parse_lesson(text, FILE), RUNS)
+
+
+def build_lesson(lesson: Lesson, simulate: Simulate = RunData) -> BuiltLesson:
+    """Raises LessonError."""
+    introduction = build_introduction(lesson)
+    *steps, playground = (build_step(lesson, step, simulate) for step in lesson.sections)
+    return {**introduction, "steps": steps, "playground": playground}

@@ -8,7 +8,6 @@ from functools import cache
 
 import pytest
 
-from simulator.course.build import build_lesson
 from simulator.course.claims import plain_texts
 from simulator.course.library import builtin_file
 from simulator.course.parser import LANGUAGES, read_lesson
@@ -18,6 +17,7 @@ from simulator.course.translations import find_texts
 from simulator.scenarios.course.library import chapters
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
+from tests.lessons.sample import build_lesson
 from tests.vocabulary import dialect_in
 
 pytestmark = pytest.mark.slow

@@ -4,10 +4,10 @@ import pickle
 
 import pytest
 
-from simulator.course.build import build_lesson
 from simulator.course.errors import LessonError
 from simulator.course.parser import parse_lesson
 from tests.lessons.fixture import CHAPTER, TEXT
+from tests.lessons.sample import build_lesson
 
 
 @pytest.mark.parametrize(

@@ -5,12 +5,12 @@ from unittest.mock import Mock
 import pytest
 
 from simulator.course import work
-from simulator.course.build import build_lesson
 from simulator.course.errors import LessonError
 from simulator.course.expressions import Evaluator
 from simulator.course.parser import parse_lesson
 from simulator.scenarios.mistake import Mistake
 from tests.lessons.fixture import CHAPTER, TEXT
+from tests.lessons.sample import build_lesson
 
 pytestmark = pytest.mark.slow
 

@@ -19,7 +19,7 @@ from simulator.parts.jit.state_view import Called, StateView, addresses, signatu
 from simulator.parts.load import ahead, laws, rate_curve, workload
 from simulator.parts.load.ahead import AHEAD, next_arrival
 from simulator.systems.load_balancer.config import Config
-from simulator.systems.load_balancer.oracle import Oracle
+from tests.systems.load_balancer.oracle import Oracle
 
 FUNCTIONS = {"named": Called(types.int64, 2, owner=0), "scaled": Called(types.int64, 2, owner=0)}
 CELLS = record("next_k arrival_law service_law now base base_nominal drawn", "factor carry base_expected")

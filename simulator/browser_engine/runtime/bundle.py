@@ -47,13 +47,6 @@ def cached_engine_files() -> dict[str, bytes] | None:
     return _load(_key(contents.own_files()))
 
 
-def files_for(files: dict[str, bytes], system: str) -> dict[str, bytes]:
-    """The manifest and those of `engine_files()` that `Engine.start(system)` reads."""
-    manifest = json.loads(files[MANIFEST])
-    optional = [name for package in manifest["systems"].get(system, []) for name in manifest["packages"][package]]
-    return {name: files[name] for name in (MANIFEST, manifest["worker"], manifest["wasm"], *manifest["archives"], *optional)}
-
-
 def _key(sources: Mapping[str, bytes]) -> str:
     static = map(static_files.read, (interpreter.WORKER, *contents.STRESS_STYLES))
     return cache.key_of(_builder_key(), *static, *sources, *sources.values())

@@ -5,7 +5,7 @@ Servers are not told of client timeouts. Open arrivals ignore responses; closed 
 
 simulation.py turns config/ into arrays (layout.py), advances kernel/ and applies actions/. recorder.py samples the state for the viewer,
 judgement.py checks stability and the SLO, and summary.py reports the results. replicate.py runs the same kernel for experiments.
-oracle/ implements the model again, for differential tests.
+tests/systems/load_balancer/oracle implements the model again, for differential tests.
 
 Arrivals and the demand of request k depend only on the seed and k, so two strategies see the same traffic.
 Sources: L. Kleinrock, Queueing Systems 1, 1975; M. Harchol-Balter, Performance

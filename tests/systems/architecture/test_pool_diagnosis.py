@@ -10,7 +10,7 @@ from simulator.engine.replication import Order
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.probe import Probe
 from simulator.systems.architecture.results.backlog import current_backlog, unfinished
-from simulator.systems.architecture.results.concurrency import calls_in_progress
+from tests.systems.architecture.concurrency import calls_in_progress
 from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link, service
 from tests.systems.architecture.thread_pools import burst, component, endpoint
 

@@ -11,7 +11,7 @@ from simulator.scenarios.experiments.replication import record
 from simulator.scenarios.mistake import Mistake
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.presets import PRESETS
-from simulator.systems.load_balancer.oracle import Oracle
+from tests.systems.load_balancer.oracle import Oracle
 from tests.systems.load_balancer.steady import STEADY, chosen
 from tests.systems.load_balancer.twins import balancer, compare, do, requests
 

@@ -11,7 +11,7 @@ from simulator.parts.balancing.strategies import strategies
 from simulator.systems.load_balancer import build
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.layout import NOWHERE, OUTCOMES, ROW
-from simulator.systems.load_balancer.oracle import Oracle
+from tests.systems.load_balancer.oracle import Oracle
 from tests.systems.load_balancer.drawn import drawn_resilience
 
 ARRIVALS = (

@@ -19,5 +19,6 @@ Timers are cancelled by forgetting their event number, so they still fire and co
 of rows, which is why a server sheds one request per event.
 
 The same source runs in three forms with the same trace: compiled in full, compiled without the features that a config does not use
-(lean.py), and interpreted. Tests compare it request by request with the reference implementation in ../oracle.
+(lean.py), and interpreted. Tests compare it request by request with the reference implementation in
+tests/systems/load_balancer/oracle.
 """

@@ -10,7 +10,7 @@ from simulator.parts.load.rate_curve import cumulated, expected_until, reached_a
 from simulator.parts.load.workload import source_of
 from simulator.systems.load_balancer.actions import CLOSED_RATE
 from simulator.systems.load_balancer.layout import FIRST_ATTACK, IN_SYSTEM, OK
-from simulator.systems.load_balancer.oracle.attempts import Attempt
+from tests.systems.load_balancer.oracle.attempts import Attempt
 
 
 class Sending:

@@ -4,7 +4,7 @@ from simulator.engine.chance import key, log, uniform
 from simulator.engine.clock import S
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.layout import OK, WARM_STEPS
-from simulator.systems.load_balancer.oracle.attempts import Attempt
+from tests.systems.load_balancer.oracle.attempts import Attempt
 
 
 class Server:

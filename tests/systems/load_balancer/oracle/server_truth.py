@@ -5,7 +5,7 @@ import numpy as np
 from simulator.engine.clock import NEVER
 from simulator.parts.balancing.strategies import BUSY_UNTIL, LOAD, NOTES, SLOTS, TRUTH_COLUMNS, WORKED, WORKED_AT
 from simulator.parts.load import laws
-from simulator.systems.load_balancer.oracle.attempts import Attempt
+from tests.systems.load_balancer.oracle.attempts import Attempt
 
 
 class Knowing:

@@ -11,8 +11,8 @@ from simulator.systems.load_balancer.expected import recorded_keys
 from simulator.systems.load_balancer.kernel.balancer_arrays import popularity
 from simulator.systems.load_balancer.kernel.balancers import BALANCER_FROM
 from simulator.systems.load_balancer.layout import DROPPED, LOST, OK, SHARES
-from simulator.systems.load_balancer.oracle.attempts import Attempt
-from simulator.systems.load_balancer.oracle.connections import Line
+from tests.systems.load_balancer.oracle.attempts import Attempt
+from tests.systems.load_balancer.oracle.connections import Line
 
 
 class Front:

@@ -4,8 +4,8 @@ from simulator.engine.chance import key
 from simulator.engine.clock import MS
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.layout import CANCELLED, IN_SYSTEM, SHED
-from simulator.systems.load_balancer.oracle.attempts import Attempt
-from simulator.systems.load_balancer.oracle.servers import Server
+from tests.systems.load_balancer.oracle.attempts import Attempt
+from tests.systems.load_balancer.oracle.servers import Server
 
 
 class Queueing:

@@ -22,16 +22,16 @@ from simulator.systems.load_balancer.kernel.proxy_state import recorded_sources
 from simulator.systems.load_balancer.layout import (
     CANCELLED, CRASHED, IN_SYSTEM, LEGS, OK, OUTCOMES, REFUSED, REJECTED, RESET, ROW, SHED, TIMED_OUT, empty_strategy_memory,
 )
-from simulator.systems.load_balancer.oracle.arrivals import Sending
-from simulator.systems.load_balancer.oracle.attempts import Attempt, Trying
-from simulator.systems.load_balancer.oracle.balancers import Fronting
-from simulator.systems.load_balancer.oracle.connections import Upstream
-from simulator.systems.load_balancer.oracle.health_checks import Guarding
-from simulator.systems.load_balancer.oracle.keep_alive import IdleConnections
-from simulator.systems.load_balancer.oracle.proxy import Proxy
-from simulator.systems.load_balancer.oracle.server_queues import Queueing
-from simulator.systems.load_balancer.oracle.server_truth import Knowing
-from simulator.systems.load_balancer.oracle.servers import Server, Serving
+from tests.systems.load_balancer.oracle.arrivals import Sending
+from tests.systems.load_balancer.oracle.attempts import Attempt, Trying
+from tests.systems.load_balancer.oracle.balancers import Fronting
+from tests.systems.load_balancer.oracle.connections import Upstream
+from tests.systems.load_balancer.oracle.health_checks import Guarding
+from tests.systems.load_balancer.oracle.keep_alive import IdleConnections
+from tests.systems.load_balancer.oracle.proxy import Proxy
+from tests.systems.load_balancer.oracle.server_queues import Queueing
+from tests.systems.load_balancer.oracle.server_truth import Knowing
+from tests.systems.load_balancer.oracle.servers import Server, Serving
 
 
 class Oracle(Sending, Serving, Queueing, Trying, Guarding, Knowing, Fronting, Upstream):
