@@ -72,7 +72,6 @@ def test_a_sound_house_passes(house):
     ("simulator/engine/up.py", "import simulator.systems.ring\n", "Imports point down only"),
     ("simulator/systems/up.py", "from simulator.scenarios import *\n", "Imports point down only"),
     ("simulator/runs/up.py", "def late():\n    from simulator import web\n", "Imports point down only"),
-    ("simulator/terminal/up.py", "import simulator.former\n", "Imports point down only"),
     ("simulator/cellar/__init__.py", "", "Imports point down only"),
     ("simulator/web/launch.py", "import simulator.programs\n", "Imports point down only"),
     ("simulator/maelstrom/launch.py", "import subprocess\n", "Time and chance"),
@@ -130,9 +129,8 @@ def test_an_import_circle_is_found(house):
 
 def test_the_root_of_the_simulator_imports_no_layer():
     """So that importing the engine never wakes Django."""
-    for name, imports in (("__init__.py", ["from simulator import moved"]), ("moved.py", [])):  # these two are outside the layers
-        source = (ROOT / "simulator" / name).read_text(encoding="utf-8")
-        assert [line for line in source.splitlines() if line.strip().startswith(("from simulator", "import simulator"))] == imports
+    source = (ROOT / "simulator" / "__init__.py").read_text(encoding="utf-8")
+    assert not [line for line in source.splitlines() if line.strip().startswith(("from simulator", "import simulator"))]
 
 
 def in_a_new_process(command: str) -> None:

@@ -14,11 +14,8 @@ from simulator.maelstrom.workloads.base import Record
 from simulator.maelstrom.workloads.consistency_models import TITLES
 from simulator.maelstrom.workloads.histories import history_of
 from simulator.maelstrom.workloads.transactions import STEPS_PER_TRANSACTION
-from simulator.moved import forward
 from simulator.reports.program import Check, checks_of, verdict_of
 from simulator.scenarios.mistake import Phrase, restored
-
-forward(__name__, "simulator.former.checks")
 
 Row = dict[str, object]
 Operations = Callable[[], Sequence[Row]]

@@ -14,9 +14,6 @@ from simulator.maelstrom.post import Post
 from simulator.maelstrom.problems import SENTENCES
 from simulator.maelstrom.values import Body, Json, excerpt, frozen
 from simulator.maelstrom.workloads.base import Call, MalformedReplyError, Outcome, Record, Steps, Workload
-from simulator.moved import forward
-
-forward(__name__, "simulator.former.checks")
 
 TIMEOUT = 0
 DEFINITE_ERRORS = (1, 10, 11, 12, 14, 20, 21, 22, 30)

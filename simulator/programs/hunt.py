@@ -6,7 +6,6 @@ from typing import Protocol
 
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES
 from simulator.maelstrom.results import PROGRESS, WORKLOAD
-from simulator.moved import forward
 from simulator.programs.runner import Trial
 from simulator.programs.search.seeds import SeedResult, run_seed
 from simulator.programs.search.shrinking import DEPEND_ON_LENGTH as DEPEND_ON_LENGTH
@@ -17,8 +16,6 @@ from simulator.python_api.hunt_search import Tally
 from simulator.python_api.pool import Pool
 from simulator.reports.program_hunt import HuntCoverage
 from simulator.scenarios.hunts import search
-
-forward(__name__, "simulator.former.checks")
 
 KEY = "maelstrom_program"
 """The key for a system that starts a program. A scenario cannot use it."""

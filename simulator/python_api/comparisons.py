@@ -6,7 +6,6 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from simulator.moved import forward
 from simulator.python_api import display
 from simulator.python_api.arguments import ActionLike, Options, check_progress
 from simulator.python_api.errors import DistvizError, user_errors
@@ -21,7 +20,6 @@ from simulator.scenarios.document import ScenarioDocument
 if TYPE_CHECKING:
     from simulator.python_api.pool import Progress
 
-forward(__name__, "simulator.former.python_api")
 
 MAX_LANES_ON_STAGE = 4
 CURRENT = "current"

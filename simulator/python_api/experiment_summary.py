@@ -6,7 +6,6 @@ from typing import NotRequired, TypedDict, cast
 
 from simulator.answers.advice.warnings import grid_warnings
 from simulator.answers.experiments import results
-from simulator.moved import forward
 from simulator.python_api.experiment_runner import LocalExperiment
 from simulator.python_api.notebook_systems import engine_version
 from simulator.scenarios.document import ScenarioDocument
@@ -16,8 +15,6 @@ from simulator.scenarios.experiments.results import ExperimentAnswer, Metric, Si
 from simulator.scenarios.experiments.results import LabelledAxis as LabelledAxis
 from simulator.scenarios.experiments.results import Probe as Probe  # a released name
 from simulator.scenarios.recordings.recording import Recording
-
-forward(__name__, "simulator.former.python_api")
 
 
 class Summary(TypedDict):

@@ -6,7 +6,6 @@ from statistics import fmean
 from typing import cast
 
 from simulator.answers.experiment_report.labels import shown_in
-from simulator.moved import forward
 from simulator.python_api.experiment_summary import Summary
 from simulator.python_api.tables import Table
 from simulator.reports import model
@@ -25,8 +24,6 @@ from simulator.scenarios.experiments.results import (
     MetricPoint,
     Position,
 )
-
-forward(__name__, "simulator.former.python_api")
 
 Row = dict[str, object]
 DIFFERENCE_COLUMNS = ("a", "b", "metric", "difference", "half", "seeds", "p", "significant", "a_mean", "b_mean")

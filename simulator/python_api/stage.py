@@ -9,7 +9,6 @@ from html import escape
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from simulator.moved import forward
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.stage.lanes import MAX_TRACE_BYTES, stage_file
 from simulator.stage.lanes import play_lane as play_inputs  # `play_lane` was released here with other arguments
@@ -17,7 +16,6 @@ from simulator.stage.lanes import play_lane as play_inputs  # `play_lane` was re
 if TYPE_CHECKING:
     from simulator.python_api.scenarios import Scenario
 
-forward(__name__, "simulator.former.python_api")
 
 MAX_LANES = 4
 MAX_INLINE_BYTES = 4_000_000

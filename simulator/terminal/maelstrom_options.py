@@ -14,12 +14,9 @@ from simulator.inputs.errors import InputError
 from simulator.inputs.program_flags import TEST_DEFAULTS as TEST_DEFAULTS
 from simulator.inputs.program_flags import add_test as add_test
 from simulator.maelstrom.config import Config
-from simulator.moved import forward
 from simulator.programs.command import DEFAULT_MEMORY_MB, Command, ProgramError, find_command, is_module
 from simulator.programs.wasi.commands import go_command, module_command
 from simulator.programs.wasi.go_settings import read_build_settings
-
-forward(__name__, program_flags.__name__)
 
 OPTIMIZED_OPERATIONS = 2000
 """From this size on, and in a hunt, a module is worth the slower compiler."""

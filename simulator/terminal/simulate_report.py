@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, NamedTuple, cast
 
-from simulator.moved import forward
 from simulator.terminal.process import FIND_A_FIX, INPUT_OPTIONS, command_line, flags
 from simulator.terminal.progress import Progress
 from simulator.terminal.screen import Screen
@@ -14,8 +13,6 @@ if TYPE_CHECKING:
     from simulator.reports.causes import Causes
     from simulator.reports.model import Report
     from simulator.reports.result import Result, Summary
-
-forward(__name__, "simulator.former.terminal")
 
 
 class Finished(NamedTuple):

@@ -99,7 +99,6 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from simulator.moved import forward
 from simulator.runs import Mistake, access
 from simulator.runs.challenges.secret import hides_bug
 from simulator.runs.privacy.redaction import redact
@@ -128,7 +127,6 @@ from simulator.web.sheet import actions, parameters
 from simulator.web.system_modules import system_module
 from simulator.web.who import remembered
 
-forward(__name__, "simulator.former.web")
 
 RECORDINGS_SHOWN = 200
 FORMATS = ["csv", "jsonl", "combined", "gz"]

@@ -8,7 +8,6 @@ from typing import Any
 from django.urls import reverse
 from django.utils.translation import get_language
 
-from simulator.moved import forward
 from simulator.runs import Mistake, access, shelf
 from simulator.runs.privacy import redaction
 from simulator.runs.recordings.storage import described, endpoints_of, traffic_of
@@ -28,7 +27,6 @@ from simulator.stage.page_data import Viewer
 from simulator.stage.run_json import comparison_json, system_json
 from simulator.rendering.words import translated
 
-forward(__name__, "simulator.former.web")
 
 log = logging.getLogger(__name__)
 

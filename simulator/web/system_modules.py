@@ -2,10 +2,7 @@
 
 from django.templatetags.static import static
 
-from simulator.moved import forward
 from simulator.stage.system_modules import system_entry
-
-forward(__name__, "simulator.stage.system_modules")
 
 
 def system_module(key: str, editable: bool = False) -> str | None:

@@ -35,7 +35,7 @@ def server_fixture(db, monkeypatch):
     monkeypatch.setattr("simulator.runs.scheduling.task_queue.queue", lambda _id: None)
     for name in ("call", "stream"):
         monkeypatch.setattr(f"simulator.runs.jobs.web_jobs.{name}", lambda function, *arguments, **_: function(*arguments))
-    for module in ("leased_work", "runs.worker", "runs.creation"):
+    for module in ("scheduling.leased_work", "runs.worker", "runs.creation"):
         monkeypatch.setattr(f"simulator.runs.{module}.announce", lambda *_: None)
     return Server()
 

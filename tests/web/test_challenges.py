@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 @pytest.fixture(autouse=True)
 def challenge(monkeypatch):
     """The "In doubt" challenge, with notifications disabled."""
-    for module in ("leased_work", "runs.worker", "runs.creation"):
+    for module in ("scheduling.leased_work", "runs.worker", "runs.creation"):
         monkeypatch.setattr(f"simulator.runs.{module}.announce", lambda *what: None)
     documents = repository.challenges()
     rows = {

@@ -13,6 +13,7 @@ from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.runs.runs.presentation import segment_payload
 from simulator.scenarios.library import builtin
 from simulator.stage import bundle, codec
+from simulator.stage.html_file import STYLES
 from simulator.web.sharing import html_file
 from tests.builtin import builtin as built_in
 from tests.scenarios.tiers import ONE_PER_SYSTEM, mark_rows
@@ -87,7 +88,7 @@ def test_styles_match_stage_except_classroom_styles(visitor, run_of):
     linked = [re.sub(r"^/static/\w+/", "", href) for href in re.findall(r'<link rel="stylesheet" href="([^"]+)"', page)]
     colours = ["distviz/style/tokens.css", "distviz/style/tokens_dark.css"]
     of_classes = ["distviz/style/challenge.css", "distviz/style/lesson.css"]
-    assert sorted(linked) == sorted([*colours, *html_file.STYLES, *of_classes, "distviz/systems/load_balancer/stage.css"])
+    assert sorted(linked) == sorted([*colours, *STYLES, *of_classes, "distviz/systems/load_balancer/stage.css"])
 
 
 @pytest.mark.proof

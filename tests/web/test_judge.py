@@ -11,6 +11,7 @@ from simulator.runs import access
 from simulator.runs.runs.creation import create_run
 from simulator.runs.shelf import parsed
 from simulator.runs.jobs import web_jobs
+from simulator.judges.consistency.verdict import TITLES
 from simulator.runs.histories import verdicts
 from simulator.stage.summary import has_history
 from simulator.runs.models import Run, State
@@ -34,7 +35,7 @@ def test_a_file_is_judged_by_every_model(visitor):
     file.name = "history.edn"
     answer = visitor.post("/api/judge/", {"file": file})
     found, = answer.json()["histories"]
-    assert answer.status_code == 200 and [one["model"] for one in found["verdicts"]] == list(verdicts.TITLES)
+    assert answer.status_code == 200 and [one["model"] for one in found["verdicts"]] == list(TITLES)
     first = found["verdicts"][0]
     assert (first["verdict"], first["conflict"], first["title"]) == ("no", [0, 1], "Linearizable")
     assert found["verdicts"][1]["witness"] == [1, 0] and found["anomalies"] == {"stale": [1], "lost": [], "duplicated": []}
@@ -61,7 +62,7 @@ def test_a_history_may_stand_in_the_body_as_text_or_as_entries_and_models_be_cho
     for body in ({"history": "".join(jepsen.edn_lines(rows))}, {"history": jepsen.entries(rows), "models": ["linearizable"]}, {"history": rows}):
         found, = post(visitor, body).json()["histories"]
         assert found["verdicts"][0]["verdict"] == "no"
-        assert len(found["verdicts"]) == len(body.get("models", verdicts.TITLES))
+        assert len(found["verdicts"]) == len(body.get("models", TITLES))
 
 
 @pytest.mark.parametrize(("body", "status", "said"), [
@@ -104,7 +105,7 @@ def test_a_run_is_judged_from_its_own_history_once_it_is_done(visitor, monkeypat
     assert visitor.get(f"/api/runs/{run.pk}/verdicts/").status_code == 409
     Run.objects.filter(pk=run.pk).update(state=State.DONE)
     answer = visitor.get(f"/api/runs/{run.pk}/verdicts/").json()
-    assert [one["model"] for one in answer["verdicts"]] == list(verdicts.TITLES) and answer["anomalies"]
+    assert [one["model"] for one in answer["verdicts"]] == list(TITLES) and answer["anomalies"]
     monkeypatch.setattr(verdicts, "prepare", None)
     assert visitor.get(f"/api/runs/{run.pk}/verdicts/").json() == answer, "it is not computed twice"
 

@@ -8,6 +8,7 @@ from simulator.answers.advice.changes import comparison_changes
 from simulator.reports.units import estimate
 from simulator.runs.experiments.creation import proposed_experiment
 from simulator.scenarios.document import bare
+from simulator.stage.proposed_lanes import TITLE_AT_MOST
 from simulator.web.runs import comparison_lanes
 from tests.web.conftest import who_of
 from tests.web.proxy_files import ENVOY, HAPROXY, NGINX
@@ -97,7 +98,7 @@ def test_a_lane_with_inexact_lines_never_precedes_an_exact_improvement():
 def test_a_suggested_lane_title_is_shortened_to_fit_a_comparison(visitor):
     document = imported(visitor)
     document["compare"][0]["title"] = "hash " * 39
-    assert len(comparison_lanes.proposed(document, {})[0]["title"]) == comparison_lanes.TITLE_AT_MOST
+    assert len(comparison_lanes.proposed(document, {})[0]["title"]) == TITLE_AT_MOST
 
 
 @pytest.mark.proof

@@ -2,10 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 
-from simulator.moved import forward
-
-forward(__name__, "simulator.answers.advice.experiment_changes")
-
 Choice = dict[str, object]
 """{"title", "lane" or "cell", "suitable": whether it is stable and within the error limit and SLO} and the keys of Changes.document."""
 

@@ -2,11 +2,9 @@
 
 from math import ceil, floor, log10
 
-from simulator.moved import forward
 from simulator.rendering.markup import SafeString, format_html, format_html_join, mark_safe
 from simulator.rendering.series_colours import printed_colours
 
-forward(__name__, "simulator.former.experiment_kinds")
 
 WIDE, HIGH = 640, 320
 LEFT, RIGHT, TOP, BOTTOM = 64, 28, 12, 44

@@ -11,7 +11,6 @@ from simulator.answers.experiments.kinds import kind_of
 from simulator.answers.experiments.slots import probes_among
 from simulator.engine.clock import MS, ns_from_s
 from simulator.judges.tail import unpacked
-from simulator.moved import forward
 from simulator.rendering.told import in_language, said, with_log_warnings
 from simulator.reports.experiment import experiment_report, headlines
 from simulator.reports.experiment_grid import Configuration, Grid
@@ -35,8 +34,6 @@ from simulator.scenarios.experiments.results import (
 )
 from simulator.scenarios.experiments.server_groups import pool_size
 from simulator.scenarios.mistake import Phrase
-
-forward(__name__, "simulator.former.experiment_kinds")
 
 FORMAT = "distviz-experiment/1"
 

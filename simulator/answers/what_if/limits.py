@@ -4,7 +4,6 @@ from collections.abc import Mapping, Sequence
 from functools import reduce
 
 from simulator.engine.words import N_
-from simulator.moved import forward
 from simulator.reports.sentences import listed
 from simulator.reports.units import number
 from simulator.scenarios.document import ScenarioDocument
@@ -12,8 +11,6 @@ from simulator.scenarios.mistake import Phrase
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options import unknown_limits as traced
 from simulator.systems.architecture.options.unknown_limits import Limit
-
-forward(__name__, "simulator.former.questions")
 
 MAX_NAMED = 3
 

@@ -3,9 +3,6 @@
 from typing import TypedDict
 
 from simulator.challenges.types import AnswerJson, ChoiceJson
-from simulator.moved import forward
-
-forward(__name__, "simulator.challenges.types")
 
 
 class DraftGoal(TypedDict):

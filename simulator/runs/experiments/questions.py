@@ -4,7 +4,6 @@ from collections.abc import Callable
 from typing import cast
 
 from simulator.answers.what_if.stages import list_next_tasks, restore_result, store_result
-from simulator.moved import forward
 from simulator.runs import Phrase
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import inputs_of
@@ -13,8 +12,6 @@ from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.recovery_setup import Setup
 from simulator.scenarios.questions.trials import Lab
-
-forward(__name__, "simulator.former.runs", "simulator.answers.what_if.stages")
 
 KIND = "question"
 

@@ -9,13 +9,10 @@ from simulator.histories.files import texts
 from simulator.histories.uploads import NO_HINTS, Hints, UploadedHistory, histories
 from simulator.histories.verdicts import checked, histories_in, require_history, verdicts_of
 from simulator.judges.consistency.history import History, of_rows
-from simulator.moved import forward
 from simulator.runs import Mistake, Phrase
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
 from simulator.runs.runs.presentation import operations
-
-forward(__name__, "simulator.histories.verdicts")
 
 JsonObject = dict[str, object]
 

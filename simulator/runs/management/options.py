@@ -4,10 +4,6 @@ import sys
 from argparse import ArgumentParser
 from pathlib import Path
 
-from simulator.moved import forward
-
-forward(__name__, "simulator.terminal.arguments")
-
 MANAGE = ".venv/bin/python manage.py"
 
 

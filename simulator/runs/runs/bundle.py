@@ -3,14 +3,11 @@
 from collections.abc import Iterator
 
 from simulator.engine.words import N_
-from simulator.moved import forward
 from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
 from simulator.runs.runs.presentation import segment_payload
 from simulator.stage.bundle import Bundle, bundle_payloads
-
-forward(__name__, "simulator.stage.bundle")
 
 
 def bundle_of(run: Run, bytes_at_most: int) -> Bundle:

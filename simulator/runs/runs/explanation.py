@@ -10,7 +10,6 @@ from simulator.custom_systems.folder import engine_of
 from simulator.engine.causality import Causality
 from simulator.engine.chronicle import Chronicle
 from simulator.engine.words import N_
-from simulator.moved import forward
 from simulator.reports.language import get_language
 from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs
@@ -20,8 +19,6 @@ from simulator.stage import explanation as plain
 from simulator.stage.data import JsonObject
 from simulator.stage.explanation import NOBODY, STORY_EVENTS_AT_MOST
 from simulator.stage.explanation_limits import KEPT_EVENTS_AT_MOST, refuse_late_event
-
-forward(__name__, plain.__name__)
 
 KEPT = 4
 """The number of runs whose causality a process caches: whoever asks once asks again."""

@@ -2,7 +2,6 @@
 
 from uuid import UUID
 
-from simulator.moved import forward
 from simulator.runs.access import Who, can_change, can_see, may_create
 from simulator.runs.models import Comparison, Run, Segment
 from simulator.runs.privacy.redaction import redact
@@ -10,8 +9,6 @@ from simulator.runs.scheduling.workers import unattended
 from simulator.stage import codec
 from simulator.stage import run_json as plain
 from simulator.stage.data import JsonObject
-
-forward(__name__, plain.__name__)
 
 
 def run_json(run: Run, who: Who) -> JsonObject:

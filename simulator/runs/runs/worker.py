@@ -20,7 +20,6 @@ from django.utils import timezone
 from simulator.engine.action import Action
 from simulator.engine.system import system_named
 from simulator.engine.words import N_
-from simulator.moved import forward
 from simulator.runs import Phrase
 from simulator.stage import codec
 from simulator.runs.announce import announce
@@ -49,7 +48,6 @@ from simulator.scenarios import play
 from simulator.scenarios.action_effect import measure_effect
 from simulator.scenarios.stored_documents import parse_stored
 
-forward(__name__, "simulator.former.runs")
 
 ATTEMPTS_AT_MOST = 10
 """Starts without a new Segment, after which a Run is believed to kill its workers."""

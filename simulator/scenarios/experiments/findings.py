@@ -4,7 +4,6 @@ from collections.abc import Iterable, Sequence
 
 from simulator.engine.measure import OF_SYSTEM
 from simulator.judges.knee import load
-from simulator.moved import forward
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import verdicts
 from simulator.scenarios.experiments.cell import measure
@@ -13,7 +12,6 @@ from simulator.scenarios.experiments.plan import all_pairs, cell_document, compa
 from simulator.scenarios.experiments.prediction_interval import widening_of_differences
 from simulator.scenarios.experiments.results import LatencyFacts
 
-forward(__name__, "simulator.former.latency")
 
 MEASURES = ("mean_ms", "p99_ms", "failure_share")
 RANKED = ("p99_ms", "mean_ms")

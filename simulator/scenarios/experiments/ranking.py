@@ -4,7 +4,6 @@ from collections.abc import Iterable, Sequence
 from itertools import takewhile
 from typing import NamedTuple
 
-from simulator.moved import forward
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import metric_replication
 from simulator.scenarios.experiments.pairs import PackedColumn, Pair, diffs, lines, pairs_of
@@ -20,8 +19,6 @@ from simulator.scenarios.experiments.results import (
     Position,
     Rank,
 )
-
-forward(__name__, "simulator.former.experiments")
 
 
 class PackedCell(NamedTuple):

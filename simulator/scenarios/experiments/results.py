@@ -4,10 +4,6 @@ from typing import Literal, NotRequired, TypedDict, final
 
 from pydantic import JsonValue
 
-from simulator.moved import forward
-
-forward(__name__, "simulator.former.latency")
-
 Position = list[int | None]
 """An index into the values of each axis; None on the axis that varies."""
 

@@ -5,13 +5,10 @@ from collections.abc import Sequence
 from typing import cast
 
 from simulator.engine.words import N_
-from simulator.moved import forward
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.axes import with_cell
 from simulator.scenarios.experiments.results import Plan, PoolSize
 from simulator.scenarios.mistake import Phrase
-
-forward(__name__, "simulator.former.experiments")
 
 
 def main_group(document: ScenarioDocument) -> str | None:

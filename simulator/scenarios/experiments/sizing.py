@@ -9,12 +9,10 @@ on one side, at the latest after all seeds. Since it is looked at several times,
 
 from collections.abc import Mapping, Sequence
 
-from simulator.moved import forward
 from simulator.scenarios.experiments.axes import cells as cells_of
 from simulator.scenarios.experiments.cell import is_stable, unanswered_share
 from simulator.scenarios.experiments.prediction_interval import interval
 
-forward(__name__, "simulator.former.experiments")
 
 LOOK = 5
 PILOT = -1

@@ -2,10 +2,7 @@
 
 from collections.abc import Mapping
 
-from simulator.moved import forward
 from simulator.scenarios.document import ScenarioDocument
-
-forward(__name__, "simulator.former.checks")
 
 
 def has_invariants(document: ScenarioDocument) -> bool:

@@ -4,10 +4,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from simulator.engine.action import Action
-from simulator.moved import forward
 from simulator.scenarios.role_targets import covers
-
-forward(__name__, "simulator.former.questions")
 
 RESTARTS = ("restart", "restart_wiped")
 ON_INSTANCES = ("crash", "pause", "slower", "isolate", *RESTARTS)

@@ -4,15 +4,12 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from simulator.engine.action import Action
-from simulator.moved import forward
 from simulator.scenarios.questions import edits
 from simulator.scenarios.questions.lower_bounds import at_lower_bounds
 from simulator.scenarios.questions.trials import Trial
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.diagram import ServicePart
 from simulator.systems.architecture.options.unknown_limits import Limit
-
-forward(__name__, "simulator.former.questions")
 
 AS_DRAWN, WORSE, BETTER = range(3)
 

@@ -5,7 +5,6 @@ from dataclasses import replace
 from typing import NamedTuple, TypedDict
 
 from simulator.engine.words import N_
-from simulator.moved import forward
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.questions import edits, guesses, margins, mitigations, what_if
@@ -18,8 +17,6 @@ from simulator.scenarios.questions.sizing import has_limited_connections, size, 
 from simulator.scenarios.questions.trials import Lab, Trial, get_diagram, situation
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.unknown_limits import Limit, unknown_limits
-
-forward(__name__, "simulator.former.questions")
 
 RECOVERY = "recovery"
 LIFTED, SLOWER, FASTER, UNTHROTTLED = range(3, 7)

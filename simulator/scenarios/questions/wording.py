@@ -5,10 +5,7 @@ from collections.abc import Sequence
 from simulator.engine import round_numbers
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
-from simulator.moved import forward
 from simulator.scenarios.mistake import Phrase
-
-forward(__name__, "simulator.former.questions")
 
 ROUND_STEPS = (1, 2, 5, 10)
 

@@ -17,7 +17,3 @@ resampling.py derives other traffic from a recording, such as its peak hour or a
 scenario again on variations within the fit's uncertainty (variation.py), unless the unchanged replay (logged_setup.py) misses the log
 (baseline.py).
 """
-
-from simulator.moved import forward
-
-forward(__name__, "simulator.importers.logs")  # released versions had `read` and `preview` here

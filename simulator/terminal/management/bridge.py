@@ -5,24 +5,10 @@ from importlib import import_module
 import django
 from django.core.management.base import BaseCommand, CommandError
 
-from simulator.moved import forward
-
-FORMER_NAMES = {
-    "simulate": (
-        "simulator.inputs.scenario_files",
-        "simulator.inputs.simulation_inputs",
-        "simulator.terminal.errors",
-        "simulator.terminal.simulation_text",
-    ),
-    "judge": ("simulator.terminal.judge_text",),
-}
-"""The modules that now have the other names of a released command's module."""
-
 
 def django_command(module: str) -> type[BaseCommand]:
     """The class for the management command in `module`. It behaves like the plain command, but raises Django's CommandError."""
     name = module.rpartition(".")[2]
     plain = import_module(f"simulator.terminal.commands.{name}")
-    forward(module, plain.__name__, *FORMER_NAMES.get(name, ()))
     fields = {"__module__": module, "error_class": CommandError, "version": django.__version__, "requires_system_checks": ()}
     return type("Command", (plain.Command, BaseCommand), fields)

@@ -5,11 +5,8 @@ from drf_spectacular.utils import PolymorphicProxySerializer
 from rest_framework import serializers as s
 
 from simulator.answers.experiments.data import result_types as results
-from simulator.moved import forward
 from simulator.web.api import shapes
 from simulator.web.api.typed_shapes import shape_of
-
-forward(__name__, "simulator.former.web")
 
 
 def either(name: str, of_latencies: type[s.Serializer], of_metrics: type[s.Serializer], **more: bool) -> s.Serializer:

@@ -5,11 +5,9 @@ FACTS: {"lead" ("4 × 8 cells, 10 seeds each"), "axes": [{"title", "values": "a,
 
 from django.utils.formats import number_format
 
-from simulator.moved import forward
 from simulator.reports.language import gettext as _
 from simulator.answers.experiment_report.labels import amount, unit_of
 
-forward(__name__, "simulator.former.web")
 
 UNFINISHED = ("queued", "running")
 SHORT = 6

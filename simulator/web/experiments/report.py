@@ -1,14 +1,11 @@
 """The HTML report of a stored experiment."""
 
 from simulator.answers.experiment_report.report import render, request_body
-from simulator.moved import forward
 from simulator.runs.access import Who
 from simulator.runs.experiments.presentation import experiment_json
 from simulator.runs.models import Experiment
 from simulator.runs.privacy.redaction import redact
 from simulator.web import shown
-
-forward(__name__, "simulator.answers.experiment_report.report", "simulator.former.web")
 
 
 def html(row: Experiment, who: Who) -> str:

@@ -3,14 +3,12 @@
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
-from simulator.moved import forward
 from simulator.answers.experiments.data import LATENCIES, result_types as results
 from simulator.web.api import shapes
 from simulator.web.api.schema import REPORT
 from simulator.web.experiments.metric_serializers import Estimate, MetricCell, MetricPoint, MetricShape, WholeMetricCell, either, typed
 from simulator.web.recordings.proxy_serializers import AdviceFields
 
-forward(__name__, "simulator.former.web")
 
 PoolShape, PointShape, LoadShape, SizeShape = map(typed, (results.PoolSize, results.LatencyPoint, results.LoadLimit, results.Size))
 

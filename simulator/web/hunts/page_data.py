@@ -4,10 +4,6 @@ FACTS: {"share" (0..1 done), "tone": "ok" | "failed" | "unknown" | "", "bug": se
  "faults": [title, ...], "last_seed", "earliest": the FINDINGs of the earliest violations, and of the earliest of each invariant}
 """
 
-from simulator.moved import forward
-
-forward(__name__, "simulator.former.web")
-
 TONES = {"violation": "failed", "undecided": "unknown", "ok": "ok"}
 
 

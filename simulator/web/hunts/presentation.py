@@ -6,13 +6,11 @@ and "run" and "worst_run" as addresses of the stage at the moment when the promi
 
 from django.urls import reverse
 
-from simulator.moved import forward
 from simulator.runs.hunts.creation import hunt_json
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.models import Hunt
 from simulator.web import shown
 
-forward(__name__, "simulator.former.web")
 
 S = 1_000_000_000
 

@@ -1,6 +1,5 @@
 """Which lanes a new Comparison is offered with."""
 
-from simulator.moved import forward
 from simulator.runs.access import Who, can_see
 from simulator.runs.challenges.secret import hides_bug
 from simulator.runs.models import Run
@@ -9,8 +8,6 @@ from simulator.runs.program_runs.storage import is_recorded
 from simulator.runs.shelf import parsed
 from simulator.stage.data import JsonObject
 from simulator.stage.proposed_lanes import trial_lanes
-
-forward(__name__, "simulator.stage.proposed_lanes")
 
 
 def proposed(document: JsonObject, system: JsonObject) -> list[JsonObject]:

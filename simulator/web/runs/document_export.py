@@ -3,12 +3,9 @@
 from collections.abc import Iterator
 
 from simulator.exports.run_document import document_text
-from simulator.moved import forward
 from simulator.runs.access import Who
 from simulator.runs.models import Run
 from simulator.runs.runs.exports import document_parts
-
-forward(__name__, "simulator.exports.run_document")
 
 
 def pieces(run: Run, who: Who) -> Iterator[str]:

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 
 from django.urls import reverse
 
-from simulator.moved import forward
 from simulator.rendering.words import in_language
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Run
@@ -13,8 +12,6 @@ from simulator.stage.json_types import PageData
 from simulator.stage.page_data import read_only_data
 from simulator.web import shown
 from simulator.web.system_modules import system_module
-
-forward(__name__, "simulator.former.web")
 
 ANONYMOUS = Who()
 """A viewer without an account, a session or the right to create objects."""

@@ -6,7 +6,6 @@ from django.utils.translation import gettext_noop as N_
 
 from simulator.browser_engine import interactive_file
 from simulator.browser_engine.runtime import bundle
-from simulator.moved import forward
 from simulator.runs import Mistake
 from simulator.runs.challenges.guarded import explanations
 from simulator.runs.histories.verdicts import verdicts
@@ -19,8 +18,6 @@ from simulator.stage.data import JsonObject
 from simulator.stage.html_file import MAX_BLOCKS, Analyses
 from simulator.stage.page_data import beat_times_ns
 from simulator.web.sharing import display
-
-forward(__name__, plain.__name__)
 
 
 def page(subject: Run | Comparison, original: str = "") -> str:

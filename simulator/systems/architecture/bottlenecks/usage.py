@@ -11,15 +11,12 @@ import numpy as np
 from numpy.typing import ArrayLike
 
 from simulator.engine.clock import NEVER, S
-from simulator.moved import forward
 from simulator.parts.indices import as_indices
 from simulator.parts.jit.tables import Bools, Floats, Ints
 from simulator.systems.architecture.kernel.enums import NodeState, Phase
 from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.options.diagram import Drawn
 from simulator.systems.architecture.results.backlog import Backlog
-
-forward(__name__, "simulator.former.architecture")
 
 COUNTS = (
     "responses",

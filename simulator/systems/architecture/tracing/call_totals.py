@@ -4,12 +4,9 @@ from typing import NamedTuple
 
 import numpy as np
 
-from simulator.moved import forward
 from simulator.parts.jit.tables import Floats, Ints
 from simulator.systems.architecture.kernel.enums import Outcome
 from simulator.systems.architecture.kernel.layout import ExtractColumn, State
-
-forward(__name__, "simulator.former.architecture")
 
 _OK = Outcome.OK.value
 _OF_LINKS = ("logged", "rejected", "in_time", "attack", "attack_retries")

@@ -17,7 +17,6 @@ import numpy as np
 from numpy.typing import NDArray
 
 from simulator.engine.clock import MS, S
-from simulator.moved import forward
 from simulator.parts.jit.tables import Bools, Floats, Ints
 from simulator.systems.architecture.bottlenecks.usage import (
     billed,
@@ -35,8 +34,6 @@ from simulator.systems.architecture.tracing.pool_figures import PoolFigures
 from simulator.systems.architecture.tracing.sample_buffer import Samples
 from simulator.systems.architecture.tracing.sample_columns import flattened
 from simulator.systems.architecture.tracing.sliding_window import SlidingWindow, window_for
-
-forward(__name__, "simulator.former.architecture")
 
 Columns = dict[str, NDArray[np.number]]
 Values = dict[str, Floats | Ints | Bools]

@@ -6,7 +6,6 @@ from itertools import accumulate
 import numpy as np
 
 from simulator.engine.chance import key
-from simulator.moved import forward
 from simulator.parts.jit.tables import Ints, Table
 from simulator.systems.architecture.kernel.enums import Opcode, ThreadUse
 from simulator.systems.architecture.kernel.records import Op, RequestType
@@ -14,8 +13,6 @@ from simulator.systems.architecture.options.diagram import Ask, Drawn
 from simulator.systems.architecture.options.empirical import numbers
 from simulator.systems.architecture.options.steps import Call, Step
 from simulator.systems.architecture.translation.assembler import Assembler, add_samples
-
-forward(__name__, "simulator.systems.architecture.translation.assembler", "simulator.systems.architecture.translation.steps")
 
 BACKGROUND = "(async call)"
 """The internal endpoint whose tasks make a component's asynchronous calls."""
