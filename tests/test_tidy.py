@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from simulator.scenarios.conformance.syntax import walk
+from simulator.conformance.syntax import walk
 from tests.tools.lint_js import checked_files
 from tests.tools.lock import declared
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from simulator.scenarios.conformance.purity import impurities
+from simulator.conformance.purity import impurities
 from tests.tools.circles import circle
 from tests.tools.modules_js import breaches
 

@@ -2,10 +2,10 @@
 
 import pytest
 
-from simulator.answers.stress.subjects import describe_stress, list_next_tasks, perform_task, plan_stress
-from simulator.reports.stress.measures import FAILED_OR_LATE
 from simulator.scenarios.document import parse
-from simulator.scenarios.stress.tasks import SETUP
+from simulator.studies.stress.study import describe_stress, list_next_tasks, perform_task, plan_stress
+from simulator.studies.stress.tasks import SETUP
+from simulator.studies.stress.verdict.measures import FAILED_OR_LATE
 from tests.tools import doc_tables
 from tests.tools.which_strategy import (
     DIGITS,

@@ -3,14 +3,11 @@
 from collections.abc import Generator
 from dataclasses import replace
 
-from simulator.answers.causes import IN_CHALLENGE, NOT_ENDED, search_causes, title_lanes
 from simulator.browser_engine.budget import max_events
 from simulator.browser_engine.calls import Call
 from simulator.browser_engine.computation import LinkedRun
 from simulator.browser_engine.links import link_to
 from simulator.browser_engine.run_routes import RunOrComparison, shown
-from simulator.reports.alternatives import list_lanes
-from simulator.reports.causes import Causes, find_worst_lane
 from simulator.reports.result import Result
 from simulator.routes.results import ChosenAlternative
 from simulator.scenarios.mistake import Mistake
@@ -18,6 +15,9 @@ from simulator.scenarios.program_replay import refuse_program
 from simulator.stage.data import JsonObject
 from simulator.stage.run_json import summary
 from simulator.stage.run_reports import result_of
+from simulator.studies.causes.plan import list_lanes
+from simulator.studies.causes.tasks import IN_CHALLENGE, NOT_ENDED, search_causes, title_lanes
+from simulator.studies.causes.verdict import Causes, find_worst_lane
 
 
 def causes(call: Call) -> JsonObject | Generator[None, None, JsonObject]:

@@ -20,7 +20,7 @@ from simulator.stage.data import JsonObject, RunData
 from simulator.stage.summary import has_history, partial_summary, stage_summary
 
 if TYPE_CHECKING:
-    from simulator.reports.causes import Causes
+    from simulator.studies.causes.verdict import Causes
 
 STEP_S = 0.02
 """A step ends with the first sample after this time."""

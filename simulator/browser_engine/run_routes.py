@@ -1,7 +1,7 @@
 """Creates and shows runs, branches and comparisons. Creating one only makes its link; it is computed when a page watches it."""
 
-from simulator.answers.advice.changes import comparison_changes
-from simulator.answers.advice.warnings import scenario_notes
+from simulator.advice.changes import comparison_changes
+from simulator.advice.warnings import scenario_notes
 from simulator.browser_engine.calls import Call
 from simulator.browser_engine.laboratory import Laboratory, refuse_proxy
 from simulator.browser_engine.links import MAX_ACTIONS, Link, builtin, decoded, link_to, parsed

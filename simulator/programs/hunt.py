@@ -7,6 +7,7 @@ from typing import Protocol
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES
 from simulator.maelstrom.results import PROGRESS, WORKLOAD
 from simulator.programs.runner import Trial
+from simulator.programs.search.coverage_report import HuntCoverage
 from simulator.programs.search.seeds import SeedResult, run_seed
 from simulator.programs.search.shrinking import DEPEND_ON_LENGTH as DEPEND_ON_LENGTH
 from simulator.programs.search.shrinking import STEPS_PER_S as STEPS_PER_S
@@ -14,8 +15,7 @@ from simulator.programs.search.shrinking import shrink
 from simulator.programs.search.space import Space
 from simulator.python_api.hunt_search import Tally
 from simulator.python_api.pool import Pool
-from simulator.reports.program_hunt import HuntCoverage
-from simulator.scenarios.hunts import search
+from simulator.studies.hunt import search
 
 KEY = "maelstrom_program"
 """The key for a system that starts a program. A scenario cannot use it."""
@@ -30,7 +30,7 @@ class StepProgress(Protocol):
 
 @dataclass(frozen=True)
 class Found:
-    """`tally` is as in scenarios/hunts. If a seed failed, it had `actions` in `time_limit_s`, and `minimal` is the shrunk test."""
+    """`tally` is as in studies/hunt. If a seed failed, it had `actions` in `time_limit_s`, and `minimal` is the shrunk test."""
 
     tally: Tally
     actions: int

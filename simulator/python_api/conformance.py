@@ -2,12 +2,12 @@
 
 from collections.abc import Callable
 
+from simulator import conformance
+from simulator.conformance import Report
+from simulator.conformance.folder import check_folder
 from simulator.custom_systems import folder
-from simulator.custom_systems.checking import check_folder
 from simulator.python_api.errors import user_errors
 from simulator.python_api.scenarios import load_scenario
-from simulator.scenarios import conformance
-from simulator.scenarios.conformance import Report
 
 
 def check_system(system: str | Callable[..., object], *, seeds: int | None = None) -> Report:

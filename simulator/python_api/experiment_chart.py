@@ -5,14 +5,14 @@ from collections.abc import Sequence
 from html import escape
 from typing import NamedTuple, NotRequired, TypedDict, cast
 
-from simulator.answers.experiment_report.plots import HIGH, LEFT, MARKS, WIDE, Scale, colours_of, plot_elements
-from simulator.answers.experiment_report.report import x_axis
 from simulator.python_api.experiment_summary import Summary, place
 from simulator.python_api.experiment_tables import Quantity, sized_title
 from simulator.python_api.tables import Table, printable
 from simulator.rendering.series_colours import printed_colours, strategy_at
 from simulator.reports import units
-from simulator.scenarios.experiments.readings import (
+from simulator.studies.experiment.exports.page.plots import HIGH, LEFT, MARKS, WIDE, Scale, colours_of, plot_elements
+from simulator.studies.experiment.exports.page.report import x_axis
+from simulator.studies.experiment.verdict.readings import (
     sizes_in,
 )
 

@@ -10,8 +10,6 @@ from html import escape
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from simulator.answers.experiments import tables
-from simulator.answers.experiments.results import grid_of
 from simulator.python_api import display, experiment_tables
 from simulator.python_api.arguments import as_int, file_name
 from simulator.python_api.errors import DistvizError, user_errors
@@ -20,9 +18,11 @@ from simulator.python_api.experiment_summary import summarise
 from simulator.python_api.runs import Run, simulate
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.tables import Table
-from simulator.reports.experiment import experiment_report
 from simulator.reports.model import Report
-from simulator.scenarios.experiments.plan import cell_document
+from simulator.studies.experiment.exports import tables
+from simulator.studies.experiment.exports.presentation import grid_of
+from simulator.studies.experiment.plan import cell_document
+from simulator.studies.experiment.verdict.report import experiment_report
 
 if TYPE_CHECKING:
     from simulator.python_api.experiment_chart import Drawing
@@ -112,7 +112,7 @@ class Experiment:
 
     def html(self) -> str:
         """The report as one HTML page that works offline."""
-        from simulator.answers.experiment_report import report
+        from simulator.studies.experiment.exports.page import report
 
         system = self.scenario.document.facts
         limits = {"modelled": system.modelled, "left_out": system.left_out}

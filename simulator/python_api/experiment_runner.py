@@ -11,17 +11,17 @@ from uuid import UUID, uuid4
 
 from pydantic import JsonValue
 
-from simulator.answers.experiments.data import Record
-from simulator.answers.experiments.slots import SlotResults, apply_pilots, planned_warm_up_ns, probes
 from simulator.engine.runtime import compiled
 from simulator.python_api.pool import Pool, Progress
 from simulator.python_api.shared_work import SharedWork
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.experiments import sizing
-from simulator.scenarios.experiments.plan import cell_document, cells, needs_pilot
-from simulator.scenarios.experiments.results import CellFacts, Plan
 from simulator.scenarios.kernels import compile_on_demand
 from simulator.scenarios.recordings.recording import Recording
+from simulator.studies.experiment import sizing
+from simulator.studies.experiment.data import Record
+from simulator.studies.experiment.plan import cell_document, cells, needs_pilot
+from simulator.studies.experiment.results import CellFacts, Plan
+from simulator.studies.experiment.tasks import SlotResults, apply_pilots, planned_warm_up_ns, probes
 
 TASK_S = 0.1
 """The CPU time of one task: far above the cost of sending it, and short enough that the cores finish together."""

@@ -4,17 +4,17 @@ import json
 from collections.abc import Mapping
 from typing import NotRequired, TypedDict, cast
 
-from simulator.answers.advice.warnings import grid_warnings
-from simulator.answers.experiments import results
 from simulator.python_api.experiment_runner import LocalExperiment
 from simulator.python_api.notebook_systems import engine_version
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.experiments.preparation import requested_fields
-from simulator.scenarios.experiments.results import AxisValue as AxisValue
-from simulator.scenarios.experiments.results import ExperimentAnswer, Metric, SizingTarget
-from simulator.scenarios.experiments.results import LabelledAxis as LabelledAxis
-from simulator.scenarios.experiments.results import Probe as Probe  # a released name
 from simulator.scenarios.recordings.recording import Recording
+from simulator.studies.experiment.exports import presentation as results
+from simulator.studies.experiment.exports.warnings import grid_warnings
+from simulator.studies.experiment.preparation import requested_fields
+from simulator.studies.experiment.results import AxisValue as AxisValue
+from simulator.studies.experiment.results import ExperimentAnswer, Metric, SizingTarget
+from simulator.studies.experiment.results import LabelledAxis as LabelledAxis
+from simulator.studies.experiment.results import Probe as Probe  # a released name
 
 
 class Summary(TypedDict):

@@ -5,13 +5,16 @@ from dataclasses import dataclass
 from statistics import fmean
 from typing import cast
 
-from simulator.answers.experiment_report.labels import shown_in
 from simulator.python_api.experiment_summary import Summary
 from simulator.python_api.tables import Table
 from simulator.reports import model
-from simulator.reports.experiment_standings import FAILED_OR_LATE
-from simulator.reports.experiment_tables import BRIEF, FURTHER_ESTIMATES, MAIN_ESTIMATES, brief
-from simulator.scenarios.experiments.readings import (
+from simulator.studies.experiment.exports.page.labels import shown_in
+from simulator.studies.experiment.results import (
+    LatencyPoint,
+    MetricPoint,
+    Position,
+)
+from simulator.studies.experiment.verdict.readings import (
     compared_in,
     differences_in,
     loads_in,
@@ -19,11 +22,8 @@ from simulator.scenarios.experiments.readings import (
     points_in,
     sizes_in,
 )
-from simulator.scenarios.experiments.results import (
-    LatencyPoint,
-    MetricPoint,
-    Position,
-)
+from simulator.studies.experiment.verdict.standings import FAILED_OR_LATE
+from simulator.studies.experiment.verdict.tables import BRIEF, FURTHER_ESTIMATES, MAIN_ESTIMATES, brief
 
 Row = dict[str, object]
 DIFFERENCE_COLUMNS = ("a", "b", "metric", "difference", "half", "seeds", "p", "significant", "a_mean", "b_mean")

@@ -7,7 +7,6 @@ from contextlib import contextmanager
 from dataclasses import replace
 from typing import TypeAlias, cast
 
-from simulator.answers.experiments.kinds import kind_of
 from simulator.python_api.arguments import ActionLike, Options, as_json, check_progress, check_token
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.experiment_axes import expanded_axis
@@ -17,12 +16,13 @@ from simulator.python_api.pool import Progress
 from simulator.python_api.scenarios import Scenario, Source, load_scenario, variable
 from simulator.python_api.tables import flattened
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.experiments import plan as planning
-from simulator.scenarios.experiments.axes import options as axis_options
-from simulator.scenarios.experiments.preparation import prepare_plan
-from simulator.scenarios.experiments.results import Axis, AxisOption
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.spelling import did_you_mean
+from simulator.studies.experiment import plan as planning
+from simulator.studies.experiment.axes import options as axis_options
+from simulator.studies.experiment.kinds import kind_of
+from simulator.studies.experiment.preparation import prepare_plan
+from simulator.studies.experiment.results import Axis, AxisOption
 
 __all__ = ["Experiment", "experiment"]
 

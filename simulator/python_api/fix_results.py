@@ -6,7 +6,6 @@ from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 
-from simulator.answers.fix import exports
 from simulator.inputs.simulation_inputs import Inputs
 from simulator.python_api import display
 from simulator.python_api.arguments import require_choice, require_type
@@ -16,8 +15,9 @@ from simulator.python_api.readers import ProxyConfig
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.stress_results import tabulate_numbers, tabulate_texts
 from simulator.python_api.tables import Table
-from simulator.reports.fix.model import Change, Fix
 from simulator.scenarios.document import parse
+from simulator.studies.fix.exports import page as exports
+from simulator.studies.fix.verdict.model import Change, Fix
 
 STOPPED = "The search was stopped, so no fix is confirmed."
 FRAME_PX, FIX_PX = 480, 420
@@ -92,7 +92,7 @@ class FixSearch:
 
         proxy_config: the file that the scenario was made from, if it was not loaded with it.
         """
-        from simulator.answers.fix import patch
+        from simulator.studies.fix.exports import patch
 
         require_type("proxy_config", proxy_config, ProxyConfig | None, "the result of read_proxy_config()")
         if not self.is_confirmed:

@@ -7,17 +7,17 @@ from typing import NamedTuple
 
 from pydantic import JsonValue
 
-from simulator.answers.fix import steps
-from simulator.answers.fix.subjects import Inputs
 from simulator.engine.runtime import compiled
 from simulator.python_api.pool import Pool, Progress
 from simulator.python_api.shared_work import SharedWork
-from simulator.reports.fix.model import FixResult
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.fix.evidence import Losses
-from simulator.scenarios.fix.tasks import Plan, Setup, Task, get_setup
 from simulator.scenarios.kernels import compile_on_demand
-from simulator.scenarios.stress.tasks import TaskResult
+from simulator.studies.fix import study as steps
+from simulator.studies.fix.search.evidence import Losses
+from simulator.studies.fix.subjects import Inputs
+from simulator.studies.fix.tasks import Plan, Setup, Task, get_setup
+from simulator.studies.fix.verdict.model import FixResult
+from simulator.studies.stress.tasks import TaskResult
 
 PROGRESS_STEPS = 1000
 

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 
-from simulator.answers.fix import steps
 from simulator.python_api.arguments import ActionLike, Options, check_progress, check_token
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.fix_results import FixSearch
@@ -11,8 +10,9 @@ from simulator.python_api.fix_runner import Watchers, search_locally
 from simulator.python_api.pool import Progress
 from simulator.python_api.scenarios import Scenario, Source, load_scenario, variable
 from simulator.python_api.suite_requests import add_params, build_request, find_recordings, list_items
-from simulator.reports.fix.model import FixResult
 from simulator.scenarios.document import parse
+from simulator.studies.fix import study as steps
+from simulator.studies.fix.verdict.model import FixResult
 
 
 def fix(

@@ -8,11 +8,11 @@ from time import process_time
 from simulator.python_api.parallel_shrinking import Reproduced, Schedule, finish
 from simulator.python_api.pool import Pool, Progress
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.hunts import minimization, search
-from simulator.scenarios.hunts.results import HuntJson
-from simulator.scenarios.hunts.results import Shrinking as Shrinking
-from simulator.scenarios.hunts.results import Tally as Tally
-from simulator.scenarios.hunts.seed_note import note_seed
+from simulator.studies.hunt import minimization, search
+from simulator.studies.hunt.results import HuntJson
+from simulator.studies.hunt.results import Shrinking as Shrinking
+from simulator.studies.hunt.results import Tally as Tally
+from simulator.studies.hunt.seed_note import note_seed
 
 MANY_SEEDS = 100
 CHUNK_S = 0.1

@@ -16,13 +16,13 @@ from simulator.python_api.pool import Progress
 from simulator.python_api.runs import Run, Violation, simulate
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
 from simulator.python_api.tables import Table
-from simulator.reports.hunt import Search, hunt_report
 from simulator.reports.model import Severity
-from simulator.scenarios.hunts import minimization, search
-from simulator.scenarios.hunts.rejection import check_model
-from simulator.scenarios.hunts.results import HuntJson, Shrinking, Tally
-from simulator.scenarios.hunts.unchecked import unchecked_seeds
 from simulator.scenarios.kernels import compile_on_demand
+from simulator.studies.hunt import minimization, search
+from simulator.studies.hunt.rejection import check_model
+from simulator.studies.hunt.results import HuntJson, Shrinking, Tally
+from simulator.studies.hunt.unchecked import unchecked_seeds
+from simulator.studies.hunt.verdict import Search, hunt_report
 
 __all__ = ["Hunt", "hunt", "search_seeds"]
 

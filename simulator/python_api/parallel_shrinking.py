@@ -1,4 +1,4 @@
-"""Shrinks a fault schedule on several cores, with exactly the result and the attempt count of scenarios/hunts/minimization.py.
+"""Shrinks a fault schedule on several cores, with exactly the result and the attempt count of studies/hunt/minimization.py.
 
 Delta debugging is sequential, but most of its attempts do not reproduce the violation. Idle workers therefore run the attempts that
 would follow if the running ones do not. An outcome is used only when the sequential algorithm asks for that very schedule.
@@ -9,9 +9,10 @@ from copy import copy
 from typing import TypeVar, cast
 
 from simulator.python_api.forked_workers import ForkedWorkers
-from simulator.scenarios.hunts import minimization
-from simulator.scenarios.hunts.results import Reproduction, ShrinkingProgress, Step
-from simulator.scenarios.hunts.results import Shrinking as Shrinking
+from simulator.scenarios.summary import Step
+from simulator.studies.hunt import minimization
+from simulator.studies.hunt.results import Reproduction, ShrinkingProgress
+from simulator.studies.hunt.results import Shrinking as Shrinking
 
 Resumable = TypeVar("Resumable", bound=ShrinkingProgress)
 Schedule = list[Step]

@@ -9,10 +9,7 @@ from typing import NamedTuple
 
 from pydantic import TypeAdapter
 
-from simulator.answers.advice.imported import calibration_of
-from simulator.answers.what_if.doubts import UNCERTAIN
-from simulator.answers.what_if.question_json import QuestionJson, list_rows
-from simulator.answers.what_if.question_tables import tabulate_maps
+from simulator.advice.imported import calibration_of
 from simulator.exports.tables import as_csv
 from simulator.python_api import display
 from simulator.python_api.outcome import Outcome
@@ -20,7 +17,10 @@ from simulator.python_api.scenarios import Scenario
 from simulator.python_api.tables import Table
 from simulator.reports.model import Report, Severity
 from simulator.scenarios.document import bare, parse
-from simulator.scenarios.questions.answers import Change
+from simulator.studies.question.answers import Change
+from simulator.studies.question.exports.question_json import QuestionJson, list_rows
+from simulator.studies.question.exports.question_tables import tabulate_maps
+from simulator.studies.question.verdict.doubts import UNCERTAIN
 
 EDITED = "The diagram has been edited since it was calibrated."
 

@@ -5,17 +5,17 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
-from simulator.answers.stress.subjects import Inputs
-from simulator.answers.what_if.stages import restore_result, run_stages, store_result
 from simulator.engine.runtime import compiled
 from simulator.python_api.pool import Pool, Progress
 from simulator.python_api.shared_work import SharedWork
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.kernels import compile_on_demand
-from simulator.scenarios.questions import plan
-from simulator.scenarios.questions.plan import Question, Task
-from simulator.scenarios.questions.recovery_setup import Setup
-from simulator.scenarios.questions.trials import Lab
+from simulator.studies.question import plan
+from simulator.studies.question.plan import Question, Task
+from simulator.studies.question.recovery_setup import Setup
+from simulator.studies.question.study import restore_result, run_stages, store_result
+from simulator.studies.question.trials import Lab
+from simulator.studies.stress.study import Inputs
 
 
 class _Work(NamedTuple):

@@ -3,8 +3,6 @@
 from collections.abc import Iterable
 from dataclasses import replace
 
-from simulator.answers.what_if.offered import choose_question, list_offers
-from simulator.answers.what_if.question_json import describe_question
 from simulator.python_api.arguments import ActionLike, Options, check_progress, check_token, require_type
 from simulator.python_api.errors import user_errors
 from simulator.python_api.pool import Progress
@@ -14,6 +12,8 @@ from simulator.python_api.scenarios import Scenario, Source, load_scenario
 from simulator.python_api.suite_requests import find_recordings
 from simulator.python_api.tables import Table
 from simulator.scenarios.document import parse
+from simulator.studies.question.exports.question_json import describe_question
+from simulator.studies.question.offered import choose_question, list_offers
 
 
 def list_questions(scenario: Source) -> Table:

@@ -10,7 +10,6 @@ from functools import partial
 from typing import NamedTuple, NotRequired, TypedDict, cast
 from uuid import UUID, uuid4
 
-from simulator.answers.experiments.tables import CELL_FIELDS
 from simulator.engine import ENGINE_VERSION
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.experiment_runner import LocalCell, LocalExperiment
@@ -19,9 +18,10 @@ from simulator.python_api.pool import Progress
 from simulator.python_api.remote_client import CONNECT_S, Client, ServerError
 from simulator.python_api.remote_recordings import upload_recordings
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.experiments.preparation import requested_fields
-from simulator.scenarios.hunts.results import Shrinking, Tally
 from simulator.scenarios.recordings.recording import Recording
+from simulator.studies.experiment.exports.tables import CELL_FIELDS
+from simulator.studies.experiment.preparation import requested_fields
+from simulator.studies.hunt.results import Shrinking, Tally
 
 FIRST_POLL_S, LAST_POLL_S = 0.1, 1.0
 UNATTENDED_POLLS = 15

@@ -6,14 +6,14 @@ from urllib.parse import urlencode
 
 from pydantic import JsonValue, TypeAdapter
 
-from simulator.answers.fix.subjects import Inputs
 from simulator.python_api.fix_runner import PROGRESS_STEPS, Searched, Watchers
 from simulator.python_api.remote import Job, JobKind
 from simulator.python_api.remote_client import Client
 from simulator.python_api.remote_recordings import add_log_warnings
 from simulator.python_api.remote_suite import RemoteSuite
-from simulator.reports.fix.model import FORMAT, FixResult
 from simulator.scenarios.document import ScenarioDocument
+from simulator.studies.fix.subjects import Inputs
+from simulator.studies.fix.verdict.model import FORMAT, FixResult
 
 SEARCH = JobKind("search", "/api/fixes/", "experiment", ("total", "fix"))
 _RESULT = TypeAdapter(FixResult)

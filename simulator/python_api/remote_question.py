@@ -2,15 +2,15 @@
 
 from typing import cast
 
-from simulator.answers.stress.subjects import Inputs
-from simulator.answers.what_if.question_json import QuestionJson
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.pool import Progress
 from simulator.python_api.remote import JobKind, run_job
 from simulator.python_api.remote_client import Client
 from simulator.python_api.remote_recordings import upload_recordings
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.questions.plan import Question
+from simulator.studies.question.exports.question_json import QuestionJson
+from simulator.studies.question.plan import Question
+from simulator.studies.stress.study import Inputs
 
 FIELDS = tuple(QuestionJson.__annotations__)
 QUESTION = JobKind("question", "/api/questions/", "experiment", ("total", *FIELDS))

@@ -46,7 +46,7 @@ def upload_recordings(client: Client, document: ScenarioDocument, recordings: Ma
 
 def add_log_warnings(report: Report, recordings: Mapping[str, Recording]) -> Report:
     """A server's report with the warnings from reading the logs, which an upload does not carry."""
-    from simulator.answers.advice.simulation_advice import log_warnings
+    from simulator.advice.simulation_advice import log_warnings
 
     unquoted = (replace(recording, refused=[]) for recording in recordings.values())  # as in a local report
     read = (str(warning) for recording in unquoted for warning in log_warnings(recording))

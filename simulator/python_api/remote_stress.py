@@ -5,14 +5,14 @@ from dataclasses import replace
 
 from pydantic import TypeAdapter
 
-from simulator.answers.stress.subjects import Inputs
 from simulator.python_api.pool import Progress
 from simulator.python_api.remote import JobKind
 from simulator.python_api.remote_client import Client
 from simulator.python_api.remote_recordings import add_log_warnings
 from simulator.python_api.remote_suite import RemoteSuite
-from simulator.reports.stress.model import FORMAT, StressResult
 from simulator.scenarios.document import ScenarioDocument
+from simulator.studies.stress.study import Inputs
+from simulator.studies.stress.verdict.model import FORMAT, StressResult
 
 STRESS_TEST = JobKind("stress test", "/api/stress-tests/", "experiment", ("total", "stress"))
 

@@ -6,13 +6,13 @@ from typing import TypeVar
 
 from pydantic import TypeAdapter
 
-from simulator.answers.stress.subjects import Inputs
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.pool import Progress
 from simulator.python_api.remote import Job, JobKind, run_job
 from simulator.python_api.remote_client import Client, ServerError
 from simulator.python_api.remote_recordings import upload_recordings
 from simulator.scenarios.document import ScenarioDocument
+from simulator.studies.stress.study import Inputs
 
 ResultT = TypeVar("ResultT")
 

@@ -7,7 +7,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Self
 
-from simulator.answers.advice.simulation_advice import advice_for
+from simulator.advice.simulation_advice import advice_for
 from simulator.engine.measure import MeasureChange, compared
 from simulator.engine.metrics.timeline import Timeline
 from simulator.inputs.simulation_inputs import log_summary
@@ -26,8 +26,8 @@ from simulator.scenarios.kernels import compile_on_demand
 
 if TYPE_CHECKING:
     from simulator.python_api.pool import Progress
-    from simulator.reports.causes import Causes
     from simulator.scenarios import summary as summary_types
+    from simulator.studies.causes.verdict import Causes
 
 Row = dict[str, object]
 SUMMARY_TABLES = {
@@ -111,8 +111,8 @@ class Run(Outcome):
     @cached_property
     def causes(self) -> "Causes":
         """The faults and mechanisms that caused the run's problem. The first use simulates the alternatives."""
-        from simulator.answers.causes import find_causes
-        from simulator.reports.causes import has_problem
+        from simulator.studies.causes.tasks import find_causes
+        from simulator.studies.causes.verdict import has_problem
 
         facts = self.scenario.document.facts
         if facts.kernel == "actors" and facts.check_nodes and not facts.compiled and has_problem(self.result):

@@ -5,13 +5,13 @@ import os
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 
-from simulator.answers.stress import exports
 from simulator.python_api import display
 from simulator.python_api.arguments import require_choice
 from simulator.python_api.outcome import Outcome
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.tables import Table
-from simulator.reports.stress.model import StressCell, StressResult, StressRow, StressTest
+from simulator.studies.stress.exports import files as exports
+from simulator.studies.stress.verdict.model import StressCell, StressResult, StressRow, StressTest
 
 MARKS = {"pass": "✓", "near": "!", "fail": "✗"}
 FRAME_PX, ROW_PX = 330, 58

@@ -3,13 +3,13 @@
 from pathlib import Path
 from typing import NamedTuple
 
-from simulator.answers.stress.subjects import Inputs, list_next_tasks, perform_task
 from simulator.engine.runtime import compiled
 from simulator.python_api.pool import Pool, Progress
 from simulator.python_api.shared_work import SharedWork
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.kernels import compile_on_demand
-from simulator.scenarios.stress.tasks import SETUP, Plan, Results, Task, TaskResult
+from simulator.studies.stress.study import Inputs, list_next_tasks, perform_task
+from simulator.studies.stress.tasks import SETUP, Plan, Results, Task, TaskResult
 
 
 class _Work(NamedTuple):

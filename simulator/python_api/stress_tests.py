@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
-from simulator.answers.stress.subjects import describe_stress, plan_stress
 from simulator.python_api.arguments import ActionLike, Options, check_progress, check_token
 from simulator.python_api.errors import user_errors
 from simulator.python_api.pool import Progress
@@ -12,6 +11,7 @@ from simulator.python_api.stress_results import Stress
 from simulator.python_api.stress_runner import run_stress
 from simulator.python_api.suite_requests import add_params, build_request, find_recordings, list_items
 from simulator.scenarios.document import parse
+from simulator.studies.stress.study import describe_stress, plan_stress
 
 
 def stress(

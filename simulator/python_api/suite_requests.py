@@ -4,13 +4,13 @@ import json
 from collections.abc import Iterable, Mapping
 from typing import cast
 
-from simulator.answers.stress.subjects import Inputs, describe_stress, plan_stress
 from simulator.python_api.arguments import as_json, require_type
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.scenarios import Scenario
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.slo_text import parse_slo
-from simulator.scenarios.stress.request import read_request
+from simulator.studies.stress.request import read_request
+from simulator.studies.stress.study import Inputs, describe_stress, plan_stress
 
 Json = dict[str, object]
 Tests = Iterable[str | Mapping[str, object]]

@@ -1,4 +1,4 @@
-"""The reports of a test and of a hunt of a user's program."""
+"""The report of a test of a user's program."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
@@ -6,22 +6,19 @@ from typing import cast
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES
-from simulator.maelstrom.config import Config
 from simulator.maelstrom.problems import STDERR
 from simulator.maelstrom.result_types import CheckRow, Output
 from simulator.maelstrom.result_types import Operations as Operations  # a release offered it here
-from simulator.maelstrom.results import OUTCOMES, PROGRESS, PROTOCOL, WORKLOAD, fault_of
+from simulator.maelstrom.results import OUTCOMES, PROGRESS, PROTOCOL, WORKLOAD
 from simulator.maelstrom.workloads.counterexamples import Sentence, nested_sentence
 from simulator.reports import assumptions
 from simulator.reports.columns import FAILED, SUCCEEDED, UNKNOWN_OUTCOME, cell, column, value_at
 from simulator.reports.history import SEVERITIES
-from simulator.reports.hunt import SEEDS, Step, Tally, action_words, rate_sentence, timed
 from simulator.reports.model import Report, ReportFinding, Row, Severity, Table, worst_first
 from simulator.reports.program_faults import active_faults, exercised_faults
-from simulator.reports.program_hunt import options_of
 from simulator.reports.result import Result
 from simulator.reports.sentences import counted, joined
-from simulator.reports.units import number, time
+from simulator.reports.units import number
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase, restored
 
@@ -30,8 +27,6 @@ TITLES = {YES: N_("Passed: {title}"), NO: N_("Failed: {title}"), UNKNOWN: N_("Un
 OPERATIONS = (N_("{count} operation"), N_("{count} operations"))
 HIDDEN_RACES = N_("WebAssembly runs on one thread, so data races stay hidden: also test a native build (go build -race) in real time.")
 WRONG_REPLIES = N_("{claim}, but some replies are suspicious")
-MIN_SEEDS_FOR_BOUND = 10
-"""With a few seeds, Wilson's interval is narrower than the exact one."""
 FIGURES = (
     column("operations.ok_fraction", N_("Availability"), "share", 1),
     column("net.servers.msg_count", N_("Messages between nodes and services")),
@@ -73,7 +68,7 @@ def warnings_of(summary: Mapping[str, object]) -> list[Phrase]:
 def program_report(result: Result) -> Report:
     """The verdict on a test. It does not use the timeline, which the command that ran the test does not have."""
     summary, output, verdict = result.raw, _output(result.raw), verdict_of(result.raw)
-    faults, general = assumptions.faults_of(replace(result, timeline=None)), _random_faults(result.document, output)
+    faults, general = assumptions.faults_of(replace(result, timeline=None)), list_random_faults(result.document, output)
     return Report(
         "program",
         SEVERITIES[verdict],
@@ -88,75 +83,11 @@ def program_report(result: Result) -> Report:
     )
 
 
-def program_hunt_report(document: ScenarioDocument, tally: Tally, stop_at_first: bool = False, has_wrong_replies: bool = False) -> Report:
-    """The verdict on all seeds of a hunt. document: the test that was hunted."""
-    done, failed, undecided = tally["done"], tally["violations"], tally.get("unchecked", 0)
-    if failed:
-        verdict, claim = NO, Phrase(N_("the test failed in {count} of {seeds}"), count=number(failed), seeds=counted(done, SEEDS))
-    elif undecided < done:
-        verdict, claim = YES, Phrase(N_("no test failed in {seeds}"), seeds=counted(done - undecided, SEEDS))
-        claim = Phrase(WRONG_REPLIES, claim=claim) if has_wrong_replies else claim
-    else:
-        verdict, claim = UNKNOWN, Phrase(N_("nothing was decided in {seeds}"), seeds=counted(done, SEEDS))
-    template, general = N_("{seeds} had no verdict. A single test with these options says why."), _random_faults(document)
-    return Report(
-        "hunt",
-        SEVERITIES[verdict],
-        Phrase(HEADLINES[verdict], claim=claim),
-        rate_sentence(failed, done if failed else done - undecided, stop_at_first)
-        if failed or done - undecided >= MIN_SEEDS_FOR_BOUND
-        else "",
-        tuple(assumptions.all_assumptions(general, ())),
-        warnings=(Phrase(template, seeds=counted(undecided, SEEDS)),) if undecided else (),
-        outcome=verdict,
-    )
-
-
-def with_shrunk_test(hunt: Report, actions: int, time_limit_s: float, shrunk: ScenarioDocument, test: Report) -> Report:
-    """`hunt` with the report of its minimal failing test. actions, time_limit_s: those of the failing seed before it was shrunk."""
-    steps = [*map(fault_of, shrunk.deeds())]
-    sizes = [counted(count, (N_("{count} action"), N_("{count} actions"))) for count in (actions, len(steps))]
-    title = Phrase(
-        N_("Seed {seed} was shrunk from {before} in {long} of load to {after} in {short}")
-        if steps or _random_faults(shrunk)
-        else N_("Seed {seed} fails without any fault, in {short} of load"),
-        seed=shrunk.seed,
-        before=sizes[0],
-        long=time(time_limit_s * 1e9),
-        after=Phrase(N_("random faults")) if _random_faults(shrunk) else sizes[1],
-        short=time(shrunk.config["time_limit_s"] * 1e9),
-    )
-    lines = tuple(timed(step["at_ns"], _step_words(shrunk, step)) for step in steps)
-    config = cast(Config, shrunk.options)
-    template = N_("This seed has {rate} requests/s, concurrency {clients} and {latency_ms} ms of mean latency ({distribution}).")
-    options = Phrase(
-        template, distribution=config.network.distribution, **{name: number(value) for name, value in options_of(config).items()}
-    )
-    warm_up = Phrase(N_("The load follows a warm-up of {time}."), time=time(config.warm_up_s * 1e9)) if config.warm_up_s else ""
-    schedule = ReportFinding(
-        "schedule", Severity.VIOLATION, title, joined(options, warm_up), {"seed": shrunk.seed, "actions": len(steps)}, steps=lines
-    )
-    return replace(
-        hunt,
-        basis=joined(test.basis, hunt.basis),
-        findings=worst_first([*test.findings, schedule]),
-        tables=test.tables,
-        warnings=(*hunt.warnings, *test.warnings),
-    )
-
-
-def _step_words(document: ScenarioDocument, step: Step) -> str:
-    """A share or delay of 0 ends a fault."""
-    if all(step["params"].values()):
-        return action_words(document.facts, step)
-    return Phrase(N_("End of “{title}”"), title=action_words(document.facts, {**step, "params": {}}))
-
-
 def _output(summary: Mapping[str, object] | None) -> Output | None:
     return cast(Output | None, summary.get("output") if summary else None)
 
 
-def _random_faults(document: ScenarioDocument, output: Output | None = None) -> list[str]:
+def list_random_faults(document: ScenarioDocument, output: Output | None = None) -> list[str]:
     """The requested kinds, without those that never occurred according to `output`."""
     kinds = document.config["nemesis"]["faults"]
     if output and "exercised" in output:

@@ -7,13 +7,13 @@ from simulator.engine.action import Action
 from simulator.engine.words import N_
 from simulator.maelstrom.coverage import Exercised, can_take_effect
 from simulator.reports.assumptions import EVENTS, STATES, Fault, faults_of
-from simulator.reports.hunt import Step
 from simulator.reports.model import ReportFinding, Severity
 from simulator.reports.result import Result
 from simulator.reports.sentences import capitalised, joined, listed
 from simulator.reports.units import number, percent, time
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.summary import Step
 
 NEARBY_ACTIONS = 500
 """Pairing faults with their repairs takes quadratic time, so only this many on each side of an operation are read."""

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from typing import NotRequired, TypedDict
+
+from pydantic import JsonValue
 
 from simulator.engine.words import N_
 from simulator.reports.headline import headline
@@ -14,9 +16,6 @@ from simulator.reports.sentences import capitalised, joined, sentence
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase, restored
 
-if TYPE_CHECKING:  # in the browser, the experiments come with NumPy, which a protocol's run does not need
-    from simulator.scenarios.experiments.results import LogFacts
-
 NO_PREDICTION = N_("no prediction: the unchanged replay does not reproduce the log")
 _WRONG_LOAD = {
     "sampled": N_("no prediction: the log appears to be sampled"),
@@ -24,6 +23,15 @@ _WRONG_LOAD = {
 }
 _FAILED = N_("{failed} of {rows} logged requests failed")
 _LEFT_OUT = N_("The replay does not reproduce these failures, so its totals and its SLO verdict leave them out.")
+
+
+class LogFacts(TypedDict):
+    """The failed and all requests of a replayed log. withheld: the stored sentences on why there is no prediction, if there is none."""
+
+    failed: int
+    rows: int
+    withheld: list[dict[str, JsonValue] | str]
+    wrong_load: NotRequired[str]  # as in a Prediction
 
 
 def has_no_prediction(results: Sequence[Result]) -> bool:

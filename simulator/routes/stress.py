@@ -34,7 +34,7 @@ class StressSource(Request):
     @classmethod
     def load_other_fields(cls) -> type[BaseModel]:
         """The choices of a stress test."""
-        from simulator.scenarios.stress.request import StressRequest  # a browser downloads it only for its first stress test
+        from simulator.studies.stress.request import StressRequest  # a browser downloads it only for its first stress test
 
         return StressRequest
 

@@ -213,7 +213,7 @@ class Hunt(Owned):
 
     Where `model` names one, the promise is that this consistency model explains what clients see, and no other is looked at.
     `tally` is what the finished chunks found, `shrinking` how far the worst seed's schedule of faults has
-    been made smaller (scenarios/hunts says what they hold); `turn_until` is when whoever is at
+    been made smaller (studies/hunt says what they hold); `turn_until` is when whoever is at
     that ceases to be believed. The first `claimed` seeds have been given to chunks; one seed takes about
     `seed_s` seconds. `generation` is the number under which its steps are queued: steps of an older one stop.
     One engine, `engine_version`, searches all seeds.
@@ -288,7 +288,7 @@ class HuntChunk(models.Model):
 
 
 class Experiment(Owned):
-    """A grid of Configs times many seeds, or the smallest number of servers that is enough (scenarios/experiments/plan.py).
+    """A grid of Configs times many seeds, or the smallest number of servers that is enough (studies/experiment/plan.py).
 
     It goes on in *stages*, each a list of slots (a replication or a pilot of one Cell) that are computed in any order; the next one
     begins when all of them are in. `slots` lists those of this stage, [[Cell's number, number of the seed, -1 for the pilot], ...],
@@ -357,7 +357,7 @@ class ExperimentCell(models.Model):
     """One Config of an Experiment: indices into the axes' values, of a sizing the number of servers too.
 
     warm_ns: what its replications leave out, null until that is known; pilot_ns: what its own pilot found. records, tail (packed
-    by judges/tail.py) and facts: scenarios/experiments/cell.py says what they hold.
+    by judges/tail.py) and facts: studies/experiment/cell.py says what they hold.
     """
 
     experiment = models.ForeignKey(Experiment, models.CASCADE, related_name="cells")

@@ -57,3 +57,7 @@ class ProxyOrigin(Part):
     def reports(self, reason: str) -> bool:
         """Whether a finding has this reason, such as "example_traffic"."""
         return any(finding.reason == reason for finding in self.report)
+
+    def assumes_clients(self, population: int) -> bool:
+        """Whether this is the number of clients that the import assumed for the file's sticky sessions."""
+        return any(finding.reason == "assumed_clients" and finding.values.get("count") == population for finding in self.report)

@@ -9,6 +9,15 @@ Latencies = Mapping[str, float | None]
 """In ms, by a name such as "mean" or "p99". None if no request succeeded, or if the run is unstable."""
 
 
+class Step(TypedDict):
+    """An action of a fault schedule."""
+
+    at_ns: int
+    kind: str
+    target: str
+    params: dict[str, float | str]
+
+
 class Violation(TypedDict):
     """A row of `breaches`."""
 

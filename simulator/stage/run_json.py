@@ -8,8 +8,8 @@ from simulator.engine.measure import OF_SYSTEM, compared
 from simulator.engine.system import find_system
 from simulator.reports.declared import unpromised
 from simulator.reports.language import get_language, gettext
-from simulator.answers.advice.imported import calibration_of, import_rows, import_warnings
-from simulator.answers.advice.warnings import lane_warnings, reading_warnings
+from simulator.advice.imported import calibration_of, import_rows, import_warnings
+from simulator.advice.warnings import lane_warnings, reading_warnings
 from simulator.custom_systems.folder import engine_of
 from simulator.stage.data import ComparisonData, RunData
 from simulator.stage.lane_titles import lane_title

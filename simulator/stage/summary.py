@@ -2,7 +2,7 @@
 
 from typing import cast
 
-from simulator.answers.advice.simulation_advice import advice_for
+from simulator.advice.simulation_advice import advice_for
 from simulator.inputs.simulation_inputs import Inputs
 from simulator.judges.consistency.flags import OPERATIONS_AT_MOST, flags
 from simulator.judges.consistency.history import of_rows

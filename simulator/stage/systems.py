@@ -12,7 +12,7 @@ from simulator.engine.system import System, find_system, registered, system_name
 from simulator.engine.words import N_
 from simulator.rendering.told import said
 from simulator.scenarios import validation
-from simulator.scenarios.hunts.strategy import SETTINGS
+from simulator.studies.hunt.strategy import SETTINGS
 from simulator.scenarios.wants import schema_of
 
 NO_BUG = N_("None (correct implementation)")

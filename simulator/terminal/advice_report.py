@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, cast
 
-from simulator.answers.advice.simulation_advice import Advice
+from simulator.advice.simulation_advice import Advice
 from simulator.reports.result import Calibration as Calibration
 from simulator.reports.result import Log as Log
 from simulator.reports.result import Prediction as Prediction

@@ -2,8 +2,8 @@
 
 from collections.abc import Callable, Sequence
 
-from simulator.answers.what_if.offered import Offer
 from simulator.python_api.question_results import Answer
+from simulator.studies.question.offered import Offer
 from simulator.systems.architecture.options.limit_origins import LimitOrigin
 from simulator.systems.architecture.options.unknown_limits import NAMES
 from simulator.terminal.import_report import describe_limit

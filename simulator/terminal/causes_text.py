@@ -1,6 +1,6 @@
 """The causes of a run's problem, for terminals and pipes."""
 
-from simulator.reports.causes import Causes
+from simulator.studies.causes.verdict import Causes
 from simulator.terminal.page import Page, Styled, Tone
 from simulator.terminal.screen import Screen
 

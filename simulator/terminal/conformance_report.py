@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
-from simulator.scenarios.conformance import Finding, Report
-from simulator.scenarios.conformance.report import Status, verdict_of
+from simulator.conformance import Finding, Report
+from simulator.conformance.report import Status, verdict_of
 from simulator.scenarios.mistake import counted
 from simulator.terminal.page import Page, Styled, Tone
 from simulator.terminal.process import command_line

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterator
 
-from simulator.answers.fix.exports import format_line
-from simulator.answers.fix.patch import list_header
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.fix_results import FixSearch, format_change
-from simulator.reports.fix.model import Fix, FixResult
+from simulator.studies.fix.exports.page import format_line
+from simulator.studies.fix.exports.patch import list_header
+from simulator.studies.fix.verdict.model import Fix, FixResult
 from simulator.terminal.page import Page, Styled, Tone
 from simulator.terminal.report_page import TONES
 from simulator.terminal.stress_report import format_legend, write_cells, write_log_lines, write_turned_cells

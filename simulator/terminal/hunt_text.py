@@ -1,7 +1,7 @@
 """The output of `hunt` for pipes."""
 
-from simulator.reports.hunt import Search, schedule_advice, unchecked_reason
-from simulator.scenarios.hunts.unchecked import unchecked_seeds
+from simulator.studies.hunt.verdict import Search, schedule_advice, unchecked_reason
+from simulator.studies.hunt.unchecked import unchecked_seeds
 from simulator.scenarios.mistake import counted
 from simulator.rendering.told import told
 

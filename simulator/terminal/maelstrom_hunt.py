@@ -13,12 +13,13 @@ from simulator.programs.command import ProgramError
 from simulator.programs.host import Logging
 from simulator.programs.hunt import Found, hunt
 from simulator.programs.runner import Trial, run_test
+from simulator.programs.search.report import program_hunt_report, with_shrunk_test
 from simulator.programs.search.space import Space, has_targets, with_faults
 from simulator.python_api.pool import MAX_JOBS
-from simulator.reports.program import HIDDEN_RACES, program_hunt_report, with_shrunk_test
+from simulator.reports.program import HIDDEN_RACES
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.hunts.search import check_seeds
 from simulator.scenarios.mistake import Mistake
+from simulator.studies.hunt.search import check_seeds
 from simulator.terminal import maelstrom_options as flags
 from simulator.terminal.maelstrom_files import suggest_file_cause
 from simulator.terminal.maelstrom_report import EXIT_CODES, VALID, HuntAddition, validity_of

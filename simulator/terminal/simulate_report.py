@@ -8,11 +8,11 @@ from simulator.terminal.progress import Progress
 from simulator.terminal.screen import Screen
 
 if TYPE_CHECKING:
-    from simulator.answers.advice.simulation_advice import Advice
+    from simulator.advice.simulation_advice import Advice
     from simulator.inputs.simulation_inputs import Inputs
-    from simulator.reports.causes import Causes
     from simulator.reports.model import Report
     from simulator.reports.result import Result, Summary
+    from simulator.studies.causes.verdict import Causes
 
 
 class Finished(NamedTuple):
@@ -28,7 +28,7 @@ class Finished(NamedTuple):
 
 def run(inputs: "Inputs", progress: Progress) -> Finished:
     """Run the scenario to its end."""
-    from simulator.answers.advice.simulation_advice import advice_for
+    from simulator.advice.simulation_advice import advice_for
     from simulator.inputs.simulation_inputs import log_summary
     from simulator.reports.result import Result
     from simulator.reports.run import corrected_sentences, run_report
@@ -48,7 +48,7 @@ def run(inputs: "Inputs", progress: Progress) -> Finished:
 
 def run_alternatives(finished: Finished, progress: Progress) -> "Causes":
     """The causes of the run's problem."""
-    from simulator.answers.causes import find_causes
+    from simulator.studies.causes.tasks import find_causes
 
     assert finished.result
     progress.step("Simulating alternatives")
@@ -104,7 +104,7 @@ def _next(options: Mapping[str, object], inputs: "Inputs", violated: bool) -> It
 def _suggest_fix(options: Mapping[str, object], finished: Finished) -> Iterator[tuple[str, str]]:
     if not finished.report.severity.is_problem:
         return
-    from simulator.answers.fix.subjects import SUBJECTS
+    from simulator.studies.fix.subjects import SUBJECTS
 
     if finished.inputs.document.system in SUBJECTS:
         scenario = [str(options["scenario"])] * bool(options["scenario"])

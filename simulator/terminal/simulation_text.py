@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from simulator.answers.advice.simulation_advice import Advice
+    from simulator.advice.simulation_advice import Advice
     from simulator.inputs.simulation_inputs import Inputs
     from simulator.reports.model import Report
     from simulator.scenarios.summary import RunSummary

@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 
 from simulator.python_api.stress_results import format_name, format_value, list_own_failures
 from simulator.reports.model import Severity
-from simulator.reports.stress.model import Measure, StressCell, StressResult, StressRow, StressTest
 from simulator.scenarios.mistake import counted
+from simulator.studies.stress.verdict.model import Measure, StressCell, StressResult, StressRow, StressTest
 from simulator.terminal.page import Cell, Page, Styled, Tone
 from simulator.terminal.report_page import TONES
 

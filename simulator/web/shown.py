@@ -15,8 +15,8 @@ from simulator.runs.recordings.uploads import preview_recording
 from simulator.runs.runs.presentation import run_json, segment_payload
 from simulator.stage import systems as stage_systems
 from simulator.rendering import told
-from simulator.answers.advice.changes import comparison_changes
-from simulator.answers.advice.warnings import scenario_notes
+from simulator.advice.changes import comparison_changes
+from simulator.advice.warnings import scenario_notes
 from simulator.runs.models import Comparison, Recording, Run, Scenario
 from simulator.runs.revisions import revision_of
 from simulator.runs.recordings.uploads import NO_SETUP, LogSetup

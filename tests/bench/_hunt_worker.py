@@ -9,8 +9,8 @@ import sys
 import time
 
 from simulator.scenarios.document import parse
-from simulator.scenarios.hunts.search import hunted, search
 from simulator.scenarios.mistake import Mistake
+from simulator.studies.hunt.search import hunted, search
 
 
 def serve() -> None:

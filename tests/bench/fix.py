@@ -18,12 +18,12 @@ from simulator.engine.runtime import compiled
 from simulator.judges.objective import Objective
 from simulator.judges.ordering import Verdict
 from simulator.judges.shares import relate_shares
-from simulator.reports.stress.strategies.grid import Judged
+from simulator.scenarios.changed_options import with_options
 from simulator.scenarios.document import ScenarioDocument, bare, parse, with_config
-from simulator.scenarios.fix.fixed import with_options
 from simulator.scenarios.kernels import compile_on_demand
 from simulator.scenarios.late_limit import late_limit_ms
-from simulator.scenarios.stress.strategies.cells import Runner
+from simulator.studies.stress.balancer.cells import Runner
+from simulator.studies.stress.verdict.balancer.grid import Judged
 from tests.bench._meter import Yardstick
 
 TARGET_S, SEEDS = 15, range(501, 511)

@@ -13,15 +13,15 @@ from statistics import fmean
 from typing import NamedTuple
 
 import simulator.scenarios
-from simulator.answers.fix.steps import describe_fix, find_next_stage, perform_task, plan_fix
 from simulator.engine.client_measure import UNPROCESSED_MESSAGES
 from simulator.engine.replication import Order
 from simulator.judges.objective import Objective
 from simulator.judges.ordering import Verdict
 from simulator.judges.shares import relate_shares
-from simulator.reports.fix.model import FixResult
 from simulator.scenarios.document import ScenarioDocument, bare, parse, with_config
-from simulator.scenarios.fix.tasks import SETUP
+from simulator.studies.fix.study import describe_fix, find_next_stage, perform_task, plan_fix
+from simulator.studies.fix.tasks import SETUP
+from simulator.studies.fix.verdict.model import FixResult
 from simulator.systems.architecture.replicate import replicate
 from tests.bench._meter import Yardstick
 

@@ -13,10 +13,10 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from simulator.answers.stress.pool import describe_pool
-from simulator.answers.stress.subjects import list_next_tasks, perform_task, plan_stress
 from simulator.scenarios.document import parse
-from simulator.scenarios.stress.tasks import SETUP
+from simulator.studies.stress.balancer.pool import describe_pool
+from simulator.studies.stress.study import list_next_tasks, perform_task, plan_stress
+from simulator.studies.stress.tasks import SETUP
 from tests.bench._meter import REFERENCE_PER_S, Yardstick, cpu_s
 from tests.stack import COMPILE_S, Stack, Visitor, wait_until
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from simulator.answers.stress.pool import describe_pool
+from simulator.studies.stress.balancer.pool import describe_pool
 from tests.browser.accessibility import barriers
 from tests.browser.conftest import wait_until_done
 from tests.browser.forms import post

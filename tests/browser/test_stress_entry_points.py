@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from simulator.answers.stress.pool import describe_pool
+from simulator.studies.stress.balancer.pool import describe_pool
 from tests.browser.conftest import run_id, wait_until_done
 from tests.browser.forms import choose, post
 from tests.scenarios.questions import single

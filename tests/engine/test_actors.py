@@ -13,7 +13,7 @@ from simulator.engine.chronicle import gather
 from simulator.engine.clock import MS, S
 from simulator.engine.protocol import Protocol
 from simulator.engine.simulation import Plan, plan
-from simulator.scenarios.conformance.strict import strictly
+from simulator.conformance.strict import strictly
 from tests.tools.toys import TOY, Peer, act, after, do, heard_by, start, told
 
 ROOT = Path(__file__).resolve().parent.parent.parent

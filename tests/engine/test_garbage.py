@@ -7,8 +7,8 @@ import pytest
 
 from simulator.engine.runtime.garbage import GARBAGE_AFTER, rare_collections
 from simulator.scenarios import play
-from simulator.scenarios.hunts.search import hunted
 from simulator.scenarios.library import builtin
+from simulator.studies.hunt.search import hunted
 
 
 @pytest.fixture

@@ -6,8 +6,8 @@ from simulator.engine.fault_search.moments import Observer
 from simulator.engine.fault_search.swarm import draw_mix
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
-from simulator.scenarios.hunts.search import hunted
 from simulator.scenarios.library import builtin
+from simulator.studies.hunt.search import hunted
 
 
 def faults(clients, kind, seeds=4):

@@ -2,8 +2,8 @@
 
 from math import exp
 
-from simulator.reports.experiment import experiment_report
-from simulator.reports.experiment_grid import Configuration, Grid
+from simulator.studies.experiment.verdict.report import experiment_report
+from simulator.studies.experiment.verdict.grid import Configuration, Grid
 from simulator.scenarios.document import FORMAT, parse
 
 STRATEGIES = ("Power of two", "Random", "Round robin", "Least connections")

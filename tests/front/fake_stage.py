@@ -5,7 +5,7 @@ import threading
 import uuid
 from functools import cache
 
-from simulator.reports.causes import Causes
+from simulator.studies.causes.verdict import Causes
 from simulator.reports.comparison import comparison_report
 from simulator.reports.run import run_report
 from simulator.stage.system_modules import system_file

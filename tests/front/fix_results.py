@@ -4,9 +4,9 @@ from dataclasses import replace
 
 from playwright.sync_api import Page
 
-from simulator.reports.fix.model import OWN, SERVERS, SETTINGS, Change, Choice, DiffLine, Fix, FixResult, Rejected
 from simulator.reports.model import Report, Severity
-from simulator.reports.stress.model import State, StressRow, StressTest
+from simulator.studies.fix.verdict.model import OWN, SERVERS, SETTINGS, Change, Choice, DiffLine, Fix, FixResult, Rejected
+from simulator.studies.stress.verdict.model import State, StressRow, StressTest
 from tests.front import pages, stress_results
 from tests.front.site import Answer, Site, told
 from tests.front.stress_results import TESTS, make_cell

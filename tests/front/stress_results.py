@@ -5,7 +5,7 @@ from dataclasses import replace
 from playwright.sync_api import Page
 
 from simulator.reports.model import Report, Severity
-from simulator.reports.stress.model import (
+from simulator.studies.stress.verdict.model import (
     CellChart,
     Line,
     Measure,

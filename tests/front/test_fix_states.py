@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from simulator.scenarios.fix.request import read_request
+from simulator.studies.fix.request import read_request
 from tests.front import stress_results
 from tests.front.fix_results import API, FINISHED, FIX_A, STARTED, describe, make_row, open_page, record_posts
 from tests.front.site import Site, told

@@ -6,9 +6,9 @@ from dataclasses import replace
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from simulator.reports.stress.model import Line, Offer, StressCell, StressResult
 from simulator.scenarios.document import parse
-from simulator.scenarios.stress.request import read_request
+from simulator.studies.stress.request import read_request
+from simulator.studies.stress.verdict.model import Line, Offer, StressCell, StressResult
 from tests.front.site import Site, told
 from tests.front.stress_results import API, CHART, FINISHED, LEAST, OWN, RANDOM, STARTED, describe, open_page, record_starts
 

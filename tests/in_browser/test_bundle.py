@@ -30,7 +30,7 @@ for name in {names}:
 """
 TRANSLATE_STRESS_TEXT = """
 from simulator.reports.language import translator
-from simulator.answers.what_if.doubts import SETTLE_LOAD
+from simulator.studies.question.verdict.doubts import SETTLE_LOAD
 print(translator("zh-hans")(SETTLE_LOAD))
 """
 """This text is only in the catalogue that comes with the stress test."""

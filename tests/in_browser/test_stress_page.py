@@ -9,8 +9,8 @@ import pytest
 from playwright.sync_api import expect
 
 import distviz
-from simulator.answers.stress.pool import describe_pool
 from simulator.browser_engine.links import decoded
+from simulator.studies.stress.balancer.pool import describe_pool
 from tests.in_browser.native import Worker
 from tests.in_browser.stage import linked_id
 

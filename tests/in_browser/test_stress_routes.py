@@ -5,9 +5,9 @@ import json
 import pytest
 
 import distviz
-from simulator.answers.stress.pool import PRODUCT_NAMES, describe_pool
 from simulator.browser_engine.links import decoded
 from simulator.browser_engine.stress import computation
+from simulator.studies.stress.balancer.pool import PRODUCT_NAMES, describe_pool
 from tests.in_browser.native import Worker
 
 pytestmark = pytest.mark.slow

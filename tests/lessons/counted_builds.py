@@ -4,8 +4,8 @@ from unittest.mock import Mock
 
 import pytest
 
-from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.runs.course import lesson_cache
+from simulator.studies.single_flight import SingleFlight
 
 STEPS = 3
 

@@ -5,11 +5,11 @@ from contextlib import closing
 
 import pytest
 
-from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.course import library
 from simulator.course.errors import LessonError
 from simulator.runs.course import lesson_cache
 from simulator.runs.jobs import web_jobs
+from simulator.studies.single_flight import SingleFlight
 from tests.lessons.counted_builds import STEPS
 from tests.lessons.counted_builds import builds as builds
 from tests.lessons.fixture import CHAPTER, CHINESE, TEXT, write_lesson

@@ -5,7 +5,7 @@ import json
 import pytest
 
 import distviz
-from simulator.scenarios.questions import plan, recovery_setup
+from simulator.studies.question import plan, recovery_setup
 from tests.scenarios.questions import FORMER_CALIBRATION, S, pooled, single, storm
 
 pytestmark = pytest.mark.slow

@@ -12,7 +12,7 @@ import pytest
 import distviz
 from simulator.python_api import parallel_shrinking, pool
 from simulator.python_api.forked_workers import Outcome
-from simulator.scenarios.hunts import minimization, results
+from simulator.studies.hunt import minimization, results
 from tests.own_folder import example, opened
 from tests.python_api.commands import command_json
 from tests.terminal.processes import run

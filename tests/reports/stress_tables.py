@@ -1,8 +1,8 @@
 """A handmade result of a stress test, for the tests of its exports."""
 
 from simulator.reports.model import Report, ReportFinding, Severity
-from simulator.reports.stress.measures import LEGEND, MEASURES
-from simulator.reports.stress.model import CellChart, Line, Slo, StressCell, StressResult, StressRow, StressTest, Value
+from simulator.studies.stress.verdict.measures import LEGEND, MEASURES
+from simulator.studies.stress.verdict.model import CellChart, Line, Slo, StressCell, StressResult, StressRow, StressTest, Value
 
 
 def build_result(text: str) -> StressResult:

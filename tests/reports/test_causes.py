@@ -6,14 +6,14 @@ import sys
 import pytest
 
 import distviz
-from simulator.answers import causes as search
 from simulator.engine.clock import S
-from simulator.reports.alternatives import list_single_faults
-from simulator.reports.recovery_time import find_recovery_ns
 from simulator.scenarios import play
 from simulator.scenarios.document import merged, with_config
 from simulator.scenarios.files import builtin_files
 from simulator.scenarios.library import builtin_scenario
+from simulator.studies.causes import tasks as search
+from simulator.studies.causes.plan import list_single_faults
+from simulator.studies.causes.recovery_time import find_recovery_ns
 from tests.proof import seeds
 from tests.regressions import CASES
 from tests.terminal.screens import as_json, flat, piped, shown

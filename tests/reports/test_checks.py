@@ -10,7 +10,7 @@ import pytest
 import distviz
 from simulator.reports.program import verdict_of
 from simulator.runs.hunts.creation import create_hunt
-from simulator.scenarios.hunts.rejection import checked
+from simulator.studies.hunt.rejection import checked
 from tests.maelstrom.recorded_runs import forged, path_of
 from tests.reports.interfaces import assert_shown
 from tests.runs.conftest import BUG, PROTOCOL

@@ -12,8 +12,8 @@ from simulator.judges.objective import Objective
 from simulator.judges.tail import NOTHING, Tail
 from simulator.reports.units import estimate
 from simulator.scenarios.document import FORMAT, parse
-from simulator.scenarios.experiments import findings, verdicts
-from simulator.scenarios.experiments.cell import facts
+from simulator.studies.experiment.cell import facts
+from simulator.studies.experiment.verdict import findings, verdicts
 from tests.scenarios.experiments import finding, ranks, report_of
 from tests.stack import ROOT
 

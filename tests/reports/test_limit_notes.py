@@ -3,11 +3,11 @@
 import pytest
 
 import distviz
-from simulator.answers.advice.guesses import limit_warnings
 from simulator.reports.assumptions import AMPLE_LIMITS
 from simulator.reports.run import run_report
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
+from simulator.studies.experiment.exports.warnings import limit_warnings
 from tests.reports.claims import false_claims
 from tests.reports.claims_limits import check_warning
 from tests.reports.claims_text import FalseClaimError

@@ -7,8 +7,8 @@ import pytest
 from simulator.engine.action import Action
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
-from simulator.scenarios.questions.faults import episode
-from simulator.scenarios.questions.recovery_setup import on_screen
+from simulator.studies.question.faults import episode
+from simulator.studies.question.recovery_setup import on_screen
 from tests.scenarios.questions import S, exponential, report, scenario, service, single, users
 
 

@@ -4,7 +4,7 @@ import random
 
 import pytest
 
-from simulator.reports.stress.measures import format_share
+from simulator.studies.stress.verdict.measures import format_share
 
 
 @pytest.mark.parametrize(

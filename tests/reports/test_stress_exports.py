@@ -7,9 +7,9 @@ from html.parser import HTMLParser
 
 import pytest
 
-from simulator.answers.stress.exports import as_csv, as_html
 from simulator.rendering import spreadsheet
-from simulator.reports.stress.model import StressCell
+from simulator.studies.stress.exports.files import as_csv, as_html
+from simulator.studies.stress.verdict.model import StressCell
 from tests.reports.stress_tables import build_result
 
 

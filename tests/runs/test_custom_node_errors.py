@@ -11,7 +11,7 @@ from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.presentation import run_json
 from simulator.runs.runs.worker import execute
 from simulator.scenarios.document import parse
-from simulator.scenarios.hunts import search
+from simulator.studies.hunt import search
 from tests.own_folder import opened
 
 pytestmark = pytest.mark.slow

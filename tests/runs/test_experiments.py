@@ -15,7 +15,7 @@ from simulator.runs.access import Who
 from simulator.runs.experiments import worker as experiment_worker
 from simulator.runs.models import Experiment, ExperimentCell, ExperimentChunk, Run
 from simulator.scenarios.document import parse
-from simulator.scenarios.experiments import replication
+from simulator.scenarios import replication
 from simulator.scenarios.play import simulate
 from tests.scenarios.experiments import grid, sized
 

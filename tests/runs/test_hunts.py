@@ -16,7 +16,7 @@ from simulator.runs.access import BUDGETS, Who
 from simulator.runs.hunts import worker as hunt_worker
 from simulator.runs.models import Hunt, HuntChunk, Run, Scenario
 from simulator.scenarios.document import parse
-from simulator.scenarios.hunts import search as hunting
+from simulator.studies.hunt import search as hunting
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]

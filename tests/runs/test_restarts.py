@@ -14,7 +14,7 @@ import pytest
 
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
-from simulator.scenarios.hunts import search as hunt
+from simulator.studies.hunt import search as hunt
 from tests.postgres import Postgres
 from tests.proof import proof_seeds, soak_seeds
 from tests.runs.conftest import BUG, PROTOCOL

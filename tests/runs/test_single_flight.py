@@ -5,7 +5,7 @@ from threading import Event
 
 import pytest
 
-from simulator.answers.experiments.single_flight import SingleFlight
+from simulator.studies.single_flight import SingleFlight
 
 
 def test_concurrent_callers_share_one_result():

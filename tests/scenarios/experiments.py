@@ -2,14 +2,14 @@
 
 from simulator.engine.clock import ns_from_s
 from simulator.judges.tail import NOTHING, Tail
-from simulator.reports.experiment import experiment_report
-from simulator.reports.experiment_grid import Configuration, Grid
+from simulator.studies.experiment.verdict.report import experiment_report
+from simulator.studies.experiment.verdict.grid import Configuration, Grid
 from simulator.reports.model import Report, ReportFinding
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.experiments import cell as cells, sizing
-from simulator.scenarios.experiments.preparation import prepare_plan
-from simulator.scenarios.experiments.plan import cell_document, cells as cells_of, needs_pilot, planned, warm_ups
-from simulator.scenarios.experiments.replication import least_warm_up, pilot, record
+from simulator.studies.experiment import cell as cells, sizing
+from simulator.studies.experiment.preparation import prepare_plan
+from simulator.studies.experiment.plan import cell_document, cells as cells_of, needs_pilot, planned, warm_ups
+from simulator.scenarios.replication import least_warm_up, pilot, record
 
 
 def grid(document: ScenarioDocument, **wanted) -> tuple[dict, list[dict]]:

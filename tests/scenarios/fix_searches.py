@@ -4,11 +4,11 @@ import io
 import json
 from dataclasses import dataclass
 
-from simulator.answers.fix import steps
 from simulator.importers import proxies
-from simulator.reports.fix.model import FixResult
 from simulator.scenarios.document import parse
-from simulator.scenarios.fix.tasks import SETUP
+from simulator.studies.fix import study as steps
+from simulator.studies.fix.tasks import SETUP
+from simulator.studies.fix.verdict.model import FixResult
 
 SERVERS = [f"192.0.2.{number}:80" for number in range(1, 7)]
 TEMPLATES = {

@@ -1,7 +1,7 @@
 """Inputs for the tests of metric experiments."""
 
 from simulator.scenarios.document import parse
-from simulator.scenarios.experiments import metric_replication
+from simulator.studies.experiment import metric_replication
 
 JOB = {"format": "distviz-scenario/1", "system": "map_reduce", "title": "A job", "duration_s": 60}
 LUCK = [0.0, 30.0, -20.0, 10.0]

@@ -1,11 +1,11 @@
 """Diagrams for the tests of questions, and a way to answer one without a database."""
 
-from simulator.answers.what_if.question import question_report
-from simulator.answers.what_if.stages import run_stages
 from simulator.reports.model import Report
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.questions import plan
-from simulator.scenarios.questions.trials import Lab
+from simulator.studies.question import plan
+from simulator.studies.question.study import run_stages
+from simulator.studies.question.trials import Lab
+from simulator.studies.question.verdict.report import question_report
 
 S = 10**9
 FORMER_CALIBRATION = {"diagram": "", "requests": 1, "entries": [{"name": "GET /", "requests": 1, "measured": {}, "simulated": {}}]}

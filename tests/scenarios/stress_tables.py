@@ -2,10 +2,10 @@
 
 from dataclasses import dataclass
 
-from simulator.answers.stress import subjects
-from simulator.reports.stress.model import StressResult
 from simulator.scenarios.document import FORMAT, ScenarioDocument, parse
-from simulator.scenarios.stress.tasks import SETUP
+from simulator.studies.stress import study as subjects
+from simulator.studies.stress.tasks import SETUP
+from simulator.studies.stress.verdict.model import StressResult
 
 
 @dataclass

@@ -3,10 +3,10 @@
 import json
 from typing import NamedTuple
 
-from simulator.answers.stress.subjects import describe_stress, list_next_tasks, perform_task, plan_stress, watch_cell
-from simulator.reports.stress.model import StressCell, StressResult
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.stress.tasks import SETUP, Plan, Results
+from simulator.studies.stress.study import describe_stress, list_next_tasks, perform_task, plan_stress, watch_cell
+from simulator.studies.stress.tasks import SETUP, Plan, Results
+from simulator.studies.stress.verdict.model import StressCell, StressResult
 
 
 class Stressed(NamedTuple):

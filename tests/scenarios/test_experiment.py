@@ -5,12 +5,13 @@ from math import ceil, exp, log
 import pytest
 
 from simulator.scenarios.document import parse
-from simulator.scenarios.experiments import findings, sizing
-from simulator.scenarios.experiments.assumptions import assumptions
-from simulator.scenarios.experiments.axes import label_of, options, title_of
-from simulator.scenarios.experiments.cell import is_stable
-from simulator.scenarios.experiments.plan import cell_document, cells, compared_axis, expected_requests, load_axis, planned, slot, warm_ups
-from simulator.scenarios.experiments.replication import least_warm_up, pilot, record
+from simulator.studies.experiment.verdict import findings
+from simulator.studies.experiment import sizing
+from simulator.studies.experiment.verdict.assumptions import assumptions
+from simulator.studies.experiment.axes import label_of, options, title_of
+from simulator.studies.experiment.cell import is_stable
+from simulator.studies.experiment.plan import cell_document, cells, compared_axis, expected_requests, load_axis, planned, slot, warm_ups
+from simulator.scenarios.replication import least_warm_up, pilot, record
 from simulator.scenarios.mistake import Mistake
 from tests.scenarios.experiments import grid, report_of, sized
 from tests.systems.truth import config, scenario

@@ -3,16 +3,17 @@
 import numpy as np
 import pytest
 
-from simulator.answers.fix import balancer, steps
-from simulator.answers.stress.subjects import plan_stress
 from simulator.engine.clock import MS
 from simulator.importers.proxies.read_back import read_back
 from simulator.scenarios.document import parse, with_config
-from simulator.scenarios.fix.balancer.runs import read_scale
-from simulator.scenarios.fix.tasks import SETUP, Task
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.recording import Recording
-from simulator.scenarios.stress.tasks import Limits
+from simulator.studies.fix import study as steps
+from simulator.studies.fix.balancer import subject as balancer
+from simulator.studies.fix.balancer.runs import read_scale
+from simulator.studies.fix.tasks import SETUP, Task
+from simulator.studies.stress.study import plan_stress
+from simulator.studies.stress.tasks import Limits
 from simulator.systems.load_balancer.remedies import list_remedies
 from simulator.systems.load_balancer.remedies.base import Scale
 from simulator.systems.load_balancer.remedies.retries import repeats_more

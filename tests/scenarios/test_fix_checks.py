@@ -2,11 +2,11 @@
 
 import pytest
 
-from simulator.answers.fix import steps
 from simulator.scenarios.document import with_config
-from simulator.scenarios.fix.evidence import Evidence
-from simulator.scenarios.fix.harm import find_harm
-from simulator.scenarios.fix.tasks import SETUP, Task
+from simulator.studies.fix import study as steps
+from simulator.studies.fix.search.evidence import Evidence
+from simulator.studies.fix.search.harm import find_harm
+from simulator.studies.fix.tasks import SETUP, Task
 from tests.scenarios.fix_searches import imported, set_up
 from tests.scenarios.stress_tables import pool
 

@@ -7,16 +7,17 @@ from typing import NamedTuple
 import numpy as np
 import pytest
 
-from simulator.answers.fix import diagram, steps
-from simulator.answers.stress import subjects
 from simulator.scenarios import library
 from simulator.scenarios.document import ScenarioDocument, bare, parse
-from simulator.scenarios.fix.request import read_request
-from simulator.scenarios.fix.tasks import SETUP, Plan, Setup, Task
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.recording import Recording
-from simulator.scenarios.stress.tasks import SETUP as STRESS_SETUP
-from simulator.scenarios.stress.tasks import Limits
+from simulator.studies.fix import study as steps
+from simulator.studies.fix.diagram import subject as diagram
+from simulator.studies.fix.request import read_request
+from simulator.studies.fix.tasks import SETUP, Plan, Setup, Task
+from simulator.studies.stress import study as subjects
+from simulator.studies.stress.tasks import SETUP as STRESS_SETUP
+from simulator.studies.stress.tasks import Limits
 from tests.bench.fix_diagrams import search_fix
 from tests.quick import outcome
 from tests.systems.architecture.diagrams import at_rate, clients, constant, link, service

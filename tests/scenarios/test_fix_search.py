@@ -9,12 +9,12 @@ import random
 import pytest
 
 from simulator.engine.round_numbers import round_count, round_up
-from simulator.scenarios.fix.evidence import Evidence
-from simulator.scenarios.fix.harm import find_harm, require_any_harm
-from simulator.scenarios.fix.locks import breaks_lock, check_locks
-from simulator.scenarios.fix.search import search
-from simulator.scenarios.fix.tasks import SETUP, Task, read_task
 from simulator.scenarios.mistake import Mistake
+from simulator.studies.fix.locks import breaks_lock, check_locks
+from simulator.studies.fix.search.course import search
+from simulator.studies.fix.search.evidence import Evidence
+from simulator.studies.fix.search.harm import find_harm, require_any_harm
+from simulator.studies.fix.tasks import SETUP, Task, read_task
 
 TESTS = {"none": "first", "crash": "goal", "hang": "goal", "spike": "goal", "storm": "check"}
 SEEDS = {"screen": 1, "search": 2, "confirm": 10}

@@ -9,10 +9,10 @@ from pathlib import Path
 import pytest
 
 import distviz
-from simulator.answers.fix import steps
 from simulator.scenarios.document import bare, parse
-from simulator.scenarios.fix import conclusion
-from simulator.scenarios.fix.tasks import CONCLUSION, read_task
+from simulator.studies.fix import study as steps
+from simulator.studies.fix.search import conclusion
+from simulator.studies.fix.tasks import CONCLUSION, read_task
 from tests.scenarios.fix_searches import find, imported
 from tests.scenarios.stress_tables import pool
 

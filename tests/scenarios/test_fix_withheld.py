@@ -5,12 +5,12 @@ import io
 import numpy as np
 import pytest
 
-from simulator.answers.fix import balancer
 from simulator.engine.clock import MS
 from simulator.importers import proxies
 from simulator.scenarios.document import parse, with_config
-from simulator.scenarios.fix.balancer import withholding
 from simulator.scenarios.recordings.recording import Recording
+from simulator.studies.fix.balancer import subject as balancer
+from simulator.studies.fix.balancer import withholding
 from tests.scenarios.fix_searches import FILES, imported, set_up
 from tests.scenarios.stress_tables import pool
 

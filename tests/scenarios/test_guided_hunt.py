@@ -11,9 +11,9 @@ from simulator.engine.custom.hot_reload import clear_derived
 from simulator.engine.system import exchange
 from simulator.scenarios import play
 from simulator.scenarios.document import parse, with_config
-from simulator.scenarios.hunts import minimization
-from simulator.scenarios.hunts.search import hunted, merged, search, tally_of
 from simulator.scenarios.library import builtin
+from simulator.studies.hunt import minimization
+from simulator.studies.hunt.search import hunted, merged, search, tally_of
 from tests.bench._hunt_cases import cases, scenario_key
 from tests.systems.planted_bugs import setups
 from tests.tools.lease_lock import define

@@ -9,7 +9,7 @@ from simulator.engine.system import registered
 from simulator.judges.consistency.verdict import MODELS
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
-from simulator.scenarios.hunts import minimization, search as hunt
+from simulator.studies.hunt import minimization, search as hunt
 from simulator.scenarios.mistake import Mistake
 
 SEEDS = range(1, 61)

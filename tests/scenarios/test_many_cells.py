@@ -4,8 +4,8 @@ import pytest
 
 from simulator.scenarios import action_validation
 from simulator.scenarios.document import parse
-from simulator.scenarios.experiments.plan import documents, planned
 from simulator.scenarios.mistake import Mistake
+from simulator.studies.experiment.plan import documents, planned
 
 DOCUMENT = {
     "format": "distviz-scenario/1",

@@ -7,13 +7,14 @@ import pytest
 from simulator.engine import system
 from simulator.engine.system import registered
 from simulator.scenarios.document import parse
-from simulator.scenarios.experiments import metric_replication, ranking
-from simulator.scenarios.experiments.axes import options, setting_of
-from simulator.scenarios.experiments.plan import compared_axis, planned
-from simulator.scenarios.experiments.proposal import proposed_axes
 from simulator.scenarios.library import builtin
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import simulate
+from simulator.studies.experiment import metric_replication
+from simulator.studies.experiment.axes import options, setting_of
+from simulator.studies.experiment.plan import compared_axis, planned
+from simulator.studies.experiment.proposal import proposed_axes
+from simulator.studies.experiment.verdict import ranking
 from tests.scenarios.experiments import report_of
 from tests.scenarios.metric_samples import JOB, around, cell
 

@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 
 from simulator.scenarios.document import parse
-from simulator.scenarios.experiments import findings, verdicts
-from simulator.scenarios.experiments.plan import planned
-from simulator.scenarios.experiments.replication import record
+from simulator.scenarios.replication import record
+from simulator.studies.experiment.plan import planned
+from simulator.studies.experiment.verdict import findings, verdicts
 from tests.scenarios.experiments import grid, report_of, sized
 from tests.systems.truth import config, scenario
 

@@ -4,8 +4,8 @@ import pytest
 
 import distviz
 from simulator.scenarios.document import FORMAT
-from simulator.scenarios.questions import what_if
-from simulator.scenarios.questions.trials import Lab, situation
+from simulator.studies.question import what_if
+from simulator.studies.question.trials import Lab, situation
 from tests.reports.compared import balancer
 from tests.systems.architecture.diagrams import at_rate, clients, service
 

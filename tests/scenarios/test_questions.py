@@ -7,9 +7,9 @@ import pytest
 from simulator.engine.action import Action
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
-from simulator.scenarios.questions import edits
-from simulator.scenarios.questions.faults import in_force
-from simulator.scenarios.questions.search import smallest
+from simulator.studies.question import edits
+from simulator.studies.question.faults import in_force
+from simulator.studies.question.search import smallest
 from tests.scenarios.questions import S, answer, answers, exponential, report, scenario, service, shop, single, users
 
 pytestmark = pytest.mark.slow

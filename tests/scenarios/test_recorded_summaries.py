@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 from simulator.scenarios import play
-from simulator.scenarios.hunts.search import expected_events, usual_rate
 from simulator.scenarios.size import expected_work
 from simulator.scenarios.warnings import setup_warnings
+from simulator.studies.hunt.search import expected_events, usual_rate
 from tests.builtin import builtin, systems
 from tests.readable import checksum, outline, sections
 from tests.recorded_text import assert_as_recorded

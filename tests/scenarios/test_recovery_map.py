@@ -3,8 +3,8 @@
 import pytest
 
 from simulator.scenarios.document import parse
-from simulator.scenarios.questions.recovery import Normal, _with_cause, recovery_row
-from simulator.scenarios.questions.trials import Lab, situation
+from simulator.studies.question.recovery import Normal, _with_cause, recovery_row
+from simulator.studies.question.trials import Lab, situation
 from simulator.systems.architecture.probe import Sample
 from tests.scenarios.questions import answer, report, scenario, service, single, storm, users
 

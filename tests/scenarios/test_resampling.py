@@ -12,16 +12,16 @@ from simulator.engine.clock import MS, S
 from simulator.engine.draws import uniforms
 from simulator.importers.logs import Recording
 from simulator.scenarios.document import parse
-from simulator.scenarios.experiments import cell as cells
-from simulator.scenarios.experiments.plan import planned
-from simulator.scenarios.experiments.prediction_interval import RESAMPLED, widening, widening_of_differences
-from simulator.scenarios.experiments.replication import record
-from simulator.scenarios.experiments.sizing import verdict
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import prepare, simulate
 from simulator.scenarios.recordings.resampling import DIFFERING, HOUR, taken
 from simulator.scenarios.replayed import resampled
+from simulator.scenarios.replication import RESAMPLED, record
 from simulator.scenarios.size import expected_work
+from simulator.studies.experiment import cell as cells
+from simulator.studies.experiment.plan import planned
+from simulator.studies.experiment.sizing import verdict
+from simulator.studies.experiment.verdict.prediction_interval import widening, widening_of_differences
 
 ALL = 10**18
 

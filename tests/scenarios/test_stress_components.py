@@ -4,12 +4,12 @@ from statistics import fmean
 
 import pytest
 
-from simulator.answers.stress.subjects import describe_stress, list_next_tasks, plan_stress, watch_cell
 from simulator.scenarios import library
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import simulate
-from simulator.scenarios.stress.tasks import SETUP, Limits
+from simulator.studies.stress.study import describe_stress, list_next_tasks, plan_stress, watch_cell
+from simulator.studies.stress.tasks import SETUP, Limits
 from tests.scenarios.questions import S, exponential, pooled, scenario, service, single, storm, users
 from tests.scenarios.stressed_diagrams import stress
 

@@ -2,13 +2,13 @@
 
 import pytest
 
-from simulator.answers.stress import subjects
 from simulator.importers.proxies import PRODUCTS
 from simulator.parts.balancing.strategies import strategies
 from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.mistake import Mistake
-from simulator.scenarios.stress.strategies.faults import SUITE
-from simulator.scenarios.stress.strategies.rows import OFFERS
+from simulator.studies.stress import study as subjects
+from simulator.studies.stress.balancer.faults import SUITE
+from simulator.studies.stress.balancer.rows import OFFERS
 from tests.importers.proxies import failure_samples
 from tests.importers.proxies.reading import applied, scenario
 from tests.own_folder import MANUAL, example, opened

@@ -6,13 +6,13 @@ from math import exp
 import pytest
 
 import distviz
-from simulator.answers.stress import subjects
 from simulator.engine.clock import MS, S
 from simulator.importers import proxies
 from simulator.judges.ordering import Verdict
 from simulator.judges.shares import relate_shares
 from simulator.scenarios.document import configured, parse
-from simulator.scenarios.stress.tasks import SETUP, Task
+from simulator.studies.stress import study as subjects
+from simulator.studies.stress.tasks import SETUP, Task
 from tests.importers.proxies import failure_samples
 from tests.importers.proxies.reading import applied, import_without_cookie, read
 from tests.scenarios.stress_tables import compute, pool

@@ -1,6 +1,6 @@
 """Merged tallies of a hunt keep each invariant's earliest violation."""
 
-from simulator.scenarios.hunts.search import merged, tally_of
+from simulator.studies.hunt.search import merged, tally_of
 
 
 def tally(seed, at_ns):

@@ -13,7 +13,7 @@ import pytest
 
 from simulator.engine.system import registered
 from simulator.scenarios.document import parse
-from simulator.scenarios.hunts.search import expected_events, with_nemesis
+from simulator.studies.hunt.search import expected_events, with_nemesis
 from tests.builtin import builtin, systems
 from tests.proof import soak_seeds
 from tests.quick import played

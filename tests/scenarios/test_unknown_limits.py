@@ -5,16 +5,16 @@ from math import log
 
 import pytest
 
-from simulator.answers.what_if.doubts import agree
-from simulator.answers.what_if.limits import is_unrecorded
-from simulator.answers.what_if.question import final_answer, question_report
-from simulator.answers.what_if.recovery_range import RecoveryMap
 from simulator.scenarios import library
 from simulator.scenarios.document import parse
-from simulator.scenarios.experiments import findings
-from simulator.scenarios.experiments.axes import options
-from simulator.scenarios.questions import guesses, plan
-from simulator.scenarios.questions.trials import situation
+from simulator.studies.experiment.axes import options
+from simulator.studies.experiment.verdict import findings
+from simulator.studies.question import guesses, plan
+from simulator.studies.question.trials import situation
+from simulator.studies.question.verdict.doubts import agree
+from simulator.studies.question.verdict.limits import is_unrecorded
+from simulator.studies.question.verdict.recovery_range import RecoveryMap
+from simulator.studies.question.verdict.report import final_answer, question_report
 from tests.scenarios import experiments
 from tests.scenarios.questions import FORMER_CALIBRATION, answer, finished, pooled, report, scenario, service, single, users
 

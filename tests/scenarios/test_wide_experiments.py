@@ -6,10 +6,10 @@ import pytest
 
 from simulator.judges.paired import holm
 from simulator.scenarios.document import parse
-from simulator.scenarios.experiments import findings, pairs, ranking
-from simulator.scenarios.experiments.assumptions import LEADERS_ONLY, assumptions
-from simulator.scenarios.experiments.design import LATENCY, METRICS
-from simulator.scenarios.experiments.plan import all_pairs, planned
+from simulator.studies.experiment.design import LATENCY, METRICS
+from simulator.studies.experiment.plan import all_pairs, planned
+from simulator.studies.experiment.verdict import findings, pairs, ranking
+from simulator.studies.experiment.verdict.assumptions import LEADERS_ONLY, assumptions
 from tests.scenarios.experiments import grid, report_of
 from tests.scenarios.metric_samples import JOB, around
 

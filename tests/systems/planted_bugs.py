@@ -10,8 +10,8 @@ from typing import Any
 
 from simulator.engine.clock import MS
 from simulator.scenarios.document import ScenarioDocument, parse, with_config
-from simulator.scenarios.hunts.search import with_nemesis
 from simulator.scenarios.library import builtin
+from simulator.studies.hunt.search import with_nemesis
 from tests.systems.architecture import bug_diagrams, diagrams
 from tests.systems.edge import running as edge
 from tests.systems.federated_learning import learning

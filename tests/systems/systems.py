@@ -9,7 +9,7 @@ from simulator.engine.faults import FAULTS
 from simulator.engine.simulation import plan
 from simulator.engine.system import System, registered
 from simulator.scenarios import library
-from simulator.scenarios.conformance.subject import Subject
+from simulator.conformance.subject import Subject
 
 SYSTEMS = registered()
 ACTORS = {key: facts for key, facts in SYSTEMS.items() if facts.kernel == "actors" and not facts.compiled}

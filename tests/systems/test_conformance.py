@@ -1,6 +1,6 @@
 """What every system keeps by being registered: a new one needs no line here.
 
-The checks are those of `distviz check-system`, in simulator/scenarios/conformance/.
+The checks are those of `distviz check-system`, in simulator/conformance/.
 What only built-in systems need is asked of those in tests/builtin.py, which says how a system becomes one.
 """
 
@@ -11,9 +11,9 @@ from pydantic import ValidationError
 
 from simulator.engine.clock import MS, S
 from simulator.engine.plain import plain
-from simulator.scenarios.conformance import check_system, declarations, documentation
-from simulator.scenarios.conformance.checks import CHECKS
-from simulator.scenarios.conformance.strict import strictly
+from simulator.conformance import check_system, declarations, documentation
+from simulator.conformance.checks import CHECKS
+from simulator.conformance.strict import strictly
 from tests import builtin
 from tests.systems.systems import ACTORS, ROUGH, SYSTEMS, configs, documents, roles, start, subject
 

@@ -7,8 +7,8 @@ import pytest
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.nemesis import PALETTE
 from simulator.scenarios.action_validation import check_action
-from simulator.scenarios.conformance.fault_matrix import CUT, UNTIL_NS, WHEN_NS, inject, prepare, run_on, targets
-from simulator.scenarios.conformance.runner import Run
+from simulator.conformance.fault_matrix import CUT, UNTIL_NS, WHEN_NS, inject, prepare, run_on, targets
+from simulator.conformance.runner import Run
 from simulator.scenarios.mistake import Mistake
 from tests.systems.systems import ACTORS, own_actions, start, subject
 

@@ -10,9 +10,9 @@ import pytest
 
 from simulator.judges.statistics import Interval
 from simulator.judges.tail import NOTHING, Tail, unpacked
-from simulator.scenarios.experiments import findings
-from simulator.scenarios.experiments.cell import facts
-from simulator.scenarios.experiments.replication import least_warm_up, pilot, record
+from simulator.studies.experiment.verdict import findings
+from simulator.studies.experiment.cell import facts
+from simulator.scenarios.replication import least_warm_up, pilot, record
 from tests.scenarios.experiments import grid, measured
 from tests.systems.truth import Truth, config, mm1_quantile, passes, scenario
 

@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 from simulator.engine.system import registered
-from simulator.scenarios.hunts.search import search as hunt
 from simulator.scenarios.play import prepare
+from simulator.studies.hunt.search import search as hunt
 from tests.builtin import systems
 from tests.quick import played
 from tests.systems import witnesses

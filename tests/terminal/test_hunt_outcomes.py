@@ -9,9 +9,9 @@ from django.core.management import CommandError, call_command
 
 import distviz
 from simulator.python_api.hunts import Hunt
-from simulator.reports import hunt
-from simulator.scenarios.hunts import minimization, search
-from simulator.scenarios.hunts.rejection import checked
+from simulator.studies.hunt import minimization, search
+from simulator.studies.hunt import verdict as hunt
+from simulator.studies.hunt.rejection import checked
 from simulator.terminal.progress import _count
 from tests.own_folder import example, opened
 from tests.terminal.screens import Terminal, as_json, flat, piped, shown, suggested

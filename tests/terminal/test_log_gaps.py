@@ -8,8 +8,8 @@ import distviz
 from simulator.importers import logs
 from simulator.inputs.exported_columns import recording_from
 from simulator.inputs.exported_facts import exported_facts
-from simulator.reports.log_gaps import describe_gap
 from simulator.scenarios.mistake import Mistake
+from simulator.studies.stress.verdict.log_gaps import describe_gap
 from simulator.terminal.fix_report import write_search
 from simulator.terminal.page import Page
 from simulator.terminal.screen import Screen

@@ -4,7 +4,7 @@ import ast
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
 
-from simulator.scenarios.conformance.syntax import walk
+from simulator.conformance.syntax import walk
 
 
 def circle(package: Path, below: str = "", with_annotations: bool = False) -> list[str]:

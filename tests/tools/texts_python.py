@@ -5,7 +5,7 @@ import re
 from functools import cache
 from pathlib import Path
 
-from simulator.scenarios.conformance.syntax import walk
+from simulator.conformance.syntax import walk
 
 SINGULAR = {"gettext", "gettext_lazy", "gettext_noop", "N_"}
 PLURAL = {"ngettext", "ngettext_lazy"}

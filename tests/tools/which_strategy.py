@@ -9,10 +9,10 @@ from pathlib import Path
 from typing import NamedTuple, TypedDict
 
 import distviz
-from simulator.reports.stress.measures import FAILED_OR_LATE, format_share
-from simulator.reports.stress.model import StressResult, StressRow
 from simulator.scenarios.document import FORMAT
-from simulator.scenarios.stress.strategies.rows import RARE
+from simulator.studies.stress.balancer.rows import RARE
+from simulator.studies.stress.verdict.measures import FAILED_OR_LATE, format_share
+from simulator.studies.stress.verdict.model import StressResult, StressRow
 
 NUMBERS = Path(__file__).with_suffix(".json")
 PAGE = Path(__file__).parents[2] / "docs/guides/which-strategy-when.md"

@@ -5,7 +5,7 @@ import json
 import pytest
 
 import distviz
-from simulator.scenarios.questions import recovery_setup
+from simulator.studies.question import recovery_setup
 from tests.scenarios.questions import single, storm
 from tests.terminal.screens import flat, piped
 from tests.web.stress import post, take_step

@@ -6,10 +6,10 @@ from unittest.mock import Mock
 
 import pytest
 
-from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.course import library
 from simulator.runs.course import lesson_cache, lesson_prefetch
 from simulator.runs.models import Run
+from simulator.studies.single_flight import SingleFlight
 from simulator.web.course.pages import LINKS
 from tests.lessons.counted_builds import builds as builds
 from tests.lessons.fixture import CHAPTER, TEXT

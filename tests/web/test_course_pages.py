@@ -7,7 +7,6 @@ from html import unescape
 
 import pytest
 
-from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.runs import Mistake
 from simulator.runs.course import live
 from simulator.runs.models import Comparison, Run
@@ -17,6 +16,7 @@ from simulator.scenarios.course import library
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from simulator.stage import codec
+from simulator.studies.single_flight import SingleFlight
 from tests.builtin_rows import load_builtin
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]

@@ -10,12 +10,12 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 import distviz
-from simulator.answers.stress.pool import describe_pool
 from simulator.runs import access
 from simulator.runs.experiments import stages
 from simulator.runs.models import Comparison, Experiment, ExperimentCell, Scenario
 from simulator.runs.scheduling import task_queue
-from simulator.scenarios.fix import conclusion
+from simulator.studies.fix.search import conclusion
+from simulator.studies.stress.balancer.pool import describe_pool
 from tests.scenarios.fix_searches import FILES
 from tests.web import stress
 from tests.web.every_route import addresses, read

@@ -14,9 +14,9 @@ from simulator.runs.experiments import worker
 from simulator.runs.models import Experiment, Run
 from simulator.runs.scheduling import leased_work
 from simulator.scenarios.document import parse, with_config
-from simulator.scenarios.experiments import metric_replication
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import simulate
+from simulator.studies.experiment import metric_replication
 from tests.web.parquet import columns_of
 from tests.web.test_experiments import finish, post, steps  # noqa: F401
 from tests.web.test_schemathesis import CHECKS, loaded

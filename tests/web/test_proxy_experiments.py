@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from simulator.answers.advice.changes import comparison_changes
+from simulator.advice.changes import comparison_changes
 from simulator.reports.units import estimate
 from simulator.runs.experiments.creation import proposed_experiment
 from simulator.scenarios.document import bare

@@ -8,7 +8,7 @@ import pytest
 from simulator.runs.models import Comparison, Experiment, Run
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
-from simulator.scenarios.questions import recovery_setup, trials
+from simulator.studies.question import recovery_setup, trials
 from tests.scenarios.questions import FORMER_CALIBRATION, pooled, shop, single, storm
 from tests.web.conftest import DOCUMENT
 from tests.web.my_work import expanded

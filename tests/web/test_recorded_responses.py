@@ -7,7 +7,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from simulator.runs.challenges import repository
 from simulator.runs.models import Challenge, Hunt
-from simulator.scenarios.questions import recovery_setup
+from simulator.studies.question import recovery_setup
 from tests.builtin import builtin
 from tests.maelstrom.recorded_runs import exported
 from tests.recorded_text import assert_as_recorded

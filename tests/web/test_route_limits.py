@@ -9,11 +9,11 @@ from uuid import uuid4
 import pytest
 from django.urls import URLResolver
 
-from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.runs.access import Who
 from simulator.runs.course import live
 from simulator.runs.histories import verdicts
 from simulator.runs.models import CourseClass
+from simulator.studies.single_flight import SingleFlight
 from simulator.web import urls
 from simulator.web.throttling import Sender, wait_s
 from tests.stack import ROOT

@@ -9,14 +9,14 @@ from urllib.parse import parse_qs, urlsplit
 import pytest
 
 import distviz
-from simulator.answers.stress import subjects
-from simulator.answers.stress.pool import describe_pool
 from simulator.runs import access
 from simulator.runs.experiments.stress import get_plan, read_results
 from simulator.runs.models import Comparison, Experiment, ExperimentCell, Run
 from simulator.runs.scheduling import task_queue
 from simulator.scenarios.document import parse
-from simulator.scenarios.stress.tasks import SETUP, Task
+from simulator.studies.stress import study as subjects
+from simulator.studies.stress.balancer.pool import describe_pool
+from simulator.studies.stress.tasks import SETUP, Task
 from tests.scenarios.questions import single
 from tests.web.conftest import DOCUMENT
 from tests.web.every_route import addresses, read

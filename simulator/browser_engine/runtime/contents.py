@@ -12,20 +12,18 @@ NUMPY_SYSTEMS = ("architecture", "federated_learning", "load_balancer")
 
 _is_included = matcher("""
     __init__ moved engine parts judges systems maelstrom scenarios reports programs web/locale/*/django.mo
-    rendering custom_systems inputs answers histories stage exports challenges routes browser_engine
+    rendering custom_systems inputs advice studies histories stage exports challenges routes browser_engine
     importers/__init__ importers/encoding importers/report python_api/__init__ python_api/cores python_api/forked_workers
 """)
 _is_excluded = matcher("""
-    *.pyi *.pyc *.md */.* *~ *.go *.mod *.rs *.mjs scenarios/conformance
+    *.pyi *.pyc *.md */.* *~ *.go *.mod *.rs *.mjs
     parts/balancing/compiled_strategies parts/jit/compilation parts/jit/enum_folding parts/jit/state_view parts/jit/numba_*
     parts/backends/numba_kernel parts/backends/wasm_kernel parts/jit/wasm/cache parts/jit/wasm/wasmtime_host
     programs/hunt programs/jepsen_files programs/live programs/replay programs/search programs/store programs/store_browser programs/wasi
-    reports/experiment* reports/repeats
-    answers/what_if/answer_range answers/what_if/doubts answers/what_if/question* answers/what_if/recovery*
-    answers/what_if/offered answers/what_if/stages
-    answers/advice/experiment_changes browser_engine/runtime custom_systems/checking answers/experiment_report
-    answers/experiments inputs/architectures inputs/import_inputs inputs/proxy_terms
-    answers/stress/default_proxies reports/fix scenarios/fix answers/fix
+    browser_engine/runtime inputs/architectures inputs/import_inputs inputs/proxy_terms
+    studies/experiment studies/fix studies/repeats studies/single_flight studies/stress/balancer/default_proxies
+    studies/question/exports studies/question/offered studies/question/study
+    studies/question/verdict/answer_range studies/question/verdict/doubts studies/question/verdict/re*
 """)
 
 WITH_NUMPY = (
@@ -33,25 +31,27 @@ WITH_NUMPY = (
     "parts/balancing",
     "parts/jit",
     "parts/load",
-    "scenarios/experiments",
-    "scenarios/questions",
     "scenarios/recordings",
+    "studies/question",
 )
 """Packages that no protocol uses. They are downloaded together with NumPy."""
 
 STRESS = "stress"
-STRESS_PACKAGES = ("reports/stress", "scenarios/stress", "answers/stress", "browser_engine/stress")
+STRESS_PACKAGES = ("studies/stress", "browser_engine/stress")
 """No run needs these. They are downloaded for the first stress test, with a catalogue of their own texts."""
 STRESS_STYLES = ("distviz/style/tokens.css", "distviz/style/tokens_dark.css")
 """The static files from which the rows and the HTML report take their colours."""
-_is_borrowed_by_stress = matcher("answers/experiment_report/__init__ answers/experiment_report/plots answers/what_if/doubts")
+_is_borrowed_by_stress = matcher("""
+    studies/experiment/__init__ studies/experiment/exports/__init__ studies/experiment/exports/page/__init__
+    studies/experiment/exports/page/plots studies/question/verdict/doubts
+""")
 """Modules of packages that are otherwise left out."""
 _is_in_stress = matcher(f"{' '.join(STRESS_PACKAGES)} web/locale/*/{STRESS}.mo")
 
-_stays_source = matcher("importers custom_systems scenarios/exercises/kit scenarios/experiments scenarios/questions")
+_stays_source = matcher("importers custom_systems scenarios/exercises/kit studies/question")
 keeps_source = matcher("""
     parts/balancing parts/jit parts/load systems/architecture systems/load_balancer
-    parts/*/__init__ systems/*/__init__ scenarios/*/__init__ */stress/__init__
+    parts/*/__init__ systems/*/__init__ scenarios/*/__init__ studies/*/__init__ */stress/__init__
 """)
 """The interpreted kernels read their own source, and an `__init__.py` has to replace its placeholder."""
 

@@ -4,7 +4,6 @@ from dataclasses import dataclass, field
 from time import monotonic
 from typing import Literal
 
-from simulator.answers.stress.subjects import list_next_tasks, perform_task, plan_stress
 from simulator.browser_engine import budget
 from simulator.browser_engine.failures import as_mistake
 from simulator.browser_engine.laboratory import linked_run
@@ -14,7 +13,8 @@ from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.stress.tasks import SETUP, Limits, Plan, Task, TaskResult
+from simulator.studies.stress.study import list_next_tasks, perform_task, plan_stress
+from simulator.studies.stress.tasks import SETUP, Limits, Plan, Task, TaskResult
 
 LIMITS = Limits(seeds=3, cell_requests=120_000)
 MAX_REQUESTS = 100_000_000

@@ -8,8 +8,8 @@ from simulator.browser_engine import site_files
 from simulator.browser_engine.links import DAMAGED, MAX_LENGTH, TOO_LONG, Link, decoded
 from simulator.scenarios.checked import loaded
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.stress.request import read_request
 from simulator.stage.data import JsonObject
+from simulator.studies.stress.request import read_request
 
 
 def encode_id(link: Link, request: Mapping[str, object]) -> str:

@@ -3,9 +3,6 @@
 import json
 from typing import cast
 
-from simulator.answers.stress import exports
-from simulator.answers.stress.colours import choose_colours
-from simulator.answers.stress.subjects import describe_stress, watch_cell
 from simulator.browser_engine import site_files
 from simulator.browser_engine.calls import Call, Download
 from simulator.browser_engine.links import link_to, parsed
@@ -16,11 +13,14 @@ from simulator.browser_engine.stress.links import encode_id, locate_page
 from simulator.browser_engine.stress.sources import read_body
 from simulator.engine.clock import S
 from simulator.rendering.told import said
-from simulator.reports.stress.model import StressResult
 from simulator.routes.stress import StressPosition, StressSource
 from simulator.scenarios.document import with_config
-from simulator.scenarios.stress.tasks import Task, TaskResult
 from simulator.stage.data import JsonObject
+from simulator.studies.stress.exports import files as exports
+from simulator.studies.stress.exports.colours import choose_colours
+from simulator.studies.stress.study import describe_stress, watch_cell
+from simulator.studies.stress.tasks import Task, TaskResult
+from simulator.studies.stress.verdict.model import StressResult
 
 KEPT = 4
 """The number of stress tests whose results are cached."""

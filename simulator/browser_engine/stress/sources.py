@@ -3,8 +3,6 @@
 from collections.abc import Callable, Mapping
 from typing import NamedTuple
 
-from simulator.answers.causes import IN_CHALLENGE
-from simulator.answers.stress.pool import PRODUCT_NAMES, Pool, describe_pool
 from simulator.browser_engine.calls import refuse_server_feature
 from simulator.browser_engine.laboratory import linked_run
 from simulator.browser_engine.links import Link, builtin, link_to, parsed, with_lane
@@ -16,6 +14,8 @@ from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.content import in_language
 from simulator.scenarios.mistake import Mistake
 from simulator.stage.data import JsonObject
+from simulator.studies.causes.tasks import IN_CHALLENGE
+from simulator.studies.stress.balancer.pool import PRODUCT_NAMES, Pool, describe_pool
 
 
 class Source(NamedTuple):

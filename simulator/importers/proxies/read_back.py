@@ -18,9 +18,9 @@ from simulator.importers.proxies.returning_clients import count_clients
 from simulator.importers.proxies.scenario import Clients, combine, config_of
 from simulator.importers.proxies.setup import ProxySetup
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.fix.withheld import Withheld
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import ProxyOrigin
+from simulator.scenarios.withheld import Withheld
 from simulator.systems.load_balancer.config import STORED_NEVER_MS, Config
 
 _ROUNDS = 4

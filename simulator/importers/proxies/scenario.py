@@ -23,7 +23,6 @@ from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, parse
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import Finding
 from simulator.scenarios.recordings.recording import Recording
-from simulator.scenarios.stress.strategies.rows import assumes_clients
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.presets import PRESETS
 from simulator.systems.load_balancer.strategies import strategies
@@ -55,7 +54,7 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
             Phrase(N_("A proxy configuration applies only to load balancer scenarios, not to {system}."), system=document.system),
         )
     findings = [finding("traffic", "example_traffic")] if scenario is None else []
-    if assumes_clients(document) or not old.sources.population:
+    if not old.sources.population or (document.proxy and document.proxy.assumes_clients(old.sources.population)):
         count = assume_clients(setup, old, recording)
         old = old.model_copy(update={"sources": old.sources.model_copy(update={"population": count})})
         findings += [finding("sources.population", "assumed_clients", count=count)] if count else []

@@ -12,8 +12,8 @@ from simulator.programs.runner import Trial
 from simulator.programs.search.seeds import SeedResult, patient, run_schedule, with_longer_recovery
 from simulator.python_api.forked_workers import ForkedWorkers
 from simulator.python_api.parallel_shrinking import Reproduced, Schedule, finish
-from simulator.scenarios.hunts.minimization import TRIES_AT_MOST
-from simulator.scenarios.hunts.results import ShrinkingProgress
+from simulator.studies.hunt.minimization import TRIES_AT_MOST
+from simulator.studies.hunt.results import ShrinkingProgress
 
 STEPS_PER_S = 10
 """The time limit is shrunk to a multiple of a tenth of a second."""

@@ -18,7 +18,6 @@ from uuid import uuid4
 
 from django.conf import settings
 
-from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.course import library
 from simulator.course.build import Simulate, build_introduction, build_step
 from simulator.course.built import BuiltLesson, BuiltStep
@@ -31,6 +30,7 @@ from simulator.rendering.printable import printable
 from simulator.runs.jobs import web_jobs
 from simulator.runs.runs.identity import PROGRAM, program
 from simulator.scenarios.course.library import chapters
+from simulator.studies.single_flight import SingleFlight
 
 log = logging.getLogger(__name__)
 

@@ -6,7 +6,6 @@ They need no database, worker or session, so anyone can watch them.
 from dataclasses import dataclass
 from itertools import islice
 
-from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.inputs.simulation_inputs import Inputs
 from simulator.runs.jobs import web_jobs
 from simulator.runs.runs.identity import program
@@ -20,6 +19,7 @@ from simulator.stage.data import EPOCH as EPOCH  # a released name
 from simulator.stage.data import RunData, fixed_id, prepare
 from simulator.stage.lanes import play_lane
 from simulator.stage.page_data import beat_times_ns
+from simulator.studies.single_flight import SingleFlight
 
 PICTURE_BYTES = 300_000
 STAGE_BYTES = 600_000

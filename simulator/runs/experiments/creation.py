@@ -17,7 +17,7 @@ from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.runs.announce import announce
 from simulator.runs.disk.space import needs_space
 from simulator.runs.experiments import questions, repeats, speed, stages
-from simulator.answers.experiments.kinds import kind_of
+from simulator.studies.experiment.kinds import kind_of
 from simulator.runs.deduplication.idempotency import Attempt
 from simulator.runs.jobs import web_jobs
 from simulator.runs.scheduling.leased_work import lease
@@ -28,16 +28,16 @@ from simulator.runs.recordings.storage import inputs_for
 from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.recompute import came_from
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.experiments import plan as experiments
-from simulator.scenarios.experiments.axes import CELLS_AT_MOST, options
-from simulator.scenarios.experiments.design import LATENCY, design_of
-from simulator.scenarios.experiments.preparation import prepare_plan
-from simulator.scenarios.experiments.plan import changed
-from simulator.scenarios.experiments.proposal import fewest_servers
-from simulator.scenarios.experiments.server_groups import default_sized
+from simulator.studies.experiment import plan as experiments
+from simulator.studies.experiment.axes import CELLS_AT_MOST, options
+from simulator.studies.experiment.design import LATENCY, design_of
+from simulator.studies.experiment.preparation import prepare_plan
+from simulator.studies.experiment.plan import changed
+from simulator.studies.experiment.proposal import fewest_servers
+from simulator.studies.experiment.server_groups import default_sized
 from simulator.scenarios.late_limit import late_limit_ms
 from simulator.scenarios.program_replay import refuse_program
-from simulator.scenarios.questions import plan as question_plan
+from simulator.studies.question import plan as question_plan
 
 WHOLE = ("config", "duration_s", "objective")
 """What an Experiment may change of the Scenario before the axes are laid over it."""
@@ -63,7 +63,7 @@ TOO_MUCH = {
 def create_experiment(document: dict, who: Who, wanted: dict, scenario: Scenario | None = None,
                       visibility: str = Visibility.PRIVATE, attempt: Attempt | None = None) -> Experiment:
     """A new Experiment, queued. wanted: {"kind", "axes", "seeds", "first_seed", "warm_up_s", "sizing", "config", "duration_s",
-    "objective"}, as scenarios/experiments/plan.py says; the last three change the Scenario before. attempt: where an earlier
+    "objective"}, as studies/experiment/plan.py says; the last three change the Scenario before. attempt: where an earlier
     one of the same made it already, that Experiment."""
     needs_create(who)
     if attempt and (made := attempt.earlier(Experiment.objects)):
@@ -82,7 +82,7 @@ def create_experiment(document: dict, who: Who, wanted: dict, scenario: Scenario
 
 def create_question(document: dict, who: Who, key: str, component: str = "", mitigation: str = "",
                     scenario: Scenario | None = None) -> Experiment:
-    """A new experiment that answers a question about an architecture (scenarios/questions/plan.py), queued."""
+    """A new experiment that answers a question about an architecture (studies/question/plan.py), queued."""
     needs_create(who)
     whole = parse(document)
     question = question_plan.checked(whole, key, component, mitigation)

@@ -6,10 +6,10 @@ from simulator.runs.access import Who
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.experiments.parquet import parquet
 from simulator.runs.experiments.presentation import experiment_json
-from simulator.answers.experiments.results import FORMAT
-from simulator.answers.experiments.tables import export_cells, export_replications, like_replications, replication_rows  # noqa: F401
+from simulator.studies.experiment.exports.presentation import FORMAT
+from simulator.studies.experiment.exports.tables import export_cells, export_replications, like_replications, replication_rows  # noqa: F401
 from simulator.runs.models import Experiment
-from simulator.scenarios.experiments.preparation import requested_fields
+from simulator.studies.experiment.preparation import requested_fields
 
 
 def export_parquet(rows: Iterable[dict], like: dict | None = None) -> bytes:

@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from typing import cast
 
-from simulator.answers.fix import steps
 from simulator.engine.runtime.compiled import expect_runs
 from simulator.engine.words import N_
 from simulator.runs import Phrase
@@ -11,9 +10,10 @@ from simulator.runs.experiments import staged
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.scheduling.task_queue import CHAINS
-from simulator.scenarios.fix.conclusion import conclude
-from simulator.scenarios.fix.tasks import CONCLUSION, SETUP, Plan, Results, Setup, Task, read_task
-from simulator.scenarios.stress.tasks import Performed
+from simulator.studies.fix import study as steps
+from simulator.studies.fix.search.conclusion import conclude
+from simulator.studies.fix.tasks import CONCLUSION, SETUP, Plan, Results, Setup, Task, read_task
+from simulator.studies.stress.tasks import Performed
 
 KIND = "fix"
 

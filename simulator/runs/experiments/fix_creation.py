@@ -3,8 +3,6 @@
 from contextlib import suppress
 from functools import partial
 
-from simulator.answers.fix import steps
-from simulator.answers.stress.subjects import plan_stress
 from simulator.engine.words import N_
 from simulator.runs import Mistake
 from simulator.runs.access import Who
@@ -15,6 +13,8 @@ from simulator.runs.experiments.staged import Json, select_shared
 from simulator.runs.experiments.staged_creation import Refusals, Source, create_staged, plan_within_budget
 from simulator.runs.models import Experiment
 from simulator.scenarios.document import ScenarioDocument
+from simulator.studies.fix import study as steps
+from simulator.studies.stress.study import plan_stress
 
 TOO_LARGE = Refusals(
     N_("The search needs about {count:,} runs, but your limit is {most:,}. Use fewer seeds or tests."),

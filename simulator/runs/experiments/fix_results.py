@@ -6,11 +6,7 @@ from typing import TypedDict
 
 from pydantic import JsonValue
 
-from simulator.answers.fix import steps
-from simulator.answers.fix.patch import write_patch
-from simulator.answers.stress.subjects import describe_stress
 from simulator.engine.words import N_
-from simulator.reports.fix.model import Fix, FixResult
 from simulator.reports.language import get_language, gettext
 from simulator.runs import Mistake
 from simulator.runs.access import Who, needs_create
@@ -23,7 +19,11 @@ from simulator.runs.privacy.redaction import redact, redacted_document
 from simulator.runs.recordings.proxy_config import ProxyFile
 from simulator.scenarios.content import MAX_TITLE
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.fix.tasks import Plan, Results
+from simulator.studies.fix import study as steps
+from simulator.studies.fix.exports.patch import write_patch
+from simulator.studies.fix.tasks import Plan, Results
+from simulator.studies.fix.verdict.model import Fix, FixResult
+from simulator.studies.stress.study import describe_stress
 
 SUFFIX_LENGTH = 20
 """Room in a title for the words that mark a fix, in any language."""

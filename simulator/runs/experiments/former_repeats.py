@@ -15,12 +15,12 @@ from simulator.reports.facts import Fact
 from simulator.reports.lanes import Lanes
 from simulator.reports.model import Report
 from simulator.reports.quantities import Quantity
-from simulator.reports.repeats import Repeat, repeats_report, select_figures, verdict
 from simulator.reports.result import Result
 from simulator.reports.system_facts import metric_column
 from simulator.reports.tables import is_chance, latency_of, throughput
 from simulator.reports.units import number
 from simulator.runs import Phrase
+from simulator.studies.repeats.verdict import Repeat, repeats_report, select_figures, verdict
 
 SYMPTOMS = ("overload", "backlog", "bottleneck")
 CLEAR_RATIO, CLEAR_SHARE = 1.2, 0.02

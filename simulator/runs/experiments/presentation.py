@@ -6,22 +6,22 @@ from uuid import UUID
 from django.utils import timezone
 
 from simulator.runs.access import Who, can_change
-from simulator.answers.advice.warnings import grid_warnings
+from simulator.studies.experiment.exports.warnings import grid_warnings
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.experiments.task_kinds import task_kind
-from simulator.answers.experiments.results import axes_json  # noqa: F401
-from simulator.answers.experiments.results import answer_of, results_json, settings_json, whole_cell_json
+from simulator.studies.experiment.exports.presentation import axes_json  # noqa: F401
+from simulator.studies.experiment.exports.presentation import answer_of, results_json, settings_json, whole_cell_json
 from simulator.runs.experiments.stages import phase, probes
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import traffic_of
-from simulator.answers.experiments.single_flight import SingleFlight
-from simulator.answers.advice.imported import calibration_of, import_warnings
+from simulator.studies.single_flight import SingleFlight
+from simulator.advice.imported import calibration_of, import_warnings
 from simulator.rendering.told import said, told, told_reading
 from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.experiments import sizing
-from simulator.scenarios.experiments.plan import needs_pilot
+from simulator.studies.experiment import sizing
+from simulator.studies.experiment.plan import needs_pilot
 
 PARTLY = 100
 """An Experiment of more Cells is summed up only once it is over: to do so takes a moment."""

@@ -6,13 +6,6 @@ from math import ceil
 
 from pydantic import JsonValue
 
-from simulator.answers.what_if import recovery
-from simulator.answers.what_if.question import TONES as TONES
-from simulator.answers.what_if.question import FinalAnswer, final_answer, rows
-from simulator.answers.what_if.question import Results as Results
-from simulator.answers.what_if.question_json import SETUP_FIELDS as SETUP_FIELDS
-from simulator.answers.what_if.question_json import QuestionJson, describe_question, list_rows
-from simulator.answers.what_if.results import get_setup
 from simulator.engine.words import N_
 from simulator.rendering.told import said
 from simulator.runs import Mistake
@@ -23,10 +16,17 @@ from simulator.runs.models import Comparison, Experiment, Run
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.scenarios.document import bare, parse
-from simulator.scenarios.questions import mitigations, plan
-from simulator.scenarios.questions.plan import Task
-from simulator.scenarios.questions.recovery_setup import cell_trial, lasting_of
-from simulator.scenarios.questions.trials import Trial, get_diagram, situation, trial_document
+from simulator.studies.question import mitigations, plan
+from simulator.studies.question.exports.question_json import SETUP_FIELDS as SETUP_FIELDS
+from simulator.studies.question.exports.question_json import QuestionJson, describe_question, list_rows
+from simulator.studies.question.plan import Task
+from simulator.studies.question.recovery_setup import cell_trial, lasting_of
+from simulator.studies.question.results import get_setup
+from simulator.studies.question.trials import Trial, get_diagram, situation, trial_document
+from simulator.studies.question.verdict import recovery
+from simulator.studies.question.verdict.report import TONES as TONES
+from simulator.studies.question.verdict.report import FinalAnswer, final_answer, rows
+from simulator.studies.question.verdict.report import Results as Results
 
 ENTRY_FIELDS = ("id", "state", "title", "done", "total", "compiled", "unattended", "events", "seconds", "error", "visibility", "mine")
 NOT_YET = N_("This part of the answer has not been computed.")

@@ -3,15 +3,15 @@
 from collections.abc import Callable
 from typing import cast
 
-from simulator.answers.what_if.stages import list_next_tasks, restore_result, store_result
 from simulator.runs import Phrase
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import inputs_of
 from simulator.scenarios.document import parse
-from simulator.scenarios.questions import plan
-from simulator.scenarios.questions.plan import Question, Task
-from simulator.scenarios.questions.recovery_setup import Setup
-from simulator.scenarios.questions.trials import Lab
+from simulator.studies.question import plan
+from simulator.studies.question.plan import Question, Task
+from simulator.studies.question.recovery_setup import Setup
+from simulator.studies.question.study import list_next_tasks, restore_result, store_result
+from simulator.studies.question.trials import Lab
 
 KIND = "question"
 

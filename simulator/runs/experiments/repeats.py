@@ -16,7 +16,6 @@ from simulator.rendering.told import ADVICE, in_language, said
 from simulator.reports.lanes import Lanes
 from simulator.reports.language import ENGLISH, LANGUAGES, get_language, override
 from simulator.reports.model import Column
-from simulator.reports.repeats import Repeat, figures_of, repeats_report, verdict
 from simulator.reports.result import Prediction, Result
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who
@@ -31,6 +30,7 @@ from simulator.scenarios.program_replay import refuse_program
 from simulator.scenarios.summary import RunSummary
 from simulator.stage.lane_titles import lane_title
 from simulator.stage.run_json import CHANGE
+from simulator.studies.repeats.verdict import Repeat, figures_of, repeats_report, verdict
 
 KIND, SEEDS = "repeats", 10
 UNUSED = (ADVICE, CHANGE, "servers", "flags", "output")

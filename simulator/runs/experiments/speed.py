@@ -15,8 +15,8 @@ from simulator.runs.announce import connection
 from simulator.runs.models import Experiment, State
 from simulator.runs.scheduling import task_queue
 from simulator.scenarios.document import ScenarioDocument, bare, parse
-from simulator.scenarios.experiments.replication import record
 from simulator.scenarios.library import builtin_scenario
+from simulator.scenarios.replication import record
 
 KEY = "distviz:pace"
 REQUESTED_KEY = "distviz:pace-requested"

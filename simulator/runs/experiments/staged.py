@@ -6,12 +6,12 @@ from hashlib import sha256
 from typing import TypeVar, cast
 from uuid import UUID
 
-from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.runs.models import Experiment
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.fix.request import SHARED
-from simulator.scenarios.stress.request import read_request
-from simulator.scenarios.stress.tasks import Performed, TaskResult
+from simulator.studies.fix.request import SHARED
+from simulator.studies.single_flight import SingleFlight
+from simulator.studies.stress.request import read_request
+from simulator.studies.stress.tasks import Performed, TaskResult
 
 Json = Mapping[str, object]
 

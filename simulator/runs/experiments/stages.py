@@ -7,11 +7,11 @@ has one, or two if it is a recovery map. Repeats have one.
 from django.utils import timezone
 
 from simulator.runs.experiments.task_kinds import task_kind
-from simulator.answers.experiments.slots import apply_pilots, planned_warm_up_ns, probes
+from simulator.studies.experiment.tasks import apply_pilots, planned_warm_up_ns, probes
 from simulator.runs.models import Experiment, ExperimentCell, State
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.experiments.plan import cells, needs_pilot, slot as replication
-from simulator.scenarios.experiments.sizing import PILOT, wanted
+from simulator.studies.experiment.plan import cells, needs_pilot, slot as replication
+from simulator.studies.experiment.sizing import PILOT, wanted
 
 PILOTS, REPLICATIONS = range(2)
 """The stages of a grid."""

@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from typing import cast
 
-from simulator.answers.stress.subjects import list_next_tasks, perform_task
 from simulator.engine.runtime.compiled import expect_runs
 from simulator.engine.words import N_
 from simulator.runs import Phrase
@@ -11,7 +10,8 @@ from simulator.runs.experiments import staged
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.scheduling.task_queue import CHAINS
-from simulator.scenarios.stress.tasks import SETUP, Plan, Results, Task
+from simulator.studies.stress.study import list_next_tasks, perform_task
+from simulator.studies.stress.tasks import SETUP, Plan, Results, Task
 
 KIND = "stress"
 

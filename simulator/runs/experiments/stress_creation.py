@@ -3,8 +3,6 @@
 from functools import partial
 from typing import cast
 
-from simulator.answers.stress.pool import describe_pool
-from simulator.answers.stress.subjects import plan_stress
 from simulator.engine.words import N_
 from simulator.rendering.series_colours import strategy_of
 from simulator.runs.access import Who
@@ -18,6 +16,8 @@ from simulator.runs.models import Comparison, Experiment, Recording, Run, Scenar
 from simulator.runs.privacy.redaction import known_scenario, redacted_document
 from simulator.runs.recordings.storage import described
 from simulator.scenarios.document import ScenarioDocument
+from simulator.studies.stress.balancer.pool import describe_pool
+from simulator.studies.stress.study import plan_stress
 
 TOO_LARGE = Refusals(
     N_("The stress test needs {count:,} runs, but your limit is {most:,}. Use fewer seeds, tests or strategies."),

@@ -5,16 +5,16 @@ from typing import NamedTuple, TypedDict
 
 from pydantic import JsonValue
 
-from simulator.answers.stress.colours import choose_colours
-from simulator.answers.stress.subjects import describe_stress, watch_cell
-from simulator.reports.stress.model import StressResult
 from simulator.runs.access import Who
 from simulator.runs.experiments.stress import get_plan, read_results
 from simulator.runs.models import Comparison, Experiment, Run
 from simulator.runs.privacy.redaction import known_scenario, redact, redacted_document
 from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.scenarios.document import parse
-from simulator.scenarios.stress.tasks import Watched
+from simulator.studies.stress.exports.colours import choose_colours
+from simulator.studies.stress.study import describe_stress, watch_cell
+from simulator.studies.stress.tasks import Watched
+from simulator.studies.stress.verdict.model import StressResult
 
 
 class Opened(NamedTuple):

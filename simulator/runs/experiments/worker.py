@@ -23,13 +23,13 @@ from simulator.runs.scheduling import leased_work, long_steps, task_queue
 from simulator.runs.announce import announce
 from simulator.runs.experiments import stages
 from simulator.runs.experiments.task_kinds import task_kind
-from simulator.answers.experiments.slots import SlotResults
+from simulator.studies.experiment.tasks import SlotResults
 from simulator.runs.scheduling.leased_work import ATTEMPTS_AT_MOST, LeaseHeartbeat, Limit, chunk_size, lease, take_step, still_active
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentCell, ExperimentChunk, State
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.scheduling.task_queue import CHAINS
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.experiments.plan import cell_document
+from simulator.studies.experiment.plan import cell_document
 
 OVERRUN = 2
 """A step that needs so many times the work that it should leaves the rest of its chunk to others."""

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from uuid import UUID
 
-from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.engine.words import N_
 from simulator.histories.files import texts
 from simulator.histories.uploads import NO_HINTS, Hints, UploadedHistory, histories
@@ -13,6 +12,7 @@ from simulator.runs import Mistake, Phrase
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
 from simulator.runs.runs.presentation import operations
+from simulator.studies.single_flight import SingleFlight
 
 JsonObject = dict[str, object]
 

@@ -9,7 +9,7 @@ from django.utils.translation import gettext
 from simulator.engine.clock import S, ns_from_s
 from simulator.engine.system import find_system
 from simulator.engine.words import N_
-from simulator.reports.hunt import Search, action_words, hunt_report
+from simulator.studies.hunt.verdict import Search, action_words, hunt_report
 from simulator.runs import Mistake, Phrase
 from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who, can_change, needs_change, needs_create
@@ -24,9 +24,9 @@ from simulator.runs.owners.owned import Visibility
 from simulator.rendering.told import in_language, said, told
 from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.hunts import search as hunting
-from simulator.scenarios.hunts.rejection import check_model
-from simulator.scenarios.hunts.unchecked import unchecked_seeds
+from simulator.studies.hunt import search as hunting
+from simulator.studies.hunt.rejection import check_model
+from simulator.studies.hunt.unchecked import unchecked_seeds
 
 SEEDS = 1000
 """How many seeds are searched where nobody says."""

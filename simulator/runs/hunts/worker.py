@@ -24,7 +24,7 @@ from simulator.runs.scheduling.leased_work import ATTEMPTS_AT_MOST, LeaseHeartbe
 from simulator.runs.models import UNFINISHED, Hunt, HuntChunk, State
 from simulator.runs.runs.creation import create_again
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.hunts import minimization, search as hunting
+from simulator.studies.hunt import minimization, search as hunting
 
 
 def pursue(hunt_id: uuid.UUID, generation: int) -> None:

@@ -14,7 +14,6 @@ from typing import TypeVar, cast
 from django.conf import settings
 from django.utils import translation
 
-from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.custom_systems import folder
 from simulator.engine.words import N_
 from simulator.runs import Mistake
@@ -22,6 +21,7 @@ from simulator.runs.jobs import child, limits
 from simulator.runs.jobs.child import Job
 from simulator.runs.jobs.pool import Busy, Claim, ProcessPool
 from simulator.runs.jobs.process import Died, JobProcess, OutOfMemory, OutOfTime
+from simulator.studies.single_flight import SingleFlight
 
 T = TypeVar("T")
 K = TypeVar("K", bound=Hashable)

@@ -8,10 +8,10 @@ from django.utils.translation import gettext as _
 from simulator.rendering.series_colours import series_colours, strategy_at
 from simulator.rendering.told import said
 from simulator.reports.columns import P99
-from simulator.reports.experiment_tables import ERRORS, NUMBER, RESULT
 from simulator.reports.report_json import CellJson, ColumnJson, ReportJson, TableJson
 from simulator.reports.units import estimate
-from simulator.scenarios.experiments.results import Estimate, LabelledAxis, LatencyPoint
+from simulator.studies.experiment.results import Estimate, LabelledAxis, LatencyPoint
+from simulator.studies.experiment.verdict.tables import ERRORS, NUMBER, RESULT
 
 MAX_LINES = 8
 DECIMALS = 1

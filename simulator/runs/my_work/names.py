@@ -2,11 +2,9 @@
 
 from collections.abc import Mapping, Sequence
 
-from simulator.answers.experiments.results import axes_json
 from simulator.engine.system import find_system
 from simulator.engine.words import N_
 from simulator.rendering.told import said
-from simulator.reports.hunt import action_words
 from simulator.reports.units import number, time
 from simulator.runs import Phrase
 from simulator.runs.experiments.task_kinds import task_kind
@@ -15,6 +13,8 @@ from simulator.runs.my_work.models import Category, Role, WorkItem
 from simulator.scenarios.document import parse
 from simulator.stage.lane_titles import lane_title
 from simulator.stage.systems import chosen_of
+from simulator.studies.experiment.exports.presentation import axes_json
+from simulator.studies.hunt.verdict import action_words
 
 NAMES = {Role.SCENARIO: N_("Saved scenario"), Role.RECORDING: N_("Imported log")}
 

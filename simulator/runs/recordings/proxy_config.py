@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from io import BytesIO
 from typing import BinaryIO
 
-from simulator.answers.advice.warnings import scenario_warnings
+from simulator.advice.warnings import scenario_warnings
 from simulator.engine.words import N_
 from simulator.importers.deferred import logs, proxies
 from simulator.inputs.architectures import WRONG_ENDPOINT  # noqa: F401  a released name

@@ -4,11 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from uuid import UUID
 
-from simulator.answers.causes import IN_CHALLENGE, NOT_ENDED, OTHER_ENGINE, find_causes, title_lanes
-from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.custom_systems.folder import engine_of
-from simulator.reports.alternatives import list_lanes
-from simulator.reports.causes import Causes, find_worst_lane
 from simulator.reports.language import get_language
 from simulator.reports.result import Result
 from simulator.runs import Mistake
@@ -24,6 +20,10 @@ from simulator.scenarios.document import parse
 from simulator.stage.data import JsonObject
 from simulator.stage.run_json import summary
 from simulator.stage.run_reports import result_of
+from simulator.studies.causes.plan import list_lanes
+from simulator.studies.causes.tasks import IN_CHALLENGE, NOT_ENDED, OTHER_ENGINE, find_causes, title_lanes
+from simulator.studies.causes.verdict import Causes, find_worst_lane
+from simulator.studies.single_flight import SingleFlight
 
 _found: SingleFlight[tuple[UUID, UUID | None, str], Causes] = SingleFlight(64)
 """By the run, its comparison and the language."""

@@ -5,7 +5,6 @@ from functools import lru_cache
 from itertools import count
 from uuid import UUID
 
-from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.custom_systems.folder import engine_of
 from simulator.engine.causality import Causality
 from simulator.engine.chronicle import Chronicle
@@ -19,6 +18,7 @@ from simulator.stage import explanation as plain
 from simulator.stage.data import JsonObject
 from simulator.stage.explanation import NOBODY, STORY_EVENTS_AT_MOST
 from simulator.stage.explanation_limits import KEPT_EVENTS_AT_MOST, refuse_late_event
+from simulator.studies.single_flight import SingleFlight
 
 KEPT = 4
 """The number of runs whose causality a process caches: whoever asks once asks again."""

@@ -3,7 +3,6 @@
 from contextlib import suppress
 from uuid import UUID
 
-from simulator.answers.experiments.single_flight import SingleFlight
 from simulator.engine.metrics.timeline import Timeline
 from simulator.engine.system import find_system
 from simulator.runs import Mistake
@@ -13,6 +12,7 @@ from simulator.runs.my_work.grouping import item_of
 from simulator.runs.runs import worker
 from simulator.scenarios import play
 from simulator.stage.run_reports import TIMELINE
+from simulator.studies.single_flight import SingleFlight
 
 FIRST_ENGINE = 7
 """Earlier engines computed other traces and summaries, so their runs are not tried."""

@@ -39,7 +39,7 @@ from simulator.runs.runs.requeue import preempt
 from simulator.runs.runs.sharing import advance, borrow, end, followers, release, summary_for, share
 from simulator.rendering.told import kept
 from simulator.runs.privacy.private_sources import recording_keys
-from simulator.answers.advice.simulation_advice import advice_for
+from simulator.advice.simulation_advice import advice_for
 from simulator.inputs.simulation_inputs import LOAD_BALANCER, Inputs
 from simulator.stage.run_json import CHANGE
 from simulator.stage.run_reports import TIMELINE

@@ -32,7 +32,7 @@ from simulator.runs.jobs import child, notes
 from simulator.runs.jobs.limits import out_of_memory
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentChunk, Hunt, HuntChunk, Run, State
 from simulator.runs.scheduling import task_queue
-from simulator.scenarios.hunts.seed_note import seed_of
+from simulator.studies.hunt.seed_note import seed_of
 
 ATTEMPTS_AT_MOST = 5
 """The number of unfinished attempts after which a step is assumed to crash its workers."""

@@ -15,7 +15,6 @@ from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.judges.tail import Tail
 from simulator.scenarios.document import MAX_SEED, ScenarioDocument
-from simulator.scenarios.experiments.replication import SAMPLES, latencies, replicated
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.recordings import fit_notes
 from simulator.scenarios.recordings.baseline import COMPARED, LATENCIES, baseline_of, logged_latencies, misses, remedies
@@ -27,6 +26,7 @@ from simulator.scenarios.recordings.resampling import expected_requests
 from simulator.scenarios.recordings.transfer import with_transfer
 from simulator.scenarios.recordings.variation import explained, fitted_recording, varied
 from simulator.scenarios.recordings.wrong_load import WrongLoad, explain_wrong_load, find_wrong_load
+from simulator.scenarios.replication import SAMPLES, latencies, replicated
 
 MODEL_ERROR = {"p50_ms": 0.05, "p99_ms": 0.08, "mean_ms": 0.05}
 """How far the simulator is from real proxies when it is given the true work."""

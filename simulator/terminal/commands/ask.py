@@ -83,7 +83,7 @@ exit codes:
             sys.exit(NOT_PASSED)
 
     def _list(self, name: str) -> None:
-        from simulator.answers.what_if.offered import list_offers
+        from simulator.studies.question.offered import list_offers
         from simulator.terminal.ask_inputs import is_import, read_diagram
         from simulator.terminal.ask_report import write_offers
         from simulator.terminal.page import Page

@@ -55,7 +55,7 @@ class Command(TerminalCommand):
         self, *args: object, keys: Sequence[str] = (), systems: Path | None = None, seeds: int | None = None, **options: object
     ) -> None:
         """Print the verdict and the findings."""
-        from simulator.custom_systems.checking import check_folder  # not for --help
+        from simulator.conformance.folder import check_folder  # not for --help
         from simulator.terminal import conformance_report
 
         try:

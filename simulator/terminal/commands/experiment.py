@@ -127,7 +127,7 @@ class Command(TerminalCommand):
             raise CommandError(_in_flags(error, scenario.document, values)) from None
 
     def _text(self, result: "Experiment") -> str:
-        from simulator.reports.experiment_tables import brief
+        from simulator.studies.experiment.verdict.tables import brief
         from simulator.terminal.page import Page
         from simulator.terminal.report_page import described, write_ending, write_report, write_table
 

@@ -29,7 +29,7 @@ from simulator.terminal.suite_options import (
 
 if TYPE_CHECKING:
     from simulator.python_api.fix_results import FixSearch
-    from simulator.reports.fix.model import Fix, FixResult
+    from simulator.studies.fix.verdict.model import Fix, FixResult
 
 FIXES = {"settings": "with settings only", "servers": "with more servers", "alternative": "that trades one harm for another"}
 PERMISSIONS = ("unsafe-retries", "no-affinity", "short-timeouts", "recent-version")

@@ -18,9 +18,9 @@ from simulator.terminal.process import command_line
 
 if TYPE_CHECKING:
     from simulator.python_api.pool import Pool
-    from simulator.reports.hunt import Search
     from simulator.scenarios.document import ScenarioDocument
-    from simulator.scenarios.hunts.results import HuntJson, Shrinking, Tally
+    from simulator.studies.hunt.results import HuntJson, Shrinking, Tally
+    from simulator.studies.hunt.verdict import Search
 
 Result = dict[str, object]
 FIRST_SEED, SEEDS = 1, 1000
@@ -100,8 +100,8 @@ class Command(TerminalCommand):
         from simulator.inputs.overrides import overridden
         from simulator.python_api.hunt_search import hunt_json
         from simulator.scenarios.document import parse  # not for --help or a mistyped key: these load the systems
-        from simulator.scenarios.hunts import search
-        from simulator.scenarios.hunts.rejection import check_model
+        from simulator.studies.hunt import search
+        from simulator.studies.hunt.rejection import check_model
 
         search.check_seeds(first_seed, seeds, search.MAX_SEED)
         scenario, pairs = document_in(str(self.options["scenario"]))["scenario"], texts(self.options, "pairs")
@@ -119,8 +119,8 @@ class Command(TerminalCommand):
 
     def _report_exception(self, error: BaseException, document: "ScenarioDocument", shrinking: bool = False) -> None:
         """Save the seed that raised `error`. On a terminal, an exception in custom code becomes a short CommandError."""
-        from simulator.scenarios.hunts.seed_note import seed_of
         from simulator.scenarios.mistake import Mistake
+        from simulator.studies.hunt.seed_note import seed_of
         from simulator.terminal.custom_traceback import custom_traceback
 
         self.progress.close()
@@ -184,7 +184,7 @@ class Command(TerminalCommand):
             self.progress.close()
 
     def _output(self, found: "HuntJson", document: "ScenarioDocument") -> str:
-        from simulator.reports.hunt import Search, hunt_report
+        from simulator.studies.hunt.verdict import Search, hunt_report
         from simulator.terminal import hunt_text
         from simulator.terminal.simulation_text import assumption_lines
 
@@ -228,7 +228,7 @@ class Command(TerminalCommand):
 
 def _failing_run(search: "Search") -> tuple["ScenarioDocument | None", int]:
     """The minimal scenario and the time of its violation. If the violation needs the nemesis itself, the whole failing seed."""
-    from simulator.scenarios.hunts import minimization
+    from simulator.studies.hunt import minimization
 
     if not (shrunk := search.shrinking):
         return None, 0

@@ -6,7 +6,7 @@ from rest_framework.response import Response
 
 from simulator.routes.runs import DocumentOnly
 from simulator.runs import access, shelf
-from simulator.answers.advice.warnings import scenario_notes
+from simulator.advice.warnings import scenario_notes
 from simulator.runs.models import Scenario
 from simulator.web import lookup, shown
 from simulator.web.api import shapes

@@ -11,7 +11,7 @@ from drf_spectacular.types import OpenApiTypes
 from simulator.runs.experiments.exports import export_cells, export_parquet, export_results, like_replications, replication_rows
 from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
 from simulator.runs.privacy.redaction import redact
-from simulator.answers.experiments.tables import export_records
+from simulator.studies.experiment.exports.tables import export_records
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment
 from simulator.runs.owners.owned import Visibility

@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
-from simulator.reports.fix.model import FixResult
+from simulator.studies.fix.verdict.model import FixResult
 from simulator.web.api import shapes
 from simulator.web.api.schema import REPORT
 from simulator.web.api.typed_shapes import shape_of

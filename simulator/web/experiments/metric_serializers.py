@@ -4,7 +4,7 @@ from django.utils.translation import gettext_noop as N_
 from drf_spectacular.utils import PolymorphicProxySerializer
 from rest_framework import serializers as s
 
-from simulator.answers.experiments.data import result_types as results
+from simulator.studies.experiment.data import result_types as results
 from simulator.web.api import shapes
 from simulator.web.api.typed_shapes import shape_of
 
@@ -15,7 +15,7 @@ def either(name: str, of_latencies: type[s.Serializer], of_metrics: type[s.Seria
 
 
 def typed(kind: type) -> type[s.Serializer]:
-    """The shape of one of the types in scenarios/experiments/results.py."""
+    """The shape of one of the types in studies/experiment/results.py."""
     return shape_of(kind, "Experiment")
 
 

@@ -1,10 +1,10 @@
 """The HTML report of a stored experiment."""
 
-from simulator.answers.experiment_report.report import render, request_body
 from simulator.runs.access import Who
 from simulator.runs.experiments.presentation import experiment_json
 from simulator.runs.models import Experiment
 from simulator.runs.privacy.redaction import redact
+from simulator.studies.experiment.exports.page.report import render, request_body
 from simulator.web import shown
 
 

@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
-from simulator.answers.experiments.data import LATENCIES, result_types as results
+from simulator.studies.experiment.data import LATENCIES, result_types as results
 from simulator.web.api import shapes
 from simulator.web.api.schema import REPORT
 from simulator.web.experiments.metric_serializers import Estimate, MetricCell, MetricPoint, MetricShape, WholeMetricCell, either, typed

@@ -8,7 +8,6 @@ from drf_spectacular.types import OpenApiTypes
 from rest_framework.request import Request
 from rest_framework.response import Response
 
-from simulator.answers.stress import exports
 from simulator.routes.stress import StressPosition, StressSource
 from simulator.runs import access
 from simulator.runs.access import Who
@@ -16,6 +15,7 @@ from simulator.runs.deduplication.idempotency import attempt
 from simulator.runs.experiments import stress, stress_results
 from simulator.runs.experiments.stress_creation import create_stress_test
 from simulator.runs.models import Experiment
+from simulator.studies.stress.exports import files as exports
 from simulator.web.api.base import CONFIRM, Api, whole
 from simulator.web.api.schema import operation
 from simulator.web.api.shared_routes import read_request

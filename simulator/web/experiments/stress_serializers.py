@@ -3,9 +3,9 @@
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
-from simulator.answers.stress.pool import Pool
-from simulator.reports.stress.model import StressResult
 from simulator.routes.stress import StressSource
+from simulator.studies.stress.balancer.pool import Pool
+from simulator.studies.stress.verdict.model import StressResult
 from simulator.web.api import shapes
 from simulator.web.api.request_serializers import field_of, serializer_of
 from simulator.web.api.schema import REPORT

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import cache
 from importlib.resources import files
+from pathlib import Path
 from typing import cast
 from zlib import crc32
 
@@ -51,7 +52,7 @@ PAGES = {"comparison": "compare"}
 CACHED = ("stamp", "verdict", "severity", "chart", "words")
 SHOW_BY_KIND = {"question": shown_question, "stress": show_stress_test, fix.KIND: show_search, "repeats": shown_repeats}
 """The experiments that are neither a grid nor a sizing."""
-WORDED_BY = ("simulator.reports", "simulator.reports.stress", "simulator.reports.fix", "simulator.runs.my_work", __package__)
+WORDED_BY = ("simulator.reports", "simulator.studies", "simulator.runs.my_work", __package__)
 
 
 @dataclass(frozen=True, slots=True)
@@ -226,6 +227,6 @@ def _share(part: Run | Experiment | Hunt) -> float:
 @cache
 def _code() -> int:
     """A checksum of the code and the translations that make verdicts, so that an upgrade leaves none in its former words."""
-    sources = [file for package in WORDED_BY for file in files(package).iterdir() if file.name.endswith(".py")]
+    sources = [file for package in WORDED_BY for file in Path(str(files(package))).rglob("*.py")]
     catalogue = files("simulator.web").joinpath("locale/zh_Hans/LC_MESSAGES/django.mo")
     return crc32(b"".join(file.read_bytes() for file in (*sorted(sources, key=str), catalogue)))

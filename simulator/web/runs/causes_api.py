@@ -7,9 +7,9 @@ from rest_framework.request import Request
 from rest_framework.response import Response
 from rest_framework.throttling import BaseThrottle
 
-from simulator.reports.causes import Causes
 from simulator.routes.results import ChosenAlternative
 from simulator.runs.runs import causes
+from simulator.studies.causes.verdict import Causes
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import Api

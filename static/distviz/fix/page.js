@@ -1,5 +1,5 @@
 // The page of a search for a fix.
-// It renders a FixResult (simulator/reports/fix/model.py) and decides nothing.
+// It renders a FixResult (simulator/studies/fix/verdict/model.py) and decides nothing.
 
 import { Guard } from "../controls/error_boundary.js";
 import { LazyModule } from "../controls/lazy.js";

@@ -1,5 +1,5 @@
 // "Causes": the alternatives that were simulated for a run with a problem
-// (simulator/reports/causes.py). Each opens its comparison.
+// (simulator/studies/causes/verdict.py). Each opens its comparison.
 
 import { html, useEffect, useState } from "../lib/html.js";
 import { Refusal, ask, backend } from "../lib/rest.js";

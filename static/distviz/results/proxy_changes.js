@@ -14,7 +14,7 @@ const PRODUCTS = {
 
 /**
  * `choices`: [{title, suitable, product, edits, notes, exact, text}], best first; see
- * answers/advice/changes.py.
+ * advice/changes.py.
  */
 export function ProxyChanges({ choices }) {
   const [index, setIndex] = useState(0);

@@ -1,5 +1,5 @@
 // The page of a stress test.
-// It renders a StressResult (simulator/reports/stress/model.py) and decides nothing.
+// It renders a StressResult (simulator/studies/stress/verdict/model.py) and decides nothing.
 
 import { Guard } from "../controls/error_boundary.js";
 import { LazyModule } from "../controls/lazy.js";

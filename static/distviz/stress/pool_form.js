@@ -17,7 +17,7 @@ const PROXIES = {
 };
 const EXAMPLE = { servers: 10, rate_per_s: 140, service_ms: 50, workers: 1, proxy: "" };
 
-/** The ranges are those of simulator/answers/stress/pool.py. */
+/** The ranges are those of simulator/studies/stress/balancer/pool.py. */
 function listFields() {
   return [
     { name: "servers", label: t("Servers"), type: "integer", minimum: 2, maximum: 1000 },

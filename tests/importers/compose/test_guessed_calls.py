@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulator.answers.advice.simulation_advice import advice_for
+from simulator.advice.simulation_advice import advice_for
 from simulator.importers.report.rows import rows_of, warnings_of
 from simulator.inputs.simulation_inputs import Inputs
 from simulator.scenarios.document import parse

@@ -17,9 +17,10 @@ from simulator.importers.logs.functions import functions_scenario
 from simulator.judges import service
 from simulator.scenarios import play
 from simulator.scenarios.document import parse, with_config
-from simulator.scenarios.experiments import cell, verdicts
-from simulator.scenarios.experiments.replication import record
 from simulator.scenarios.replayed import resampled
+from simulator.scenarios.replication import record
+from simulator.studies.experiment import cell
+from simulator.studies.experiment.verdict import verdicts
 
 pytestmark = pytest.mark.slow
 

@@ -8,11 +8,11 @@ import pytest
 from simulator.importers import logs
 from simulator.importers.logs import CurrentSetup, Recording
 from simulator.scenarios.document import parse, with_config
-from simulator.scenarios.experiments.prediction_interval import interval
-from simulator.scenarios.experiments.replication import record
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings import prediction
 from simulator.scenarios.recordings.prediction import predict
+from simulator.scenarios.replication import record
+from simulator.studies.experiment.verdict.prediction_interval import interval
 from tests.importers.logs.proxy_logs import Setup, csv_log, haproxy_log, nginx_log, percentile_ms, serve, traffic
 
 proof = pytest.mark.proof

@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 
 import simulator.scenarios
-from simulator.answers.fix.patch import write_patch, write_scenario_patch
 from simulator.importers.proxies.listing import list_notes
 from simulator.importers.proxies.nginx.outline import drop_outline
-from simulator.reports.fix.model import Change, Fix
 from simulator.scenarios.document import merged, parse
 from simulator.scenarios.mistake import Phrase
+from simulator.studies.fix.exports.patch import write_patch, write_scenario_patch
+from simulator.studies.fix.verdict.model import Change, Fix
 from tests.importers.proxies.patching import fix_config, import_file, run_patch
 
 BUILT_IN = sorted((Path(simulator.scenarios.__file__).parent / "builtin" / "load_balancer").glob("*.json"))

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from simulator.scenarios.fix.withheld import Withheld
+from simulator.scenarios.withheld import Withheld
 from tests.importers.proxies.patching import CHECKS, fix_config, import_file
 from tests.importers.proxies.sites import caddy, envoy, haproxy, patch, traefik
 

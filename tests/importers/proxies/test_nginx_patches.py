@@ -7,7 +7,7 @@ from simulator.importers.proxies.patching.patch import make_patch
 from simulator.importers.proxies.patching.record import record_patch
 from simulator.importers.proxies.read_back import read_back
 from simulator.scenarios.document import merged, parse
-from simulator.scenarios.fix.withheld import Withheld
+from simulator.scenarios.withheld import Withheld
 from tests.importers.proxies.patching import fix_config, import_file, patch_file, run_patch, side, write_files
 from tests.importers.proxies.reading import read
 

@@ -4,10 +4,10 @@ import io
 
 import pytest
 
-from simulator.answers.fix.steps import plan_fix
 from simulator.importers import logs, proxies
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
+from simulator.studies.fix.study import plan_fix
 from tests.importers.proxies.patching import fix_config, patch_file
 from tests.importers.proxies.reading import applied, read
 

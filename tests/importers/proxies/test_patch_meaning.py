@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from simulator.scenarios.fix.withheld import Withheld
+from simulator.scenarios.withheld import Withheld
 from tests.importers.proxies.patching import fix_config, import_file
 from tests.importers.proxies.sites import caddy, envoy, haproxy, patch, traefik
 

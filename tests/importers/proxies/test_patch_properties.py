@@ -14,8 +14,8 @@ import yaml
 from simulator.importers import proxies
 from simulator.importers.proxies.listing import list_lines
 from simulator.importers.proxies.read_back import read_back
-from simulator.scenarios.fix.withheld import Withheld
 from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.withheld import Withheld
 from tests.importers.proxies import go_samples
 from tests.importers.proxies.patching import REMEDIES, assert_reads_back, fix_config, import_file, patch_file
 from tests.importers.proxies.wanted_changes import FILES

@@ -9,12 +9,12 @@ from pathlib import Path
 
 import pytest
 
-from simulator.answers.fix.steps import describe_fix, find_next_stage, perform_task, plan_fix
 from simulator.importers import proxies
 from simulator.importers.proxies.listing import list_lines
 from simulator.scenarios.document import parse
-from simulator.scenarios.fix.tasks import SETUP
-from simulator.scenarios.fix.withheld import Withheld
+from simulator.scenarios.withheld import Withheld
+from simulator.studies.fix.study import describe_fix, find_next_stage, perform_task, plan_fix
+from simulator.studies.fix.tasks import SETUP
 from tests.importers.proxies.local_proxies import Ports, check_syntax, point_at_loopback
 from tests.importers.proxies.patching import REMEDIES, assert_reads_back, fix_config, import_file, patch_file
 from tests.importers.proxies.reading import read

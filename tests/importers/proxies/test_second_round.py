@@ -8,8 +8,8 @@ from simulator.importers.proxies.listing import list_lines
 from simulator.importers.proxies.patching.patch import make_patch
 from simulator.importers.proxies.patching.record import record_patch
 from simulator.importers.proxies.read_back import read_back
+from simulator.scenarios.changed_options import with_options
 from simulator.scenarios.document import parse
-from simulator.scenarios.fix.fixed import with_options
 from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.patch_samples import SAMPLES
 from tests.importers.proxies.patching import REMEDIES, apply_patch, assert_reads_back, fix_config, import_file, patch_file

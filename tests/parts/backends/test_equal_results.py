@@ -12,7 +12,7 @@ from simulator.engine.runtime import compiled
 from simulator.parts.backends.definition import Backend
 from simulator.scenarios import play
 from simulator.scenarios.document import bare, parse
-from simulator.scenarios.experiments.replication import record
+from simulator.scenarios.replication import record
 from simulator.systems.load_balancer import series
 from tests.builtin import builtin
 from tests.scenarios import digests

@@ -1,7 +1,7 @@
 """A correct lease lock with fencing tokens, as a user would write it, and the means to plant a mistake in it."""
 
+from simulator.conformance import Report, check_system
 from simulator.custom_systems import folder
-from simulator.scenarios.conformance import Report, check_system
 
 MARK = "# here"
 """Ends the line that a finding must point to."""

@@ -134,5 +134,5 @@ def test_the_process_needs_no_django_setup_and_no_pytest(tmp_path):
     result = processes.run("check-system", "--systems", tmp_path, "--json", python=["-X", "importtime"])
     imported = {line.rpartition("| ")[2].strip() for line in result.err.splitlines()}
     assert (result.code, json.loads(result.out)["ok"]) == (1, False)
-    assert "simulator.scenarios.conformance" in imported
+    assert "simulator.conformance" in imported
     assert not imported & {"pytest", "tests", "celery", "distviz.settings", "simulator.runs.models"}

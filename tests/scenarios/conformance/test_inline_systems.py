@@ -4,9 +4,9 @@ import linecache
 
 import pytest
 
+from simulator.conformance import check_system
 from simulator.engine.custom import script_systems
 from simulator.engine.system import exchange
-from simulator.scenarios.conformance import check_system
 from simulator.scenarios.mistake import Mistake
 from tests.scenarios.conformance.lease_lock import CORRECT, MARK, changed, on_write
 

@@ -13,9 +13,9 @@ from simulator.engine.custom.checked_declarations import SETTINGS
 from simulator.engine.custom.node_warnings import NodeWarning
 from simulator.engine.custom.reserved_names import RESERVED
 from simulator.engine.system import system_named
-from simulator.scenarios.hunts.search import hunted
 from simulator.scenarios.json_lines import line_of_field
 from simulator.scenarios.play import prepare
+from simulator.studies.hunt.search import hunted
 from tests.built_wheel import wheel  # noqa: F401  a fixture
 from tests.own_folder import example
 from tests.scenarios.conformance.lease_lock import CORRECT, SCENARIO, UNCHECKED, changed, checked, in_begin, on_write

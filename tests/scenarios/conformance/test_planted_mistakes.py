@@ -6,9 +6,9 @@ import threading
 
 import pytest
 
+from simulator.conformance import check_system, watchdog
+from simulator.conformance.checks import CHECKS
 from simulator.custom_systems import folder
-from simulator.scenarios.conformance import check_system, watchdog
-from simulator.scenarios.conformance.checks import CHECKS
 from simulator.scenarios.play import simulate
 from tests.scenarios.conformance.lease_lock import (
     CORRECT,

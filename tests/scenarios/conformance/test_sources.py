@@ -6,7 +6,7 @@ from types import ModuleType
 
 import pytest
 
-from simulator.scenarios.conformance.sources import Source
+from simulator.conformance.sources import Source
 
 
 @pytest.mark.parametrize(

@@ -2,11 +2,11 @@
 
 import pytest
 
+from simulator.conformance import check_strategy, watchdog
+from simulator.conformance.source_rules import STRATEGY_ADVICE, impure_code
+from simulator.conformance.sources import Source
+from simulator.conformance.strategies import check_picks, check_texts
 from simulator.parts.balancing.strategies import strategies
-from simulator.scenarios.conformance import check_strategy, watchdog
-from simulator.scenarios.conformance.source_rules import STRATEGY_ADVICE, impure_code
-from simulator.scenarios.conformance.sources import Source
-from simulator.scenarios.conformance.strategies import check_picks, check_texts
 from tests.own_folder import example
 from tests.scenarios.conformance.lease_lock import MARK, changed
 

@@ -6,9 +6,9 @@ import pytest
 
 from simulator.engine.clock import S
 from simulator.scenarios.document import parse
-from simulator.scenarios.experiments import findings
-from simulator.scenarios.experiments.axes import options
-from simulator.scenarios.experiments.replication import record
+from simulator.scenarios.replication import record
+from simulator.studies.experiment.axes import options
+from simulator.studies.experiment.verdict import findings
 from tests.builtin import builtin
 from tests.scenarios.experiments import grid, report_of, sized
 from tests.systems.architecture.diagrams import at_rate, chain, clients, constant, link, service

@@ -6,7 +6,7 @@ from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MS, S
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
-from simulator.scenarios.questions.trials import situation
+from simulator.studies.question.trials import situation
 from tests.systems.architecture.diagrams import built, clients, constant, go, link, service
 from tests.systems.architecture.observed import is_binomial, observed
 

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from simulator.scenarios import library
-from simulator.scenarios.questions import mitigations
+from simulator.studies.question import mitigations
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.remedies import links
 from simulator.systems.architecture.remedies.calls import list_links, name_link

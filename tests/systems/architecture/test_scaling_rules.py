@@ -4,7 +4,7 @@ import pytest
 from pydantic import ValidationError
 
 from simulator.engine.clock import S
-from simulator.scenarios.questions.edits import at_equilibrium
+from simulator.studies.question.edits import at_equilibrium
 from simulator.systems.architecture.control.autoscaling import rate_limited, recommendation, stabilised
 from simulator.systems.architecture.kernel.enums import Phase
 from simulator.systems.architecture.options.policies import Autoscaling, Rollout

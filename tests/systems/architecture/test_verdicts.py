@@ -4,8 +4,9 @@ import pytest
 
 from simulator.judges.objective import Objective
 from simulator.scenarios.document import parse
-from simulator.scenarios.experiments import cell, verdicts
-from simulator.scenarios.experiments.replication import record
+from simulator.scenarios.replication import record
+from simulator.studies.experiment import cell
+from simulator.studies.experiment.verdict import verdicts
 from simulator.systems.architecture.measures import queued_requests
 from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link, service
 from tests.systems.architecture.overloads import (

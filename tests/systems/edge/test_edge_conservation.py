@@ -5,9 +5,9 @@ from random import Random
 import pytest
 
 from simulator.engine.clock import S
-from simulator.scenarios.hunts.search import with_nemesis
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
+from simulator.studies.hunt.search import with_nemesis
 from simulator.systems.edge import losses
 from simulator.systems.edge.observer import Observer
 from simulator.systems.edge.outcomes import DROP_CAUSES, Leg

@@ -5,9 +5,9 @@ from functools import cache
 import pytest
 
 from simulator.scenarios.document import with_config
-from simulator.scenarios.hunts.search import hunted, search
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
+from simulator.studies.hunt.search import hunted, search
 from tests.systems.federated_learning.learning import server
 
 pytestmark = pytest.mark.proof

@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 
 from simulator.engine.nemesis import PALETTE
-from simulator.scenarios.hunts.search import search
+from simulator.studies.hunt.search import search
 from simulator.systems.federated_learning import server
 from tests.proof import proof_seeds, soak_seeds
 from tests.systems.federated_learning.learning import SMALL, document, played

@@ -7,8 +7,8 @@ import pytest
 from simulator.engine.action import Action
 from simulator.engine.clock import MS, S
 from simulator.scenarios.document import parse
-from simulator.scenarios.experiments.replication import record
 from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.replication import record
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.presets import PRESETS
 from tests.systems.load_balancer.oracle import Oracle

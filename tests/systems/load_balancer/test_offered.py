@@ -4,7 +4,7 @@ import pytest
 
 from simulator.engine.clock import S
 from simulator.judges.tail import NOTHING, Tail
-from simulator.scenarios.experiments.cell import facts
+from simulator.studies.experiment.cell import facts
 from tests.quick import outcome
 from simulator.systems.load_balancer import offered
 from tests.proof import seeds

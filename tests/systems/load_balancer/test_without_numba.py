@@ -6,8 +6,8 @@ import sys
 
 import pytest
 
-from simulator.scenarios.experiments.replication import record
 from simulator.scenarios.library import builtin
+from simulator.scenarios.replication import record
 from tests.stack import ROOT
 
 pytestmark = pytest.mark.proof
@@ -16,7 +16,7 @@ PROGRAM = """
 import json, sys
 sys.modules["numba"] = None  # as if it were not there
 from simulator.scenarios import play
-from simulator.scenarios.experiments.replication import record
+from simulator.scenarios.replication import record
 from simulator.scenarios.library import builtin
 document = builtin()["calm"]
 print(json.dumps([play.simulate(document, 1)["digest"], record(document, 2, 0, {})[0]]))

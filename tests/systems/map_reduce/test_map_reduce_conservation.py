@@ -5,9 +5,9 @@ import re
 import pytest
 
 from simulator.engine.nemesis import PALETTE
-from simulator.scenarios.hunts.search import with_nemesis
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
+from simulator.studies.hunt.search import with_nemesis
 from simulator.systems.map_reduce import attempts
 from simulator.systems.map_reduce.texts import GETTYSBURG
 from tests.proof import seeds

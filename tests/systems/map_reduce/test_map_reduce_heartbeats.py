@@ -9,9 +9,9 @@ import pytest
 from simulator.engine.action import ActionRefused
 from simulator.engine.nemesis import PALETTE
 from simulator.scenarios.document import with_config
-from simulator.scenarios.hunts.search import with_nemesis
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
+from simulator.studies.hunt.search import with_nemesis
 from simulator.systems.map_reduce import batched_shuffle, elision, heartbeats
 from tests.proof import fixed_soak_seeds, proof_seeds, seeds
 from tests.systems.map_reduce.running import AT_ONCE, QUICK, S, document, rough

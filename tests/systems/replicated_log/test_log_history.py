@@ -2,9 +2,9 @@
 
 import pytest
 
-from simulator.scenarios.hunts.rejection import rejection
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
+from simulator.studies.hunt.rejection import rejection
 from tests.systems.replicated_log.logs import RESTLESS, TWINS, changed, played
 
 

@@ -1,9 +1,9 @@
 """Brokers that act on outdated metadata. Each case is the minimal fault schedule of a hunt that once found a violation."""
 
 from simulator.scenarios.document import with_config
-from simulator.scenarios.hunts.minimization import rewritten
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
+from simulator.studies.hunt.minimization import rewritten
 from tests.systems.planted_bugs import setups
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
-from simulator.scenarios.hunts import minimization, search as hunt
+from simulator.studies.hunt import minimization, search as hunt
 from tests.systems.replicated_store.stores import DESIGNS, NETWORK, ROUGH, ran, verdicts
 
 pytestmark = pytest.mark.proof

@@ -8,8 +8,8 @@ from simulator.engine.action import Action
 from simulator.engine.clock import MS, S
 from simulator.judges.consistency.history import of_rows
 from simulator.judges.transactions.judging import judge
-from simulator.scenarios.hunts.search import with_nemesis
 from simulator.scenarios.library import builtin
+from simulator.studies.hunt.search import with_nemesis
 from simulator.systems.replicated_store.transactions.workloads import OPENING, WORKLOADS, balance
 from tests.proof import proof_seeds, soak_seeds
 from tests.quick import played

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from statistics import median
 from string import Template
 
-from simulator.reports.stress.measures import format_share
+from simulator.studies.stress.verdict.measures import format_share
 from tests.validation.measure import LATE_MS, REPEATS
 from tests.validation.patches.report import HEADING as NEXT_HEADING
 from tests.validation.services.report import TEMPLATE

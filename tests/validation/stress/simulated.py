@@ -8,10 +8,10 @@ from pathlib import Path
 
 from pydantic import JsonValue
 
-from simulator.answers.stress import subjects
 from simulator.inputs.simulation_inputs import Options, read_inputs
 from simulator.scenarios.document import FORMAT, ScenarioDocument
-from simulator.scenarios.stress.tasks import SETUP, Plan, Results, Task
+from simulator.studies.stress import study as subjects
+from simulator.studies.stress.tasks import SETUP, Plan, Results, Task
 from tests.validation.stress.cases import MEAN_WORK_S, OWN, RATE_PER_S, SERVERS, SLO, TESTS, WORKERS, Table
 from tests.validation.stress.trial import Action, Trial
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from simulator.scenarios.stress.strategies import rows
+from simulator.studies.stress.balancer import rows
 from tests.validation.services.report import PAGE
 from tests.validation.services.store import ObsoleteRunError
 from tests.validation.stress import report, store

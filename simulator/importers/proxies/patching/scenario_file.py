@@ -10,8 +10,8 @@ from simulator.engine.words import N_
 from simulator.importers.proxies.patching.hunks import write_diff
 from simulator.importers.proxies.patching.text import Source, make_relative
 from simulator.importers.proxies.patching.tree import Tree
+from simulator.scenarios.changed_options import with_options
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.fix.fixed import with_options
 from simulator.scenarios.mistake import Mistake
 
 _KINDS = ("name", "law", "kind")

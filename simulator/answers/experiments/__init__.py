@@ -1,1 +1,0 @@
-"""The parts of an experiment that work on its data in memory: slots, statistics, results and tables."""

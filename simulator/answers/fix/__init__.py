@@ -1,1 +1,0 @@
-"""The search for a fix as all interfaces use it: see steps.py."""

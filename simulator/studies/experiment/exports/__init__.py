@@ -1,0 +1,1 @@
+"""The results of an experiment as JSON, as tables and as an HTML page."""

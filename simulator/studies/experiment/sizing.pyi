@@ -1,0 +1,19 @@
+"""Static types of sizing.py, which bisects the number of servers or the load."""
+
+from collections.abc import Mapping, Sequence
+
+from simulator.studies.experiment.results import Plan, Size
+
+_Probes = Mapping[tuple[int, ...], Mapping[int, Mapping[str, object]]]
+
+LOOK: int
+PILOT: int
+
+def looks(seeds: int) -> list[int]: ...
+def verdict(plan: Plan, records: Sequence[Mapping[str, object]]) -> tuple[bool | None, bool]: ...
+def step(plan: Plan, verdicts: Mapping[int, bool]) -> tuple[int | None, int | None]: ...
+def remaining(plan: Plan, pilots: bool, probes: _Probes) -> int: ...
+def wanted(plan: Plan, pilots: bool, probes: _Probes) -> list[tuple[tuple[int, ...], int, list[int]]]: ...
+
+# studies/experiment/exports/presentation.py adds each size's `said`, and the measurements of its probes.
+def sizes(plan: Plan, probes: _Probes) -> list[Size]: ...

@@ -1,0 +1,1 @@
+"""What the results of an experiment show. report.py is the entry point."""

@@ -1,0 +1,110 @@
+"""The search for a fix in a load balancer: the functions of subjects.Subject."""
+
+from collections.abc import Mapping
+
+from simulator.engine.clock import S
+from simulator.scenarios.changed_options import with_options
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import kept
+from simulator.studies.fix.balancer import texts as balancer_texts
+from simulator.studies.fix.balancer.candidates import Applied, Candidates
+from simulator.studies.fix.balancer.offers import sort_remedies
+from simulator.studies.fix.balancer.plan import BalancerPlan, build_scenario, plan_search
+from simulator.studies.fix.balancer.runs import BalancerSetup, build_setup, measure_test, read_scale
+from simulator.studies.fix.balancer.withholding import examine_site
+from simulator.studies.fix.request import FixRequest, read_request
+from simulator.studies.fix.subjects import Inputs
+from simulator.studies.fix.tasks import Candidate, Task
+from simulator.studies.fix.verdict.subject_texts import CandidateTexts, SetupTexts
+from simulator.studies.stress.balancer import subject as strategies
+from simulator.studies.stress.balancer.cells import Runner
+from simulator.studies.stress.balancer.pilots import run_setup
+from simulator.studies.stress.balancer.timing import STEPS
+from simulator.studies.stress.suite import read_actions
+from simulator.studies.stress.tasks import Beat, Limits, Performed, Watched
+from simulator.systems.load_balancer.config import Config
+
+FEW_STEPS = 12
+"""Samples cost a quarter of a small run. The search needs them only to see that a queue keeps growing."""
+
+
+def plan(document: ScenarioDocument, request: FixRequest, inputs: Inputs, limits: Limits) -> BalancerPlan:
+    """See Subject."""
+    stress = request.as_stress()
+    tested = strategies.plan(document, stress, inputs, limits)
+    suite = strategies.plan(document, stress.model_copy(update={"tests": None}), inputs, limits) if stress.tests else tested
+    return plan_search(document, request, tested, suite, limits)
+
+
+def set_up(document: ScenarioDocument, plan: BalancerPlan, inputs: Inputs, beat: Beat) -> Performed:
+    """See Subject."""
+    details = plan["details"]
+    runner = Runner(details["stress"]["late_ms"], inputs, beat)
+    pilot = run_setup(document, details["stress"], runner, inputs)
+    pilot["warnings"] = strategies.list_log_warnings(document, inputs)
+    setup = build_setup(document, details, pilot, inputs)
+    if "gap" not in pilot and not (pilot["log"] and pilot["log"]["withheld"]):
+        site = examine_site(document, [inputs[key] for key in document.recordings()])
+        offers = sort_remedies(_build_candidates(document, plan, setup), site)
+        setup["menu"] = offers.menu
+        setup["details"]["permissions"] = sorted(offers.permissions)
+        setup["details"]["withheld"] = [kept(sentence) for sentence in offers.withheld]
+    return Performed(setup, runner.events, runner.requests)
+
+
+def measure(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, task: Task, inputs: Inputs, beat: Beat) -> Performed:
+    """See Subject."""
+    details, applied = plan["details"], _build_candidates(document, plan, setup).apply(task.candidate)
+    if applied is None:
+        return Performed(None, 0, 0)
+    # The record of the file is large, and does not affect a run.
+    changed = with_options(document.model_copy(update={"proxy": None}), applied.config.model_dump(mode="json"))
+    runner = Runner(details["stress"]["late_ms"], inputs, beat, STEPS if task.phase == "confirm" else FEW_STEPS)
+    seeds = plan["seeds"][task.phase]
+    measured = [measure_test(changed, details, setup, task.phase, test, seeds, runner) for test in task.tests]
+    return Performed(measured, runner.events, runner.requests)
+
+
+def describe_setup(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup) -> SetupTexts:
+    """See Subject."""
+    return balancer_texts.describe_setup(document, plan, setup)
+
+
+def describe_candidate(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate) -> CandidateTexts:
+    """See Subject."""
+    return balancer_texts.describe_candidate(document, setup, _restore(document, plan, setup, candidate))
+
+
+def watch(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate, test: int) -> Watched:
+    """It opens in the middle of the fault."""
+    own, changed = setup["details"], with_options(document, _restore(document, plan, setup, candidate).config.model_dump(mode="json"))
+    scenario = build_scenario(changed, plan["details"], "confirm", own["tests"][test], own["pilot"]["victims"])
+    times_ns = [action.at_ns for action in read_actions(scenario["actions"])] or [0]
+    until_ns = max(times_ns) if max(times_ns) > min(times_ns) else round(scenario["duration_s"] * S)
+    return Watched(scenario, [], (min(times_ns) + until_ns) // 2)
+
+
+def _restore(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate) -> Applied:
+    return _build_candidates(document, plan, setup).restore(candidate)
+
+
+def _build_candidates(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup) -> Candidates:
+    rows, file = plan["details"]["stress"]["rows"], _ImportedFile(document) if document.proxy else None
+    return Candidates(document, read_request(plan["request"]), read_scale(setup), rows, file)
+
+
+class _ImportedFile:
+    """A candidates.ProxyFile. Its imports are local, because only an imported scenario needs the importers."""
+
+    def __init__(self, document: ScenarioDocument) -> None:
+        self._document = document
+
+    def read_back(self, wanted: Mapping[str, object]) -> Mapping[str, object]:
+        from simulator.importers.proxies.read_back import read_back
+
+        return read_back(self._document, wanted)
+
+    def find_needed_version(self, config: Config) -> str:
+        from simulator.importers.proxies.versions import find_needed_version
+
+        return find_needed_version(self._document, config)

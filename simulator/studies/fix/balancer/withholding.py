@@ -1,0 +1,61 @@
+"""The remedies that a real site's files cannot show to be safe. Each gets one sentence, which says what would allow it."""
+
+from collections.abc import Collection
+from typing import NamedTuple
+
+from simulator.engine.words import N_
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.recordings.recording import Recording
+from simulator.studies.stress.balancer.options import get_balancer
+from simulator.systems.load_balancer.remedies.base import BalancerRemedy
+
+CONNECTION_LIMITS = ("slot_connections", "double_connections", "queue_connections", "breaker")
+REPEATS = ("retry_statuses", "retry_timeouts", "retry_resets", "hedging")
+
+HAS_STREAMS = N_(
+    "Connection limits and shorter response timeouts: your files show WebSockets or streams. Give those an upstream of their own."
+)
+UNKNOWN_METHODS = N_("More retries: your log has no HTTP methods, so it is unknown which requests can be repeated. Add the method to it.")
+ONLY_SERVER = N_("Health checks and ejection: with one server, they can only take the whole site down. Add a second server first.")
+RATE_LIMIT = N_("A higher rate limit: it would also let more unwanted traffic through. Raise it yourself if the tested peak is real.")
+
+
+class Site(NamedTuple):
+    """What the configuration and the logs show. All false for a scenario without either."""
+
+    has_streams: bool = False
+    lacks_methods: bool = False
+    has_one_server: bool = False
+    has_file: bool = False
+
+
+def examine_site(document: ScenarioDocument, logs: Collection[Recording]) -> Site:
+    """logs: the scenario's recordings."""
+    origin, config = document.proxy, get_balancer(document)
+    servers = sum(group.count for group in config.servers if not group.disabled)
+    return Site(
+        has_streams=any(log.upgrades or log.event_streams for log in logs) or bool(origin and origin.reports("upgrades")),
+        lacks_methods=not all(log.knows_methods for log in logs),
+        has_one_server=origin is not None and servers == 1,
+        has_file=origin is not None,
+    )
+
+
+def find_health_path(document: ScenarioDocument, logs: Collection[Recording]) -> str:
+    """The path that the user gave, or else one of the log that a check can request too. Empty if there is none."""
+    origin, given = document.proxy, get_balancer(document).health.path
+    # The log's requests had the site's Host header. Without it, an application such as Django refuses every check.
+    if given or origin is None or origin.reports("rewrites_path") or not origin.reports("names_host"):
+        return given
+    return next((log.health_path for log in logs if log.health_path), "")
+
+
+def explain_withholding(site: Site, remedy: BalancerRemedy) -> str:
+    """The template of the sentence, or "" if the remedy may be tried."""
+    if site.has_streams and (remedy.key in CONNECTION_LIMITS or remedy.needs == "short_timeouts"):
+        return HAS_STREAMS
+    if site.lacks_methods and remedy.key in REPEATS:
+        return UNKNOWN_METHODS
+    if site.has_one_server and remedy.kind in ("health_checks", "ejection") and remedy.key != "no_ejection":
+        return ONLY_SERVER
+    return RATE_LIMIT if site.has_file and remedy.key == "rate_limit" else ""

@@ -1,0 +1,1 @@
+"""What a fix can be turned into: a patch, a comparison and an HTML page."""

@@ -1,0 +1,81 @@
+"""Whether a candidate makes something worse. This is a constraint: no gain elsewhere makes up for it.
+
+Three shares are compared with the user's setup in each test, because each can rise while the others fall. Retries can hide more failed
+POSTs in a better average, and a limit or a timeout turns late responses into errors.
+"""
+
+from collections.abc import Iterator, Sequence
+from math import sqrt
+from statistics import stdev
+from typing import Literal, NamedTuple
+
+from simulator.studies.fix.search.evidence import ORIGINAL, Evidence, Score
+from simulator.studies.fix.tasks import Candidate, Phase
+
+HarmKind = Literal["failed_or_late", "unrepeatable", "failed", "verdict"]
+"""unrepeatable: failed or late, of the requests that are not retried. verdict: no share rises much, but the test no longer passes."""
+
+TOLERANCE, USUAL_TOLERANCE = 0.5, 0.1
+"""A share may rise by this part of its error budget. The second is for the usual load and the scenario's own faults."""
+MAX_BUDGET = 0.01
+"""A lenient SLO does not make more harm acceptable."""
+STANDARD_ERRORS = 2
+SINGLE_RUN_ERROR = 0.05
+"""One run does not show how much runs vary. Under an overload, that is about this part of the share."""
+
+
+class Harm(NamedTuple):
+    """A share that rises from `before` to `after`."""
+
+    test: int
+    kind: HarmKind
+    before: float
+    after: float
+
+
+def find_harm(evidence: Evidence, phase: Phase, candidate: Candidate, test: int) -> Harm | None:
+    """The first share that it makes worse. Both it and the user's setup must have been measured."""
+    before, after = evidence.get(phase, ORIGINAL, test), evidence.get(phase, candidate, test)
+    tolerance = USUAL_TOLERANCE if evidence.is_first(test) else TOLERANCE
+    for kind, old, new, count, budget in _list_shares(evidence, before, after):
+        allowed = tolerance * min(budget, MAX_BUDGET)
+        if new > old + allowed + STANDARD_ERRORS * _estimate_error(before, max(old, allowed), count):
+            return Harm(test, kind, old, new)
+    # The search's few seeds cannot decide a narrow verdict, and a check need not meet the SLO.
+    has_verdict = evidence.is_in_suite(test) or test in evidence.table
+    is_decisive = bool(after.measured.get("flaw")) or (phase == "confirm" and has_verdict)
+    return Harm(test, "verdict", before.share, after.share) if is_decisive and before.passes and not after.passes else None
+
+
+def require_harm(evidence: Evidence, phase: Phase, candidate: Candidate, tests: Sequence[int]) -> list[Harm]:
+    """The harm in `tests` of each state that its patch leads to. Raises Pending until that has been measured."""
+    states = evidence.require(phase, [ORIGINAL, *evidence.list_states(candidate)], tests)
+    found = (find_harm(evidence, phase, state, test) for state in states[1:] for test in tests)
+    return [harm for harm in found if harm]
+
+
+def require_any_harm(evidence: Evidence, phase: Phase, candidate: Candidate) -> list[Harm]:
+    """Empty if it makes nothing worse. Once a group of tests shows harm, the later ones are not run."""
+    for tests in (evidence.goals, evidence.checks, evidence.rest if phase == "confirm" else []):
+        if harms := require_harm(evidence, phase, candidate, tests):
+            return harms
+    return []
+
+
+def _list_shares(evidence: Evidence, before: Score, after: Score) -> Iterator[tuple[HarmKind, float, float, int, float]]:
+    """Each share before and after, the number of requests that it rests on, and its error budget."""
+    objective = evidence.objective
+    yield "failed_or_late", before.share, after.share, before.counted, objective.error_budget
+    count = min(before.unrepeatable.counted, after.unrepeatable.counted)
+    if count:
+        yield "unrepeatable", before.unrepeatable.share, after.unrepeatable.share, count, objective.error_budget
+    yield "failed", before.error_share, after.error_share, before.counted, objective.failure_share
+
+
+def _estimate_error(before: Score, share: float, count: int) -> float:
+    """The standard error of one of the user's shares. The candidate's runs are left out, or a collapse in one would excuse itself."""
+    of_sample = sqrt(share * (1 - min(share, 1)) / max(count, 1))
+    runs = before.shares
+    of_runs = stdev(runs) / sqrt(len(runs)) if len(runs) > 1 else SINGLE_RUN_ERROR * before.share
+    part = min(1.0, share / before.share) if before.share else 0.0
+    return max(of_sample, part * of_runs)

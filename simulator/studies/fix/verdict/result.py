@@ -1,0 +1,158 @@
+"""Assembles the result of the search for a fix."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+
+from simulator.engine.words import N_
+from simulator.reports.headline import headline
+from simulator.reports.language import get_language
+from simulator.reports.model import Report, ReportFinding, Severity
+from simulator.reports.sentences import capitalised, counted, enumerated, joined
+from simulator.reports.units import number
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Phrase
+from simulator.studies.fix.request import read_request
+from simulator.studies.fix.search.course import Outcome
+from simulator.studies.fix.search.evidence import ORIGINAL
+from simulator.studies.fix.tasks import Candidate, Plan
+from simulator.studies.fix.verdict import headline as verdict
+from simulator.studies.fix.verdict.fixes import describe_fix, describe_rejected
+from simulator.studies.fix.verdict.model import ALTERNATIVE, OWN, SERVERS, SETTINGS, Choice, FixResult
+from simulator.studies.fix.verdict.subject_texts import CandidateTexts, SetupTexts
+from simulator.studies.fix.verdict.table import Entry, Sheet, build_row
+from simulator.studies.stress.verdict.log_gaps import GapTexts, report_gap
+from simulator.studies.stress.verdict.measures import LEGEND, MEASURES
+from simulator.studies.stress.verdict.model import StressRow
+from simulator.studies.stress.verdict.tables import build_tables
+
+Describe = Callable[[Candidate], CandidateTexts]
+CHANGES = (N_("{count} change"), N_("{count} changes"))
+OTHER_CHANGES = (N_("{count} other change"), N_("{count} other changes"))
+BASIS = N_("Each cell pools {count} runs; all rows get the same requests.")
+FEW_RUNS = N_("Your setup has {count} runs in each cell. A fix has fewer, and other requests, until it is confirmed.")
+CHECK_RUNS = N_("A further check has at least {count} runs.")
+TITLES = {SETTINGS: N_("{letter}. Settings only"), SERVERS: N_("{letter}. With more servers"), ALTERNATIVE: N_("Alternative")}
+
+
+def describe_start(document: ScenarioDocument, plan: Plan) -> FixResult:
+    """The result before anything has run."""
+    title = Phrase(N_("Find a fix: {title}"), title=document.told(get_language())["title"])
+    return FixResult(
+        plan["subject"], title, plan["request"], Phrase(N_("No fix so far.")), MEASURES[0], seeds=len(plan["seeds"]["confirm"])
+    )
+
+
+def list_rows(outcome: Outcome) -> dict[str, Candidate]:
+    """The candidates by the key of their row, with the rejected ones."""
+    choices = {SETTINGS: outcome.settings, SERVERS: outcome.servers, ALTERNATIVE: outcome.alternative}
+    fixes = {key: found.candidate for key, found in choices.items() if found}
+    return {OWN: ORIGINAL, **fixes, **{f"rejected-{index + 1}": rival for index, (rival, _test) in enumerate(outcome.rejected)}}
+
+
+def describe_search(start: FixResult, outcome: Outcome, texts: SetupTexts, describe: Describe) -> FixResult:
+    """start: from `describe_start`."""
+    if texts.gap:
+        return start if outcome.tasks else _refuse_log(start, texts.gap, texts.warnings)
+    sheet, own = Sheet(outcome.evidence.cover_table(), texts), Entry(OWN, "", ORIGINAL, describe(ORIGINAL), {})
+    evidence, locks = sheet.evidence, read_request(start.request).locks
+    found = [(key, fix) for key, fix in ((SETTINGS, outcome.settings), (SERVERS, outcome.servers)) if fix]
+    fixes = [Entry(key, letter, fix.candidate, describe(fix.candidate), fix.needs) for letter, (key, fix) in zip("AB", found, strict=False)]
+    other = outcome.alternative
+    alternative = Entry(ALTERNATIVE, "", other.candidate, describe(other.candidate), other.needs) if other else None
+    entries = [own, *fixes, alternative] if alternative else [own, *fixes]
+    best = verdict.recommend_fix(sheet, fixes).fix
+    heading, caveat = verdict.describe_progress(sheet, fixes)
+    checks = evidence.checks if entries[1:] else []
+    result = replace(
+        start,
+        headline=heading,
+        caveat=caveat,
+        tests=tuple(texts.tests[test] for test in evidence.goals),
+        rows=_build_rows(sheet, entries, evidence.goals, best),
+        checks=tuple(texts.tests[test] for test in checks),
+        check_rows=_build_rows(sheet, entries, checks, best) if checks else (),
+        fixes=tuple(describe_fix(sheet, entry) for entry in fixes),
+        best=best.key if best else "",
+        alternative=describe_fix(sheet, alternative) if alternative else None,
+        slo=texts.slo,
+        legend=LEGEND,
+        basis=_state_basis(sheet, fixes, checks, start.seeds),
+        locks=(
+            *(Choice(kind, title, kind in locks) for kind, title in texts.kinds.items()),
+            *(Choice(lock, lock, True) for lock in dict.fromkeys(locks) if lock not in texts.kinds),
+        ),
+        permissions=texts.permissions,
+        product=texts.product,
+        candidates=evidence.count_candidates(),
+        progress=outcome.progress,
+    )
+    if outcome.tasks:
+        return result
+    rivals = zip([*list_rows(outcome)][len(entries) :], outcome.rejected, strict=True)
+    rejected = tuple(describe_rejected(sheet, key, rival, describe(rival), test) for key, (rival, test) in rivals)
+    if texts.refusal:
+        return _refuse(result, texts)
+    return _add_verdict(replace(result, rejected=rejected), sheet, own, fixes, alternative)
+
+
+def _state_basis(sheet: Sheet, fixes: Sequence[Entry], checks: Sequence[int], seeds: int) -> str:
+    if any(entry.needs is None for entry in fixes):
+        return Phrase(FEW_RUNS, count=number(seeds))
+    scores = (sheet.evidence.find("confirm", ORIGINAL, test) for test in checks)
+    fewest = min((len(score.shares) for score in scores if score), default=seeds)
+    return joined(Phrase(BASIS, count=number(seeds)), Phrase(CHECK_RUNS, count=number(fewest)) if fewest < seeds else "")
+
+
+def _build_rows(sheet: Sheet, entries: Sequence[Entry], tests: Sequence[int], best: Entry | None) -> tuple[StressRow, ...]:
+    return tuple(build_row(sheet, entry, _name_row(entry), _annotate_row(entry), tests, entry is best) for entry in entries)
+
+
+def _name_row(entry: Entry) -> Phrase:
+    return Phrase(TITLES[entry.key], letter=entry.letter) if entry.candidate else Phrase(N_("Your setup"))
+
+
+def _annotate_row(entry: Entry) -> str:
+    """It counts servers as the headline does."""
+    settings, added = sum(change.kind != SERVERS for change in entry.texts.changes), entry.texts.added
+    if entry.key in (SETTINGS, ALTERNATIVE):
+        return counted(settings, CHANGES)
+    if entry.key == OWN or not added:
+        return entry.texts.size
+    return Phrase(N_("{first}, {second}"), first=added, second=counted(settings, OTHER_CHANGES)) if settings else added
+
+
+def _refuse_log(start: FixResult, gap: GapTexts, warnings: Sequence[str]) -> FixResult:
+    report = report_gap("fix", gap, warnings)
+    return replace(start, headline=gap.headline, caveat=gap.advice, report=report, progress=1.0, log_lines=gap.lines)
+
+
+def _refuse(result: FixResult, texts: SetupTexts) -> FixResult:
+    heading = Phrase(N_("No fix can be proposed, because the simulation does not match your system."))
+    finding = ReportFinding("no_prediction", Severity.UNDECIDED, heading, texts.refusal)
+    report = Report("fix", Severity.UNDECIDED, heading, findings=(finding,), warnings=texts.warnings, outcome="no verdict")
+    return replace(result, headline=heading, caveat=texts.refusal, report=report)
+
+
+def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[Entry], alternative: Entry | None) -> FixResult:
+    texts, counts = sheet.texts, [len(sheet.list_passed(entry)) for entry in (own, *fixes)]
+    passed, is_solved = counts[0] == len(result.tests), len(result.tests) in counts
+    findings = [
+        ReportFinding("fix", Severity.NOTE, fix.title, enumerated([change.title for change in fix.changes])) for fix in result.fixes
+    ]
+    report = Report(
+        "fix",
+        Severity.OK if passed else Severity.WARNING if fixes else Severity.FAILURE,
+        headline(texts.marks, verdict.list_claims(sheet, own, fixes, alternative)),
+        result.basis,
+        tuple(capitalised(text) for text in (*texts.marks, *texts.assumptions)),
+        tuple(findings),
+        build_tables(result.tests, result.rows, Phrase(N_("Setup")), result.basis)[:1],
+        texts.warnings,
+        " ".join([*(entry.key for entry in fixes), *map(str, counts)]),
+        late_ms=sheet.evidence.objective.below_ms,
+    )
+    doubts = verdict.list_doubts(sheet, own, fixes)
+    reach = verdict.write_caveat(sheet, own, fixes, result.seeds)
+    caveat = joined(*doubts, reach, verdict.introduce_alternative(sheet, alternative), verdict.name_restrictions(result))
+    withheld = () if passed else texts.withheld
+    return replace(result, headline=report.headline, caveat=caveat, withheld=withheld, report=report, passed=passed, is_solved=is_solved)

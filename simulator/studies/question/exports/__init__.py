@@ -1,0 +1,1 @@
+"""The answer to a question as JSON and as tables."""

@@ -1,0 +1,1 @@
+"""A run or comparison with other seeds."""

@@ -1,0 +1,166 @@
+"""Computes one cell of a load balancer's stress test: all its seeds, condensed to JSON."""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from statistics import fmean
+from typing import TypedDict
+
+import numpy as np
+from numpy.typing import NDArray
+
+from simulator.engine.clock import MS, S
+from simulator.engine.replication import Order
+from simulator.judges.objective import Objective, RequestCounts, SloResult, judge
+from simulator.judges.tail import together
+from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.recordings.recording import Recording
+from simulator.scenarios.replayed import replayed
+from simulator.studies.experiment.cell import is_stable
+from simulator.studies.stress.balancer.options import get_balancer
+from simulator.studies.stress.balancer.plan import CellScenario
+from simulator.studies.stress.balancer.timing import STEPS
+from simulator.studies.stress.tasks import Beat
+from simulator.systems.load_balancer.observation import SERIES, Observation, observe
+from simulator.systems.load_balancer.totals import Totals, count_totals
+
+
+class LatePlaces(TypedDict):
+    """Where the samples found late requests: in all, first sent to a watched server or to the worst one, and in service."""
+
+    total: int
+    watched: int
+    worst: int
+    worst_server: int
+    in_service: int
+
+
+class CellTotals(TypedDict):
+    """For each seed: counted (requests with a known outcome) and harmed (failed or late). All other counts are totals."""
+
+    counted: list[int]
+    harmed: list[int]
+    attempts_per_request: float
+    failed: int
+    unanswered: int
+    unstable: int
+    p99_ms: float | None
+
+
+class CellResult(CellTotals):
+    """recovery_s: for each seed; None if the run ended first. series: the means of observation.SERIES, one value every step_s.
+
+    from_s, until_s: the times of the first and the last action.
+    """
+
+    recovery_s: list[float | None]
+    failures: dict[str, int]
+    late: LatePlaces
+    series: dict[str, list[float]]
+    step_s: float
+    from_s: float
+    until_s: float
+    has_skipped: bool
+
+
+class Runner:
+    """Runs the scenarios of one task, and counts what they cost. steps: the samples of a run after its warm-up."""
+
+    def __init__(self, late_ms: float, inputs: Mapping[str, Recording], beat: Beat, steps: int = STEPS) -> None:
+        self._late_ns, self._inputs, self._beat, self._steps = round(late_ms * MS), inputs, beat, steps
+        self.events = self.requests = 0
+
+    def observe(self, scenario: CellScenario | ScenarioDocument, seeds: Sequence[int], watched: Sequence[int] = ()) -> list[Observation]:
+        """One run for each seed."""
+        document = _read(scenario)
+        runs = [observe(get_balancer(document), seed, self._build_order(document, seed), watched) for seed in seeds]
+        self._count_cost([run.totals for run in runs])
+        return runs
+
+    def count(self, scenario: CellScenario | ScenarioDocument, seeds: Sequence[int]) -> list[Totals]:
+        """The totals of one run for each seed. It is faster than `observe`, because it does not locate the late requests."""
+        document = _read(scenario)
+        runs = [count_totals(get_balancer(document), seed, self._build_order(document, seed)) for seed in seeds]
+        self._count_cost(runs)
+        return runs
+
+    def measure(self, scenario: CellScenario | ScenarioDocument, seeds: Sequence[int], watched: Sequence[int] = ()) -> CellResult:
+        """The result of a cell. watched: the servers that its fault hits."""
+        document = _read(scenario)
+        runs = self.observe(document, seeds, watched)
+        times_s = [action.at_ns / S for action in document.actions] or [0.0]
+        step_s, from_s, until_s = document.duration_s / _count_steps(document, self._steps), min(times_s), max(times_s)
+        means = np.mean([run.samples for run in runs], axis=0).round(2)
+        return CellResult(
+            **self.add_up([run.totals for run in runs]),
+            recovery_s=[_find_recovery_s(run.samples, step_s, from_s, until_s) for run in runs],
+            failures=dict(sum((Counter(run.failures) for run in runs), Counter[str]())),
+            late=_locate_late(runs, watched),
+            series=dict(zip(SERIES, means.T.tolist(), strict=True)),
+            step_s=step_s,
+            from_s=from_s,
+            until_s=until_s,
+            has_skipped=any(run.has_skipped for run in runs),
+        )
+
+    def add_up(self, runs: Sequence[Totals]) -> CellTotals:
+        """What decides whether a cell passes."""
+        counted = [run.latencies.count + run.failed + run.overdue for run in runs]
+        p99_ns = together(run.latencies for run in runs if run.is_stable).quantile(0.99)
+        return CellTotals(
+            counted=counted,
+            harmed=[count - run.latencies.within(self._late_ns) for count, run in zip(counted, runs, strict=True)],
+            attempts_per_request=fmean(run.attempts_per_request for run in runs),
+            failed=sum(run.failed for run in runs),
+            unanswered=sum(run.unanswered for run in runs),
+            unstable=sum(not run.is_stable for run in runs),
+            p99_ms=None if p99_ns is None else p99_ns / MS,
+        )
+
+    def _build_order(self, document: ScenarioDocument, seed: int) -> Order:
+        actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
+        inputs, steps = replayed(document, self._inputs, seed, actions), _count_steps(document, self._steps)
+        return Order(document.duration_ns, document.warm_up_ns, steps, actions, inputs, self._beat, late_ns=self._late_ns)
+
+    def _count_cost(self, runs: Sequence[Totals]) -> None:
+        self.events += sum(run.events for run in runs)
+        self.requests += sum(run.sent for run in runs)
+
+
+def judge_cell(result: CellTotals, objective: Objective) -> SloResult:
+    """By the rule of a single run. The seeds are pooled, so each request counts once."""
+    counted = sum(result["counted"])
+    counts = RequestCounts(counted, counted - sum(result["harmed"]), result["unanswered"])
+    return judge(objective, is_stable(result["unstable"], len(result["counted"])), counts)
+
+
+def _read(scenario: CellScenario | ScenarioDocument) -> ScenarioDocument:
+    return scenario if isinstance(scenario, ScenarioDocument) else parse(dict(scenario))
+
+
+def _count_steps(document: ScenarioDocument, steps: int) -> int:
+    """`steps` after the warm-up, so that a standard fault begins and ends with a step."""
+    return min(2 * steps, round(steps * document.duration_s / (document.duration_s - document.warm_up_s)))
+
+
+def _find_recovery_s(samples: NDArray[np.int64], step_s: float, from_s: float, until_s: float) -> float | None:
+    """From the last action to the first step with no more failures and late requests than the worst step before the first action."""
+    harm = samples[:, [SERIES.index("failed"), SERIES.index("late")]]
+    usual = harm[: int(from_s / step_s + 1e-9)].max(axis=0, initial=0)
+    first = int(np.ceil(until_s / step_s - 1e-9))
+    normal = np.flatnonzero((harm[first:] <= usual).all(axis=1))
+    if not len(normal):
+        return None
+    return round(float(first + normal[0]) * step_s - until_s, 9) if normal[0] else 0.0
+
+
+def _locate_late(runs: Sequence[Observation], watched: Sequence[int]) -> LatePlaces:
+    by_server = np.zeros(max(len(run.late_by_server) for run in runs), np.int64)  # an autoscaler adds servers
+    for run in runs:
+        by_server[: len(run.late_by_server)] += run.late_by_server
+    return LatePlaces(
+        total=sum(run.late_total for run in runs),
+        watched=int(by_server[list(watched)].sum()),
+        worst=int(by_server.max()),
+        worst_server=int(by_server.argmax()),
+        in_service=sum(run.late_in_service for run in runs),
+    )

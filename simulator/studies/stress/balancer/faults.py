@@ -1,0 +1,129 @@
+"""The standard suite for a load balancer, and the actions of its tests."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from math import ceil
+from typing import NamedTuple
+
+from simulator.engine.action import Action
+from simulator.engine.words import N_
+from simulator.scenarios.document import ScenarioDocument
+from simulator.studies.stress.suite import NO_FAULT, OWN, Param, SuiteTest
+from simulator.systems.load_balancer.config import SERVERS_AT_MOST, Config
+
+DEPLOY, SPIKE = "deploy", "spike"
+SERVERS = Param("servers", N_("Servers"), 1, 1, 100, is_integer=True)
+SUITE = (
+    SuiteTest(NO_FAULT, N_("No fault"), N_("Shows how evenly a strategy spreads the usual load.")),
+    SuiteTest("crash", N_("Crash"), N_("A process dies and connections are refused at once, so the server looks idle."), (SERVERS,)),
+    SuiteTest(
+        "unreachable", N_("Unreachable"), N_("A host or its network fails. Nothing is refused, so only a timeout reveals it."), (SERVERS,)
+    ),
+    SuiteTest("hang", N_("Hang"), N_("A process accepts connections but does not respond, as in a deadlock. TCP checks pass."), (SERVERS,)),
+    SuiteTest(
+        "slow",
+        N_("Slow"),
+        N_("A grey failure: the server responds and passes its checks, but cannot handle its share."),
+        (SERVERS, Param("factor", N_("Slowdown factor"), 5, 1, 1000)),
+    ),
+    SuiteTest(
+        "errors",
+        N_("Errors"),
+        N_("A server returns errors at once, as after a bad deploy. It looks fast, so it can attract traffic."),
+        (
+            SERVERS,
+            Param("share", N_("Share of requests"), 1, 0.001, 1, "share"),
+            Param("status", N_("HTTP status"), 500, 500, 504, is_integer=True),
+        ),
+    ),
+    SuiteTest(
+        DEPLOY,
+        N_("Deploy"),
+        N_("Every server restarts in turn, and loses its cache. It is the most frequent disruption."),
+        (Param("drain", N_("Drain each server first"), 0, 0, 1, "yes", is_integer=True),),
+    ),
+    SuiteTest(
+        SPIKE,
+        N_("Spike"),
+        N_("A short overload. Timeouts and retries that help with other faults can make it last."),
+        (Param("factor", N_("Load factor"), 1.5, 1, 100),),
+    ),
+    SuiteTest(OWN, N_("Your faults"), N_("The scenario's own actions, with its duration.")),
+)
+SERVER_FAULTS: dict[str, tuple[str, str, dict[str, float]]] = {
+    "crash": ("crash", "restart", {}),
+    "unreachable": ("unreachable", "reachable", {}),
+    "hang": ("pause", "resume", {}),
+    "slow": ("slow", "slow", {"factor": 1}),
+    "errors": ("errors", "errors", {"share": 0}),
+}
+"""The action that begins the fault, the one that ends it, and the params of the latter."""
+SERVERS_PER_VICTIM = 10
+"""In a pool of 100, a single server could fail all its requests within an SLO of 99 %."""
+DEPLOY_BATCHES, MAX_DEPLOYED = 10, 300
+"""A deploy restarts a tenth of the servers at a time. A scenario's limit of 1,000 actions bounds their number."""
+SPIKE_SHARE = 1 / 3
+"""Of the time that other faults last."""
+
+
+class Window(NamedTuple):
+    """When a fault begins and ends."""
+
+    from_ns: int
+    until_ns: int
+
+
+def list_suite(document: ScenarioDocument, config: Config) -> list[SuiteTest]:
+    """The tests that apply, scaled to the setup. Closed-loop clients have no rate to raise."""
+    skipped = {SPIKE: config.arrivals.law == "closed", OWN: not document.actions}
+    count = min(SERVERS_AT_MOST, sum(group.count for group in config.servers))
+
+    def scale(param: Param) -> Param:
+        if param.key == "drain":
+            return replace(param, default=int(config.drain_limit_ms is not None))
+        if param is SERVERS:
+            return replace(param, default=max(1, min(param.most, count // SERVERS_PER_VICTIM)), most=min(param.most, count))
+        return param
+
+    return [replace(test, params=tuple(map(scale, test.params))) for test in SUITE if not skipped.get(test.key)]
+
+
+def list_deployed(config: Config) -> list[list[int]]:
+    """The servers that a deploy restarts together, in its order."""
+    groups = [group for group in config.servers for _server in range(group.count)]
+    servers = [server for server, group in enumerate(groups) if not group.disabled]
+    size = ceil(len(servers) / DEPLOY_BATCHES)
+    return [servers[first : first + size] for first in range(0, min(len(servers), MAX_DEPLOYED - size + 1), size)]
+
+
+def list_actions(key: str, params: Mapping[str, float], config: Config, victims: Sequence[int], window: Window) -> list[Action]:
+    """The actions of a standard test. victims: servers, the one whose loss hurts most first."""
+    if key == DEPLOY:
+        return _list_restarts(list_deployed(config), window, bool(params["drain"]))
+    if key == SPIKE:
+        until_ns = window.from_ns + round((window.until_ns - window.from_ns) * SPIKE_SHARE)
+        return [Action(window.from_ns, "rate", "", {"factor": params["factor"]}), Action(until_ns, "rate", "", {"factor": 1})]
+    if key not in SERVER_FAULTS:
+        return []
+    begin, end, normal = SERVER_FAULTS[key]
+    targets = [f"server-{server}" for server in victims[: int(params["servers"])]]
+    given = {name: int(value) if name == "status" else value for name, value in params.items() if name != "servers"}
+    return [
+        *(Action(window.from_ns, begin, target, given) for target in targets),
+        *(Action(window.until_ns, end, target, normal) for target in targets),
+    ]
+
+
+def _list_restarts(batches: Sequence[Sequence[int]], window: Window, drains: bool) -> list[Action]:
+    """Each batch has an equal part of the window: a third before it stops, a third down, and a third to rejoin.
+
+    A crash ends a drain, after which the balancer would use the server again. So a drained server stops only when it restarts.
+    """
+    third_ns = (window.until_ns - window.from_ns) // (3 * len(batches))
+    steps = [(0, "drain"), (2, "crash"), (2, "restart")] if drains else [(1, "crash"), (2, "restart")]
+    return [
+        Action(window.from_ns + (3 * index + step) * third_ns, kind, f"server-{server}", {})
+        for index, batch in enumerate(batches)
+        for step, kind in steps
+        for server in batch
+    ]

@@ -1,0 +1,202 @@
+"""The plan of a load balancer's stress test, and the scenario of each of its cells."""
+
+from collections.abc import Mapping, Sequence
+from math import ceil
+from typing import NotRequired, TypedDict
+
+from pydantic import JsonValue
+
+from simulator.engine.clock import ns_from_s
+from simulator.engine.words import N_
+from simulator.judges.lateness import round_up_limit_ms
+from simulator.judges.objective import Objective
+from simulator.scenarios.action_validation import check_action
+from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.late_limit import late_limit_ms
+from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.recordings.recording import Recording
+from simulator.scenarios.size import expected_work
+from simulator.studies.stress.balancer.faults import Window, list_actions, list_suite
+from simulator.studies.stress.balancer.options import get_balancer
+from simulator.studies.stress.balancer.rows import Adapt, PlannedRow, Strategy, list_rows
+from simulator.studies.stress.balancer.server_fault import find_largest_server, measure_remaining
+from simulator.studies.stress.balancer.timing import STEPS, STEPS_BEFORE, STEPS_DURING, choose_timing
+from simulator.studies.stress.request import StressRequest
+from simulator.studies.stress.suite import NO_FAULT, OWN, PlannedTest, select_tests
+from simulator.studies.stress.tasks import Limits, PlanOf
+from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.slowest import find_slowest_ms
+
+Json = dict[str, JsonValue]
+CALM = PlannedTest(key=NO_FAULT, params={}, title="", actions=[])
+USUAL_REMAINING = 0.9
+"""The capacity that ten equal servers have left after a crash."""
+LONE_SERVER_SCALE = 0.5
+"""Nothing remains of a single active server. At the full example load, its queue alone would miss the default SLO."""
+PERCENTILE, IDLE_MARGIN = 0.99, 1.5
+"""Of the default SLO. With a log, its limit is at least this multiple of that percentile at an idle server."""
+RATES = ("rate_per_s", "low_rate_per_s", "high_rate_per_s", "growth")
+
+
+class Details(TypedDict):
+    """rows: those to compute. folded: how many others there are. wanted_s: see Timing. product: the key of the user's proxy, or "".
+
+    load: the request's factor. example_scale: a further one, which leaves example traffic room for a crash.
+    """
+
+    rows: list[PlannedRow]
+    folded: int
+    tests: list[PlannedTest]
+    product: str
+    objective: Json
+    has_default_slo: bool
+    late_ms: float
+    load: float
+    example_scale: float
+    fault_s: float
+    wanted_s: float
+    is_shortened: bool
+    seeds: int
+    first_seed: int
+
+
+StrategiesPlan = PlanOf[Details]
+
+
+class CellScenario(TypedDict):
+    """The scenario document of a cell, without a seed. It leaves out the user's texts, which describe another run."""
+
+    format: str
+    system: str
+    title: JsonValue
+    proxy: NotRequired[Json]
+    config: Json
+    objective: Json
+    duration_s: float
+    warm_up_s: float
+    actions: list[Json]
+
+
+def plan_strategies(
+    document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording], limits: Limits, adapt: Adapt
+) -> StrategiesPlan:
+    """Raises Mistake."""
+    config = get_balancer(document)
+    servers = sum(group.count for group in config.servers)
+    if all(group.disabled for group in config.servers):
+        raise Mistake("config.servers", N_("All servers are disabled, so there is nothing to test."))
+    if document.proxy and document.proxy.reports("pool_not_read"):
+        raise Mistake("scenario", N_("The upstream's servers may be defined in a file that was not read. Import the output of nginx -T."))
+    product = request.proxy or (document.proxy.product if document.proxy else "")
+    tests, every_row = select_tests(list_suite(document, config), request), list_rows(document, request, product, adapt)
+    rows = [row for row in every_row if request.all_strategies or not row["is_folded"]]
+    objective, late_ms = _choose_slo(document, request, inputs)
+    details = Details(
+        rows=rows,
+        folded=len(every_row) - len(rows),
+        tests=tests,
+        product=product,
+        objective=objective.model_dump(),
+        has_default_slo=not (request.objective or document.objective),
+        late_ms=late_ms,
+        load=request.load,
+        example_scale=_scale_example(document),
+        fault_s=0,
+        wanted_s=0,
+        is_shortened=False,
+        seeds=0,
+        first_seed=request.first_seed,
+    )
+
+    def count_requests(test: PlannedTest, fault_s: float) -> float:
+        cell = parse(dict(build_scenario(document, details | {"fault_s": fault_s}, rows[0]["strategy"], test, range(servers))))
+        return expected_work(cell, cell.deeds(), inputs)
+
+    timing = choose_timing(config, document.duration_s, late_ms, request, limits, lambda fault_s: count_requests(CALM, fault_s))
+    details.update({"fault_s": timing.fault_s, "wanted_s": timing.wanted_s, "seeds": timing.seeds})
+    details["is_shortened"] = request.fault_s is None and timing.fault_s < timing.wanted_s
+    _check_custom_actions(document, details)
+    requests = sum(count_requests(test, timing.fault_s) for test in tests) * len(rows) * timing.seeds
+    given = request.model_dump(mode="json", exclude_unset=True)
+    runs = len(rows) * len(tests) * timing.seeds
+    return StrategiesPlan(subject="strategies", request=given, runs=runs, requests=requests, details=details)
+
+
+def count_warm_up_steps(document: ScenarioDocument, fault_s: float) -> int:
+    """The scenario's warm-up comes first, in whole steps, and is at most as long as a fault."""
+    return min(STEPS_DURING, ceil(document.warm_up_s / fault_s * STEPS_DURING))
+
+
+def find_window(document: ScenarioDocument, fault_s: float) -> Window:
+    """When a standard fault begins and ends."""
+    step_s, warm = fault_s / STEPS_DURING, count_warm_up_steps(document, fault_s)
+    return Window(*(ns_from_s(step_s * (warm + STEPS_BEFORE + steps)) for steps in (0, STEPS_DURING)))
+
+
+def build_scenario(
+    document: ScenarioDocument, details: Details, strategy: Strategy, test: PlannedTest, victims: Sequence[int]
+) -> CellScenario:
+    """The scenario of a cell. victims: see `list_actions`."""
+    raw, config, is_own = document.document(), get_balancer(document), test["key"] == OWN
+    arrivals = raw["config"]["arrivals"] | _scale_arrivals(config, details["load"] * details["example_scale"], is_own)
+    scenario = CellScenario(
+        format=raw["format"],
+        system=raw["system"],
+        title=raw["title"],
+        config=raw["config"] | {"strategy": strategy, "arrivals": arrivals},
+        objective=details["objective"],
+        duration_s=raw["duration_s"],
+        warm_up_s=raw["warm_up_s"],
+        actions=raw["actions"],
+    )
+    if "proxy" in raw:
+        scenario["proxy"] = raw["proxy"]
+    if is_own:
+        return scenario
+    step_s, warm = details["fault_s"] / STEPS_DURING, count_warm_up_steps(document, details["fault_s"])
+    faults = list_actions(test["key"], test["params"], config, victims, find_window(document, details["fault_s"]))
+    scenario["duration_s"] = round(step_s * (warm + STEPS), 9)
+    scenario["warm_up_s"] = round(step_s * warm, 9)
+    scenario["actions"] = test["actions"] or [action.document() for action in faults]
+    return scenario
+
+
+def _choose_slo(document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording]) -> tuple[Objective, float]:
+    """The SLO and the late limit. The default has one budget for failed and late requests, so the number in a cell decides alone."""
+    given = request.objective or document.objective
+    late_ms = late_limit_ms(document.model_copy(update={"objective": given}), inputs)
+    assert late_ms is not None, "a load balancer has service times"
+    if given is None and document.recordings():  # with a slow endpoint, even an idle server would miss a limit derived from the mean
+        late_ms = max(late_ms, round_up_limit_ms(IDLE_MARGIN * find_slowest_ms(get_balancer(document), inputs, PERCENTILE)))
+    return given or Objective(percentile=PERCENTILE, below_ms=float(late_ms), failure_share=0.01), late_ms
+
+
+def _scale_example(document: ScenarioDocument) -> float:
+    """A small pool cannot lose a server at the load that an import makes up. That would fail it whatever its configuration."""
+    if not (document.proxy and document.proxy.reports("example_traffic")):
+        return 1.0
+    config = get_balancer(document)
+    remaining = measure_remaining(config, [find_largest_server(config)])
+    return min(1.0, round(remaining / USUAL_REMAINING, 2)) or LONE_SERVER_SCALE
+
+
+def _scale_arrivals(config: Config, factor: float, is_whole: bool) -> Json:
+    """The options of the arrivals that change in a cell, whose load is `factor` times the scenario's."""
+    arrivals = config.arrivals
+    # Twelve digits hide the rounding error of the product from whoever opens the cell's run.
+    rates: Json = {name: float(f"{getattr(arrivals, name) * factor:.12g}") for name in RATES if hasattr(arrivals, name)}
+    if arrivals.law == "closed":
+        return rates | {"clients": max(1, round(arrivals.clients * factor))}
+    if arrivals.law == "curve":
+        return rates | {"points": [[at_s, rate * factor] for at_s, rate in arrivals.points]}
+    if arrivals.law == "recorded":
+        # Each seed resamples the recording. A standard test is shorter than most recordings, and so takes their busiest hour.
+        return rates | {"resampled": True} | ({} if is_whole else {"part": "peak_hour", "repeated": True})
+    return rates
+
+
+def _check_custom_actions(document: ScenarioDocument, details: Details) -> None:
+    duration_s = build_scenario(document, details, details["rows"][0]["strategy"], CALM, ())["duration_s"]
+    for index, test in enumerate(details["tests"]):
+        for place, action in enumerate(test["actions"]):
+            check_action(document.facts, document.options, action, ns_from_s(duration_s), test["actions"], f"tests.{index}.actions.{place}")

@@ -1,0 +1,114 @@
+"""The stress test of a load balancer, as subjects.py needs it."""
+
+from functools import partial
+
+from pydantic import JsonValue
+
+from simulator.advice.warnings import reading_warnings, scenario_warnings, summarise_reading
+from simulator.engine.clock import ns_from_s
+from simulator.engine.words import N_
+from simulator.judges.objective import Objective
+from simulator.rendering.told import said
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Mistake, Phrase, kept, restored
+from simulator.studies.stress.balancer.cells import CellResult, Runner
+from simulator.studies.stress.balancer.options import get_balancer
+from simulator.studies.stress.balancer.pilots import BetterLoad, Setup, find_better_load, list_loads, run_setup
+from simulator.studies.stress.balancer.plan import StrategiesPlan, build_scenario, plan_strategies
+from simulator.studies.stress.balancer.rows import Strategy
+from simulator.studies.stress.balancer.server_fault import find_server_fault
+from simulator.studies.stress.request import StressRequest
+from simulator.studies.stress.study import Inputs
+from simulator.studies.stress.tasks import SETUP, Beat, Limits, Performed, Results, Task, Watched, WatchedLane
+from simulator.studies.stress.verdict.balancer.cells import choose_other_row
+from simulator.studies.stress.verdict.balancer.grid import HIGHER_LOADS, LOWER_LOADS, OWN_ROW, Grid, Judged
+from simulator.studies.stress.verdict.balancer.names import name_row
+from simulator.studies.stress.verdict.balancer.result import describe_strategies, describe_unusable_log
+from simulator.studies.stress.verdict.balancer.traffic import find_end_s
+from simulator.studies.stress.verdict.model import StressResult
+
+
+def plan(document: ScenarioDocument, request: StressRequest, inputs: Inputs, limits: Limits) -> StrategiesPlan:
+    """Raises Mistake."""
+    has_file = document.proxy is not None and request.proxy in (None, document.proxy.product)
+    return plan_strategies(document, request, inputs, limits, partial(_adapt_to_file, document) if has_file else lambda strategy: strategy)
+
+
+def list_tasks(document: ScenarioDocument, plan: StrategiesPlan, results: Results) -> list[Task]:
+    """The cells row by row, and then the search for a better load if they call for one."""
+    grid = Grid(document, plan["details"], results)
+    if "gap" in grid.setup:
+        return []
+    if not grid.has_all_cells:
+        return [Task(row, test) for row in grid.rows for test in grid.tests]
+    return [grid.load_search] if grid.load_search else []
+
+
+def perform(document: ScenarioDocument, plan: StrategiesPlan, task: Task, setup: Setup | None, inputs: Inputs, beat: Beat) -> Performed:
+    """Compute a task."""
+    details = plan["details"]
+    runner = Runner(details["late_ms"], inputs, beat)
+    result: Setup | BetterLoad | CellResult | None
+    if setup is None:
+        result = run_setup(document, details, runner, inputs)
+        result["warnings"] = list_log_warnings(document, inputs)
+    elif task in (LOWER_LOADS, HIGHER_LOADS):
+        objective = Objective.model_validate(details["objective"])
+        loads = list_loads(get_balancer(document), setup, is_higher=task == HIGHER_LOADS)
+        result = find_better_load(document, details, setup, runner, loads, lambda cell: Judged(cell, objective).passes)
+    else:
+        test, seeds = details["tests"][task.test], range(details["first_seed"], details["first_seed"] + details["seeds"])
+        scenario = build_scenario(document, details, details["rows"][task.row]["strategy"], test, setup["victims"])
+        fault = find_server_fault(document, test, setup["victims"])
+        result = runner.measure(scenario, seeds, fault.servers if fault else ())
+    return Performed(result, runner.events, runner.requests)
+
+
+def describe(document: ScenarioDocument, plan: StrategiesPlan, results: Results) -> StressResult:
+    """The table so far."""
+    grid = Grid(document, plan["details"], results)
+    if SETUP in results and "gap" in grid.setup:
+        return describe_unusable_log(grid, plan, list_input_warnings(document, grid.setup))
+    if not grid.has_all_cells:
+        return describe_strategies(grid, plan, ())
+    return describe_strategies(grid, plan, list_input_warnings(document, grid.setup))
+
+
+def list_input_warnings(document: ScenarioDocument, setup: Setup) -> list[str]:
+    """Those on the log and on the scenario."""
+    of_log = [restored(stored) if isinstance(stored, dict) else str(stored) for stored in setup["warnings"]]
+    return [*of_log, *scenario_warnings(document)]
+
+
+def watch(document: ScenarioDocument, plan: StrategiesPlan, results: Results, row: str, test: str) -> Watched:
+    """The cell's median run. The user's setup is the first lane."""
+    details = plan["details"]
+    grid = Grid(document, details, results)
+    keys = {(details["rows"][place[0]]["key"], details["tests"][place[1]]["key"]): place for place in grid.cells}
+    if (row, test) not in keys:
+        raise Mistake("row", Phrase(N_("The stress test has no result for {row} in {test}."), row=row[:100], test=test[:100]), status=404)
+    (index, column), cell = keys[row, test], grid.cells[keys[row, test]]
+    median = sorted(range(len(cell.shares)), key=cell.shares.__getitem__)[len(cell.shares) // 2]
+    scenario = build_scenario(document, details, details["rows"][index]["strategy"], details["tests"][column], grid.setup["victims"])
+    other = choose_other_row(grid, index, column)
+    lanes = [_build_lane(grid, lane) for lane in sorted((index, other))] if other is not None else []
+    # The stage describes the run up to the cursor, so before the fault it could contradict the cell.
+    at_ns = ns_from_s((cell.result["from_s"] + find_end_s(cell.result)) / 2)
+    return Watched({**scenario, "seed": details["first_seed"] + median}, lanes, at_ns)
+
+
+def list_log_warnings(document: ScenarioDocument, inputs: Inputs) -> list[JsonValue]:
+    """Rejected rows are counted but not quoted, because a stress test can be shared without its log."""
+    logs = [inputs[key] for key in document.recordings()]
+    return [kept(warning) for log in logs for warning in reading_warnings(summarise_reading(log))]
+
+
+def _build_lane(grid: Grid, row: int) -> WatchedLane:
+    title = Phrase(N_("{name} (your setup)"), name=name_row(grid, row)) if row == OWN_ROW else name_row(grid, row)
+    return {"title": said(title), "config": {"strategy": grid.details["rows"][row]["strategy"]}}
+
+
+def _adapt_to_file(document: ScenarioDocument, strategy: Strategy) -> Strategy | None:
+    from simulator.importers.proxies.offered import adapt_strategy  # only an imported scenario needs the importers
+
+    return adapt_strategy(document, strategy)

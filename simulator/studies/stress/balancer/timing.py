@@ -1,0 +1,64 @@
+"""How long a load balancer's faults and runs last, and how many seeds they get."""
+
+from collections.abc import Callable
+from math import ceil, floor, log10
+from typing import NamedTuple
+
+from simulator.studies.stress.request import StressRequest
+from simulator.studies.stress.tasks import Limits
+from simulator.systems.load_balancer.config import Config
+
+STEPS_BEFORE, STEPS_DURING, STEPS = 10, 30, 60
+"""A run has this many samples: without the fault, with it, and in all."""
+MIN_FAULT_S, MAX_FAULT_S, ROUND_S = 30, 1800, 15
+MIN_SHORTENED_S, MIN_SEEDS = 3, 2
+REACTION_MARGIN, LATE_LIMITS = 1.25, 10
+"""A fault lasts this multiple of the setup's reaction time, and of the time after which a request is late."""
+MIN_REQUESTS = 2000
+"""In a run. With fewer, 1 % of them would be mostly noise."""
+
+
+class Timing(NamedTuple):
+    """wanted_s: how long a fault would last if nothing limited the number of requests."""
+
+    fault_s: float
+    wanted_s: float
+    seeds: int
+
+
+def find_reaction_s(config: Config) -> float:
+    """The longest time that one of the setup's timeouts or checks takes to act on a fault."""
+    health, retries = config.health, config.retries
+    detection_ms = health.fall * (health.interval_ms + health.timeout_ms) if health.on else config.fixed_detection_ms()
+    timeouts_ms = (retries.connect_timeout_ms, retries.try_timeout_ms, config.queue.timeout_ms)
+    # Once the client has given up, the balancer's own timeouts no longer matter to that request.
+    waits_ms = [config.timeout_ms] if config.timeout_ms else [wait_ms for wait_ms in timeouts_ms if wait_ms]
+    times_ms = [*waits_ms, detection_ms or 0, config.outliers.interval_ms * config.outliers.on]
+    return float(max(times_ms)) / 1000
+
+
+def follows_schedule(config: Config) -> bool:
+    """Whether the load changes at given times, which a run has to cover."""
+    return config.arrivals.law == "curve" or bool(config.attacks)
+
+
+def choose_timing(
+    config: Config, duration_s: float, late_ms: float, request: StressRequest, limits: Limits, count_requests: Callable[[float], float]
+) -> Timing:
+    """duration_s: the scenario's. count_requests(fault_s): those in the largest run."""
+    per_fault_s = count_requests(MIN_FAULT_S) / MIN_FAULT_S
+    needs_s = [MIN_FAULT_S, REACTION_MARGIN * find_reaction_s(config), LATE_LIMITS * late_ms / 1000, MIN_REQUESTS / max(per_fault_s, 1e-9)]
+    if follows_schedule(config):
+        needs_s.append(duration_s * STEPS_DURING / STEPS)
+    wanted_s = min(MAX_FAULT_S, ROUND_S * ceil(max(needs_s) / ROUND_S))
+    fault_s = request.fault_s or shorten(wanted_s, limits.cell_requests / MIN_SEEDS / max(count_requests(wanted_s), 1))
+    affordable = floor(limits.cell_requests / max(count_requests(fault_s), 1))
+    return Timing(fault_s, wanted_s, request.seeds or max(MIN_SEEDS, min(limits.seeds, affordable)))
+
+
+def shorten(fault_s: float, factor: float) -> float:
+    """To a multiple of three, so that the parts of the run are round too."""
+    if factor >= 1:
+        return fault_s
+    unit_s = 3 * 10 ** max(0, floor(log10(max(fault_s * factor, 1))) - 1)
+    return float(max(MIN_SHORTENED_S, unit_s * floor(fault_s * factor / unit_s)))

@@ -1,0 +1,46 @@
+"""The one chart of a cell: the series that shows its cause, beside that of the row it is compared with."""
+
+from simulator.engine.words import N_
+from simulator.scenarios.mistake import Phrase
+from simulator.studies.stress.balancer.cells import CellResult
+from simulator.studies.stress.balancer.faults import DEPLOY, SPIKE
+from simulator.studies.stress.verdict.balancer.grid import Grid
+from simulator.studies.stress.verdict.balancer.names import name_row
+from simulator.studies.stress.verdict.balancer.traffic import find_end_s, name_victims
+from simulator.studies.stress.verdict.model import CellChart, Line
+
+TITLES = {
+    "watched": (N_("Share of requests sent to {victims}"), "share"),
+    "queued": (N_("Queued requests"), ""),
+    "failed": (N_("Failed requests per second"), "1/s"),
+}
+BANDS = {
+    "crash": N_("{target} down"),
+    "unreachable": N_("{target} unreachable"),
+    "hang": N_("{target} paused"),
+    "slow": N_("{target} slowed down"),
+    "errors": N_("{target} returning errors"),
+    DEPLOY: N_("Deploy"),
+    SPIKE: N_("Spike"),
+}
+
+
+def draw_chart(grid: Grid, rows: list[int], test: int, series: str) -> CellChart:
+    """rows: the cell's own first."""
+    result, (title, unit), victims = grid.cells[rows[0], test].result, TITLES[series], name_victims(grid, test)
+    lines = tuple(
+        Line(name_row(grid, row), _read_series(grid.cells[row, test].result, series), grid.details["rows"][row]["key"]) for row in rows
+    )
+    fault = grid.find_fault(test)
+    key, until_s = (fault.key, find_end_s(result)) if fault else (grid.details["tests"][test]["key"], result["until_s"])
+    band = Phrase(BANDS[key], target=victims) if key in BANDS else ""
+    return CellChart(Phrase(title, victims=victims), unit, result["step_s"], lines, result["from_s"], until_s, band)
+
+
+def _read_series(result: CellResult, series: str) -> tuple[float | None, ...]:
+    values = result["series"][series]
+    if series == "watched":
+        return tuple(
+            round(part / whole, 4) if whole >= 1 else None for part, whole in zip(values, result["series"]["attempts"], strict=True)
+        )
+    return tuple(round(value / result["step_s"], 2) for value in values) if series == "failed" else tuple(values)

@@ -1,0 +1,128 @@
+"""Assembles the result of a load balancer's stress test."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from simulator.engine.words import N_
+from simulator.reports.headline import headline
+from simulator.reports.language import get_language
+from simulator.reports.measures import define_late
+from simulator.reports.model import Report, Severity, worst_first
+from simulator.reports.replayed_log import with_planned_log
+from simulator.reports.sentences import capitalised, counted, joined
+from simulator.reports.units import number
+from simulator.scenarios.mistake import Phrase
+from simulator.studies.stress.balancer.plan import StrategiesPlan
+from simulator.studies.stress.verdict.balancer import conditions, verdict
+from simulator.studies.stress.verdict.balancer.cells import describe_cell
+from simulator.studies.stress.verdict.balancer.grid import OWN_ROW, Grid
+from simulator.studies.stress.verdict.balancer.names import annotate_row, describe_tests, mention_row, name_row
+from simulator.studies.stress.verdict.log_gaps import describe_gap, report_gap
+from simulator.studies.stress.verdict.measures import LEGEND, MEASURES, describe_slo
+from simulator.studies.stress.verdict.model import Offer, StressResult, StressRow
+from simulator.studies.stress.verdict.tables import build_tables, count_passes
+
+MORE = (N_("Test again with {count} more strategy"), N_("Test again with {count} more strategies"))
+
+
+def describe_strategies(grid: Grid, plan: StrategiesPlan, warnings: Sequence[str]) -> StressResult:
+    """warnings: those of the scenario."""
+    details, (tests, unused) = grid.details, describe_tests(grid)
+    result = StressResult(
+        "strategies",
+        _write_title(grid),
+        plan["request"],
+        MEASURES,
+        tests,
+        tuple(_describe_row(grid, row) for row in _order_rows(grid)),
+        describe_slo(grid.objective, details["has_default_slo"]),
+        unused,
+        conditions.write_basis(grid),
+        LEGEND,
+        more=Offer(counted(details["folded"], MORE), {"all_strategies": True}) if details["folded"] else None,
+        seeds=details["seeds"],
+        fault_s=details["fault_s"],
+    )
+    is_complete = grid.has_all_cells and (grid.load_search is None or grid.load_search in grid.results)
+    return _add_verdict(grid, result, warnings) if is_complete else result
+
+
+def describe_unusable_log(grid: Grid, plan: StrategiesPlan, warnings: Sequence[str]) -> StressResult:
+    """The complete result if the setup has found a gap in the log. A table would consist of invented numbers."""
+    texts = describe_gap(grid.setup["gap"])
+    report = report_gap("stress", texts, warnings)
+    title = _write_title(grid)
+    return StressResult("strategies", title, plan["request"], MEASURES, (), (), report=report, caveat=texts.advice, log_lines=texts.lines)
+
+
+def _write_title(grid: Grid) -> Phrase:
+    """The scenario's title may state its own load."""
+    template = N_("Stress test: {title}") if grid.details["load"] == 1 else N_("Stress test: {title}, at {factor}× the load")
+    return Phrase(template, title=grid.document.told(get_language())["title"], factor=number(grid.details["load"]))
+
+
+def _order_rows(grid: Grid) -> list[int]:
+    """The user's setup, the candidates from the best, and the rest. Rows do not move while cells are still filling in."""
+    if not grid.has_all_cells:
+        return list(grid.rows)
+    others = sorted(grid.rows[1:], key=grid.score)
+    return [OWN_ROW, *sorted(others, key=lambda row: (row != grid.leader, _is_folded(grid, row), row not in grid.candidates))]
+
+
+def _is_folded(grid: Grid, row: int) -> bool:
+    return grid.details["rows"][row]["is_folded"] and not (grid.has_all_cells and row == grid.leader)
+
+
+def _describe_row(grid: Grid, row: int) -> StressRow:
+    planned, cells = grid.details["rows"][row], tuple(describe_cell(grid, row, test) for test in grid.tests)
+    passed, passes = count_passes(cells)
+    return StressRow(
+        planned["key"],
+        name_row(grid, row),
+        cells,
+        annotate_row(grid, row),
+        planned["kind"],
+        is_own=row == OWN_ROW,
+        is_folded=_is_folded(grid, row),
+        passed=passed,
+        passes=passes,
+    )
+
+
+def _add_verdict(grid: Grid, result: StressResult, warnings: Sequence[str]) -> StressResult:
+    keys, passed = [row["key"] for row in grid.details["rows"]], len(grid.list_passed(OWN_ROW)) == len(grid.tests)
+    report, (row, test) = _build_report(grid, result, passed, warnings), verdict.choose_focus(grid)
+    result = replace(result, report=report, focus=(keys[row], result.tests[test].key))
+    if report.severity is Severity.UNDECIDED:
+        return replace(result, caveat=report.findings[0].detail)
+    return replace(
+        result,
+        rows=tuple(replace(row, is_recommended=grid.leader != OWN_ROW and row.key == keys[grid.leader]) for row in result.rows),
+        passed=passed,
+        caveat=verdict.write_caveat(grid, result.tests),
+        names={keys[row]: name for row in (OWN_ROW, grid.leader) if (name := _find_name(grid, row, report.headline))},
+        offer=verdict.offer_load(grid),
+    )
+
+
+def _find_name(grid: Grid, row: int, text: str) -> str:
+    """The row's name as `text` spells it."""
+    name = mention_row(grid, row)
+    return next((spelling for spelling in (capitalised(name), name) if spelling in text), "")
+
+
+def _build_report(grid: Grid, result: StressResult, passed: bool, warnings: Sequence[str]) -> Report:
+    general, claims, late_ms = conditions.list_general(grid), verdict.list_claims(grid), grid.details["late_ms"]
+    report = Report(
+        "stress",
+        Severity.OK if passed else Severity.FAILURE if grid.is_heavy else Severity.WARNING,
+        headline(general, claims),
+        joined(result.basis, define_late(late_ms, [None if grid.details["has_default_slo"] else grid.objective])),
+        tuple(capitalised(text) for text in (*general, *conditions.list_assumptions(grid))),
+        worst_first(verdict.list_findings(grid, result.tests, result.rows[OWN_ROW])),
+        build_tables(result.tests, result.rows, Phrase(N_("Strategy")), result.basis),
+        (*conditions.list_warnings(grid), *warnings),
+        f"{grid.details['rows'][grid.leader]['key']} {len(grid.list_passed(grid.leader))} {len(grid.list_passed(OWN_ROW))}",
+        late_ms=late_ms,
+    )
+    return with_planned_log(report, log, general, claims) if (log := grid.setup["log"]) else report
