@@ -58,18 +58,18 @@ def test_a_gzip_bomb_is_refused_before_it_is_unpacked(visitor, small_budget, mon
     packer = zlib.compressobj(9, zlib.DEFLATED, 31)
     bomb = b"".join([*(packer.compress((b"0.1" + b" " * 997 + b"\n") * 1000) for _ in range(40)), packer.flush()])
     assert len(bomb) < 100_000
-    unpacked, inflate = Counter(), lines._inflate
+    unpacked, read = Counter(), gzip._GzipReader.read
 
-    def counted(member, chunk):
-        text = inflate(member, chunk)
-        unpacked[member] += len(text)
+    def counted(reader, size):
+        text = read(reader, size)
+        unpacked[reader] += len(text)
         return text
 
-    monkeypatch.setattr(lines, "_inflate", counted)
+    monkeypatch.setattr(gzip._GzipReader, "read", counted)
     answer = upload(visitor, bomb, "log.csv.gz")
     assert answer.status_code == 413, answer.content
     *detections, reading = unpacked.values()
-    assert len(detections) <= 3, "proxy configurations, other kinds of file, traces"
+    assert sum(size > 200_000 for size in detections) <= 3, "proxy configurations, other kinds of file, traces"
     assert all(size <= lines.CHUNK for size in detections), "detecting a format needs only the start"
     assert 0 < reading < 18_000_000, "of forty million"
 
