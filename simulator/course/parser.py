@@ -1,7 +1,6 @@
 """Reads a lesson file, and checks all that needs no run."""
 
 from collections.abc import Callable, Hashable
-from contextlib import suppress
 from functools import lru_cache
 from pathlib import Path
 from typing import TypeVar
@@ -15,7 +14,7 @@ from simulator.course.outline import Outline, read_outline
 from simulator.course.translations import Translation, inherit, read_translation
 from simulator.course.yaml_block import validated
 from simulator.engine.words import N_
-from simulator.importers.encoding import code_page, unicode_encoding
+from simulator.importers.encoding import CODE_PAGES, detect_encoding
 from simulator.scenarios.course.library import chapters
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.option_paths import suggesting
@@ -120,11 +119,10 @@ def _read_complete(outline: Outline) -> Lesson:
 
 def _decoded(content: bytes, language: str) -> str | None:
     """None for a code page whose letters are ambiguous: every character of a lesson is shown to learners."""
-    with suppress(UnicodeDecodeError):
-        return content.decode(unicode_encoding(content) or "utf-8")
-    legacy = "" if unicode_encoding(content) else code_page(content)
-    is_western = legacy == "cp1252" and content.decode(legacy) == content.decode("cp1250", "replace")
-    return content.decode(legacy) if is_western or (legacy, language) == ("gb18030", "zh-hans") else None
+    encoding = detect_encoding(content)
+    text = content.decode(encoding, "replace")
+    is_western = encoding == "cp1252" and text == content.decode("cp1250", "replace")
+    return text if encoding not in CODE_PAGES or is_western or (encoding, language) == ("gb18030", "zh-hans") else None
 
 
 def _cached(parse: Callable[..., Parsed]) -> Callable[..., Parsed]:

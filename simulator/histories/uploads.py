@@ -3,14 +3,21 @@
 import json
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from simulator.engine.words import N_
-from simulator.histories.files import Text
 from simulator.judges.consistency.initial import inferred_initial, with_initial
 from simulator.judges.consistency.malformed import Malformed
 from simulator.judges.consistency.objects.kind import KINDS, recognised
 from simulator.judges.consistency.reading import Read, read
 from simulator.scenarios.mistake import Mistake, Phrase
+
+
+class Text(NamedTuple):
+    """A history text. `name` is its directory or file within an archive, or "" if it is the only one."""
+
+    name: str
+    text: str
 
 
 @dataclass(frozen=True)

@@ -16,8 +16,7 @@ from simulator.judges.consistency.verdict import MODELS, TITLES, Verdict
 from simulator.judges.delivery import judging as records
 from simulator.reports.history import history_report, overall
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.histories.uploads import NO_HINTS, UploadedHistory, Hints, histories
-from simulator.histories.files import Text
+from simulator.histories.uploads import NO_HINTS, UploadedHistory, Hints, Text, histories
 from simulator.histories.isolation import LEVELS, levels
 from simulator.histories.sentences import sentence
 

@@ -1,36 +1,28 @@
-"""Reads the YAML, JSON and trace files in a zip or tar archive, within limits. Nothing is written to disk."""
+"""Reads the files in a zip or tar archive, within limits. Nothing is written to disk."""
 
-import gzip
 import tarfile
 import zipfile
-import zlib
 from collections.abc import Callable, Iterator
-from io import BufferedIOBase
+from contextlib import contextmanager
 from pathlib import PurePosixPath
 from typing import BinaryIO
 
 from simulator.engine.words import N_
-from simulator.importers.diagram.common import storable
+from simulator.importers.compression import open_bounded, peek, refusing_damage
+from simulator.importers.encoding import storable
 from simulator.scenarios.mistake import Mistake, Phrase
 
 MAX_MEMBERS, MAX_UNPACKED_BYTES = 10_000, 64 << 20
 _SUFFIXES = (".yaml", ".yml", ".json")
 _TRACE_SUFFIXES = (".json", ".jsonl", ".ndjson", ".pb", ".binpb", ".proto", ".protobuf", ".otlp", ".bin", ".txt", ".log", ".out")
 _SKIPPED_FOLDERS = ("__MACOSX", "node_modules")
-_ZIP, _GZIP, _TAR_MARK = b"PK\x03\x04", b"\x1f\x8b", slice(257, 262)
-_ERRORS = (OSError, EOFError, zlib.error, tarfile.TarError, zipfile.BadZipFile, NotImplementedError, RuntimeError, ValueError)
-"""The standard library's exceptions for corrupt or encrypted archives."""
+_ZIP, _TAR_MARK = b"PK\x03\x04", slice(257, 262)
 
 
 def is_archive(file: BinaryIO) -> bool:
-    """Whether the file is a zip, tar or tar.gz archive. Rewinds the file."""
-    try:
-        head = file.read(4096)
-        head = zlib.decompressobj(wbits=31).decompress(head, _TAR_MARK.stop) if head.startswith(_GZIP) else head
-    except zlib.error:
-        return False
-    finally:
-        file.seek(0)
+    """Whether the file is a zip archive or a tar archive, compressed or not. Rewinds the file."""
+    head = peek(file, _TAR_MARK.stop)
+    file.seek(0)
     return head.startswith(_ZIP) or head[_TAR_MARK] == b"ustar"
 
 
@@ -50,53 +42,61 @@ def _is_hidden(path: str) -> bool:
 
 def members(file: BinaryIO, most: int, is_wanted: Callable[[str], bool] = is_document) -> Iterator[tuple[str, bytes]]:
     """The path and the first `most` bytes of each wanted file. Raises Mistake for a corrupt or oversized archive."""
-    magic, unpacked = file.read(len(_ZIP)), 0
-    file.seek(0)
-    found = _of_zip(file, most, is_wanted) if magic == _ZIP else _of_tar(file, most, is_wanted, magic.startswith(_GZIP))
-    try:
-        for count, (path, content) in enumerate(found):
-            unpacked += len(content)
-            if count == MAX_MEMBERS or unpacked > MAX_UNPACKED_BYTES:
-                raise _too_large()
-            if content:
-                yield storable(path), content
-    except Mistake:
-        raise
-    except _ERRORS:
-        raise Mistake("file", N_("This archive is corrupt or password-protected.")) from None
-
-
-def _of_zip(file: BinaryIO, most: int, is_wanted: Callable[[str], bool]) -> Iterator[tuple[str, bytes]]:
-    with zipfile.ZipFile(file) as archive:
-        for member in archive.infolist():
-            if is_wanted(member.filename):
-                if member.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):  # the others are unpacked without a bound
-                    raise Mistake("file", N_("This zip archive uses an unsupported compression method. Use Deflate, or a tar.gz archive."))
-                with archive.open(member) as inner:
-                    yield member.filename, inner.read(most)
-
-
-def _of_tar(file: BinaryIO, most: int, is_wanted: Callable[[str], bool], compressed: bool) -> Iterator[tuple[str, bytes]]:
-    with tarfile.open(fileobj=_Limited(gzip.GzipFile(fileobj=file) if compressed else file), mode="r|") as archive:
-        for member in archive:
-            inner = archive.extractfile(member) if member.isfile() and is_wanted(member.name) else None
-            yield member.name, inner.read(most) if inner else b""
-
-
-class _Limited(BufferedIOBase):
-    """A stream of at most MAX_UNPACKED_BYTES. Skipped members and tar headers count too."""
-
-    def __init__(self, file: BinaryIO | gzip.GzipFile):
-        super().__init__()
-        self._file, self._left = file, MAX_UNPACKED_BYTES
-
-    def read(self, size: int | None = -1) -> bytes:
-        """Read the next bytes."""
-        content = self._file.read(self._left + 1 if size is None or size < 0 else size)
-        self._left -= len(content)
-        if self._left < 0:
+    unpacked = 0
+    for count, (path, content) in enumerate(read_files(file, most, is_wanted, MAX_UNPACKED_BYTES, _too_large())):
+        unpacked += len(content)
+        if count == MAX_MEMBERS or unpacked > MAX_UNPACKED_BYTES:
             raise _too_large()
-        return content
+        if content:
+            yield storable(path), content
+
+
+def list_files(file: BinaryIO, max_tar_bytes: int, too_large: Mistake) -> list[str]:
+    """The paths of an archive's files. Raises Mistake like `read_files`."""
+    with _open(file, max_tar_bytes, too_large) as archive:
+        if isinstance(archive, zipfile.ZipFile):
+            return [path for path in archive.namelist() if not path.endswith("/")]
+        return [member.name for member in archive if member.isfile()]
+
+
+def read_files(
+    file: BinaryIO, most: int, is_wanted: Callable[[str], bool], max_tar_bytes: int, too_large: Mistake
+) -> Iterator[tuple[str, bytes]]:
+    """The path and the first `most` bytes of each wanted file. Raises Mistake for a corrupt archive.
+
+    A tar archive cannot skip a member without unpacking it. Those come with no content, and count towards `max_tar_bytes`.
+    """
+    with _open(file, max_tar_bytes, too_large) as archive:
+        yield from _of_zip(archive, most, is_wanted) if isinstance(archive, zipfile.ZipFile) else _of_tar(archive, most, is_wanted)
+
+
+@contextmanager
+def _open(file: BinaryIO, max_tar_bytes: int, too_large: Mistake) -> Iterator[zipfile.ZipFile | tarfile.TarFile]:
+    file.seek(0)
+    head = file.read(_TAR_MARK.stop)
+    file.seek(0)
+    with refusing_damage():
+        if head.startswith(_ZIP):
+            with zipfile.ZipFile(file) as zipped:
+                yield zipped
+        else:
+            with open_bounded(file, head, max_tar_bytes, too_large) as stream, tarfile.open(fileobj=stream, mode="r|") as tarred:
+                yield tarred
+
+
+def _of_zip(archive: zipfile.ZipFile, most: int, is_wanted: Callable[[str], bool]) -> Iterator[tuple[str, bytes]]:
+    for member in archive.infolist():
+        if is_wanted(member.filename):
+            if member.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):  # the others are unpacked without a bound
+                raise Mistake("file", N_("This zip archive uses an unsupported compression method. Use Deflate, or a tar.gz archive."))
+            with archive.open(member) as inner:
+                yield member.filename, inner.read(most)
+
+
+def _of_tar(archive: tarfile.TarFile, most: int, is_wanted: Callable[[str], bool]) -> Iterator[tuple[str, bytes]]:
+    for member in archive:
+        inner = archive.extractfile(member) if member.isfile() and is_wanted(member.name) else None
+        yield member.name, inner.read(most) if inner else b""
 
 
 def _too_large() -> Mistake:

@@ -5,8 +5,9 @@ from io import BytesIO
 from typing import BinaryIO, Literal, NamedTuple
 
 from simulator.importers import archives, otlp_wire, proxies, trace_signs
+from simulator.importers.compression import peek
 from simulator.importers.kubernetes.manifests import WORKLOADS
-from simulator.importers.logs.lines import CHUNK, Limits, decode_chunks, read_head
+from simulator.importers.logs.lines import CHUNK, decode_chunks
 from simulator.importers.unsupported import KINDS, unsupported_kind
 from simulator.scenarios.mistake import Mistake
 
@@ -71,7 +72,7 @@ def supported_kind(file: BinaryIO, filename: str) -> Kind | None:
 
 
 def _head(file: BinaryIO) -> _Head:
-    content = read_head(file, Limits())
+    content = peek(file, CHUNK)
     file.seek(0)
     try:
         text = next(decode_chunks(iter([content])))

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, TypeAlias
 
 from simulator.histories import files
 from simulator.histories.checking import CheckedHistory, check_history, printed_json
-from simulator.histories.uploads import Hints, UploadedHistory, histories
+from simulator.histories.uploads import Hints, Text, UploadedHistory, histories
 from simulator.judges.consistency.history import of_rows
 from simulator.judges.consistency.objects.kind import KINDS, recognised
 from simulator.judges.consistency.verdict import MODELS, NO, UNKNOWN, YES
@@ -129,7 +129,7 @@ def _operations(run: Run) -> list[Row]:
     return run.operations.rows
 
 
-def _texts(history: HistorySource) -> list[files.Text]:
+def _texts(history: HistorySource) -> list[Text]:
     if isinstance(history, str | os.PathLike):
         path = Path(history).expanduser()
         return files.of_folder(path) if path.is_dir() else files.texts(path.read_bytes(), MAX_ARCHIVE_BYTES)
@@ -140,7 +140,7 @@ def _texts(history: HistorySource) -> list[files.Text]:
         entries = _operations(history) if isinstance(history, Run) else list(history) if isinstance(history, Iterable) else None
     if entries is None or not all(isinstance(entry, Mapping) for entry in entries):
         raise DistvizError("history must be a Run, a path, or a list of dictionaries with type, process, f and value.", "history")
-    return [files.Text("", "\n".join(as_json(_without_nan(entry), "history") for entry in entries))]
+    return [Text("", "\n".join(as_json(_without_nan(entry), "history") for entry in entries))]
 
 
 def _without_nan(entry: Mapping[str, object]) -> Row:

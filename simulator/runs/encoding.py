@@ -1,5 +1,6 @@
-"""Re-exports encoding detection for the web layer, which may import only from `runs`."""
+"""Decompression and encoding detection for the web layer, which may not import the importers."""
 
-from simulator.importers.encoding import CODE_PAGES, code_page, unicode_encoding
+from simulator.importers.compression import decompress
+from simulator.importers.encoding import CODE_PAGES, detect_encoding
 
-__all__ = ["CODE_PAGES", "code_page", "unicode_encoding"]
+__all__ = ["CODE_PAGES", "decompress", "detect_encoding"]

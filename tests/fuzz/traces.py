@@ -15,7 +15,7 @@ TRACED = (
     "importers/diagram",
     "importers/uploads.py",
     "importers/logs/lines.py",
-    "importers/encoding.py",
+    "importers/compression.py",
 )
 
 

@@ -1,11 +1,24 @@
-"""Encoding detection, which the readers of logs, histories and class lists share."""
+"""Encoding detection and decompression, which all readers of users' files share."""
+
+import bz2
+import gzip
+import lzma
+from io import BytesIO
 
 import pytest
 
-from simulator.importers.encoding import code_page, decode_text, stream_encoding, unicode_encoding
+from simulator.importers.compression import decompress, open_bounded, peek
+from simulator.importers.encoding import detect_encoding
+from simulator.importers.logs.lines import CHUNK, Limits, decoded
+from simulator.scenarios.mistake import Mistake
 
 WESTERN = "name,city\nJosé Núñez,Zürich\nÅsa Müller,Besançon\n"
 CHINESE = "姓名,城市\n张三,北京\n李四,上海\n"
+TOO_LARGE = Mistake("file", "Too large.", status=413)
+
+
+def read(content):
+    return content.decode(detect_encoding(content))
 
 
 @pytest.mark.parametrize("text", [WESTERN, CHINESE], ids=["western", "chinese"])
@@ -17,48 +30,54 @@ CHINESE = "姓名,城市\n张三,北京\n李四,上海\n"
     ],
 )
 def test_unicode_is_recognised_with_or_without_a_byte_order_mark(text, mark, encoding):
-    content = (mark + text).encode(encoding)
-    assert content.decode(unicode_encoding(content) or "utf-8") == content.decode(stream_encoding(content)) == decode_text(content) == text
+    assert read((mark + text).encode(encoding)) == text
 
 
-def test_utf16_is_recognised_from_few_ascii_characters():
-    assert unicode_encoding("学号\n1".encode("utf-16-le")) == "utf-16-le"
-    assert unicode_encoding(("time,path\n" * 10 + "路径" * 2000).encode("utf-16-le")) == "utf-16-le"
+@pytest.mark.parametrize(
+    "text",
+    ["", "é", "# 5 €\nserver a;", "# Иван\nserver a;", "½¼×÷§¶" * 9, "\x1b[32m✓\x1b[0m", '<meta charset="gbk">é', "a@b.cd\n" + "\0" * 500],
+    ids=range(8),
+)
+def test_valid_utf8_is_read_as_utf8(text):
+    assert read(text.encode()) == text
 
 
-@pytest.mark.parametrize("content", [b"", b"a@b.cd\n" + b"\0" * 500, b"\0" * 151 + b"a,b\n" * 20], ids=["empty", "trailing", "leading"])
-def test_padding_is_not_utf16(content):
-    assert unicode_encoding(content) == ""
+@pytest.mark.parametrize(
+    ("text", "encoding"), [(WESTERN, "cp1252"), ("time,took [µs]\n1,2\n", "cp1252"), (CHINESE, "gb18030")], ids=range(3)
+)
+def test_the_windows_code_pages_are_recognised(text, encoding):
+    assert read(text.encode(encoding)) == text
 
 
-@pytest.mark.parametrize(("text", "encoding"), [(WESTERN, "cp1252"), (CHINESE, "gb18030")], ids=["western", "chinese"])
-def test_every_reader_recognises_the_windows_code_pages(text, encoding):
-    content = text.encode(encoding)
-    assert stream_encoding(content) == code_page(content) == encoding and decode_text(content) == text
+@pytest.mark.parametrize("length", [65_535, 70_000, CHUNK - 1])
+def test_a_log_is_utf8_wherever_its_first_other_character_is(length):
+    text = ("GET /a\n" * length)[:length] + "北京\n"
+    assert "".join(decoded(BytesIO(text.encode()), Limits())) == text
 
 
-@pytest.mark.parametrize("encoding", ["mac_roman", "cp850"])
-def test_rare_code_pages_are_recognised_by_their_words(encoding):
-    assert code_page(WESTERN.encode(encoding)) == encoding
+def test_binary_content_is_not_decoded():
+    with pytest.raises(UnicodeDecodeError):
+        read(b"\x89PNG\r\n\x1a\n\0\xff\xfe\0")
 
 
-def test_no_code_page_is_guessed_for_mixed_encodings():
-    assert code_page(WESTERN.encode() + WESTERN.encode("cp1252")) == ""
+@pytest.mark.parametrize("compress", [gzip.compress, bz2.compress, lzma.compress])
+def test_content_is_decompressed_up_to_the_limit(compress):
+    content = compress(b"a" * 600) + compress(b"b" * 400)
+    assert decompress(content, 1000, TOO_LARGE) == b"a" * 600 + b"b" * 400
+    for damaged, most, status in ((content, 999, 413), (content[:-9], 1000, 400)):
+        with pytest.raises(Mistake) as refusal:
+            decompress(damaged, most, TOO_LARGE)
+        assert refusal.value.status == status
 
 
-def test_a_stream_stays_utf8_despite_a_damaged_byte_or_a_truncated_character():
-    assert stream_encoding(CHINESE.encode() + b"\xff\n") == stream_encoding("a,北".encode()[:-1]) == "utf-8"
+def test_a_bomb_is_not_unpacked_beyond_the_limit():
+    file = BytesIO(gzip.compress(bytes(CHUNK), 1) * 1000)
+    with pytest.raises(Mistake), open_bounded(file, file.getvalue(), 1000, TOO_LARGE) as stream:
+        stream.read()
+    assert file.tell() < len(file.getvalue()) / 10
 
 
-def test_a_unit_in_a_log_header_is_read_as_windows_1252():
-    assert stream_encoding("time,took [µs]\n1,2\n".encode("cp1252")) == "cp1252"
-
-
-def test_decoded_text_keeps_invalid_bytes_distinct_and_ascii_intact():
-    assert decode_text(CHINESE.encode("gb18030") + b"[\xe9]").endswith("[é]")
-    assert decode_text(WESTERN.encode() + b"\xe9") != decode_text(WESTERN.encode() + b"\xe8")
-
-
-@pytest.mark.parametrize("content", [b"\x89PNG\r\n\x1a\n\0\xff\xfe\0", b"\xff\xfea\0b"], ids=["picture", "truncated utf-16"])
-def test_binary_content_is_not_decoded(content):
-    assert decode_text(content) is None
+def test_the_start_of_a_truncated_file_can_be_inspected():
+    text = b"".join(b"%d\n" % number**2 for number in range(900))
+    head = peek(BytesIO(gzip.compress(text)[:-200]), CHUNK)
+    assert len(head) > 1000 and text.startswith(head)

@@ -13,10 +13,10 @@ NUMPY_SYSTEMS = ("architecture", "federated_learning", "load_balancer")
 _is_included = matcher("""
     __init__ moved engine parts judges systems maelstrom scenarios reports programs web/locale/*/django.mo
     rendering custom_systems inputs advice studies histories stage exports challenges routes browser_engine
-    importers/__init__ importers/encoding importers/report python_api/__init__ python_api/cores python_api/forked_workers
+    importers/__init__ importers/report python_api/__init__ python_api/cores python_api/forked_workers
 """)
 _is_excluded = matcher("""
-    *.pyi *.pyc *.md */.* *~ *.go *.mod *.rs *.mjs
+    *.pyi *.pyc *.md */.* *~ *.go *.mod *.rs *.mjs histories/files
     parts/balancing/compiled_strategies parts/jit/compilation parts/jit/enum_folding parts/jit/state_view parts/jit/numba_*
     parts/backends/numba_kernel parts/backends/wasm_kernel parts/jit/wasm/cache parts/jit/wasm/wasmtime_host
     programs/hunt programs/jepsen_files programs/live programs/replay programs/search programs/store programs/store_browser programs/wasi

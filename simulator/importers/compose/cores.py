@@ -5,7 +5,8 @@ from math import ceil
 
 from simulator.engine.words import N_
 from simulator.importers.compose.composition import Component
-from simulator.importers.diagram.common import name_list, shortened, storable
+from simulator.importers.diagram.common import name_list, shortened
+from simulator.importers.encoding import storable
 from simulator.scenarios.mistake import Mistake, Phrase
 
 CORES, MAX_CORES = 2, 1000

@@ -7,7 +7,7 @@ from typing import NamedTuple
 import yaml
 
 from simulator.importers.compose.expansion import MAX_DEPTH, Budget, too_deep, too_many_values
-from simulator.importers.diagram.common import storable
+from simulator.importers.encoding import storable
 
 MAX_MERGED = 100_000
 MAX_NUMBER_LENGTH = 100

@@ -114,12 +114,6 @@ def format_duration(time_ns: float) -> str:
     return f"{rounded(time_ns / S, 3):,.10g} s" if time_ns >= S else f"{rounded(time_ns / MS, 3):.10g} ms"
 
 
-def storable(text: str) -> str:
-    """`text` with U+FFFD for NUL and for unpaired surrogates, which escapes can produce and no database or response can hold."""
-    valid = text if text.isascii() else text.encode("utf-16", "surrogatepass").decode("utf-16", "replace")
-    return valid.replace("\0", "\ufffd")
-
-
 def shortened(text: str) -> str:
     """Text from a file, short enough to be quoted in a sentence."""
     return text if len(text) <= _QUOTED_LENGTH else f"{text[:_QUOTED_LENGTH]}…"

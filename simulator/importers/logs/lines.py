@@ -3,16 +3,15 @@
 import codecs
 import io
 import re
-import zlib
 from collections.abc import Iterator
-from contextlib import suppress
 from dataclasses import dataclass
 from itertools import chain
-from typing import Any, BinaryIO
+from typing import BinaryIO
 
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.importers.encoding import stream_encoding
+from simulator.importers.compression import Bounded, open_bounded
+from simulator.importers.encoding import detect_encoding
 from simulator.importers.logs.envelopes import opened
 from simulator.importers.logs.gatling import as_text, is_binary
 
@@ -60,36 +59,7 @@ def texts(file: BinaryIO, limits: Limits) -> Iterator[str]:
 
 def decoded(file: BinaryIO, limits: Limits, otherwise: str = _NO_LOG) -> Iterator[str]:
     """The text of the file in pieces, as it is written but with "\\n" for every kind of line end. A file that holds none is refused by `otherwise`."""
-    return _pieces(_text_chunks(file, limits), otherwise)
-
-
-def read_chunks(file: BinaryIO, limits: Limits) -> Iterator[bytes]:
-    """The bytes of the file, decompressed if it is gzip."""
-    return _text_chunks(file, limits)
-
-
-def read_head(file: BinaryIO, limits: Limits) -> bytes:
-    """The decompressed start of the file, as far as it can be read. It is shorter than CHUNK only if there is no more."""
-    head = bytearray()
-    with suppress(Mistake):
-        chunks = _text_chunks(file, limits)
-        while len(head) < CHUNK and (more := next(chunks, b"")):
-            head += more
-    return bytes(head)
-
-
-def split_head(chunks: Iterator[bytes]) -> tuple[bytes, Iterator[bytes]]:
-    """The start of the file, which is shorter than CHUNK only if it is all of it, and all chunks including that start."""
-    start = bytearray()
-    while len(start) < CHUNK and (more := next(chunks, b"")):
-        start += more
-    head = bytes(start)
-    return head, chain([head], chunks)
-
-
-def decode_chunks(chunks: Iterator[bytes], otherwise: str = _NO_LOG) -> Iterator[str]:
-    """Like `decoded`, for the result of `read_chunks`."""
-    return _pieces(chunks, otherwise)
+    return decode_chunks(read_chunks(file, limits), otherwise)
 
 
 def _plain(text: str) -> str:
@@ -110,16 +80,13 @@ def _check_line(length: int, limits: Limits) -> None:
         raise Mistake("file", Phrase(sentence, most=limits.max_line_bytes))
 
 
-def _pieces(chunks: Iterator[bytes], otherwise: str) -> Iterator[str]:
-    """Decoded, with "\\n" for every kind of line end."""
-    start = bytearray(next(chunks))
-    while len(start) < CHUNK // 4 and (more := next(chunks, b"")):  # a gzip member may hold only the header
-        start += more
-    first = bytes(start)
+def decode_chunks(chunks: Iterator[bytes], otherwise: str = _NO_LOG) -> Iterator[str]:
+    """Like `decoded`, for the result of `read_chunks`."""
+    first = next(chunks)
     if is_binary(first):
         yield from as_text(chain([first], chunks))
         return
-    decoder = io.IncrementalNewlineDecoder(codecs.getincrementaldecoder(stream_encoding(first[:_LOOKED_AT]))("replace"), translate=True)
+    decoder = io.IncrementalNewlineDecoder(codecs.getincrementaldecoder(detect_encoding(first, _LOOKED_AT))("replace"), translate=True)
     text = decoder.decode(first)
     _check_text(text[:_LOOKED_AT], otherwise)
     yield text
@@ -134,64 +101,23 @@ def _check_text(head: str, otherwise: str) -> None:
         raise Mistake("file", otherwise)
 
 
-def _text_chunks(file: BinaryIO, limits: Limits) -> Iterator[bytes]:
+def read_chunks(file: BinaryIO, limits: Limits) -> Iterator[bytes]:
+    """The bytes of the file, decompressed if it is gzip. Each chunk but the last has CHUNK bytes."""
     first = file.read(CHUNK)
-    if not first:
-        raise Mistake("file", N_("The file is empty."))
     for magic, name in _OTHERS.items():
         if first.startswith(magic):
             if b"[Content_Types].xml" in first[:1000]:
                 raise Mistake("file", N_("The file is a spreadsheet. Save it as CSV and upload that."))
             raise Mistake("file", Phrase(N_("The file is in {name} format. Upload plain text or .gz."), name=name))
-    raw = _raw_chunks(first, file, limits)
-    chunks = _inflated(raw, limits) if first.startswith(b"\x1f\x8b") else raw
-    total = 0
-    for chunk in chunks:
-        total += len(chunk)
-        if total > limits.max_text_bytes:
-            raise _too_large(N_("The file's uncompressed text must not exceed {most:,} bytes."), limits.max_text_bytes)
-        yield chunk
-    if total == 0:
-        raise Mistake("file", N_("The file is empty."))
-
-
-def _raw_chunks(first: bytes, file: BinaryIO, limits: Limits) -> Iterator[bytes]:
-    total, chunk = 0, first
-    while chunk:
-        total += len(chunk)
-        if total > limits.max_bytes:
-            raise _too_large(N_("The file must not exceed {most:,} bytes."), limits.max_bytes)
-        yield chunk
-        chunk = file.read(CHUNK)
-
-
-def _inflated(raw: Iterator[bytes], limits: Limits) -> Iterator[bytes]:
-    """What the gzip members in `raw` hold, one after another, never more than a chunk at once."""
-    member, read, made = zlib.decompressobj(wbits=31), 0, 0
-    for chunk in raw:
-        read += len(chunk)
-        text = b"-"
-        while chunk or len(text) == CHUNK:
-            if member.eof:
-                if not chunk.startswith(b"\x1f\x8b"):
-                    break  # nothing, or padding after the last member
-                member = zlib.decompressobj(wbits=31)
-            text = _inflate(member, chunk)
-            chunk = member.unused_data if member.eof else member.unconsumed_tail
-            made += len(text)
-            if made > _RATIO_FROM and made > read * limits.max_ratio:
+    raw = Bounded(file, limits.max_bytes, _too_large(N_("The file must not exceed {most:,} bytes."), limits.max_bytes), first)
+    too_much_text = _too_large(N_("The file's uncompressed text must not exceed {most:,} bytes."), limits.max_text_bytes)
+    with open_bounded(raw, first, limits.max_text_bytes, too_much_text) as text:
+        while chunk := text.read(CHUNK):
+            if text.bytes_read > max(_RATIO_FROM, raw.bytes_read * limits.max_ratio):
                 raise _too_large(N_("The .gz file has a compression ratio above {most:,}:1, which is too high for a request log."), limits.max_ratio)
-            if text:
-                yield text
-    if not member.eof:
-        raise Mistake("file", N_("The .gz file is truncated."))
-
-
-def _inflate(member: Any, chunk: bytes) -> bytes:
-    try:
-        return member.decompress(chunk, CHUNK)
-    except zlib.error:
-        raise Mistake("file", N_("The .gz file is corrupt and cannot be decompressed.")) from None
+            yield chunk
+    if text.bytes_read == 0:
+        raise Mistake("file", N_("The file is empty."))
 
 
 def _too_large(template: str, most: int) -> Mistake:

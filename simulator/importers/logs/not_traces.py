@@ -6,7 +6,8 @@ from typing import BinaryIO, cast
 
 from simulator.engine.words import N_
 from simulator.importers import otlp_wire, trace_signs
-from simulator.importers.logs.lines import CHUNK, Limits, decode_chunks, read_head
+from simulator.importers.compression import peek
+from simulator.importers.logs.lines import CHUNK, decode_chunks
 from simulator.scenarios.mistake import Mistake
 
 _TRACES = N_("The file contains traces, not a request log. Turn it into a scenario with: distviz import FILE -o scenario.json")
@@ -19,14 +20,15 @@ class _Resumed:
         self._start, self._rest = BytesIO(start), rest
 
     def read(self, size: int) -> bytes:
-        """Read at most `size` bytes."""
-        return self._start.read(size) or self._rest.read(size)
+        """Read `size` bytes, or all that are left."""
+        start = self._start.read(size)
+        return start + self._rest.read(size - len(start))
 
 
-def refuse_traces(file: BinaryIO, limits: Limits) -> BinaryIO:
+def refuse_traces(file: BinaryIO) -> BinaryIO:
     """Raise Mistake (415) for traces. Otherwise return a stream to read in place of `file`."""
     start = file.read(CHUNK)
-    head = read_head(BytesIO(start), limits)
+    head = peek(BytesIO(start), CHUNK)
     text = ""
     with suppress(Mistake):  # the log's reader reports it
         text = next(decode_chunks(iter([head])))

@@ -4,8 +4,9 @@ import re
 from typing import BinaryIO
 
 from simulator.engine.words import N_
-from simulator.importers.diagram.common import storable
-from simulator.importers.logs.lines import Limits, decoded
+from simulator.importers.compression import peek
+from simulator.importers.encoding import storable
+from simulator.importers.logs.lines import CHUNK, Limits, decode_chunks, decoded
 from simulator.importers.unsupported import unsupported_kind
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import ProductKey
@@ -66,7 +67,7 @@ def product_in(text: str) -> ProductKey | None:
 def product_of(file: BinaryIO, filename: str = "") -> ProductKey | None:
     """Classify a file by its first bytes and rewind it. None for anything else, such as a log. The name is not needed."""
     try:
-        head = _tidied(next(decoded(file, Limits()), "")[:HEAD_LENGTH])
+        head = _tidied(next(decode_chunks(iter([peek(file, CHUNK)])), "")[:HEAD_LENGTH])
     except Mistake:
         return None
     finally:

@@ -7,8 +7,8 @@ from functools import lru_cache
 from typing import NamedTuple
 from zlib import crc32
 
-from simulator.importers.diagram.common import storable
 from simulator.importers.diagram.kinds import ComponentKind, kind_by_name, kind_of
+from simulator.importers.encoding import storable
 from simulator.importers.traces.fields import scalar
 from simulator.importers.traces.options import MIN_SAMPLING_RATE
 from simulator.importers.traces.span import Origin, Peer, SpanKind

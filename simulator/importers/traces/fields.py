@@ -7,7 +7,7 @@ from datetime import datetime
 from decimal import Decimal, InvalidOperation
 from functools import lru_cache
 
-from simulator.importers.diagram.common import storable
+from simulator.importers.encoding import storable
 
 _HEX = re.compile(r"(?:0x)?0*+([0-9a-f]*+)", re.I)
 _BASE64 = re.compile(r"[\w+/-]{11}=?|[\w+/-]{22}(?:==)?", re.A)

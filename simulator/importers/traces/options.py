@@ -6,7 +6,8 @@ import unicodedata
 from collections.abc import Collection, Mapping
 
 from simulator.engine.words import N_
-from simulator.importers.diagram.common import name_list, shortened, storable
+from simulator.importers.diagram.common import name_list, shortened
+from simulator.importers.encoding import storable
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.typed_numbers import read_number
 

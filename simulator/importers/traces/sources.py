@@ -10,7 +10,7 @@ from typing import BinaryIO, Literal, NamedTuple
 from simulator.engine.words import N_
 from simulator.importers import archives, otlp_wire, trace_signs
 from simulator.importers.diagram.common import name_list
-from simulator.importers.logs.lines import CHUNK, Limits, decode_chunks, read_chunks, split_head
+from simulator.importers.logs.lines import CHUNK, Limits, decode_chunks, read_chunks
 from simulator.importers.traces.console import read_console
 from simulator.importers.traces.documents import documents
 from simulator.importers.traces.limits import check_archived_text, check_spans
@@ -132,7 +132,8 @@ class Sources:
 
 def _recognise(chunks: Iterator[bytes]) -> _Source:
     """Raises Mistake for a file that is neither protobuf nor text, or that comes from an exporter without a reader."""
-    head, whole = split_head(chunks)
+    head = next(chunks)
+    whole = chain([head], chunks)
     prefix_size, signals = otlp_wire.sniff(head)
     if signals:
         return _Source("protobuf", chunks=whole, prefix_size=prefix_size)

@@ -9,7 +9,7 @@ from typing import TypedDict, Unpack
 
 from simulator.histories import files
 from simulator.histories.checking import CheckedHistory, check_history, printed_json
-from simulator.histories.uploads import Hints, UploadedHistory, histories, parse_value
+from simulator.histories.uploads import Hints, Text, UploadedHistory, histories, parse_value
 from simulator.judges.consistency.objects.kind import KINDS
 from simulator.judges.consistency.verdict import MODELS
 from simulator.judges.delivery.judging import GUARANTEES
@@ -100,7 +100,7 @@ class Command(TerminalCommand):
         return page.render()
 
 
-def _texts(file: str) -> list[files.Text]:
+def _texts(file: str) -> list[Text]:
     if file != "-" and Path(file).is_dir():
         return files.of_folder(Path(file))
     return files.texts(sys.stdin.buffer.read() if file == "-" else Path(file).read_bytes(), TEXT_BYTES)

@@ -122,7 +122,7 @@ def test_untimed_span_is_skipped_and_reported():
         (b"[" * 100_000, "nested too deeply"),
         (b'{"traceId": "1", "id": "2", "timestamp": ' + b"9" * 5000 + b"}", "a number with too many digits"),
         (bytes(range(32)) * 9, "is not a text file"),
-        (b"PK\3\4", "archive is corrupt"),
+        (b"PK\3\4", "truncated, corrupt"),
     ],
     ids=lambda value: str(value[:20]),
 )

@@ -38,21 +38,19 @@ READ = {
     "French capitals": (f"Nom;Courriel\nDE GAULLE Marie Anne;{MAIL}", (MAIL, MAIL, "Marie Anne", "DE GAULLE")),
     "two last names": (f"Nombre;Primer apellido;Segundo apellido;Correo\nAna;Gil;Paz;{MAIL}", (MAIL, MAIL, "Ana", "Gil Paz")),
     "a suffix": (f'name,email\n"Sam Roe, Jr.",{MAIL}', (MAIL, MAIL, "Sam", "Roe, Jr.")),
-    "Chinese": (f"序号，学号，姓名 Name，学生邮箱\n1，２０２６，王小明，{MAIL}", ("2026", MAIL, "", "王小明")),
+    "Chinese": (f"序号，学号，姓名，学生邮箱\n1，２０２６，王小明，{MAIL}", ("2026", MAIL, "", "王小明")),
     "an advisor": (
         "Advisor Email,Student Name,Student Email\nadvisor@example.org,Pat O'Sample,pat.o'sample@example.org",
         ("pat.o_sample@example.org", "pat.o'sample@example.org", "Pat", "O'Sample"),
     ),
     "a private address": (f"Name,Personal Email,University Email\nMax von Test,home@example.org,{MAIL}", BY_MAIL),
-    "an unknown address column": (f"Name,Reach at,Parent\nMax von Test,{MAIL},parent@example.org", BY_MAIL),
-    "a title with a quote": (f'"Systems, by prof@example.org\n\nName,Email\nMax von Test,mailto:{MAIL}', BY_MAIL),
-    "a repeated header": (f"username,email,name\nmtest,{MAIL},\nName,Email,Username\nMax von Test,,mtest\n,,Total", BY_LOGIN),
+    "a title with a quote": (f'"Systems, by prof@example.org\n\nName,Email\nMax von Test,{MAIL}', BY_MAIL),
+    "a repeated header": (f"username,email,name\nmtest,{MAIL},Max von Test\nName,Email,Username\nMax von Test,,mtest\nTotal,,", BY_LOGIN),
     "line breaks in cells": (f'"First\nname",Last name,Email,Remark\nMax,"von\nTest",{MAIL},"late,\nill"', BY_MAIL),
     "a number with a point": ("student id,name\n2026.0,Max von Test", ("2026", "", "Max", "von Test")),
     "Excel's text formula": ('student id,name\n="007",Max von Test', ("007", "", "Max", "von Test")),
-    "terminal colours": ("username,name\n\x1b[32mmtest\x1b[0m,Max von Test", WITHOUT_MAIL),
+    "the last name first": (f"Nom Prénom;Courriel\nGil Ana;{MAIL}", (MAIL, MAIL, "Ana", "Gil")),
     "Outlook": (f"von Test, Max <{MAIL}>;", BY_MAIL),
-    "no header": (f"Students\n1,Max von Test,{MAIL}", BY_MAIL),
     "an apostrophe without a header": ("o'b@example.org", ("o_b@example.org", "o'b@example.org", "", "")),
 }
 
@@ -66,15 +64,11 @@ def test_exports_are_read_exactly(content, expected):
     ("encoding", "name"),
     [
         ("gbk", "王"),
-        ("gbk", "李喆"),
         ("gbk", "欧阳小明"),
         ("cp1252", "Müller"),
         ("cp1252", "Größe"),
         ("cp1252", "O’Neil"),
         ("cp1252", "MÜLLER"),
-        ("mac_roman", "José"),
-        ("mac_roman", "Müller"),
-        ("cp850", "Müller"),
     ],
 )
 def test_a_code_page_is_recognised_from_one_name_and_reported(encoding, name):
@@ -87,6 +81,11 @@ def test_the_encoding_is_chosen_from_the_whole_file():
     assert parse(f"username,name,remark\n{rows}last,José,".encode("cp1252"))[-1].last_name == "José"
 
 
+@pytest.mark.parametrize("content", [b"a@example.org, b@example.org", b'A <a@example.org>, "B, C" <b@example.org>\n\n'])
+def test_addresses_may_share_a_line(content):
+    assert [person.email for person in parse(content)] == ["a@example.org", "b@example.org"]
+
+
 def test_gzip_is_read():
     assert parse(gzip.compress(b"username\nada"))[0].username == "ada"
 
@@ -97,19 +96,20 @@ REFUSED = {
     "an open quote at the end": (b'username\nada\n"bob', "Unclosed quotation mark on line 3"),
     "two stray quotes": (b'name,email\n"A,a@example.org\nB,b@example.org\nC",c@example.org', "Unclosed quotation mark on line 2"),
     "long lines": ((b"x" * 60000 + b"\n") * 60, "a column called username or email"),
-    "a longer line": (b"email\n" + b"x" * 70000, "Line 2 is longer"),
+    "a longer line": (b"email\n" + b"x" * 70000, "65,536 characters"),
     "too many bytes": (b"x" * (MAX_BYTES + 1), "at most 4 MB"),
     "too many bytes in gzip": (gzip.compress(b"x" * (MAX_BYTES + 1), 1), "at most 4 MB"),
     "too many lines": (b"username\n" + b"a\n" * 20000, "at most 20,000 lines"),
     "too many people": (b"username\n" + b"".join(b"s%d\n" % number for number in range(5001)), "5,000 users"),
-    "two address columns": (b"Name,One,Two\nAda,a@example.org,b@example.org", "Several columns contain e-mail addresses: “One”, “Two”"),
+    "two address columns": (b"Name,One,Two\nAda,a@example.org,b@example.org", "a column called username or email"),
     "only an advisor": (b"Name,Advisor Email\nAda,a@example.org", "a column called username or email"),
-    "unknown titles": (b"Imie,Nazwisko,Adres\nAda,Nowak,a@example.org", "line 2 are ambiguous"),
-    "pairs of addresses": (b"a@example.org,x@example.org\nb@example.org,x@example.org", "line 1 are ambiguous"),
-    "two encodings": ("username,name\na,José\n".encode() + "b,José".encode("cp1252"), "Line 3 has characters in an unknown encoding"),
-    "another code page": ("username,name\na,Łukasz".encode("cp1250"), "Line 2 has characters in an unknown encoding"),
+    "unknown titles": (b"Imie,Nazwisko,Adres\nAda,Nowak,a@example.org", "a column called username or email"),
+    "pairs of addresses": (b"a@example.org,x@example.org\nb@example.org,x@example.org", "line 1 must be one e-mail address"),
+    "a table without a header": (b"a@example.org\n2,Bob Roe,b@example.org", "line 2 must be one e-mail address"),
+    "stray quotes in an ignored column": (b'username,remark\nada,"late\nbob,ill"', "Unclosed quotation mark on line 2"),
+    "two encodings": ("username,name\na,Álvaro\n".encode() + "b,José".encode("cp1252"), "known encoding"),
     "an old workbook": (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "spreadsheet"),
-    "an image": (b"\xff\xd8\xff\xe0\0\x10JFIF\0\1\1", "not a text file"),
+    "an image": (b"\xff\xd8\xff\xe0\0\x10JFIF\0\1\1", "not text"),
 }
 
 

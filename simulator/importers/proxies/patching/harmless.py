@@ -7,6 +7,8 @@ takes no credential, and the values must look like keywords, numbers, names, add
 import re
 from collections.abc import Sequence
 
+from simulator.importers.encoding import detect_encoding
+
 _MAX_LINE_LENGTH = 20_000
 _SETTINGS = re.compile(
     # several products
@@ -79,10 +81,7 @@ def is_quotable(line: bytes) -> bool:
 
 def _split(line: bytes) -> list[str]:
     """The code, and the comment if there is one."""
-    try:
-        text = line.decode("utf-8-sig")
-    except UnicodeDecodeError:
-        text = line.decode("latin-1")
+    text = line.decode(detect_encoding(line), "replace")
     return _COMMENT.split(text.strip(), maxsplit=1)
 
 

@@ -1,6 +1,5 @@
 """A file's bytes as text that can be edited without touching anything else."""
 
-import codecs
 import re
 from bisect import bisect_left
 from collections.abc import Iterable
@@ -8,7 +7,7 @@ from pathlib import PurePath
 from typing import NamedTuple
 
 from simulator.engine.words import N_
-from simulator.importers.encoding import stream_encoding
+from simulator.importers.encoding import detect_encoding
 from simulator.scenarios.mistake import Mistake
 
 Files = dict[str, bytes]
@@ -29,11 +28,11 @@ class Source:
     """`text` has no byte order mark, and each of its lines ends with LF. Raises Mistake for a file that `patch` cannot handle."""
 
     def __init__(self, content: bytes) -> None:
-        self._mark = codecs.BOM_UTF8 if content.startswith(codecs.BOM_UTF8) else b""
-        self.encoding = stream_encoding(content).removesuffix("-sig")
+        self._codec = detect_encoding(content)
+        self.encoding = self._codec.removesuffix("-sig")
         if b"\0" in content or re.search(rb"\r(?!\n)", content):  # UTF-16 and gzip have zero bytes
             raise Mistake("file", _NOT_PLAIN)
-        written = content.removeprefix(self._mark).decode(self.encoding, "surrogateescape")
+        written = content.decode(self._codec, "surrogateescape")
         self._newline = "\r\n" if 2 * written.count("\r\n") > written.count("\n") else "\n"
         self._is_ended = written.endswith("\n")
         self._written = written if self._is_ended else written + self._newline
@@ -49,7 +48,7 @@ class Source:
             position = max(position, end)
         written = "".join([*parts, self._written[position:]])
         written = written if self._is_ended else written.removesuffix("\n").removesuffix("\r")
-        return self._mark + written.encode(self.encoding, "surrogateescape")
+        return written.encode(self._codec, "surrogateescape")
 
 
 def write_comments(sentences: Iterable[str], encoding: str = "utf-8") -> bytes:

@@ -1,4 +1,7 @@
-"""Reads Traefik's TOML. tomllib checks the file and decodes keys and values, but gives no positions, so those are found here."""
+"""Reads Traefik's TOML. tomllib checks the file and decodes keys and values, but gives no positions, so those are found here.
+
+tomlkit gives none either, and moves the tables of a list of servers that another table interrupts, which a patch must not do.
+"""
 
 import re
 import tomllib

@@ -9,7 +9,7 @@ from django.utils.translation import gettext_noop as N_
 
 from simulator.runs import Phrase
 from simulator.web.accounts.class_list.people import ClassList, Person, line_numbers, parse
-from simulator.web.accounts.class_list.text import MAX_BYTES
+from simulator.web.accounts.class_list.table import MAX_BYTES
 
 
 def read(file: BinaryIO) -> ClassList:

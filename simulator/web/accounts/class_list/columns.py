@@ -3,8 +3,6 @@
 import re
 import unicodedata
 
-from simulator.rendering.spreadsheet import unguarded
-
 TITLES = {
     "username": "username user login loginid loginname sisloginid netid userid accountname account uid userprincipalname upn "
     "benutzername benutzernamen nutzername nutzernamen anmeldename kennung benutzerkennung nutzerkennung "
@@ -28,58 +26,31 @@ TITLES = {
 }
 """Titles by field, without accents, spaces or punctuation. "name" is whichever part of the name no other column holds."""
 
-IDENTIFYING = frozenset({"username", "number", "platform_id", "email"})
-COLUMNS_SEARCHED = 256
+_COLUMNS_SEARCHED = 256
 _MAX_TITLE_LENGTH = 80
 _FIELDS = {title: field for field, titles in TITLES.items() for title in titles.split()}
-_QUALIFIER = re.compile(
-    r"\b(?:students?|participants?|learner|user|school|university|campus|uni|institutional|official|primary|legal|"
-    r"what|is|please|enter|your|required|optional|s|of|the|des|der|studenten|studierenden|de|del|l|etudiant|alumno|estudiante|"
-    r"institucional|universitaire)\b|^学生|^学校|必填"
-)
-_SECOND_CHOICE = re.compile(r"\b(?:preferred|personal|private|privat)\b")
-_ANOTHER_PERSON = re.compile(
-    "advis[eo]r|supervisor|teacher|instructor|tutor|mentor|parent|guardian|manager|emergency|professor|"
-    "betreu|dozent|lehrer|eltern|enseignant|tuteur|responsable|profesor|padre|madre|导师|教师|老师|家长|辅导员"
-)
+_QUALIFIER = re.compile("^(?:student|participant|school|university|whatisyour|your|学生)")
 
 
-def words_of(title: str) -> str:
-    """A title in lower case, with single spaces between its words and without accents or punctuation."""
-    spaced = re.sub("(?<=[a-z])(?=[A-Z])", " ", unguarded(title[:_MAX_TITLE_LENGTH]))
-    letters = re.sub("[\u0300-\u036f]", "", unicodedata.normalize("NFKD", spaced)).casefold()
-    return " ".join(re.findall(r"[^\W_]+", letters))
+def columns_of(titles: list[str]) -> dict[str, int]:
+    """The position of each field in a header row; empty if no column identifies a person.
 
-
-def about_another_person(title: str) -> bool:
-    """Whether the column describes someone other than the student, such as an advisor or a parent."""
-    return bool(_ANOTHER_PERSON.search(words_of(title)))
-
-
-def columns_of(row: list[str]) -> dict[str, int]:
-    """The position of each field in a header row. An exact title wins over a qualified one, and then the leftmost."""
-    found = sorted((match[0], index, match[1]) for index, title in enumerate(row[:COLUMNS_SEARCHED]) if (match := _field(title)))
+    An exact title wins over one such as "Student email", and then the leftmost. The user name is the login, else the student number,
+    else the address, else the platform's own id.
+    """
+    keys = [_fold(title) for title in titles[:_COLUMNS_SEARCHED]]
     columns: dict[str, int] = {}
-    for _rank, index, field in found:
-        columns.setdefault(field, index)
-    return columns
+    for spellings in (keys, [_QUALIFIER.sub("", key) for key in keys]):
+        for index, key in enumerate(spellings):
+            if key in _FIELDS and index not in columns.values():
+                columns.setdefault(_FIELDS[key], index)
+    number, platform_id = columns.pop("number", None), columns.pop("platform_id", None)
+    if number is not None:
+        columns.setdefault("username", number)
+    if columns.keys() & {"username", "email"}:
+        return columns
+    return {} if platform_id is None else columns | {"username": platform_id}
 
 
-def _field(title: str) -> tuple[int, str] | None:
-    if not title or len(title) > _MAX_TITLE_LENGTH or "@" in title:
-        return None
-    words = words_of(title)
-    if exact := _FIELDS.get(words.replace(" ", "")):
-        return 0, exact
-    if _ANOTHER_PERSON.search(words):
-        return None
-    bare = _QUALIFIER.sub("", words)
-    for rank, spelling in enumerate((bare, _SECOND_CHOICE.sub("", bare)), 1):
-        if field := _FIELDS.get(spelling.replace(" ", "")):
-            return rank, field
-    # The same title in two languages: "Vorname / First name", "邮箱 Email".
-    parts = [words_of(part).replace(" ", "") for part in re.split(r"[/(（\n]|(?<=[\u4e00-\u9fff])(?=\s?[A-Za-z])", title, maxsplit=1)]
-    first, second = (_FIELDS.get(part) for part in (parts[0], parts[-1]))
-    if first and second and (first == second or "name" in (first, second)):
-        return 1, second if first == "name" else first
-    return None
+def _fold(title: str) -> str:
+    return "".join(filter(str.isalnum, unicodedata.normalize("NFKD", title[:_MAX_TITLE_LENGTH]).casefold()))

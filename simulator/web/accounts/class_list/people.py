@@ -12,11 +12,7 @@ from django.utils.translation import gettext_noop as N_
 
 from simulator.rendering.spreadsheet import unguarded
 from simulator.runs import Mistake, Phrase
-from simulator.web.accounts.class_list.addresses import mailbox
-from simulator.web.accounts.class_list.names import first_and_last
-from simulator.web.accounts.class_list.records import Row
-from simulator.web.accounts.class_list.table import rows_of
-from simulator.web.accounts.class_list.text import MAX_LINES, lines_of
+from simulator.web.accounts.class_list.table import Row, read_rows
 
 MAX_PEOPLE = 5_000
 MAX_NAME_LENGTH = 150
@@ -26,26 +22,11 @@ _MAX_CELL_LENGTH = 700
 _LINES_SHOWN = 20
 _MISSING = frozenset({"-", "--", "–", "—", "?", "n/a", "N/A", "#N/A", "#NV", "NULL", "NaN", "\\N"})
 _MISSING_ID = frozenset({"NA", "null", "nan", "None"})
-_SUMMARY_ROWS = frozenset(
-    {
-        "points possible",
-        "points",
-        "date",
-        "class average",
-        "average",
-        "overall average",
-        "total",
-        "sum",
-        "summe",
-        "gesamt",
-        "mögliche punkte",
-        "points possibles",
-        "puntos posibles",
-        "合计",
-        "总计",
-        "满分",
-    }
+_SUMMARY = re.compile(
+    "points(?: possibles?)?|mögliche punkte|puntos posibles|满分|date|(?:class |overall )?average|total|sum|summe|gesamt|合计|总计", re.I
 )
+_LAST_NAME_FIRST = re.compile(r"(?P<last>.+), ?(?! |(?:[JS]r|I+|IV)\.?$)(?P<first>[^,]+)")
+_CAPITALS_FIRST = re.compile("(?P<last>[A-ZÀ-Þ][A-ZÀ-Þ' -]+[A-ZÀ-Þ]) (?P<first>.[a-zß-ÿ].*)")  # the French "DUPONT Marie"
 _USERNAME = UnicodeUsernameValidator()
 
 
@@ -71,18 +52,20 @@ class ClassList(list[Person]):
 
 def parse(content: bytes) -> ClassList:
     """Parse the file without accessing the database. Raises Mistake, and nothing else, for a file that cannot be read."""
-    lines, notes = lines_of(content)
+    notes: list[Phrase] = []
     people: list[Person] = []
-    indices: dict[tuple[str, str], int] = {}
+    earlier: dict[tuple[str, str], Person] = {}
     skipped: list[int] = []
     repeated: list[int] = []
-    for row in rows_of(lines, notes):
+    for row in read_rows(content, notes):
         person = _person(row)
         if person is None:
             skipped.append(row.line)
-        elif not _add(person, people, indices):
+        elif not person.wrong and _repeats(person, earlier.get(("username", person.username))):
             repeated.append(row.line)
-        if len(people) > MAX_PEOPLE or len(repeated) + len(skipped) > MAX_LINES:
+        else:
+            people.append(person if person.wrong else _check_unique(person, earlier))
+        if len(people) > MAX_PEOPLE:
             raise Mistake("file", Phrase(N_("A list can contain at most {most:,} users."), most=MAX_PEOPLE), status=413)
     if not people:
         raise Mistake("file", N_("The list contains no users."))
@@ -99,53 +82,55 @@ def line_numbers(lines: list[int]) -> str:
     return f"{shown}, … (+{len(lines) - _LINES_SHOWN})" if len(lines) > _LINES_SHOWN else shown
 
 
-def _add(person: Person, people: list[Person], indices: dict[tuple[str, str], int]) -> bool:
-    """Appends the person, marked if in conflict with an earlier row. False if the row only repeats or completes an earlier one."""
-    if person.wrong:
-        people.append(person)
-        return True
-    by_name, by_address = indices.get(("username", person.username)), indices.get(("email", person.email.lower()))
-    if by_address not in (None, by_name):
+def _repeats(person: Person, first: Person | None) -> bool:
+    return first is not None and all(new.casefold() in ("", old.casefold()) for old, new in zip(first[1:4], person[1:4], strict=True))
+
+
+def _check_unique(person: Person, earlier: dict[tuple[str, str], Person]) -> Person:
+    """The person, marked if an earlier one has their user name or address, and otherwise added to `earlier`."""
+    name, address = ("username", person.username), ("email", person.email.lower())
+    if name in earlier:
+        sentence = N_("Conflict: line {line} has the same username but a different e-mail address or name.")
+        return person._replace(wrong=Phrase(sentence, line=earlier[name].line))
+    if person.email and address in earlier:
         sentence = N_("Conflict: line {line} has the same e-mail address but a different username.")
-        people.append(person._replace(wrong=Phrase(sentence, line=people[by_address or 0].line)))
-        return True
-    if by_name is None:
-        index = len(people)
-        people.append(person)
-    else:
-        index, earlier = by_name, people[by_name]
-        if any(old and new and old.casefold() != new.casefold() for old, new in zip(earlier[1:4], person[1:4], strict=True)):
-            sentence = N_("Conflict: line {line} has the same username but a different e-mail address or name.")
-            people.append(person._replace(wrong=Phrase(sentence, line=earlier.line)))
-            return True
-        people[index] = earlier._replace(
-            email=earlier.email or person.email,
-            first_name=earlier.first_name or person.first_name,
-            last_name=earlier.last_name or person.last_name,
-        )
-    indices["username", person.username] = index
-    if person.email:
-        indices["email", person.email.lower()] = index
-    return by_name is None
+        return person._replace(wrong=Phrase(sentence, line=earlier[address].line))
+    earlier[name] = earlier[address] = person
+    return person
 
 
 def _person(row: Row) -> Person | None:
     """The person in a row; None for rows such as points possible, a total or a platform's test student."""
     cells = {field: _cleaned(text) for field, text in row.cells.items()}
     login, email = ("" if (text := cells.get(field, "")) in _MISSING_ID else text for field in ("username", "email"))
-    if (found := mailbox(email))[1]:
-        email = found[1]
-        cells["full_name"] = cells.get("full_name") or found[0]
-    first, last = first_and_last(cells)
+    first, last = _names(cells)
     username = _username(login or email)
     if _is_placeholder(username, email, f"{first} {last}".strip(), row):
         return None
     wrong = _problem(login, username, email, first, last)
     if row.overlong:
         wrong = N_("This row has more cells than the header. Put quotes around values that contain the separator.")
-    elif any(len(text) > _MAX_CELL_LENGTH for text in cells.values()):
-        wrong = wrong or N_("A first or last name may have at most 150 characters.")
     return Person(username, email, first, last, wrong=Phrase(wrong) if wrong else "", line=row.line)
+
+
+def _names(cells: dict[str, str]) -> tuple[str, str]:
+    """The first and last name. A column "name" holds the part that no other column does. No word of a name is dropped."""
+    first = cells.get("first_name", "")
+    last = f"{cells.get('last_name', '')} {cells.get('second_last_name', '')}".strip()
+    whole = cells.get("name") or cells.get("full_name") or cells.get("reversed_name", "")
+    if first:
+        return first, last or whole.removeprefix(f"{first} ").removesuffix(f", {first}")
+    if last:
+        return whole.removesuffix(f" {last}").removeprefix(f"{last}, "), last
+    if reversed_name := _LAST_NAME_FIRST.fullmatch(whole):
+        return reversed_name["first"], reversed_name["last"]
+    words = whole.split()
+    if whole == cells.get("reversed_name"):
+        return (words[1], words[0]) if len(words) == 2 else ("", whole)
+    if capitals := _CAPITALS_FIRST.fullmatch(whole):
+        return capitals["first"], capitals["last"]
+    start = next((index for index, word in enumerate(words[1:], 1) if word.islower() or word.endswith(",")), len(words) - 1)  # "von Test"
+    return " ".join(words[:start]), " ".join(words[start:])
 
 
 def _cleaned(cell: str) -> str:
@@ -169,13 +154,11 @@ def _is_placeholder(username: str, email: str, name: str, row: Row) -> bool:
         return True
     if email:
         return False
-    if not name and row.label not in row.cells.values() and row.label.strip(" :：").casefold() in _SUMMARY_ROWS:
-        return True  # a total whose count is in the column of the user names
     if name == "Test Student":  # Canvas
         return not username or bool(re.fullmatch("[0-9a-f]{32,40}", username))
-    if username:
-        return len(row.cells) > 1 and not name and username in _SUMMARY_ROWS
-    return not name or name.casefold() in _SUMMARY_ROWS
+    if len(row.cells) > 1 and _SUMMARY.fullmatch(row.label.strip(" :：")):
+        return not (username and name)  # a total may have its count in the column of the user names
+    return not (username or name)
 
 
 def _problem(login: str, username: str, email: str, first: str, last: str) -> str:

@@ -1,132 +1,131 @@
-"""Finds the header and the separator of a class list, and yields its rows by field."""
+"""The rows of a class list by field. A file whose layout is unclear is refused with the cause."""
 
 import csv
+import re
 from collections.abc import Iterator
 from contextlib import suppress
-from itertools import islice, zip_longest
+from itertools import islice
 from typing import NamedTuple
 
 from django.utils.translation import gettext_noop as N_
 
 from simulator.runs import Mistake, Phrase
-from simulator.web.accounts.class_list import addresses
-from simulator.web.accounts.class_list.columns import COLUMNS_SEARCHED, IDENTIFYING, about_another_person, columns_of
-from simulator.web.accounts.class_list.records import SEPARATORS, Row, records, unclosed_quote
+from simulator.runs.encoding import CODE_PAGES, decompress, detect_encoding
+from simulator.web.accounts.class_list.columns import columns_of
 
+MAX_BYTES = 4 << 20
+MAX_LINES = 20_000
+MAX_LINE_LENGTH = 65_536
 HEADER_WITHIN = 30
 """The header must be within this many non-blank lines. Anything above it is a title."""
 
+_SEPARATORS = ",;\t|，；"
+_BLANK = f" \n{_SEPARATORS}"
 _MAX_HEADER_LINES = 8
-_ROWS_SAMPLED = 50
 _TITLES_SHOWN = 12
+_INVISIBLE = re.compile("[\0\x1a\xad\u200b\u200e\u200f\u202a-\u202e\u2060\ufeff]")
+_CONTROL = re.compile(r"[\x01-\x08\x0e-\x1f]")
+_MAILBOX = re.compile(rf'(?:(?:"([^"@]*+)" *|([^<@;|\t\d]*+))<)?([^\s<>"@{_SEPARATORS}]++@[^\s<>"@{_SEPARATORS}]++)>?')
+"""An address, alone or in angle brackets after a name."""
 
 
-class Header(NamedTuple):
-    """`start` is the index of its first line; `columns` maps fields to positions in `titles`."""
+class Row(NamedTuple):
+    """The cells of one person by field. `label` is the row's first cell; `overlong`: it has more cells than the header."""
 
-    start: int
-    separator: str
-    titles: list[str]
-    columns: dict[str, int]
-
-
-def rows_of(lines: list[str], notes: list[Phrase]) -> Iterator[Row]:
-    """The rows that are not blank. Appends to `notes` what was skipped. Raises Mistake where the layout is ambiguous."""
-    header = _header(lines)
-    if header is None or (len(header.titles) == 1 and not header.columns.keys() & IDENTIFYING):
-        return addresses.rows_of(lines, notes)
-    header = _with_address_column(header, lines)
-    if not header.columns.keys() & IDENTIFYING:
-        raise Mistake("file", addresses.NO_COLUMN)
-    if any(line.strip(f" \n{SEPARATORS}") and not line.lower().startswith("sep=") for line in lines[: header.start]):
-        notes.append(Phrase(N_("The header is on line {line}. The text above it was skipped."), line=header.start + 1))
-    columns = _used(header.columns)
-    notes.append(Phrase(N_("Columns read: {titles}."), titles=_listed([header.titles[index] for index in sorted(columns.values())])))
-    if ignored := [title for index, title in enumerate(header.titles) if title.strip() and index not in columns.values()]:
-        notes.append(Phrase(N_("Columns ignored: {titles}."), titles=_listed(ignored)))
-    return _rows(lines, header._replace(columns=columns))
+    line: int
+    cells: dict[str, str]
+    label: str = ""
+    overlong: bool = False
 
 
-def _header(lines: list[str]) -> Header | None:
-    """The line and separator with which most columns are recognised."""
-    found = []
-    for start in islice((index for index, line in enumerate(lines) if line.strip(f" \n{SEPARATORS}")), HEADER_WITHIN):
-        for separator in [candidate for candidate in SEPARATORS if candidate in lines[start]] or [","]:
+def read_rows(content: bytes, notes: list[Phrase]) -> Iterator[Row]:
+    """The rows that are not blank. Appends to `notes` how the file was read. Raises Mistake."""
+    lines = _split_lines(_decode(content, notes))
+    header = _find_header(lines)
+    return _read_table(lines, *header, notes) if header else _read_addresses(lines)
+
+
+def _decode(content: bytes, notes: list[Phrase]) -> str:
+    too_large = Mistake("file", Phrase(N_("A class list may be at most {most} MB."), most=MAX_BYTES >> 20), status=413)
+    if len(content) > MAX_BYTES:
+        raise too_large
+    content = decompress(content, MAX_BYTES, too_large)
+    if content.startswith((b"PK\3\4", b"\xd0\xcf\x11\xe0")):
+        raise Mistake("file", N_("The file is a spreadsheet or an archive. Save the list as CSV and upload that."))
+    encoding = detect_encoding(content)
+    if encoding in CODE_PAGES:
+        note = N_("The file is not UTF-8 and was read as {encoding}. If names look wrong, save it as “CSV UTF-8” and upload it again.")
+        notes.append(Phrase(note, encoding=CODE_PAGES[encoding]))
+    text = _INVISIBLE.sub("", content.decode(encoding, "replace"))
+    if "\ufffd" in text or _CONTROL.search(text):
+        raise Mistake("file", N_("The file is not text in a known encoding. Save the list as “CSV UTF-8” and upload it again."))
+    return text
+
+
+def _split_lines(text: str) -> list[str]:
+    lines = re.split(r"\r\n?|\n", text.rstrip(f"\r{_BLANK}"), maxsplit=MAX_LINES)
+    if len(lines) > MAX_LINES or max(map(len, lines)) > MAX_LINE_LENGTH:
+        sentence = N_("A class list may have at most {lines:,} lines of {length:,} characters.")
+        raise Mistake("file", Phrase(sentence, lines=MAX_LINES, length=MAX_LINE_LENGTH), status=413)
+    return [f"{line}\n" for line in lines]
+
+
+def _find_header(lines: list[str]) -> tuple[int, str] | None:
+    """The index of the line, and the separator, with which most columns are recognised."""
+    found: dict[tuple[int, str], tuple[int, int]] = {}
+    for start in islice((index for index, line in enumerate(lines) if line.strip(_BLANK)), HEADER_WITHIN):
+        for separator in [candidate for candidate in _SEPARATORS if candidate in lines[start]] or [","]:
             with suppress(csv.Error):
                 titles = next(csv.reader(lines[start : start + _MAX_HEADER_LINES], delimiter=separator, skipinitialspace=True))
-                columns = columns_of(titles)
-                if len(columns) > ("@" in lines[start]):  # beside an address, a lone word such as "user" is a value
-                    found.append(Header(start, separator, titles, columns))
-    return max(
-        found, key=lambda header: (len(header.columns), bool(header.columns.keys() & IDENTIFYING), len(header.titles) > 1), default=None
-    )
+                if "@" not in lines[start] and (columns := columns_of(titles)):  # beside an address, "user" is a value
+                    found[start, separator] = len(columns), len(titles)
+    return max(found, key=found.__getitem__, default=None)
 
 
-def _with_address_column(header: Header, lines: list[str]) -> Header:
-    """If no title says "email", the only column that holds addresses is taken for it."""
-    if "email" in header.columns:
-        return header
-    sample = [cells[:COLUMNS_SEARCHED] for _line, cells in islice(records(lines, header.separator, header.start), 1, _ROWS_SAMPLED)]
-    taken = {index for field, index in header.columns.items() if field in IDENTIFYING}
-    indices = [
-        index
-        for index, (title, *values) in enumerate(zip_longest(header.titles[:COLUMNS_SEARCHED], *sample, fillvalue=""))
-        if index < len(header.titles) and index not in taken and not about_another_person(title) and _are_addresses(values)
-    ]
-    if len(indices) > 1:
-        sentence = N_("Several columns contain e-mail addresses: {titles}. Rename the column with the students' addresses to “email”.")
-        raise Mistake("file", Phrase(sentence, titles=_listed([header.titles[index] for index in indices])))
-    if not indices:
-        return header
-    return header._replace(columns={field: index for field, index in header.columns.items() if index != indices[0]} | {"email": indices[0]})
-
-
-def _are_addresses(values: list[str]) -> bool:
-    """Whether most values are distinct addresses. An address that repeats is not a student's."""
-    return len({addresses.mailbox(value)[1] for value in values} - {""}) * 2 > sum(bool(value.strip()) for value in values)
-
-
-def _used(columns: dict[str, int]) -> dict[str, int]:
-    """One column gives the user name: a login, else a student number, else the address, else the platform's own id."""
-    used = {field: index for field, index in columns.items() if field not in ("number", "platform_id")}
-    if "number" in columns:
-        used.setdefault("username", columns["number"])
-    if not used.keys() & IDENTIFYING:
-        used["username"] = columns["platform_id"]
-    return used
-
-
-def _rows(lines: list[str], header: Header) -> Iterator[Row]:
-    columns, titles = header.columns, _spelling(header.titles)
-    fields = {header.titles[index].strip().casefold(): field for field, index in columns.items()}
-    for line, cells in islice(records(lines, header.separator, header.start), 1, None):
-        if _spelling(cells) == titles:  # several exports in one file, perhaps with their columns in another order
-            spelled = [cell.strip().casefold() for cell in cells]
-            columns = columns | {field: spelled.index(title) for title, field in fields.items() if title}
+def _read_table(lines: list[str], start: int, separator: str, notes: list[Phrase]) -> Iterator[Row]:
+    records = _read_records(lines, start, separator)
+    _line, titles = next(records)
+    columns = columns_of(titles)
+    if any(line.strip(_BLANK) and not line.lower().startswith("sep=") for line in lines[:start]):
+        notes.append(Phrase(N_("The header is on line {line}. The text above it was skipped."), line=start + 1))
+    notes.append(Phrase(N_("Columns read: {titles}."), titles=_listed([titles[index] for index in sorted(columns.values())])))
+    if ignored := [title for index, title in enumerate(titles) if title.strip() and index not in columns.values()]:
+        notes.append(Phrase(N_("Columns ignored: {titles}."), titles=_listed(ignored)))
+    for line, cells in records:
+        if {cell.strip().casefold() for cell in cells} >= {titles[index].strip().casefold() for index in columns.values()}:
+            columns = columns_of(cells) or columns  # several exports in one file, perhaps with their columns in another order
             continue
-        if _holds_rows(cells, header):
-            raise unclosed_quote(line)
-        beyond = "".join(cells[len(header.titles) :]).strip()
-        last_is_address = columns.get("email") == max(columns.values()) and "@" in "".join(cells[columns["email"] :][:1])
-        overlong = bool(beyond) and ("@" in beyond or not last_is_address)
-        label = next(filter(str.strip, cells))
-        yield Row(line, {field: cells[index] if index < len(cells) else "" for field, index in columns.items()}, overlong, label)
+        by_field = {field: cells[index] if index < len(cells) else "" for field, index in columns.items()}
+        yield Row(line, by_field, cells[0], overlong=any(map(str.strip, cells[len(titles) :])))
 
 
-def _spelling(cells: list[str]) -> set[str]:
-    return set(map(str.casefold, map(str.strip, set(cells)))) - {""}
+def _read_records(lines: list[str], start: int, separator: str) -> Iterator[tuple[int, list[str]]]:
+    """(line number, cells) of each record that is not blank. An unclosed quote is an error, because it swallows the rows after it."""
+    reader = csv.reader([*lines[start:], "\n"], delimiter=separator, skipinitialspace=True)
+    line, width = start + 1, 0
+    with suppress(csv.Error):
+        for cells in reader:
+            end, width = start + reader.line_num, width or max(2, len(cells))
+            full_rows = sum(text.count(separator) + 1 >= width for text in lines[line - 1 : end])
+            if full_rows > 1 or (cells and end > len(lines)):
+                break
+            if any(map(str.strip, cells)):
+                yield line, cells
+            line = end + 1
+    if line <= len(lines):
+        raise Mistake("file", Phrase(N_("Unclosed quotation mark on line {line}."), line=line))
 
 
-def _holds_rows(cells: list[str], header: Header) -> bool:
-    """Whether a cell has whole rows inside, as between two stray quotes."""
-    if "\n" not in "".join(cells):
-        return False
-    inside = (line for cell in cells if "\n" in cell for line in cell.split("\n")[1:])
-    return any(
-        line.count(header.separator) >= max(header.columns.values())
-        and ("@" in line if "email" in header.columns else header.separator in line)
-        for line in inside
-    )
+def _read_addresses(lines: list[str]) -> Iterator[Row]:
+    """A list without a header. Bare addresses may share only a file's single line: in a table, the second may be an advisor's."""
+    between = "(?<=>)[,;]" if len(lines) > 1 or "<" in lines[0] else "[,;]"
+    for number, line in enumerate(lines, 1):
+        for entry in filter(None, (entry.strip(_BLANK) for entry in re.split(between, line))):
+            mailbox = _MAILBOX.fullmatch(entry)
+            if mailbox is None:
+                sentence = N_("The list needs a column called username or email. Without a header, line {line} must be one e-mail address.")
+                raise Mistake("file", Phrase(sentence, line=number))
+            yield Row(number, {"email": mailbox[3], "full_name": mailbox[1] or mailbox[2] or ""})
 
 
 def _listed(titles: list[str]) -> str:
