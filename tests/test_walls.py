@@ -21,6 +21,11 @@ FLOORS = ("former", "terminal", "programs", "python_api", "web", "runs", "browse
           "routes", "answers", "histories", "inputs", "custom_systems", "rendering", "reports", "importers", "scenarios", "maelstrom",
           "systems", "judges", "parts", "engine")
 PURE = ("engine", "parts", "judges", "systems", "maelstrom")
+IGNORED_IN_CYCLES = {
+    ("simulator.systems.architecture.run", f"simulator.systems.architecture.{part}")
+    for part in ("world", "control.health", "control.replicas", "tracing.segment_writer")
+} | {("simulator.browser_engine.laboratory", "simulator.browser_engine.stress.computation")}
+"""Only for annotations: the protocol `Run` names the parts of a running architecture, which reach each other through it."""
 
 
 def lint(root: Path) -> subprocess.CompletedProcess:
@@ -108,17 +113,14 @@ def test_a_broken_import_is_found(house, file, source, contract):
 
 
 def test_no_import_runs_in_a_circle():
-    assert circle(ROOT / "simulator") == []
-
-
-def test_the_translation_of_a_diagram_has_no_cycle_even_in_annotations():
-    assert circle(ROOT / "simulator", "systems/architecture/translation", with_annotations=True) == []
+    assert circle(ROOT / "simulator", IGNORED_IN_CYCLES) == []
 
 
 def test_a_cycle_in_annotations_is_found(house):
     root = house("simulator/runs/tasks.py", "if TYPE_CHECKING:\n    from simulator.runs import worker\n")
     house("simulator/runs/worker.py", "from simulator.runs.tasks import run\n")
-    assert circle(root / "simulator", "runs", with_annotations=True) and not circle(root / "simulator", "runs")
+    assert circle(root / "simulator")
+    assert not circle(root / "simulator", {("simulator.runs.tasks", "simulator.runs.worker")})
 
 
 def test_an_import_circle_is_found(house):

@@ -15,7 +15,7 @@ from simulator.conformance.subject import Subject
 from simulator.conformance.syntax import argument, dotted, walk
 from simulator.engine.actor import Node
 from simulator.engine.custom import checked_calls
-from simulator.engine.custom.checked_calls import NodeError
+from simulator.engine.custom.node_warnings import NodeError
 from simulator.scenarios.spelling import did_you_mean
 
 NOT_IN_BEGIN = ("send", "broadcast", "set_timer", "persist")

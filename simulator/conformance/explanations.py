@@ -10,7 +10,7 @@ from simulator.conformance.strict import RuleBroken
 from simulator.engine.actor import Node
 from simulator.engine.cluster import Cluster
 from simulator.engine.custom import checked_fields, checked_node
-from simulator.engine.custom.checked_calls import NodeError
+from simulator.engine.custom.node_warnings import NodeError
 from simulator.scenarios.spelling import did_you_mean
 
 MAX_TEXT_LENGTH = 300

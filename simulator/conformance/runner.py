@@ -11,8 +11,8 @@ from simulator.conformance.subject import Case, Subject
 from simulator.conformance.watchdog import Stuck, Watchdog
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MS, text_s
-from simulator.engine.custom.checked_node import TYPE_ERRORS, NodeError
-from simulator.engine.custom.node_warnings import strict
+from simulator.engine.custom.checked_node import TYPE_ERRORS
+from simulator.engine.custom.node_warnings import NodeError, strict
 from simulator.engine.protocol import Protocol
 from simulator.engine.simulation import Plan, plan
 from simulator.scenarios.document import ScenarioDocument

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 from simulator.custom_systems import files
 from simulator.engine import ENGINE_VERSION
 from simulator.engine import system as systems
-from simulator.engine.custom.checked_node import NodeError
 from simulator.engine.custom.hot_reload import clear_derived
+from simulator.engine.custom.node_warnings import NodeError
 from simulator.scenarios.mistake import Phrase
 
 if TYPE_CHECKING:  # most commands have no folder, and start more quickly without its modules

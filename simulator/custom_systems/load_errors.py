@@ -11,7 +11,7 @@ from simulator.custom_systems.files import is_inside, name_of
 from simulator.custom_systems.limits import WatchdogTimeout
 from simulator.engine.actor import Node
 from simulator.engine.clock import text_s
-from simulator.engine.custom.checked_node import NodeError
+from simulator.engine.custom.node_warnings import NodeError
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
 

@@ -13,14 +13,15 @@ reference. Fields whose names begin with "_" are not shown. checked_cluster.py c
 """
 
 import re
+from collections.abc import Callable, Hashable, Iterator
+from dataclasses import dataclass
 from heapq import heappush
 from math import floor
 from types import GenericAlias
 
 from simulator.engine import chance
-from simulator.engine.clock import MAX_NS
+from simulator.engine.clock import MAX_NS, NEVER
 from simulator.engine.rows import CANCELLED, FATE, IN_FLIGHT, SIZE, TIMER, pack, pack_with_tail
-from simulator.engine.timers import Timer, arm, clock_of, timer_kind
 
 _allocate = object.__new__
 """Nearly every message sets a timer, and calling its __init__ would take twice as long as assigning its fields."""
@@ -103,7 +104,7 @@ class Node:
         if self.drift_ppm or type(after_ns) is not int or not 0 <= after_ns <= MAX_NS:
             arm(self, key, clock_of(self) + after_ns)
             return
-        # The rest is `timers._put`, written out: a call would add a fifth to the time.
+        # The rest is `_put`, written out: a call would add a fifth to the time.
         try:
             kind, handler = self.kinds.timers[name]
         except KeyError:
@@ -190,3 +191,53 @@ class Node:
 
 
 Node.engine_state = Node.state  # the same slot, under the name that the engine uses: a custom node may have a field called `state`
+
+
+Key = tuple[str, Hashable] | tuple[str, Hashable, int]
+
+
+@dataclass(slots=True, order=True)
+class Timer:
+    """A pending timer, due when the node's clock shows `due_ns`. `event` is the number of its row in the trace."""
+
+    due_ns: int
+    event: int
+
+    def __iter__(self) -> Iterator[int]:
+        return iter((self.due_ns, self.event))
+
+    def __getitem__(self, index: int) -> int:
+        """It was a tuple in earlier releases."""
+        return (self.due_ns, self.event)[index]
+
+    def __len__(self) -> int:
+        return 2
+
+
+def clock_of(node: Node) -> int:
+    """The same as Node.clock, which a field of that name may shadow."""
+    now = node.cluster.now_ns
+    return now + node.skew_ns + round((now - node.skew_since_ns) * node.drift_ppm / 1e6)
+
+
+def arm(node: Node, key: Key, due_ns: int) -> None:
+    """Schedule the timer for when the node's clock shows `due_ns`."""
+    real_ns = round(max(0, due_ns - clock_of(node)) / (1.0 + node.drift_ppm / 1e6))
+    _put(node, key, due_ns, min(node.cluster.now_ns + real_ns, NEVER))
+
+
+def _put(node: Node, key: Key, due_ns: int, at_ns: int) -> None:
+    cluster, index = node.cluster, node.index
+    kind, handler = node.kinds.timers.get(key[0]) or timer_kind(node, key[0])
+    event, cluster.next_event = cluster.next_event, cluster.next_event + 1
+    cluster.others += 1
+    cluster.rows.extend(pack(cluster.now_ns, at_ns, cluster.event, index, index, kind, IN_FLIGHT, TIMER))
+    cluster.bodies.append(key[1])
+    node.timers[key] = Timer(due_ns, event)
+    heappush(cluster.heap, (at_ns, event, node, key, handler))
+
+
+def timer_kind(node: Node, name: str) -> tuple[int, Callable[..., None]]:
+    """The kind number and the handler of the timers with this name."""
+    found = node.kinds.timers[name] = node.cluster.timer_kinds[name], node.cluster.handler(type(node), f"on_{name}_timeout")
+    return found

@@ -3,8 +3,9 @@
 Fields get their types from their first assignment in `begin`. tests/engine/test_static_types.py keeps this file in step with the code.
 """
 
-from collections.abc import Callable, Hashable, Iterable, Mapping
-from typing import ClassVar, Generic, Literal
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from typing import ClassVar, Generic, Literal, TypeAlias
 
 from typing_extensions import TypeVar
 
@@ -12,9 +13,22 @@ from simulator.engine.agenda import Kinds
 from simulator.engine.cluster import Cluster
 from simulator.engine.disk import Disk
 from simulator.engine.network import Link
-from simulator.engine.timers import Key, Timer
 
 _Config_co = TypeVar("_Config_co", covariant=True, default=object)
+
+Key: TypeAlias = tuple[str, Hashable] | tuple[str, Hashable, int]
+
+@dataclass(slots=True)
+class Timer:
+    due_ns: int
+    event: int
+    def __iter__(self) -> Iterator[int]: ...
+    def __getitem__(self, index: int) -> int: ...
+    def __len__(self) -> int: ...
+    def __lt__(self, other: Timer) -> bool: ...
+    def __le__(self, other: Timer) -> bool: ...
+    def __gt__(self, other: Timer) -> bool: ...
+    def __ge__(self, other: Timer) -> bool: ...
 
 class Crashed(Exception): ...
 
@@ -69,3 +83,7 @@ class Node(Generic[_Config_co]):
     def exponential(self, mean: float) -> float: ...
     @property
     def dice(self) -> Callable[[], float]: ...
+
+def clock_of(node: Node) -> int: ...
+def arm(node: Node, key: Key, due_ns: int) -> None: ...
+def timer_kind(node: Node, name: str) -> tuple[int, Callable[..., None]]: ...

@@ -19,7 +19,7 @@ from simulator.engine.network import Link, Network
 from simulator.engine.rows import (
     ACTION, CUT, DELIVERED, DOWN, FATE, IN_FLIGHT, LOST, OUTSIDE, ROW, SIZE, START, WAITING, pack_with_tail)
 from simulator.engine.telling import Telling
-from simulator.engine.timers import Timer
+from simulator.engine.actor import Timer
 
 BURST = 512
 """Rows between two times that finished ones are hashed and, where nobody wants them, forgotten. So few stay in the CPU's cache."""

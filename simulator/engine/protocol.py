@@ -70,8 +70,8 @@ class Protocol:
         self.cluster = kernel(facts, config, seed, config.network.law(), config.setup(), self.trace if keep else None)
         self.cluster.telling.may_reorder = facts.check_nodes or not facts.plain_values
         if facts.check_nodes:
-            check_messages(self.cluster)
-            check_watches(self.cluster)
+            check_messages(self.cluster, self.cluster.findings)
+            check_watches(self.cluster, self.cluster.findings)
         self.nemesis = self._nemesis(seed)
         self.recording = Recording(self.cluster, cut)
         self.recording.at_most = facts.sample or self.recording.at_most

@@ -10,7 +10,9 @@ from collections import Counter
 from itertools import compress
 from operator import is_not
 
-from simulator.engine.custom.checked_calls import NOT_A_BREACH, NodeError
+from simulator.engine.agenda import starting
+from simulator.engine.custom.checked_calls import NOT_A_BREACH
+from simulator.engine.custom.node_warnings import NodeError
 from simulator.engine.tracing.display_log import DisplayLog
 from simulator.engine.tracing.field_diff import EDITORS, WHOLE, edit
 from simulator.engine.runtime.failure import note_property
@@ -172,7 +174,7 @@ class Telling:
             try:
                 found = check(world)
             except Exception as error:
-                note_property(error, world, one)
+                note_property(error, one, world.seed, world.now_ns, starting(world))
                 raise
             if found is not None and found is not False:
                 self._found(world, node, one, found)

@@ -65,7 +65,7 @@ def reported_errors(command: TerminalCommand) -> Iterator[None]:
 def _sentence(error: Exception) -> str | None:
     """The message for an error that invalid input caused."""
     from simulator.custom_systems import folder
-    from simulator.engine.custom.checked_node import NodeError
+    from simulator.engine.custom.node_warnings import NodeError
     from simulator.engine.runtime.compiled import BackendError
     from simulator.python_api.errors import DistvizError
 

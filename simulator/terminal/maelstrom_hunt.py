@@ -4,7 +4,6 @@ import json
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from simulator.inputs.recorded_run import RecordedRun, scenario_of
 from simulator.maelstrom.phases import longest_ns
@@ -21,14 +20,12 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake
 from simulator.studies.hunt.search import check_seeds
 from simulator.terminal import maelstrom_options as flags
+from simulator.terminal.maelstrom_command import MaelstromCommand
 from simulator.terminal.maelstrom_files import suggest_file_cause
 from simulator.terminal.maelstrom_report import EXIT_CODES, VALID, HuntAddition, validity_of
 from simulator.terminal.page import Page
 from simulator.terminal.process import command_line
 from simulator.terminal.report_page import write_report
-
-if TYPE_CHECKING:
-    from simulator.terminal.commands.maelstrom import Command
 
 MAX_SEEDS = 1_000_000
 PROBE_SEED = 1
@@ -36,7 +33,7 @@ PROBE_SEED = 1
 NOT_MINIMAL = "Shrinking stopped early, so fewer faults may be enough."
 
 
-def run_hunt(command: "Command") -> int:
+def run_hunt(command: MaelstromCommand) -> int:
     """Hunt, print the result, and return the exit code."""
     options = command.options
     first, count = options["first_seed"], options["seeds"]
@@ -95,7 +92,7 @@ def run_hunt(command: "Command") -> int:
     return EXIT_CODES[VALID[report.outcome]]
 
 
-def _search(command: "Command", trial: Trial, seeds: range, space: Space, probe: RecordedRun) -> Found:
+def _search(command: MaelstromCommand, trial: Trial, seeds: range, space: Space, probe: RecordedRun) -> Found:
     options = command.options
     arguments = seeds, options["jobs"], not options["all_seeds"], command.progress.step
     if options["strategy"] == "uniform":
@@ -103,7 +100,7 @@ def _search(command: "Command", trial: Trial, seeds: range, space: Space, probe:
     return hunt(trial, *arguments, space.fitted(probe))
 
 
-def _run_and_save(command: "Command", trial: Trial) -> Path | None:
+def _run_and_save(command: MaelstromCommand, trial: Trial) -> Path | None:
     """Run and store `trial` without printing its report. None with --no-store."""
     if folder := command.new_folder(trial):
         with command.prepare_test(trial, folder) as prepared:

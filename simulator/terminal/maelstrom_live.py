@@ -4,7 +4,6 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 from time import monotonic
-from typing import TYPE_CHECKING
 
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.words import N_
@@ -19,10 +18,8 @@ from simulator.programs.replay import Replayed, replay
 from simulator.programs.runner import Observer, Trial, run_test, same_faults
 from simulator.python_api.errors import DistvizError
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.terminal.maelstrom_command import MaelstromCommand
 from simulator.terminal.maelstrom_report import HuntAddition, validity_of
-
-if TYPE_CHECKING:
-    from simulator.terminal.commands.maelstrom import Command
 
 VIEWER_S = 30
 """A real-time test waits at most this long for the viewer to start and report on the page."""
@@ -43,7 +40,7 @@ class _Test:
 class LivePage:
     """The page of one command. The viewer starts with the first test."""
 
-    def __init__(self, command: "Command") -> None:
+    def __init__(self, command: MaelstromCommand) -> None:
         self._command = command
         self._link: ViewerLink
         self._program: Program

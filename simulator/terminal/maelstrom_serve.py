@@ -4,7 +4,6 @@ import errno
 import webbrowser
 from pathlib import Path
 from threading import Thread
-from typing import TYPE_CHECKING
 
 from simulator.programs import store
 from simulator.programs.command import ProgramError
@@ -12,14 +11,12 @@ from simulator.programs.replay import replay
 from simulator.programs.store_browser.http_server import StoreServer
 from simulator.programs.store_browser.listing import file_within, saved_folders
 from simulator.terminal.browser import show
-
-if TYPE_CHECKING:
-    from simulator.terminal.commands.maelstrom import Command
+from simulator.terminal.maelstrom_command import MaelstromCommand
 
 DEFAULT_PORT = 8080
 
 
-def run_serve(command: "Command") -> None:
+def run_serve(command: MaelstromCommand) -> None:
     """With a PATH, or with neither a terminal nor an address, return once a page is open. Otherwise serve until Ctrl-C."""
     options = command.options
     is_plain = options["port"] is None and options["host"] is None
@@ -31,7 +28,7 @@ def run_serve(command: "Command") -> None:
         raise ProgramError("serve PATH opens a file and uses no port. To list the tests of a folder, pass --store DIR instead of PATH.")
 
 
-def _port(command: "Command") -> int:
+def _port(command: MaelstromCommand) -> int:
     port = DEFAULT_PORT if command.options["port"] is None else command.options["port"]
     if not 0 <= port <= 65535:
         raise ProgramError("--port must be from 1 to 65535, or 0 for any free port.")
@@ -43,7 +40,7 @@ def _port(command: "Command") -> int:
     return port
 
 
-def _serve_store(command: "Command", folder: Path, port: int, is_plain: bool) -> None:
+def _serve_store(command: MaelstromCommand, folder: Path, port: int, is_plain: bool) -> None:
     """A plain `serve` always shows the latest test, even if the port is busy."""
     shows_latest = is_plain and file_within(folder, f"{store.LATEST}/{store.RUN}")
     if not (shows_latest or saved_folders(folder.resolve())):
@@ -71,6 +68,6 @@ def _serve_store(command: "Command", folder: Path, port: int, is_plain: bool) ->
         server.serve_forever()
 
 
-def _open_as_file(command: "Command", path: Path) -> None:
+def _open_as_file(command: MaelstromCommand, path: Path) -> None:
     recorded = store.load(path)
     show(command, lambda: replay(recorded, with_trace=True).html(), recorded.recording.header.config.workload)

@@ -10,8 +10,7 @@ import pytest
 from simulator.engine.action import Action
 from simulator.engine.actor import Node
 from simulator.engine.clock import MS
-from simulator.engine.custom.checked_node import NodeError
-from simulator.engine.custom.node_warnings import strict
+from simulator.engine.custom.node_warnings import NodeError, strict
 from simulator.engine.log import Log
 from simulator.engine.properties import always
 from simulator.engine.protocol import Protocol

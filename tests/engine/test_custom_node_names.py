@@ -10,7 +10,7 @@ from simulator.engine.action import Action
 from simulator.engine.actor import Node
 from simulator.engine.clock import MS
 from simulator.engine.custom.checked_declarations import with_distinct_keys
-from simulator.engine.custom.checked_node import NodeError
+from simulator.engine.custom.node_warnings import NodeError
 from simulator.engine.custom.reserved_names import RESERVED
 from simulator.engine.properties import Breach, always
 from simulator.engine.protocol import Protocol

@@ -8,7 +8,7 @@ from itertools import count
 import pytest
 
 from simulator.engine.clock import MS
-from simulator.engine.custom.checked_node import NodeError
+from simulator.engine.custom.node_warnings import NodeError
 from simulator.engine.properties import Breach
 from simulator.engine.protocol import Protocol
 from tests.engine.custom_nodes import again, both_modes, refusal, start, survive

@@ -112,7 +112,7 @@ def test_a_large_field_is_left_alone_past_the_limit_and_no_write_is_torn(monkeyp
     assert len(run.cluster.findings.warnings) == 2 and run.cluster.disk("peer-0")["y"] == [1]
     run.advance(9 * MS + 1)
     assert [text[:19] for text in run.cluster.findings.warnings][2:] == ["Mine.x is too large"]
-    assert run.cluster.items_copied == 2 * (200 + 2 * 201 + 2 * 202) + 4 * 203 + 2 * 204, "until each node has passed the limit"
+    assert run.cluster.findings.items_copied == 2 * (200 + 2 * 201 + 2 * 202) + 4 * 203 + 2 * 204, "until each node has passed the limit"
     for kind in ("crash", "restart"):
         run.apply(Action(run.now_ns, kind, "peer-0", {}))
     node = run.cluster.nodes["peer-0"]

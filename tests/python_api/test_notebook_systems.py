@@ -9,8 +9,7 @@ import pytest
 
 import distviz
 from simulator.engine import ENGINE_VERSION
-from simulator.engine.custom.checked_node import NodeError
-from simulator.engine.custom.node_warnings import NodeWarning
+from simulator.engine.custom.node_warnings import NodeError, NodeWarning
 from simulator.engine.system import system_named
 from simulator.python_api.notebook_systems import engine_version, export_systems, system_key
 from tests.own_folder import example, opened

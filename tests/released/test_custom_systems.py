@@ -8,8 +8,7 @@ import pytest
 
 from simulator.engine import system
 from simulator.engine.custom import script_systems
-from simulator.engine.custom.checked_node import NodeError
-from simulator.engine.custom.node_warnings import NodeWarning, strict
+from simulator.engine.custom.node_warnings import NodeError, NodeWarning, strict
 from simulator.engine.simulation import Plan, record
 from simulator.engine.tracing.field_diff import whole_changes, whole_disk
 from simulator.scenarios import play

@@ -5,7 +5,7 @@ from difflib import get_close_matches
 from typing import NoReturn, cast, get_args
 
 from simulator.engine.actor import Node, snake
-from simulator.engine.custom.node_warnings import report
+from simulator.engine.custom.node_warnings import NodeError, report
 from simulator.engine.words import N_
 
 UNKNOWN_NODE = N_("There is no node {name} to send to: use one id from self.roster, such as {example}.")
@@ -20,14 +20,6 @@ UNDECLARED_POINT = N_("The crash point {name} is not declared: add it to points=
 MISSPELT_BUG = N_("lacks({name}) names no planted bug. Did you mean {faulty}?")
 SIGNATURE = N_("{name} has the wrong parameters: the engine calls it as {call}.")
 NOT_A_BREACH = N_("The invariant {name} returned {value}: return Breach(...) on a violation, and None otherwise.")
-
-
-class NodeError(Exception):
-    """A custom node breaks a rule of the engine. The message is one sentence: `template`, marked with N_, filled with `values`."""
-
-    def __init__(self, template: str, **values: str) -> None:
-        super().__init__(template.format(**values) if values else template)
-        self.template, self.values = template, values
 
 
 def check_send(node: Node, dst: object, m: object) -> None:

@@ -5,13 +5,13 @@ from typing import NamedTuple, cast, overload
 
 from simulator.engine.actor import Node
 from simulator.engine.cluster import Cluster
-from simulator.engine.custom.checked_calls import NodeError, wrong_signature
+from simulator.engine.custom.checked_calls import wrong_signature
 from simulator.engine.custom.checked_declarations import accepts
 from simulator.engine.custom.checked_fields import DIFFERENT, DURABLE, IN_PLACE, NO_FIELD, SHARED, ClassAttributes, Fields
 from simulator.engine.custom.checked_node import install_checks
 from simulator.engine.custom.checked_telling import CheckedTelling
 from simulator.engine.custom.compared_constants import compared_constants
-from simulator.engine.custom.node_warnings import Findings
+from simulator.engine.custom.node_warnings import Findings, NodeError
 from simulator.engine.network import Network
 from simulator.engine.setup import Setup
 from simulator.engine.system import System
@@ -31,17 +31,13 @@ class _NodeClass(NamedTuple):
 
 
 class CheckedCluster(Cluster):
-    """A Cluster that reports to `findings` in the event in which a node breaks a rule.
-
-    `items_copied` counts the work that mutations have caused.
-    """
+    """A Cluster that reports to `findings` in the event in which a node breaks a rule."""
 
     telling_class = CheckedTelling
     telling: CheckedTelling
 
     def __init__(self, facts: System, options: object, seed: int, network: Network, setup: Setup, trace: Trace | None) -> None:
-        self.findings = Findings(facts)
-        self.items_copied = 0
+        self.findings = Findings(facts.cache.setdefault("shown warnings", set()), facts.cast)
         self._classes: dict[type[Node], _NodeClass] = {}
         self._fields: dict[int, Fields] = {}
         super().__init__(facts, options, seed, network, setup, trace)
@@ -120,7 +116,7 @@ class CheckedCluster(Cluster):
     def _fields_of(self, node: Node) -> Fields:
         """Made at the first use, which is inside `add` if begin() persists."""
         if node.index not in self._fields:
-            self._fields[node.index] = Fields(self, node, self._classes[type(node)].attributes)
+            self._fields[node.index] = Fields(self.findings, self.telling, node, self._classes[type(node)].attributes)
         return self._fields[node.index]
 
 

@@ -7,18 +7,15 @@ from dataclasses import fields, is_dataclass, replace
 from inspect import signature
 from itertools import pairwise
 from types import CodeType
-from typing import TYPE_CHECKING
 
 from simulator.engine.actor import Node, snake
-from simulator.engine.custom.checked_calls import NodeError
+from simulator.engine.cluster import Cluster
 from simulator.engine.custom.node_code import code_objects, module_values, own_code, own_methods
+from simulator.engine.custom.node_warnings import Findings, NodeError
 from simulator.engine.custom.reserved_names import RESERVED, RESERVED_NAME
 from simulator.engine.properties import Property
 from simulator.engine.system import System
 from simulator.engine.words import N_
-
-if TYPE_CHECKING:
-    from simulator.engine.custom.checked_cluster import CheckedCluster
 
 EVENTS = ("operations", "health")
 """Events that a property may watch besides fields."""
@@ -53,7 +50,7 @@ def name_fields(messages: Iterable[type]) -> None:
                 type.__setattr__(message, "_fields", tuple(names))
 
 
-def check_messages(cluster: "CheckedCluster") -> None:
+def check_messages(cluster: Cluster, findings: Findings) -> None:
     """Report a message that shares its handler with the start of a node. NodeError if a node could not even start."""
     for message in cluster.message_kinds:
         handler = f"on_{snake(message.__name__)}"
@@ -63,7 +60,7 @@ def check_messages(cluster: "CheckedCluster") -> None:
             if handler == "on_start" and not starts:
                 raise error
             if not (starts and any(accepts(method, 2) for method in methods)):
-                cluster.findings.report(error)
+                findings.report(error)
 
 
 def accepts(method: Callable[..., object], arguments: int) -> bool:
@@ -75,7 +72,7 @@ def accepts(method: Callable[..., object], arguments: int) -> bool:
     return True
 
 
-def check_watches(cluster: "CheckedCluster") -> None:
+def check_watches(cluster: Cluster, findings: Findings) -> None:
     """Report each such property. A field counts if a node has it, or if the system's code names it: its node may join later."""
     known = {*EVENTS, *(name for node in cluster.ordered for name in vars(node))}
     roles = dict.fromkeys(type(node) for node in cluster.ordered)
@@ -86,9 +83,9 @@ def check_watches(cluster: "CheckedCluster") -> None:
             if any(name in code.co_names for code in codes for name in checked.watch):
                 continue
             if isinstance(checked.watch, str):
-                cluster.findings.report(NodeError(NOT_A_TUPLE, property=checked.key))
+                findings.report(NodeError(NOT_A_TUPLE, property=checked.key))
             elif not any(name in code.co_names for role in roles for code in own_code(role) for name in DYNAMIC_ACCESS):
-                cluster.findings.report(NodeError(NOT_WATCHED, property=checked.key, name=", ".join(checked.watch)))
+                findings.report(NodeError(NOT_WATCHED, property=checked.key, name=", ".join(checked.watch)))
 
 
 def check_unchecked_nodes(system: System, config: object) -> None:

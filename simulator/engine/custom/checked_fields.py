@@ -5,22 +5,20 @@ invariants, so the engine gets the value as it was before. checked_disk.py does 
 """
 
 from collections.abc import Callable, Collection
-from typing import TYPE_CHECKING
 
 from simulator.engine.actor import Crashed, Node
 from simulator.engine.custom.checked_disk import WrittenValues
-from simulator.engine.custom.checked_node import NodeError, check_type, hidden_method
+from simulator.engine.custom.checked_node import check_type, hidden_method
+from simulator.engine.custom.checked_telling import CheckedTelling
 from simulator.engine.custom.containers import CONTAINERS
 from simulator.engine.custom.node_code import is_engine_class
+from simulator.engine.custom.node_warnings import Findings, NodeError
 from simulator.engine.custom.reserved_names import RESERVED_NAME
 from simulator.engine.custom.snapshots import Snapshot, snapshot_after
 from simulator.engine.log import Log
 from simulator.engine.tracing.field_diff import edit
 from simulator.engine.tracing.field_values import FINITE_SCALARS, identical
 from simulator.engine.words import N_
-
-if TYPE_CHECKING:
-    from simulator.engine.custom.checked_cluster import CheckedCluster
 
 IN_PLACE = N_("{name} was mutated in place: assign a new value to the field instead.")
 SHARED = N_(
@@ -52,14 +50,14 @@ class Fields:
     persisted, or its value belongs to the module.
     """
 
-    def __init__(self, cluster: "CheckedCluster", node: Node, shared: "ClassAttributes") -> None:
-        self._cluster, self._node, self._shared = cluster, node, shared
-        self._report = cluster.findings.report
+    def __init__(self, findings: Findings, telling: CheckedTelling, node: Node, shared: "ClassAttributes") -> None:
+        self._findings, self._telling, self._node, self._shared = findings, telling, node, shared
+        self._report = findings.report
         self._role, self._watched = "", frozenset[str]()
         self._mutated: set[str] = set()
         self._too_large: set[str] = set()
         self._current: dict[str, Snapshot] = {}
-        self._written = WrittenValues(node, cluster.telling.compared, self._on_mutation)
+        self._written = WrittenValues(node, telling.compared, self._on_mutation)
 
     def begun(self, watched: frozenset[str]) -> None:
         """The node's first begin() has returned."""
@@ -105,7 +103,7 @@ class Fields:
             before = snapshot.as_taken()
             # The engine must not compare the items of a collection, which may be incomparable.
             self._node.seen[name] = DIFFERENT if before is snapshot.value or isinstance(before, (tuple, Log, *CONTAINERS)) else before
-            self._cluster.telling.mutated.setdefault(self._node.index, {})[name] = before
+            self._telling.mutated.setdefault(self._node.index, {})[name] = before
             self._current[name] = snapshot.refreshed()
             self._on_mutation(name, snapshot)
 
@@ -120,7 +118,7 @@ class Fields:
     def persisting(self, names: Collection[str]) -> None:
         """The disk is about to keep the values of these fields."""
         fields = self._node.__dict__
-        if isinstance(names, str) and (self._cluster.findings.is_strict or not fields.keys() >= set(names)):
+        if isinstance(names, str) and (self._findings.is_strict or not fields.keys() >= set(names)):
             raise NodeError(DURABLE, name=self._named("durable"))
         self._protect_disk()
         for name in names:
@@ -156,8 +154,8 @@ class Fields:
         self._report(NodeError(IN_PLACE, name=self._named(name)))
         self._mutated.add(name)
         if copied and (excess := copied.size - FREE_ITEMS) > 0:
-            self._cluster.items_copied += excess
-            if self._cluster.items_copied > MAX_ITEMS_COPIED:
+            self._findings.items_copied += excess
+            if self._findings.items_copied > MAX_ITEMS_COPIED:
                 self._report(NodeError(TOO_LARGE, name=self._named(name)))
                 self._too_large.add(name)
                 self._current.pop(name, None)
@@ -167,7 +165,7 @@ class Fields:
 
     def _inspected(self, name: str, value: object, first: bool) -> Snapshot:
         before = self._current.get(name)
-        if name[0] != "_" and self._cluster.findings.is_strict:
+        if name[0] != "_" and self._findings.is_strict:
             if before is None:
                 check_type(self._named(name), value, finite=not first)
             else:

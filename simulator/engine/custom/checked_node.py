@@ -8,8 +8,8 @@ from traceback import walk_tb
 from typing import Literal
 
 from simulator.engine.actor import Node
-from simulator.engine.custom.checked_calls import NodeError, check_point, check_rule, check_send, check_then, check_timer
-from simulator.engine.custom.node_warnings import is_strict, report
+from simulator.engine.custom.checked_calls import check_point, check_rule, check_send, check_then, check_timer
+from simulator.engine.custom.node_warnings import NodeError, is_strict, report
 from simulator.engine.custom.reserved_names import RESERVED, RESERVED_NAME, guarded, separate
 from simulator.engine.tracing.field_values import detached, unsupported
 from simulator.engine.words import N_

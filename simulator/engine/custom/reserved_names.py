@@ -4,9 +4,8 @@ import sys
 from types import FrameType
 
 from simulator.engine.actor import Node
-from simulator.engine.custom.checked_calls import NodeError
 from simulator.engine.custom.node_code import is_engine_class
-from simulator.engine.custom.node_warnings import report
+from simulator.engine.custom.node_warnings import NodeError, report
 from simulator.engine.words import N_
 
 RESERVED = (*(name for name in Node.__slots__ if name not in ("__dict__", "state")), "dice", "engine_state")

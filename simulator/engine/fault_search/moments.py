@@ -6,10 +6,9 @@ It reads only what is the same with and without a trace, however the run is cut 
 from collections import Counter, deque
 from collections.abc import Callable, Iterable
 
-from simulator.engine.actor import Node
+from simulator.engine.actor import Node, clock_of
 from simulator.engine.cluster import Cluster
 from simulator.engine.rows import ACTION, MESSAGE, ROW, SIZE, START
-from simulator.engine.timers import clock_of
 
 RECENT_MESSAGES = 32
 

@@ -3,18 +3,14 @@
 Every traceback shows the note; `place_of` returns it for callers that report it first.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import wraps
 from traceback import walk_tb
-from typing import TYPE_CHECKING, ParamSpec, TypeVar
+from typing import ParamSpec, TypeVar
 
 from simulator.engine.action import ActionRefused
 from simulator.engine.actor import Node
-from simulator.engine.agenda import starting
 from simulator.engine.properties import Property
-
-if TYPE_CHECKING:
-    from simulator.engine.cluster import Cluster
 
 P = ParamSpec("P")
 Result = TypeVar("Result")
@@ -58,20 +54,21 @@ def note_handler(error: Exception) -> None:
         node = frame.f_locals.get(first[0]) if first else None
         if isinstance(node, Node) and name.startswith(("begin", "on_", "do_")):
             world = node.cluster
-            error.add_note(Place(f"{_when(world)}, {type(node).__name__}.{name} of {node.id} raised {_describe(error)}."))
+            error.add_note(
+                Place(f"{_when(world.seed, world.now_ns)}, {type(node).__name__}.{name} of {node.id} raised {_describe(error)}.")
+            )
             return
 
 
-def note_property(error: Exception, world: "Cluster", prop: Property) -> None:
-    """Note that the check of `prop` raised `error`, and which nodes had not started yet."""
-    early = starting(world)
+def note_property(error: Exception, prop: Property, seed: int, now_ns: int, early: Sequence[str]) -> None:
+    """Note that the check of `prop` raised `error`, and that the nodes `early` had not started yet."""
     shown = ", ".join(early[:MAX_NAMED]) + (f" and {len(early) - MAX_NAMED} more" if len(early) > MAX_NAMED else "")
     hint = f"; {shown} had not started yet (declare the property with started=True to check it later)" if early else ""
-    error.add_note(Place(f"{_when(world)}, the property {prop.key} (“{prop.sentence}”) raised {_describe(error)}{hint}."))
+    error.add_note(Place(f"{_when(seed, now_ns)}, the property {prop.key} (“{prop.sentence}”) raised {_describe(error)}{hint}."))
 
 
-def _when(world: "Cluster") -> str:
-    return f"With seed {world.seed}, at {world.now_ns / 1e9:.9f} s"
+def _when(seed: int, now_ns: int) -> str:
+    return f"With seed {seed}, at {now_ns / 1e9:.9f} s"
 
 
 def _describe(error: Exception) -> str:

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 
@@ -13,9 +13,6 @@ from simulator.importers.report.entries import Finding
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.recordings.columns import Column, Columns
 from simulator.scenarios.recordings.current import CurrentSetup
-
-if TYPE_CHECKING:
-    from simulator.importers.logs.roles import Roles
 
 _MAX_TRACKED = 10_000
 _SAMPLE = 200_000
@@ -69,13 +66,13 @@ def _with_names(warning: Phrase, names: Phrase) -> Phrase:
     return found
 
 
-def find_mixture(columns: Columns, servers: Sequence[str], roles: "Roles", mapping: Mapping, current: CurrentSetup) -> Mixture | None:
-    """None if the files show one pool, or a row condition lists the hosts, backends or servers that belong to it."""
-    host = roles.survey.host
-    is_configured = bool(servers) and set(servers) <= set(current.addresses)
-    if is_configured or not roles.selection.listed.isdisjoint((host, mapping.backend, mapping.server)):
+def find_mixture(
+    columns: Columns, servers: Sequence[str], backends: Backends, host: str | None, mapping: Mapping, current: CurrentSetup
+) -> Mixture | None:
+    """None if the files show one pool. host: the field that names the virtual host."""
+    if servers and set(servers) <= set(current.addresses):
         return None
-    if counts := _count_backends(columns, servers, roles.backends):
+    if counts := _count_backends(columns, servers, backends):
         return _describe_backends(counts, mapping) if len(counts) > 1 else None
     if not servers:
         is_mixed = host and not current.is_only_pool and len(_list_frequent(columns["host"])) > 1

@@ -100,7 +100,9 @@ class _Log:
         entries = condensed(report(columns, self._refused_total))
         _settle_failures(columns, mapping, roles)
         endpoints, servers = _number(columns, roles)
-        if mixture := find_mixture(columns, servers, roles, mapping, current or CurrentSetup()):
+        host = roles.survey.host
+        is_selected = not roles.selection.listed.isdisjoint((host, mapping.backend, mapping.server))  # a row condition lists the pool
+        if not is_selected and (mixture := find_mixture(columns, servers, roles.backends, host, mapping, current or CurrentSetup())):
             warnings += filter(None, [mixture.warning])
             entries = with_finding(entries, mixture.finding)
         columns.pop("host", None)

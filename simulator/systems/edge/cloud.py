@@ -6,7 +6,7 @@ from simulator.engine.action import ActionRefused
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.systems.edge import placement, register, rollout
-from simulator.systems.edge.endpoint import REGION, MqttEndpoint
+from simulator.systems.edge.endpoint import REGION
 from simulator.systems.edge.messages import Result, Task
 from simulator.systems.edge.mqtt import client, delivery
 from simulator.systems.edge.mqtt.session import Session, policy_of
@@ -18,7 +18,7 @@ UNTRACED = ("statuses",)
 """Working state, held in slots and not traced."""
 
 
-class Cloud(MqttEndpoint):
+class Cloud(register.Replica):
     """The cloud node. `statuses` has the latest status of each device; after a crash the region's retained messages restore it."""
 
     role = "cloud"
@@ -32,8 +32,8 @@ class Cloud(MqttEndpoint):
         self.statuses = {}
         self.uplink = "down"
         self.offline = self.readings = self.computing = 0
-        self.versions: Versions = ()
-        self._lost: Versions = ()
+        self.versions = ()
+        self._lost = ()
         self.rollout: Rollout | None = None
 
     def on_start(self) -> None:

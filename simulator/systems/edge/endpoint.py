@@ -1,91 +1,21 @@
 """The base class of devices, sites, the region and the cloud: sessions, and a handler for each MQTT packet."""
 
-from typing import ClassVar, cast
+from typing import cast
 
-from simulator.engine.actor import Node
 from simulator.engine.cluster import Cluster
 from simulator.systems.edge import messages as packets
 from simulator.systems.edge.config import Config
 from simulator.systems.edge.messages import Reset
 from simulator.systems.edge.mqtt import broker, client, delivery
-from simulator.systems.edge.mqtt.broker import Broker
 from simulator.systems.edge.mqtt.session import Session, transmit
-from simulator.systems.edge.observer import Observer, observer_of
+from simulator.systems.edge.mqtt.state import EndpointState
 from simulator.systems.edge.outcomes import CRASH
-from simulator.systems.edge.payloads import Message
 
 REGION, CLOUD = "region-0", "cloud-0"
 
-UNTRACED = ("bridge", "broker", "observer", "sessions")
-"""Working state, held in slots and not traced."""
 
-
-class MqttEndpoint(Node[Config]):
-    """A node that is an MQTT client, a broker, or both.
-
-    Sessions are not traced fields, because a broker has thousands and changes one with every packet. `recover` determines which of them
-    survive a crash, and the fields hold their counts. bridge: a site's session with the region.
-    """
-
-    durable: ClassVar[tuple[str, ...]] = ("starts",)
-    __slots__ = UNTRACED
-    observer: Observer
-    bridge: Session | None
-
-    # Fields of the roles that run a broker: connected clients, and queued CONNECTs.
-    clients: int
-    knocking: int
-
-    def __init__(self) -> None:
-        self.sessions: dict[str, Session] = {}
-        self.broker = Broker()
-        self.bridge = None
-
-    def begin(self) -> None:
-        """Initialise the fields. The last three exist for the invariants.
-
-        twice: (topic, packet ID) of a QoS 2 message that was accepted again.
-        _missing: (peer, count) of messages that a session has lost silently.
-        _audited: (event, the sessions whose counters are checked after it).
-        """
-        self.observer = observer_of(self.cluster)
-        self.starts = self.queued = self.dropped = 0
-        self.twice: tuple[str, int] | None = None
-        self._missing: tuple[str, int] | None = None
-        self._audited: tuple[int, tuple[str, ...]] = (-1, ())
-
-    # Hooks for the roles
-
-    def handle_message(self, message: Message, session: Session) -> None:
-        """Handle an application message that has arrived on this session."""
-        raise NotImplementedError
-
-    def subscriptions(self, session: Session) -> tuple[tuple[str, ...], int]:
-        """The client's topic filters and their QoS."""
-        raise NotImplementedError
-
-    def is_persistent(self, session: Session) -> bool:
-        """Whether this session is stored on disk."""
-        return not session.is_client and self.options.mqtt.persistence and self.options.mqtt.kept_sessions
-
-    def will(self, session: Session) -> Message | None:
-        """The will message that the client registers with the broker."""
-        return None
-
-    def send_will(self, will: Message, session: Session) -> None:
-        """Publish the will message of this broker's client."""
-        raise NotImplementedError
-
-    def connection_opened(self, session: Session) -> None:
-        """Called when the client has connected."""
-
-    def connection_closed(self, session: Session) -> None:
-        """Called when the client has disconnected."""
-
-    def queue_overflowed(self, session: Session) -> None:
-        """Called before the session's queue drops a message."""
-
-    # Services for the protocol code
+class MqttEndpoint(EndpointState):
+    """A node that is an MQTT client, a broker, or both."""
 
     def recover(self) -> None:
         """Recover at every start: all connections are gone, and sessions and retained messages survive only on an intact disk."""
@@ -106,26 +36,6 @@ class MqttEndpoint(Node[Config]):
             elif not self.options.mqtt.kept_sessions:
                 delivery.abandon(self, session)
 
-    def save_session(self, session: Session) -> None:
-        """Write a changed session if it is persistent. On a disk with latency, later sends wait for the write."""
-        if self.disk.fsync_ns and self.is_persistent(session):
-            self.persist("starts")
-
-    def audit(self, session: Session) -> None:
-        """Have the conservation invariant check this session's counters after the current event."""
-        event, before = self._audited
-        self._audited = self.cluster.event, (*(before if event == self.cluster.event else ()), session.client)
-
-    def abort_connection(self, session: Session, send_reset: bool = True) -> None:
-        """Close a broken connection. A client then reconnects."""
-        if session.is_client:
-            client.close(self, session, Reset if send_reset else None)
-            client.schedule_connect(self, session)
-            return
-        if send_reset:
-            self.send(session.peer, Reset(session.client, session.connection))
-        broker.close(self, session)
-
     def receive(self, m: packets.Sequenced, src: str) -> Session | None:
         """Return the session if `m` is the next packet on its connection, or None if `m` must be ignored."""
         session, number = self.sessions.get(m.client), m.number
@@ -135,7 +45,7 @@ class MqttEndpoint(Node[Config]):
         if not session.open or number <= session.last_received:
             return None
         if number > session.last_received + 1 and not session.policy.resend_ns:
-            self.abort_connection(session)
+            (client if session.is_client else broker).abort(self, session)
             return None
         if session.pings is not None:
             session.pings.advance(self.cluster.now_ns)
@@ -181,7 +91,7 @@ class MqttEndpoint(Node[Config]):
     def on_reset(self, m: Reset, src: str) -> None:
         """Close a connection that the peer has reset."""
         if session := self._current_session(m):
-            self.abort_connection(session, send_reset=False)
+            (client if session.is_client else broker).abort(self, session, send_reset=False)
 
     # Client
 

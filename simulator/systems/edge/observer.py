@@ -10,35 +10,17 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from heapq import heapreplace
-from typing import TYPE_CHECKING
 
 from simulator.engine.world import World
 from simulator.systems.edge.config import Config
+from simulator.systems.edge.mqtt.session import QueueCounters, Session
 from simulator.systems.edge.mqtt.spool import QueueEntry
 from simulator.systems.edge.outcomes import CRASH, Outcomes
 from simulator.systems.edge.payloads import Message, Reading
 
-if TYPE_CHECKING:
-    from simulator.systems.edge.mqtt.session import Session
-
 AT_SITE, AT_REGION, AT_CLOUD = 1, 2, 3
 IN_WINDOW = -1
 """The holder ID, used in place of a packet ID, of a reading in a site's aggregation window."""
-
-
-@dataclass(slots=True, eq=False)
-class QueueCounters:
-    """Message counts for one side of a session: enqueued, passed on to the peer, and dropped.
-
-    undelivered: QoS 1 and 2 messages that have been neither received by the peer nor dropped.
-    accepted_ids: the QoS 2 packet IDs that this side has accepted.
-    """
-
-    enqueued: int = 0
-    passed: int = 0
-    dropped: int = 0
-    undelivered: int = 0
-    accepted_ids: set[int] = field(default_factory=set)
 
 
 @dataclass(slots=True)

@@ -6,18 +6,19 @@ all replicas converge. (Version vectors: Parker et al., Detection of mutual inco
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from simulator.engine.clock import ns_from_s
-from simulator.systems.edge.endpoint import CLOUD
+from simulator.systems.edge.endpoint import CLOUD, MqttEndpoint
 from simulator.systems.edge.payloads import Message, Version, Versions
 
-if TYPE_CHECKING:
-    from simulator.systems.edge.cloud import Cloud
-    from simulator.systems.edge.site import Site
+
+class Replica(MqttEndpoint):
+    """A site or the cloud. _lost: the writes lost in the last merge."""
+
+    versions: Versions
+    _lost: Versions
 
 
-def write(node: Site | Cloud, value: float) -> None:
+def write(node: Replica, value: float) -> None:
     """Write a version that supersedes all that `node` keeps. With last-write-wins it can lose immediately to a clock that is ahead."""
     observer, seen = node.observer, dict[str, int]()
     for writer, count in (pair for version in node.versions for pair in version.seen):
@@ -27,7 +28,7 @@ def write(node: Site | Cloud, value: float) -> None:
     merge(node, (Version(value, node.id, number, node.clock(), tuple(sorted(seen.items()))),))
 
 
-def merge(node: Site | Cloud, others: Versions) -> bool:
+def merge(node: Replica, others: Versions) -> bool:
     """Merge another replica's versions, and return whether the node's versions have changed."""
     merged = sorted({(version.writer, version.change): version for version in (*node.versions, *others)}.values(), key=_by_time)
     winner = node.options.value.winner
@@ -51,18 +52,18 @@ def supersedes(version: Version, other: Version) -> bool:
     return version != other and dict(version.seen).get(other.writer, 0) >= other.change
 
 
-def as_message(node: Site | Cloud) -> Message:
+def as_message(node: Replica) -> Message:
     """The retained message that publishes the node's versions."""
     return Message(f"value/{node.id}", node.versions, node.options.network.message_bytes, retain=True)
 
 
-def schedule_write(node: Site | Cloud) -> None:
+def schedule_write(node: Replica) -> None:
     """Schedule the next random write, if random writes are enabled."""
     if node.options.value.change_every_s:
         node.set_timer("change", ns_from_s(node.exponential(node.options.value.change_every_s)))
 
 
-def random_value(node: Site | Cloud) -> float:
+def random_value(node: Replica) -> float:
     """A random room temperature."""
     return float(16 + node.below(10))
 

@@ -10,7 +10,7 @@ from simulator.engine.world import node_as
 from simulator.parts.records import replaced
 from simulator.systems.edge import placement, register
 from simulator.systems.edge.device import Device
-from simulator.systems.edge.endpoint import REGION, MqttEndpoint
+from simulator.systems.edge.endpoint import REGION
 from simulator.systems.edge.messages import Puback, Pubcomp, Result, Task
 from simulator.systems.edge.mqtt import broker, client, delivery
 from simulator.systems.edge.mqtt.session import Session, policy_of
@@ -21,7 +21,7 @@ UNTRACED = ("backlog_ns", "busy_ns", "filling_ns", "window")
 """Working state, held in slots and not traced."""
 
 
-class Site(MqttEndpoint):
+class Site(register.Replica):
     """An edge site node.
 
     window: per topic, the readings waiting to be averaged. busy_ns: when the CPU becomes idle.
@@ -46,8 +46,8 @@ class Site(MqttEndpoint):
         self.clients = self.knocking = 0
         self.alarms = self.commands = 0
         self.wills = self.computing = 0
-        self.versions: Versions = ()
-        self._lost: Versions = ()
+        self.versions = ()
+        self._lost = ()
 
     def on_start(self) -> None:
         """Serve devices immediately with the stored value, and connect to the region."""

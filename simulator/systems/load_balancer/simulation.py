@@ -14,7 +14,7 @@ from simulator.parts.backends.choice import load_kernel
 from simulator.parts.backends.definition import Backend
 from simulator.parts.balancing.strategies import named
 from simulator.parts.load import laws
-from simulator.systems.load_balancer import export, graceful_stop, queues, sample_rows, server_states, span
+from simulator.systems.load_balancer import bulk_samples, export, graceful_stop, queues, server_states, span
 from simulator.systems.load_balancer.actions import ACTIONS, BY_KIND, CLOSED_RATE, STATES, effects
 from simulator.systems.load_balancer.actions.autoscaler import EVERY_NS, Autoscaler
 from simulator.systems.load_balancer.expected import NOTHING_RECORDED, expected_requests, recorded_keys
@@ -103,7 +103,7 @@ class LoadBalancer:
         while self.at_end is None:
             noticed = self._agenda[0][0] if self._agenda else NEVER
             if self.recorder.next_ns < until_ns:
-                sample_rows.take_before(self, min(until_ns, noticed, self._next_look))
+                bulk_samples.take_before(self, min(until_ns, noticed, self._next_look))
             stop = min(until_ns, noticed, self.recorder.next_ns, self._next_look)
             if self.now_ns < self.warm_ns <= stop:
                 self.kernel(self.warm_ns - 1)  # what is sent at this very time counts
@@ -282,7 +282,7 @@ class LoadBalancer:
 
     def open_and_failed_at(self, times: Sequence[int]) -> list[tuple[int, int]]:
         """See Playing.readings."""
-        return span.open_and_failed_at(self, times)
+        return bulk_samples.open_and_failed_at(self, times)
 
     def mark(self) -> span.Mark:
         """How things stand, for `since`."""

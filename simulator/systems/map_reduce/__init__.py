@@ -10,6 +10,7 @@ J. Dean, S. Ghemawat, MapReduce: simplified data processing on large clusters, O
 4. file_system.py holds the output and elects the master. output.py checks the output against a sequential run, and data_flow.py samples
    records for display.
 
+These modules are functions of a node's fields (master_state.py, worker_state.py).
 Heartbeats (heartbeats.py) without news are computed instead of sent (elision.py), which must not change the history.
 """
 

@@ -6,20 +6,17 @@ These functions modify the master's `job`; the handlers in master.py call them.
 from __future__ import annotations
 
 from operator import attrgetter
-from typing import TYPE_CHECKING
 
 from simulator.engine.clock import MS, ns_from_s
 from simulator.engine.words import N_
 from simulator.parts.occurrences import record_occurrence
 from simulator.systems.map_reduce import batched_shuffle, elision, heartbeats, rules
+from simulator.systems.map_reduce.master_state import MasterState
 from simulator.systems.map_reduce.messages import Heartbeat, Kill, MapOutput, MapOutputs, NoteMap, RunMap, RunReduce
 from simulator.systems.map_reduce.state import KINDS, REDUCE, Attempt, Host, Task
 
-if TYPE_CHECKING:
-    from simulator.systems.map_reduce.master import Master
 
-
-def update_progress(master: Master) -> None:
+def update_progress(master: MasterState) -> None:
     """Update the progress fields, and schedule task assignment after all other events of this instant."""
     job = master.job
     master.maps_done, master.reduces_done = job.maps_done, job.done[REDUCE]
@@ -27,12 +24,12 @@ def update_progress(master: Master) -> None:
         return
     master.phase = "reduce" if job.mapped_ns else "map"
     if job.done[REDUCE] == len(job.reduces):
-        master.finish_job("done")
+        finish_job(master, "done")
     elif ("assign", None) not in master.timers:
         master.set_timer("assign", 0)
 
 
-def assign(master: Master) -> None:
+def assign(master: MasterState) -> None:
     """Rules 1 and 3: give a task to each worker with a free slot, lowest-numbered worker first."""
     job = master.job
     for kind in KINDS:
@@ -46,7 +43,7 @@ def assign(master: Master) -> None:
     schedule_straggler_check(master, ns_from_s(master.options.backups.every_s))
 
 
-def launch(master: Master, task: Task, host: Host) -> None:
+def launch(master: MasterState, task: Task, host: Host) -> None:
     """Start an attempt of the task on the worker."""
     job = master.job
     elision.resume_host(master, host.id)
@@ -65,7 +62,7 @@ def launch(master: Master, task: Task, host: Host) -> None:
     master.send(host.id, RunMap(attempt.id, task.number, task.attempts_started - 1, task.skip))
 
 
-def end(master: Master, attempt: Attempt, how: str) -> None:
+def end(master: MasterState, attempt: Attempt, how: str) -> None:
     """End an attempt. Its task is queued again unless it is done or has another running attempt."""
     task = attempt.task
     elision.resume_host(master, attempt.host.id)
@@ -84,7 +81,7 @@ def end(master: Master, attempt: Attempt, how: str) -> None:
                 reexecute(master, rules.lost_maps(master.job, host))
 
 
-def complete_map(master: Master, output: MapOutput, host: Host) -> None:
+def complete_map(master: MasterState, output: MapOutput, host: Host) -> None:
     """Rule 4 for map tasks: the first attempt to finish wins, and the others are killed."""
     job, task = master.job, master.job.maps[output.map]
     if task.done or output.attempt in job.obsolete:
@@ -104,7 +101,7 @@ def complete_map(master: Master, output: MapOutput, host: Host) -> None:
     notify_reducers(master)
 
 
-def record_output(master: Master, output: MapOutput, host: Host | None) -> None:
+def record_output(master: MasterState, output: MapOutput, host: Host | None) -> None:
     """Record the location of a completed map task's output."""
     task = master.job.maps[output.map]
     task.output = output
@@ -113,7 +110,7 @@ def record_output(master: Master, output: MapOutput, host: Host | None) -> None:
         host.maps[task.number] = task
 
 
-def complete_reduce(master: Master, attempt: Attempt) -> None:
+def complete_reduce(master: MasterState, attempt: Attempt) -> None:
     """Complete a reduce task whose output file has been committed."""
     job, task = master.job, attempt.task
     if attempt is not task.running[0]:
@@ -123,7 +120,7 @@ def complete_reduce(master: Master, attempt: Attempt) -> None:
     job.finish(task, master.cluster.now_ns, max(attempt.since_ns, job.mapped_ns))
 
 
-def fail(master: Master, attempt: Attempt, record: int) -> None:
+def fail(master: MasterState, attempt: Attempt, record: int) -> None:
     """Handle an attempt that crashed or timed out. The job fails when a task reaches its limit of failed attempts."""
     job, task, host = master.job, attempt.task, attempt.host
     task.failures, host.failures = task.failures + 1, host.failures + 1
@@ -135,10 +132,10 @@ def fail(master: Master, attempt: Attempt, record: int) -> None:
     end(master, attempt, "failed")
     if task.failures >= master.options.failures.attempts:
         master.note(N_("aborts the job: {task} has failed too many times"), task=f"{task.kind[0]}{task.number}")
-        master.finish_job("failed")
+        finish_job(master, "failed")
 
 
-def lose_worker(master: Master, host: Host) -> None:
+def lose_worker(master: MasterState, host: Host) -> None:
     """Rule 2: re-execute the running attempts of a lost worker, and the map tasks whose output it holds."""
     master.note(N_("marks {worker} as lost"), worker=host.id)
     elision.resume_host(master, host.id)
@@ -148,13 +145,13 @@ def lose_worker(master: Master, host: Host) -> None:
     reexecute(master, rules.lost_maps(master.job, host))
 
 
-def lose_attempts(master: Master, host: Host) -> None:
+def lose_attempts(master: MasterState, host: Host) -> None:
     """Mark all attempts on the worker as lost."""
     for attempt in list(host.attempts.values()):
         end(master, attempt, "lost")
 
 
-def reexecute(master: Master, tasks: list[Task], invalidate: bool = False) -> None:
+def reexecute(master: MasterState, tasks: list[Task], invalidate: bool = False) -> None:
     """Re-execute completed map tasks. With `invalidate`, their old output is ignored even if it reappears."""
     if not tasks or master.phase in ("done", "failed") or master.lacks("map_output_survives"):
         return
@@ -166,7 +163,7 @@ def reexecute(master: Master, tasks: list[Task], invalidate: bool = False) -> No
         master.job.reexecute(task)
 
 
-def record_fetch_failures(master: Master, reducer: Attempt, outputs: tuple[str, ...]) -> None:
+def record_fetch_failures(master: MasterState, reducer: Attempt, outputs: tuple[str, ...]) -> None:
     """Rule 6: record that a reducer cannot fetch these outputs."""
     master.count("unfetched", len(outputs))
     for output in outputs:
@@ -177,7 +174,7 @@ def record_fetch_failures(master: Master, reducer: Attempt, outputs: tuple[str, 
                 reexecute(master, [task], invalidate=True)
 
 
-def reconcile(master: Master, host: Host, m: Heartbeat) -> None:
+def reconcile(master: MasterState, host: Host, m: Heartbeat) -> None:
     """Reconcile the master's view of a worker with its heartbeat, which makes up for lost messages."""
     for output in m.outputs:
         complete_map(master, output, host)
@@ -204,7 +201,7 @@ def reconcile(master: Master, host: Host, m: Heartbeat) -> None:
             master.send(host.id, Kill(id))
 
 
-def notify_reducers(master: Master) -> None:
+def notify_reducers(master: MasterState) -> None:
     """Respond to the reducers that are waiting for more completed map tasks."""
     job = master.job
     if len(job.map_outputs) % batched_shuffle.batch_size(master.options) and not job.mapped_ns:
@@ -216,14 +213,14 @@ def notify_reducers(master: Master) -> None:
             send_map_outputs(master, attempt, src, first)
 
 
-def send_map_outputs(master: Master, attempt: str, src: str, first: int) -> None:
+def send_map_outputs(master: MasterState, attempt: str, src: str, first: int) -> None:
     """Send a reducer the map outputs from index `first` on."""
     map_outputs = master.job.map_outputs
     outputs = () if batched_shuffle.is_large(master.options) else tuple(map_outputs[first:])
     master.send(src, tuple.__new__(MapOutputs, (attempt, first, len(map_outputs), outputs)))
 
 
-def schedule_straggler_check(master: Master, after_ns: int) -> None:
+def schedule_straggler_check(master: MasterState, after_ns: int) -> None:
     """Check for stragglers after this delay, unless an earlier check is scheduled, and never during the cooldown."""
     job, now = master.job, master.cluster.now_ns
     if not master.options.backups.on or not any(job.running.values()):
@@ -234,7 +231,7 @@ def schedule_straggler_check(master: Master, after_ns: int) -> None:
         master.set_timer("look", due_ns - now)
 
 
-def speculate(master: Master) -> None:
+def speculate(master: MasterState) -> None:
     """Rule 5: start speculative attempts for stragglers, at most one per task kind in each check."""
     job, now = master.job, master.cluster.now_ns
     found = False
@@ -255,3 +252,14 @@ def speculate(master: Master) -> None:
         schedule_straggler_check(master, every_ns)
     elif again:
         schedule_straggler_check(master, max(every_ns, min(again) - now, MS))
+
+
+def finish_job(master: MasterState, outcome: str) -> None:
+    """End the job and kill its running attempts."""
+    for running in master.job.running.values() if master.active else ():
+        for attempt in list(running.values()):
+            end(master, attempt, "killed")
+    master.phase = outcome
+    master.cancel_timer("watch")
+    master.persist()
+    master.announce()

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from math import ceil
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from simulator.engine.clock import S
 from simulator.engine.cluster import Cluster
@@ -18,14 +18,12 @@ from simulator.engine.heartbeat_elision import is_plain, is_responsive, round_tr
 from simulator.parts.sums import plain_sum
 from simulator.systems.map_reduce import shuffle
 from simulator.systems.map_reduce.config import Config
+from simulator.systems.map_reduce.master_state import MasterState
 from simulator.systems.map_reduce.messages import MapOutput, MapOutputs
 from simulator.systems.map_reduce.plan import plan
 from simulator.systems.map_reduce.state import Job
 from simulator.systems.map_reduce.task_attempt import COPY, TaskAttempt
-
-if TYPE_CHECKING:
-    from simulator.systems.map_reduce.master import Master
-    from simulator.systems.map_reduce.worker import Worker
+from simulator.systems.map_reduce.worker_state import WorkerState
 
 MAX_PARTITIONS = 20_000
 """Jobs with up to this many partitions announce and fetch each one individually."""
@@ -57,13 +55,13 @@ class Batch:
     mb: float
 
 
-def batch_of(worker: Worker, first: int, until: int) -> Batch:
+def batch_of(worker: WorkerState, first: int, until: int) -> Batch:
     """A batch of the worker's current job, computed once for all reducers."""
     cluster = worker.cluster
     cache: dict[tuple[int, int, int], Batch] = cluster.ghost.setdefault("batches", {})
     key = worker.epoch, first, until
     if key not in cache:
-        master = cast("Master", cluster.nodes[worker.master])
+        master = cast("MasterState", cluster.nodes[worker.master])
         # A map task may have been re-executed.
         latest = {output.map: output for output in master.job.map_outputs[first:until]}
         outputs = tuple(latest.values())
@@ -74,7 +72,7 @@ def batch_of(worker: Worker, first: int, until: int) -> Batch:
     return cache[key]
 
 
-def on_map_outputs(worker: Worker, attempt: TaskAttempt, m: MapOutputs) -> None:
+def on_map_outputs(worker: WorkerState, attempt: TaskAttempt, m: MapOutputs) -> None:
     """Schedule the batched copy from all healthy workers, and fetch the rest individually."""
     if not shuffle.advance(attempt, m):
         return
@@ -88,7 +86,7 @@ def on_map_outputs(worker: Worker, attempt: TaskAttempt, m: MapOutputs) -> None:
     shuffle.fetch(worker, attempt)
 
 
-def _fetch_individually(worker: Worker, attempt: TaskAttempt, batch: Batch) -> dict[str, None]:
+def _fetch_individually(worker: WorkerState, attempt: TaskAttempt, batch: Batch) -> dict[str, None]:
     """Queue individual fetches from the workers affected by a fault, and return those workers."""
     cluster = worker.cluster
     impaired = {id: None for id in impaired_workers(cluster) if id in batch.workers}
@@ -100,7 +98,7 @@ def _fetch_individually(worker: Worker, attempt: TaskAttempt, batch: Batch) -> d
     return impaired
 
 
-def finish_batch(worker: Worker, attempt: TaskAttempt, first: int, until: int) -> None:
+def finish_batch(worker: WorkerState, attempt: TaskAttempt, first: int, until: int) -> None:
     """Store the batch, except the partitions on workers that have been affected by a fault since it started."""
     if attempt.phase != COPY:
         return
@@ -121,7 +119,7 @@ def finish_batch(worker: Worker, attempt: TaskAttempt, first: int, until: int) -
     shuffle.reduce_if_complete(worker, attempt)
 
 
-def is_reachable(worker: Worker, other: str) -> bool:
+def is_reachable(worker: WorkerState, other: str) -> bool:
     """Whether a request from `worker` to `other` and its response are certain to arrive."""
     node = worker.cluster.nodes[other]
     return node is worker or (is_responsive(node) and all(map(is_plain, round_trip(worker, other))))

@@ -21,7 +21,6 @@ from dataclasses import dataclass, field
 from functools import partial
 from heapq import nsmallest
 from math import inf
-from typing import TYPE_CHECKING
 
 from simulator.engine.cluster import Cluster
 from simulator.engine.tracing.display_log import Source, Value
@@ -31,9 +30,7 @@ from simulator.systems.map_reduce.messages import Fetch
 from simulator.systems.map_reduce.output import describe, short_key, short_value, weight
 from simulator.systems.map_reduce.plan import Partition, Plan, plan
 from simulator.systems.map_reduce.task_attempt import PartitionKey, TaskAttempt
-
-if TYPE_CHECKING:
-    from simulator.systems.map_reduce.worker import Worker
+from simulator.systems.map_reduce.worker_state import WorkerState
 
 MAX_SPLITS, MAX_REDUCERS = 128, 64
 """Larger jobs are not sampled: their tasks do not fit into the picture."""
@@ -90,7 +87,7 @@ def begin_job(cluster: Cluster[Config], job: int) -> None:
         _put(cluster, f"input/{split}", partial(_input_sample, plan(cluster), split))
 
 
-def record_map(worker: Worker, attempt: TaskAttempt) -> None:
+def record_map(worker: WorkerState, attempt: TaskAttempt) -> None:
     """Sample the output of a completed map attempt, or the record on which it crashed."""
     if not _is_sampled(worker) or attempt.mapped is None or attempt.crash == 0:
         return
@@ -102,7 +99,7 @@ def record_map(worker: Worker, attempt: TaskAttempt) -> None:
     _put(worker.cluster, f"map/{attempt.number}", partial(_map_sample, plan(worker.cluster), attempt.number, partitions))
 
 
-def record_transfer(worker: Worker, request: Fetch, from_ns: int, until_ns: int) -> None:
+def record_transfer(worker: WorkerState, request: Fetch, from_ns: int, until_ns: int) -> None:
     """Record that `worker` is sending the requested partitions, each with its most frequent key."""
     for split in request.maps if _is_sampled(worker) else ():
         stored = worker.stored_output(split)
@@ -112,13 +109,13 @@ def record_transfer(worker: Worker, request: Fetch, from_ns: int, until_ns: int)
             _put_until_fetched(worker, "fetch", request.attempt, split, partial(_transfer_sample, worker.options, transfer, partition))
 
 
-def record_fetch_failure(worker: Worker, attempt: TaskAttempt, splits: Iterable[int]) -> None:
+def record_fetch_failure(worker: WorkerState, attempt: TaskAttempt, splits: Iterable[int]) -> None:
     """Record that a reduce attempt has failed to fetch these partitions. The failure is shown until they arrive."""
     for split in splits if _is_sampled(worker) else ():
         _put_until_fetched(worker, "failure", attempt.id, split, {"source": attempt.shuffle.locations[split].worker})
 
 
-def record_fetched(worker: Worker, attempt: TaskAttempt) -> None:
+def record_fetched(worker: WorkerState, attempt: TaskAttempt) -> None:
     """Sample the input that a reduce attempt has fetched so far."""
     if not _is_sampled(worker):
         return
@@ -179,12 +176,12 @@ def _first_keys(job_plan: Plan, split: int) -> dict[str, int]:
     return {key: nth for nth, key in enumerate(dict.fromkeys(keys))}
 
 
-def _put_until_fetched(worker: Worker, kind: str, attempt: str, split: int, value: Source) -> None:
+def _put_until_fetched(worker: WorkerState, kind: str, attempt: str, split: int, value: Source) -> None:
     worker.cluster.ghost["shown_fetches"].setdefault(attempt, {})[split] = None
     _put(worker.cluster, f"{kind}/{attempt}/{split}", value)
 
 
-def _is_sampled(worker: Worker) -> bool:
+def _is_sampled(worker: WorkerState) -> bool:
     """Whether the worker's tasks belong to the job that the picture shows."""
     return worker.cluster.telling.display.wanted and worker.cluster.ghost.get("sampled_job") == worker.job
 

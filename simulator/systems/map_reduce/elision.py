@@ -10,46 +10,35 @@ This module replaces those messages, so it reads the state of both the master an
 from __future__ import annotations
 
 from itertools import repeat
-from typing import TYPE_CHECKING, NamedTuple, cast
+from typing import cast
 
+from simulator.engine.cluster import Cluster
 from simulator.engine.heartbeat_elision import is_punctual, is_responsive, put_in_flight
 from simulator.systems.map_reduce import heartbeats
-from simulator.systems.map_reduce.heartbeats import Periodic
-from simulator.systems.map_reduce.roles import list_masters, list_workers
-
-if TYPE_CHECKING:
-    from simulator.engine.cluster import Cluster
-    from simulator.systems.map_reduce.master import Master
-    from simulator.systems.map_reduce.state import Host
-    from simulator.systems.map_reduce.worker import Worker
+from simulator.systems.map_reduce.master_state import MasterState
+from simulator.systems.map_reduce.state import Host
+from simulator.systems.map_reduce.worker_state import Periodic, WorkerState
 
 
-class Suspension(NamedTuple):
-    """The messages that a suspended worker would send in every interval, starting at since_ns."""
-
-    since_ns: int
-    messages: list[Periodic]
-
-
-def may_suspend(worker: Worker, messages: list[Periodic]) -> bool:
+def may_suspend(worker: WorkerState, messages: list[Periodic]) -> bool:
     """Whether these messages, which are due now, and their repetitions can be skipped."""
     if worker.options.failures.heartbeats == "single" or not is_punctual(worker):
         return False
     return not heartbeats.since_due_ns(worker, worker.clock()) and all(map(_is_redundant, repeat(worker), messages))
 
 
-def _is_redundant(worker: Worker, item: Periodic) -> bool:
+def _is_redundant(worker: WorkerState, item: Periodic) -> bool:
     node = worker.cluster.nodes[item.dst]
     if not heartbeats.has_fixed_delay(worker, item.dst):
         return False
     if node.engine_state in ("down", "removed"):
         return True
-    return is_responsive(node) and node.role == "master" and not heartbeats.is_news(cast("Master", node), worker.id, item.message)
+    return is_responsive(node) and node.role == "master" and not heartbeats.is_news(cast("MasterState", node), worker.id, item.message)
 
 
-def last_heartbeat_ns(master: Master, host: Host) -> int:
+def last_heartbeat_ns(master: MasterState, host: Host) -> int:
     """The arrival time of the worker's last heartbeat, sent or skipped."""
-    worker = cast("Worker", master.cluster.nodes[host.id])
+    worker = cast("WorkerState", master.cluster.nodes[host.id])
     if worker.suspension is None:
         return host.heartbeat_ns
     now_ns, first_ns = master.cluster.now_ns, worker.suspension.since_ns + heartbeats.delay_ns(worker, master.id)
@@ -57,12 +46,12 @@ def last_heartbeat_ns(master: Master, host: Host) -> int:
     return arrived_ns if arrived_ns >= first_ns and arrived_ns > host.heartbeat_ns else host.heartbeat_ns
 
 
-def resume(worker: Worker) -> None:
+def resume(worker: WorkerState) -> None:
     """Resume the worker's periodic messages, as if they had never stopped."""
     suspension, cluster = worker.suspension, worker.cluster
     if suspension is None:
         return
-    for master in list_masters(cluster):
+    for master in cluster.of(MasterState):
         if master.active and master.engine_state == "up" and worker.id in master.job.hosts:
             host = master.job.hosts[worker.id]
             host.heartbeat_ns = last_heartbeat_ns(master, host)
@@ -77,14 +66,14 @@ def resume(worker: Worker) -> None:
     heartbeats.schedule(worker)
 
 
-def resume_host(master: Master, worker: str) -> None:
+def resume_host(master: MasterState, worker: str) -> None:
     """Resume a worker's heartbeats because the master's view of it is changing."""
-    resume(cast("Worker", master.cluster.nodes[worker]))
+    resume(cast("WorkerState", master.cluster.nodes[worker]))
 
 
 def resume_workers(cluster: Cluster) -> None:
     """Resume the heartbeats of every worker."""
-    for worker in list_workers(cluster):
+    for worker in cluster.of(WorkerState):
         resume(worker)
 
 
@@ -97,7 +86,7 @@ def resume_before_action(cluster: Cluster) -> None:
 
 def _check_disks(cluster: Cluster) -> None:
     """Make the workers whose disk speed an action has changed reschedule their work."""
-    for worker in list_workers(cluster):
+    for worker in cluster.of(WorkerState):
         if worker.disk.fsync_ns != worker.fsync_ns:
             worker.fsync_ns = worker.disk.fsync_ns
             if worker.engine_state in ("up", "paused"):

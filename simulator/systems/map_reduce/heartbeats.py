@@ -5,18 +5,14 @@ All of this is the same whether every message is sent or elision.py skips some.
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, NamedTuple
-
 from simulator.engine.chance import Stream
 from simulator.engine.clock import ns_from_s
+from simulator.engine.cluster import Cluster
 from simulator.engine.heartbeat_elision import is_plain, put_in_flight
+from simulator.systems.map_reduce.master_state import MasterState
 from simulator.systems.map_reduce.messages import GetMapOutputs, Heartbeat
 from simulator.systems.map_reduce.task_attempt import READ
-
-if TYPE_CHECKING:
-    from simulator.engine.cluster import Cluster
-    from simulator.systems.map_reduce.master import Master
-    from simulator.systems.map_reduce.worker import Worker
+from simulator.systems.map_reduce.worker_state import Periodic, WorkerState
 
 ROUNDING_NS = 4
 """A drifting clock can show slightly less than the time at which a timer was due."""
@@ -24,35 +20,28 @@ DELAYS_DRAWN = 64
 """The number of network delays sampled to estimate a high percentile."""
 
 
-class Periodic(NamedTuple):
-    """A message sent in every heartbeat interval: the heartbeat itself, or a request that has had no response."""
-
-    dst: str
-    message: tuple[object, ...]
-
-
-def period_ns(worker: Worker) -> int:
+def period_ns(worker: WorkerState) -> int:
     """The heartbeat interval minus 1 ns, so that a heartbeat arrives just before a timeout of whole intervals and never ties with it."""
     return ns_from_s(worker.options.failures.heartbeat_s) - 1
 
 
-def draw_phase_ns(worker: Worker) -> int:
+def draw_phase_ns(worker: WorkerState) -> int:
     """The offset of this worker's heartbeat within each interval, by its own clock."""
     return Stream(worker.cluster.seed, f"heartbeat/{worker.id}").below(worker.period_ns)
 
 
-def since_due_ns(worker: Worker, clock_ns: int) -> int:
+def since_due_ns(worker: WorkerState, clock_ns: int) -> int:
     """The time since the last heartbeat was due, at this reading of the worker's clock; 0 if one is due now."""
     return (clock_ns - worker.phase_ns) % worker.period_ns
 
 
-def schedule(worker: Worker) -> None:
+def schedule(worker: WorkerState) -> None:
     """Set the timer for the next heartbeat."""
     slack_ns = ROUNDING_NS if worker.drift_ppm else 0
     worker.set_timer("heartbeat", worker.period_ns - since_due_ns(worker, worker.clock() + slack_ns) + slack_ns)
 
 
-def periodic(worker: Worker) -> tuple[list[Periodic], bool]:
+def periodic(worker: WorkerState) -> tuple[list[Periodic], bool]:
     """The messages to send now, and whether they stay the same until the worker's state changes.
 
     A request to write, commit or rename is repeated only once it is an interval old.
@@ -72,12 +61,12 @@ def periodic(worker: Worker) -> tuple[list[Periodic], bool]:
     return messages, steady
 
 
-def has_fixed_delay(worker: Worker, dst: str) -> bool:
+def has_fixed_delay(worker: WorkerState, dst: str) -> bool:
     """Whether a message to `dst` leaves immediately and is affected only by the link's delay."""
     return not worker.held_ns and is_plain(worker.links.get(dst) or worker.cluster.link(worker, dst))
 
 
-def delay_ns(worker: Worker, dst: str) -> int:
+def delay_ns(worker: WorkerState, dst: str) -> int:
     """The delay of periodic messages on a plain link. It is drawn once from a separate stream, so other messages' delays do not shift."""
     try:
         known: int = worker.cluster.ghost["periodic_delays"][worker.id, dst]
@@ -88,7 +77,7 @@ def delay_ns(worker: Worker, dst: str) -> int:
     return known
 
 
-def send(worker: Worker, item: Periodic) -> None:
+def send(worker: WorkerState, item: Periodic) -> None:
     """Send a periodic message now."""
     if has_fixed_delay(worker, item.dst):
         put_in_flight(worker.cluster.link(worker, item.dst), item.message, worker.cluster.now_ns + delay_ns(worker, item.dst))
@@ -104,7 +93,7 @@ def round_trip_ns(cluster: Cluster) -> int:
     return int(cluster.ghost["round_trip_ns"])
 
 
-def is_news(master: Master, src: str, m: tuple[object, ...]) -> bool:
+def is_news(master: MasterState, src: str, m: tuple[object, ...]) -> bool:
     """Whether this periodic message would do more at the master than show that the worker is alive."""
     if isinstance(m, Heartbeat) and m.epoch > master.epoch:
         return True
@@ -115,7 +104,7 @@ def is_news(master: Master, src: str, m: tuple[object, ...]) -> bool:
     return not isinstance(m, GetMapOutputs) or master.job.pollers.get(m.attempt) != (src, m.first)
 
 
-def _differs(master: Master, src: str, m: Heartbeat) -> bool:
+def _differs(master: MasterState, src: str, m: Heartbeat) -> bool:
     """Whether the heartbeat differs from the master's view of the worker, or reports a hung attempt."""
     host = master.job.hosts.get(src)
     if host is None or host.lost or host.born_ns != m.born_ns or len(host.attempts) != len(m.running):

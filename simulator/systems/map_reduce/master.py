@@ -1,14 +1,12 @@
 """The master: assigns tasks and tracks their attempts, following rules.py."""
 
 from collections.abc import Iterable
-from typing import NamedTuple
 
-from simulator.engine.actor import Node
 from simulator.engine.clock import ns_from_s
 from simulator.engine.log import Log
 from simulator.engine.words import N_
 from simulator.systems.map_reduce import attempts, batched_shuffle, elision, heartbeats, rules
-from simulator.systems.map_reduce.config import Config
+from simulator.systems.map_reduce.master_state import TERMINAL, MasterState
 from simulator.systems.map_reduce.messages import (
     Alive,
     Commit,
@@ -30,53 +28,9 @@ from simulator.systems.map_reduce.messages import (
 from simulator.systems.map_reduce.plan import plan
 from simulator.systems.map_reduce.state import Attempt, Host, Job
 
-MAX_TRACED_TASKS = 2000
-"""The master traces the outcome of every attempt only for jobs with at most this many tasks."""
 
-
-TERMINAL = ("done", "failed")
-"""The terminal phases of a job."""
-
-
-UNTRACED = ("born_ns", "job")
-"""Untraced state: the master's start time, and the job that it runs or last ran."""
-
-
-class Ended(NamedTuple):
-    """A finished attempt. how: "done", "killed" (another attempt won), "failed" or "lost" (with its worker or a message)."""
-
-    attempt: str
-    worker: str
-    since_ns: int
-    until_ns: int
-    how: str
-
-
-class Master(Node[Config]):
-    """A master node.
-
-    phase: "", "map", "reduce", "done" or "failed". lost: workers whose heartbeats have timed out. ended: finished attempts.
-    epoch: the latest known epoch of the active master. active: whether this is the active master. number: the job number.
-    _tally: counters for the coverage checks.
-    """
-
-    role = "master"
-    durable = ("epoch", "number", "phase")
-    __slots__ = UNTRACED
-    born_ns: int
-    job: Job
-
-    def begin(self) -> None:
-        """Start as a standby."""
-        self.active = False
-        self.epoch = self.number = 0
-        self.phase = ""
-        self.maps, self.reduces = self.options.splits, self.options.reducers
-        self.maps_done, self.reduces_done, self.copies = 0, 0, 0
-        self.lost: tuple[str, ...] = ()
-        self.ended = Log() if self.options.splits + self.options.reducers <= MAX_TRACED_TASKS else None
-        self._tally: dict[str, int] = {}
-        self.born_ns = self.cluster.now_ns
+class Master(MasterState):
+    """A master node."""
 
     def on_restart(self) -> None:
         """Request to take over again if a job was in progress at the crash."""
@@ -88,7 +42,7 @@ class Master(Node[Config]):
     def on_submit(self, m: Submit, src: str) -> None:
         """Report the status of a known job, or request to run a new one."""
         if m.job == self.number and (self.active or self.phase in TERMINAL):
-            self.send(src, self._status())
+            self.send(src, self.job_status())
             return
         if m.job > self.number or (m.job == self.number and ("succession", None) not in self.timers):
             self._request_takeover(m.job)
@@ -110,7 +64,7 @@ class Master(Node[Config]):
         self._step_down(m.epoch)
         self._set_epoch(m.epoch, m.job)
         if m.outcome:
-            self.finish_job(m.outcome)
+            attempts.finish_job(self, m.outcome)
         elif m.ok:
             self._begin(m.outputs, m.parts)
         else:
@@ -142,21 +96,12 @@ class Master(Node[Config]):
             job.finish(job.reduces[part], now, 0)
         self.broadcast(Hello(self.epoch, self.number), [id for id in job.hosts if self.cluster.nodes[id].engine_state != "removed"])
         self._watch()
-        self._announce()
+        self.announce()
         attempts.update_progress(self)
-
-    def _announce(self) -> None:
-        """Send a heartbeat with the job status to clients and other masters."""
-        self.broadcast(self._status(), [*self.roster["client"], *(id for id in self.roster["master"] if id != self.id)])
-        self.set_timer("alive", ns_from_s(self.options.failures.lost_master_s) // 4)
-
-    def _status(self) -> Alive:
-        """The job status as a message."""
-        return Alive(self.epoch, self.number, self.phase if self.phase in TERMINAL else "running")
 
     def on_alive_timeout(self) -> None:
         """Send the next master heartbeat."""
-        self._announce()
+        self.announce()
 
     def on_alive(self, m: Alive, src: str) -> None:
         """Follow the active master's heartbeat."""
@@ -183,16 +128,6 @@ class Master(Node[Config]):
         """Request to take over, because the active master's heartbeat has timed out."""
         self.note(N_("times out waiting for the active master"))
         self._request_takeover(self.number)
-
-    def finish_job(self, outcome: str) -> None:
-        """End the job and kill its running attempts."""
-        for running in self.job.running.values() if self.active else ():
-            for attempt in list(running.values()):
-                attempts.end(self, attempt, "killed")
-        self.phase = outcome
-        self.cancel_timer("watch")
-        self.persist()
-        self._announce()
 
     # Workers
 
@@ -255,17 +190,6 @@ class Master(Node[Config]):
         if self.active:
             self.send(src, Kill(id))
         return None
-
-    def record_end(self, attempt: Attempt, how: str) -> None:
-        """Append an attempt's outcome to `ended`."""
-        if self.ended is not None:
-            self.ended = self.ended.plus([Ended(attempt.id, attempt.host.id, attempt.since_ns, self.cluster.now_ns, how)])
-
-    def count(self, name: str, more: int = 1) -> None:
-        """Increment a counter for the metrics."""
-        self._tally = {**self._tally, name: self._tally.get(name, 0) + more}
-        totals = self.cluster.ghost.setdefault("tally", {})  # summed over all masters; survives crashes
-        totals[name] = totals.get(name, 0) + more
 
     def on_assign_timeout(self) -> None:
         """Assign tasks to workers with free slots."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from simulator.engine.clock import S
 from simulator.engine.measure import Measure
@@ -14,14 +14,12 @@ from simulator.parts.sums import plain_sum
 from simulator.systems.map_reduce.client import Client
 from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.file_system import FileSystem
+from simulator.systems.map_reduce.master_state import MasterState
 from simulator.systems.map_reduce.output import MAX_RECORDS, describe
 from simulator.systems.map_reduce.plan import MapResult, plan
-from simulator.systems.map_reduce.roles import list_masters, list_workers
 from simulator.systems.map_reduce.state import MAP, REDUCE, Job
 from simulator.systems.map_reduce.task_attempt import TaskAttempt
-
-if TYPE_CHECKING:
-    from simulator.systems.map_reduce.worker import Worker
+from simulator.systems.map_reduce.worker_state import WorkerState
 
 ALIVE = ("up", "paused")
 Row = tuple[str, str, object, str]
@@ -36,14 +34,14 @@ class CompletedMap(NamedTuple):
     skipped: int
 
 
-def record_map(worker: Worker, split: int, mapped: MapResult, skipped: int) -> None:
+def record_map(worker: WorkerState, split: int, mapped: MapResult, skipped: int) -> None:
     """Record a completed map task. Each split counts once, however often it runs and whatever happens to its output."""
     completed: dict[int, CompletedMap] = worker.cluster.ghost.setdefault("map_results", {})
     if split not in completed or completed[split].job <= worker.job:
         completed[split] = CompletedMap(worker.job, mapped, skipped)
 
 
-def record_map_start(worker: Worker, split: int) -> None:
+def record_map_start(worker: WorkerState, split: int) -> None:
     """Record the start of a map attempt on a worker. The master's count would include assignments to dead workers."""
     ghost = worker.cluster.ghost
     starts: Counter[str] = ghost.get("map_starts") or ghost.setdefault("map_starts", Counter())
@@ -54,7 +52,7 @@ def record_map_start(worker: Worker, split: int) -> None:
 
 def latest_job(world: World[Config]) -> Job | None:
     """The job as the latest active master knows it, or knew it before crashing; None before the first job."""
-    jobs: list[Job] = [master.job for master in list_masters(world) if hasattr(master, "job")]
+    jobs: list[Job] = [master.job for master in world.of(MasterState) if hasattr(master, "job")]
     return max(jobs, key=lambda job: job.epoch, default=None)
 
 
@@ -71,7 +69,7 @@ def counter(world: World[Config], name: str) -> int:
 
 def running(world: World[Config]) -> int:
     """The number of attempts on live workers, whether or not a master knows of them."""
-    return sum(len(worker.attempts) for worker in list_workers(world) if worker.engine_state in ALIVE)
+    return sum(len(worker.attempts) for worker in world.of(WorkerState) if worker.engine_state in ALIVE)
 
 
 def duplicated(world: World[Config]) -> int:
@@ -79,23 +77,23 @@ def duplicated(world: World[Config]) -> int:
     return sum(len(_alive(started)) > 1 for started in world.ghost.get("overlapping", {}).values())
 
 
-def record_attempt(worker: Worker, attempt: TaskAttempt) -> None:
+def record_attempt(worker: WorkerState, attempt: TaskAttempt) -> None:
     """Record the start of an attempt. Tasks whose attempts have overlapped are indexed, so `duplicated` need not visit every worker."""
     ghost, task = worker.cluster.ghost, (attempt.kind, attempt.number)
-    by_task: dict[tuple[str, int], list[tuple[Worker, TaskAttempt]]] = ghost.setdefault("started", {})
+    by_task: dict[tuple[str, int], list[tuple[WorkerState, TaskAttempt]]] = ghost.setdefault("started", {})
     by_task[task] = started = [*_alive(by_task[task]), (worker, attempt)] if task in by_task else [(worker, attempt)]
     if len(started) > 1:
         ghost.setdefault("overlapping", {})[task] = started
 
 
-def _alive(started: list[tuple[Worker, TaskAttempt]]) -> list[tuple[Worker, TaskAttempt]]:
+def _alive(started: list[tuple[WorkerState, TaskAttempt]]) -> list[tuple[WorkerState, TaskAttempt]]:
     return [(worker, attempt) for worker, attempt in started if worker.engine_state in ALIVE and worker.attempts.get(attempt.id) is attempt]
 
 
 def outcomes(world: World[Config]) -> list[Row]:
     """The attempts that masters have started, by outcome. Failed attempts have a separate metric."""
     outstanding, orphaned = 0, 0
-    for master in list_masters(world):
+    for master in world.of(MasterState):
         count = sum(map(len, master.job.running.values())) if hasattr(master, "job") else 0
         if master.active and master.engine_state in ALIVE:
             outstanding += count

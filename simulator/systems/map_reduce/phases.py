@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
-from simulator.systems.map_reduce.task_attempt import MAPPING, REDUCING, TaskAttempt
-
-if TYPE_CHECKING:
-    from simulator.systems.map_reduce.worker import Worker
+from simulator.systems.map_reduce import elision
+from simulator.systems.map_reduce.task_attempt import MAPPING, REDUCING, PendingRequest, Request, TaskAttempt
+from simulator.systems.map_reduce.worker_state import WorkerState
 
 FAILURE_POINT = 0.1
 """On a worker where all tasks fail, an attempt fails after this fraction of its duration."""
 
 
-def start(worker: Worker, attempt: TaskAttempt, phase: str, disk_mb: float, wire_ns: int, work_ns: float) -> None:
+def start(worker: WorkerState, attempt: TaskAttempt, phase: str, disk_mb: float, wire_ns: int, work_ns: float) -> None:
     """Start the next phase of an attempt, and set a timer for its end."""
     now = worker.cluster.now_ns
     attempt.phase = phase
@@ -27,16 +24,16 @@ def start(worker: Worker, attempt: TaskAttempt, phase: str, disk_mb: float, wire
         hang(worker, attempt)
 
 
-def _cost_ns(worker: Worker, attempt: TaskAttempt) -> int:
+def _cost_ns(worker: WorkerState, attempt: TaskAttempt) -> int:
     return round(attempt.disk_mb * worker.mb_ns() + attempt.wire_ns + attempt.work_ns * worker.pace)
 
 
-def _arm(worker: Worker, attempt: TaskAttempt) -> None:
+def _arm(worker: WorkerState, attempt: TaskAttempt) -> None:
     worker.set_timer("mapped" if attempt.is_map else "reduced", attempt.until_ns - worker.cluster.now_ns, attempt.id)
-    worker.update_view(attempt)
+    update_view(worker, attempt)
 
 
-def reschedule(worker: Worker, attempt: TaskAttempt) -> None:
+def reschedule(worker: WorkerState, attempt: TaskAttempt) -> None:
     """Reschedule the remainder of the phase after a change in the worker's speed."""
     now, cost_ns = worker.cluster.now_ns, _cost_ns(worker, attempt)
     if attempt.phase in (MAPPING, REDUCING) and cost_ns != attempt.cost_ns and attempt.until_ns > now:
@@ -46,8 +43,24 @@ def reschedule(worker: Worker, attempt: TaskAttempt) -> None:
         _arm(worker, attempt)
 
 
-def hang(worker: Worker, attempt: TaskAttempt) -> None:
+def hang(worker: WorkerState, attempt: TaskAttempt) -> None:
     """Stop the attempt's progress without ending it."""
     worker.cancel_timer("mapped" if attempt.is_map else "reduced", attempt.id)
     attempt.stuck_ns, attempt.until_ns = worker.cluster.now_ns, 0
-    worker.update_view(attempt)
+    update_view(worker, attempt)
+
+
+def send_request(worker: WorkerState, attempt: TaskAttempt, dst: str, m: Request) -> None:
+    """Send a request, and keep it for retries until the response arrives."""
+    elision.resume(worker)
+    attempt.request = tuple.__new__(PendingRequest, (dst, m, worker.cluster.now_ns))
+    worker.send(dst, m)
+
+
+def update_view(worker: WorkerState, attempt: TaskAttempt) -> None:
+    """Update the attempt in `running`. A new expected end goes into the next progress report."""
+    elision.resume(worker)
+    worker.running = {**worker.running, attempt.id: attempt.view()}
+    if attempt.expected_end_ns() != attempt.reported_ns and ("report", attempt.id) not in worker.timers:
+        every_ns = worker.options.report_ns
+        worker.set_timer("report", every_ns and every_ns - (worker.cluster.now_ns - attempt.since_ns) % every_ns, attempt.id)

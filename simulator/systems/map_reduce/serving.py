@@ -5,32 +5,14 @@ A transfer takes its disk time plus its network time, and is rescheduled if the 
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-from typing import TYPE_CHECKING
-
 from simulator.engine.clock import ns_from_s
 from simulator.systems.map_reduce import data_flow
 from simulator.systems.map_reduce.messages import Fetch, Pieces, PiecesComing, SplitComes
 from simulator.systems.map_reduce.shuffle import partition_mb
-
-if TYPE_CHECKING:
-    from simulator.systems.map_reduce.worker import Worker
-
-TransferKey = tuple[str, str | Fetch]
-"""(attempt, worker) for a split, and (worker, request) for partitions."""
+from simulator.systems.map_reduce.worker_state import Transfer, TransferKey, WorkerState
 
 
-@dataclass(slots=True)
-class Transfer:
-    """An outgoing transfer that ends at until_ns. cost_ns: its total duration at the speed last planned for."""
-
-    mb: float
-    wire_ns: int
-    until_ns: int
-    cost_ns: int
-
-
-def begin(worker: Worker, name: str, about: TransferKey, other: str, mb: float) -> None:
+def begin(worker: WorkerState, name: str, about: TransferKey, other: str, mb: float) -> None:
     """Start a transfer to `other`; the timer `name` fires with `about` when it ends. A repeated request does not restart it."""
     transfer = worker.transfers.get((name, about))
     if transfer is None:
@@ -41,7 +23,7 @@ def begin(worker: Worker, name: str, about: TransferKey, other: str, mb: float) 
     _announce(worker, about, transfer)
 
 
-def _announce(worker: Worker, about: TransferKey, transfer: Transfer) -> None:
+def _announce(worker: WorkerState, about: TransferKey, transfer: Transfer) -> None:
     """Announce when the transfer will end: always for a split, and for partitions if the reducer might otherwise time out."""
     if isinstance(about[1], str):
         worker.send(about[1], SplitComes(about[0], transfer.until_ns))
@@ -51,7 +33,7 @@ def _announce(worker: Worker, about: TransferKey, transfer: Transfer) -> None:
         worker.send(about[0], PiecesComing(about[1].attempt, transfer.until_ns))
 
 
-def reschedule(worker: Worker) -> None:
+def reschedule(worker: WorkerState) -> None:
     """Reschedule the remainder of each transfer after a change in disk speed."""
     now = worker.cluster.now_ns
     for (name, about), transfer in worker.transfers.items():
@@ -64,7 +46,7 @@ def reschedule(worker: Worker) -> None:
         _announce(worker, about, transfer)
 
 
-def fetch_response(worker: Worker, m: Fetch) -> Pieces:
+def fetch_response(worker: WorkerState, m: Fetch) -> Pieces:
     """The response to a fetch: the requested partitions that this worker stores, and the map tasks whose output is missing."""
     found, missing, mb = [], [], 0.0
     for number in m.maps:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from simulator.engine.clock import S, ns_from_s
 from simulator.engine.words import N_
 from simulator.engine.world import World
@@ -12,9 +10,7 @@ from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.messages import Copied, Fetch, FetchFailed, GetMapOutputs, MapOutput, MapOutputs, Pieces, PiecesComing
 from simulator.systems.map_reduce.plan import plan
 from simulator.systems.map_reduce.task_attempt import COPY, REDUCING, PendingFetch, StoredOutput, TaskAttempt
-
-if TYPE_CHECKING:
-    from simulator.systems.map_reduce.worker import Worker
+from simulator.systems.map_reduce.worker_state import WorkerState
 
 PENALTY_NS = 10 * S
 """The delay before retrying a worker that lacked the requested output (Hadoop, ShuffleSchedulerImpl: initially 10 s)."""
@@ -25,9 +21,9 @@ def has_fetched(attempt: TaskAttempt, number: int) -> bool:
     return bool(attempt.shuffle.fetched >> number & 1)
 
 
-def poll_map_outputs(worker: Worker, attempt: TaskAttempt) -> None:
+def poll_map_outputs(worker: WorkerState, attempt: TaskAttempt) -> None:
     """Poll the master for newly completed map tasks."""
-    worker.send_request(attempt, worker.master, GetMapOutputs(attempt.id, attempt.shuffle.seen))
+    phases.send_request(worker, attempt, worker.master, GetMapOutputs(attempt.id, attempt.shuffle.seen))
 
 
 def advance(attempt: TaskAttempt, m: MapOutputs) -> bool:
@@ -38,7 +34,7 @@ def advance(attempt: TaskAttempt, m: MapOutputs) -> bool:
     return True
 
 
-def on_map_outputs(worker: Worker, attempt: TaskAttempt, m: MapOutputs) -> None:
+def on_map_outputs(worker: WorkerState, attempt: TaskAttempt, m: MapOutputs) -> None:
     """Start fetching newly completed map outputs, and poll again."""
     if not advance(attempt, m):
         return
@@ -48,7 +44,7 @@ def on_map_outputs(worker: Worker, attempt: TaskAttempt, m: MapOutputs) -> None:
     fetch(worker, attempt)
 
 
-def queue_fetch(worker: Worker, attempt: TaskAttempt, output: MapOutput) -> None:
+def queue_fetch(worker: WorkerState, attempt: TaskAttempt, output: MapOutput) -> None:
     """Queue a map output for fetching. A re-executed map task is fetched once, from its latest location."""
     shuffle, number = attempt.shuffle, output.map
     if has_fetched(attempt, number) and not worker.lacks("takes_both_attempts"):
@@ -66,7 +62,7 @@ def queue_fetch(worker: Worker, attempt: TaskAttempt, output: MapOutput) -> None
     shuffle.queued.setdefault(output.worker, {})[number] = None
 
 
-def fetch(worker: Worker, attempt: TaskAttempt) -> None:
+def fetch(worker: WorkerState, attempt: TaskAttempt) -> None:
     """Start fetches, up to the limit of parallel copies."""
     shuffle = attempt.shuffle
     for source in list(shuffle.queued):
@@ -80,26 +76,26 @@ def fetch(worker: Worker, attempt: TaskAttempt) -> None:
             worker.send(source, tuple.__new__(Fetch, (attempt.id, attempt.number, maps)))
 
 
-def await_fetch(worker: Worker, attempt: TaskAttempt, source: str, fetching: PendingFetch) -> None:
+def await_fetch(worker: WorkerState, attempt: TaskAttempt, source: str, fetching: PendingFetch) -> None:
     """Record a pending fetch and arm its timeout."""
     attempt.shuffle.fetching[source] = fetching
     worker.check_at(deadline_ns(worker, fetching))
 
 
-def deadline_ns(worker: Worker, fetching: PendingFetch) -> int:
+def deadline_ns(worker: WorkerState, fetching: PendingFetch) -> int:
     """The time at which the fetch is retried."""
     answer_ns = ns_from_s(worker.options.failures.answer_s)
     return fetching.at_ns + (min(PENALTY_NS, answer_ns) if fetching.failed else answer_ns)
 
 
-def on_transfer_started(worker: Worker, attempt: TaskAttempt, m: PiecesComing, src: str) -> None:
+def on_transfer_started(worker: WorkerState, attempt: TaskAttempt, m: PiecesComing, src: str) -> None:
     """Data is flowing: restart the timeout from the expected end of the transfer."""
     pending = attempt.shuffle.fetching.get(src)
     if pending is not None and not pending.failed:
         await_fetch(worker, attempt, src, pending._replace(at_ns=m.until_ns))
 
 
-def on_partitions(worker: Worker, attempt: TaskAttempt, m: Pieces, src: str) -> None:
+def on_partitions(worker: WorkerState, attempt: TaskAttempt, m: Pieces, src: str) -> None:
     """Store the fetched partitions and report missing ones."""
     shuffle = attempt.shuffle
     if attempt.phase != COPY:
@@ -127,14 +123,14 @@ def mark_fetched(attempt: TaskAttempt, mask: int) -> None:
     attempt.shuffle.fetched |= mask
 
 
-def count_shuffled(worker: Worker, attempt: TaskAttempt, mb: float) -> None:
+def count_shuffled(worker: WorkerState, attempt: TaskAttempt, mb: float) -> None:
     """Add to the amount of data shuffled."""
     attempt.shuffle.mb += mb
     worker.copied_mb = round(worker.copied_mb + mb, 3)
     worker.cluster.ghost["copied_mb"] = worker.cluster.ghost.get("copied_mb", 0.0) + mb
 
 
-def report_failures(worker: Worker, attempt: TaskAttempt, maps: tuple[int, ...]) -> None:
+def report_failures(worker: WorkerState, attempt: TaskAttempt, maps: tuple[int, ...]) -> None:
     """Report fetch failures to the master, which applies rule 6."""
     data_flow.record_fetch_failure(worker, attempt, maps)
     worker.note(
@@ -143,7 +139,7 @@ def report_failures(worker: Worker, attempt: TaskAttempt, maps: tuple[int, ...])
     worker.send(worker.master, FetchFailed(attempt.id, tuple(attempt.shuffle.locations[number].attempt for number in maps)))
 
 
-def check_timeouts(worker: Worker, attempt: TaskAttempt) -> None:
+def check_timeouts(worker: WorkerState, attempt: TaskAttempt) -> None:
     """Report and retry fetches that have timed out."""
     now, shuffle = worker.cluster.now_ns, attempt.shuffle
     for source, pending in list(shuffle.fetching.items()):
@@ -156,10 +152,10 @@ def check_timeouts(worker: Worker, attempt: TaskAttempt) -> None:
         worker.send(source, Fetch(attempt.id, attempt.number, pending.maps))
 
 
-def reduce_if_complete(worker: Worker, attempt: TaskAttempt) -> None:
+def reduce_if_complete(worker: WorkerState, attempt: TaskAttempt) -> None:
     """Rule 3: once the partitions of all map tasks have been fetched, merge them and reduce."""
     shuffle, config = attempt.shuffle, worker.options
-    worker.update_view(attempt)
+    phases.update_view(worker, attempt)
     data_flow.record_fetched(worker, attempt)
     if shuffle.count < config.splits or attempt.phase != COPY:
         return

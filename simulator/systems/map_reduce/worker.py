@@ -2,17 +2,12 @@
 
 from math import ceil
 
-from simulator.engine.actor import Node
-from simulator.engine.clock import S
-from simulator.engine.world import node_as
 from simulator.parts.records import without
 from simulator.systems.map_reduce import batched_shuffle, data_flow, elision, heartbeats, measures, phases, reading, serving, shuffle
-from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.file_system import attempt_number
 from simulator.systems.map_reduce.messages import (
     Commit,
     Fetch,
-    Heartbeat,
     Hello,
     Kill,
     MapDone,
@@ -42,57 +37,20 @@ from simulator.systems.map_reduce.task_attempt import (
     READ,
     REDUCING,
     WRITE,
-    PartitionKey,
-    PendingRequest,
-    Request,
-    Running,
     StoredOutput,
     TaskAttempt,
 )
-
-UNTRACED = ("attempts", "born_ns", "check_ns", "fsync_ns", "number", "pace", "period_ns", "phase_ns", "suspension", "transfers")
-"""Working state, held in slots and not traced."""
+from simulator.systems.map_reduce.worker_state import Suspension, WorkerState
 
 
-class Worker(Node[Config]):
-    """A worker node.
-
-    running: attempt ID -> progress. outputs: the map tasks whose output it stores; `_held` has the data, on disk.
-    slowness: its slowdown factor; `pace` preserves it across crashes. ailment: "fail" or "hang" for all its tasks, or "".
-    copied_mb: the data that its reducers have fetched. check_ns: when the timer "check" is due.
-    transfers: see serving.py. suspension: see elision.py. phase_ns: see heartbeats.py.
-    """
-
-    role = "worker"
-    durable = ("_held",)
-    __slots__ = UNTRACED
-    born_ns: int
-    check_ns: int
-    attempts: dict[str, TaskAttempt]
-    fsync_ns: int
-    number: int
-    pace: float
-    phase_ns: int
-    suspension: elision.Suspension | None
-    transfers: dict[tuple[str, serving.TransferKey], serving.Transfer]
+class Worker(WorkerState):
+    """A worker node."""
 
     def begin(self) -> None:
-        """Initialise the fields. Stored map output is recovered in `on_start`."""
-        if not hasattr(self, "pace"):
-            self.number = int(self.id.rpartition("-")[2])
-            self.pace = self.options.slowness if self.number < self.options.slow_workers else 1.0
-        self.rack, self.slowness = self.number % self.options.racks, self.pace
-        self.epoch, self.job, self.master = 0, 0, ""
-        self.running: dict[str, Running] = {}
-        self.outputs: tuple[int, ...] = ()
-        self.ailment, self.copied_mb = "", 0.0
-        self._held: dict[int, StoredOutput] = {}
-        self._committed: tuple[str, ...] = ()
-        self._merged: tuple[str, tuple[PartitionKey, ...]] | None = None
-        self.attempts, self.transfers = {}, {}
-        self.suspension, self.born_ns, self.fsync_ns = None, self.cluster.now_ns, self.disk.fsync_ns
-        self.period_ns: int = heartbeats.period_ns(self)
-        self.phase_ns, self.check_ns = heartbeats.draw_phase_ns(self), 0
+        """Also choose when heartbeats are due."""
+        super().begin()
+        self.period_ns = heartbeats.period_ns(self)
+        self.phase_ns = heartbeats.draw_phase_ns(self)
 
     def on_start(self) -> None:
         """A worker that restarts or joins registers immediately; the initial workers wait for a master."""
@@ -117,17 +75,11 @@ class Worker(Node[Config]):
         self.epoch, self.job, self.master = m.epoch, m.job, src
         self.broadcast(self.heartbeat(), self.roster["master"])
 
-    def heartbeat(self) -> Heartbeat:
-        """A heartbeat that lists the running and completed attempts."""
-        running = tuple([attempt.progress() for attempt in self.attempts.values()]) if self.attempts else ()
-        outputs = tuple([held.output for held in self._held.values()]) if self._held else ()
-        return tuple.__new__(Heartbeat, (self.epoch, self.born_ns, running, outputs, self._committed))
-
     def on_heartbeat_timeout(self) -> None:
         """Send a heartbeat and repeat pending requests, or suspend them if they carry no news."""
         messages, steady = heartbeats.periodic(self)
         if steady and elision.may_suspend(self, messages):
-            self.suspension = elision.Suspension(self.cluster.now_ns, messages)
+            self.suspension = Suspension(self.cluster.now_ns, messages)
             return
         for item in messages:
             heartbeats.send(self, item)
@@ -138,12 +90,6 @@ class Worker(Node[Config]):
         elision.resume(self)
         self.attempts[id].reported_ns = self.attempts[id].expected_end_ns()
         self.send(self.master, self.heartbeat())
-
-    def send_request(self, attempt: TaskAttempt, dst: str, m: Request) -> None:
-        """Send a request, and keep it for retries until the response arrives."""
-        elision.resume(self)
-        attempt.request = tuple.__new__(PendingRequest, (dst, m, self.cluster.now_ns))
-        self.send(dst, m)
 
     def on_kill(self, m: Kill, src: str) -> None:
         """Stop the attempt and discard its output."""
@@ -159,14 +105,6 @@ class Worker(Node[Config]):
             self.cancel_timer(name, attempt.id)
         self.running = without(self.running, attempt.id)
 
-    def update_view(self, attempt: TaskAttempt) -> None:
-        """Update the attempt in `running`. A new expected end goes into the next progress report."""
-        elision.resume(self)
-        self.running = {**self.running, attempt.id: attempt.view()}
-        if attempt.expected_end_ns() != attempt.reported_ns and ("report", attempt.id) not in self.timers:
-            every_ns = self.options.report_ns
-            self.set_timer("report", every_ns and every_ns - (self.cluster.now_ns - attempt.since_ns) % every_ns, attempt.id)
-
     def _store_outputs(self, held: dict[int, StoredOutput]) -> None:
         if len(held) != len(self._held):
             elision.resume(self)
@@ -174,12 +112,6 @@ class Worker(Node[Config]):
             self.persist("_held")
 
     # Timing
-
-    def check_at(self, due_ns: int) -> None:
-        """Check for timeouts at this time, unless an earlier check is scheduled."""
-        if ("check", None) not in self.timers or due_ns < self.check_ns:
-            self.check_ns = due_ns
-            self.set_timer("check", max(0, due_ns - self.cluster.now_ns))
 
     def on_check_timeout(self) -> None:
         """Retry overdue transfers, and reschedule work if the disk's speed has changed."""
@@ -190,23 +122,6 @@ class Worker(Node[Config]):
             elif attempt.phase == READ:
                 reading.check_timeouts(self, attempt)
         serving.reschedule(self)
-
-    def peer(self, id: str) -> "Worker":
-        """Another worker, for its rack and for batched transfers."""
-        return node_as(self.cluster, Worker, id)
-
-    def mb_ns(self) -> float:
-        """The disk time per MB. A slow disk adds its fsync latency."""
-        return S / self.options.disk_mb_s + self.disk.fsync_ns
-
-    def wire_ns(self, mb: float, other: str) -> int:
-        """The network time to transfer `mb` to or from another worker."""
-        if other == self.id:
-            return 0
-        mb_s = self.options.network_mb_s
-        if self.options.rack_mb_s < mb_s and self.peer(other).rack != self.rack:
-            mb_s = self.options.rack_mb_s
-        return round(mb / mb_s * S)
 
     def do_pace(self, factor: float) -> None:
         """Action: set the slowdown factor."""
@@ -256,7 +171,7 @@ class Worker(Node[Config]):
         if attempt is not None and attempt.phase == READ and attempt.request is not None and attempt.request.dst == src:
             attempt.until_ns = m.until_ns
             reading.check_timeouts(self, attempt)
-            self.update_view(attempt)
+            phases.update_view(self, attempt)
 
     def on_split_data(self, m: SplitData, src: str) -> None:
         """Start mapping the split that has arrived."""
@@ -311,7 +226,7 @@ class Worker(Node[Config]):
         )
         measures.record_attempt(self, attempt)
         shuffle.poll_map_outputs(self, attempt)
-        self.update_view(attempt)
+        phases.update_view(self, attempt)
 
     def on_map_outputs(self, m: MapOutputs, src: str) -> None:
         """Handle the master's list of completed map tasks."""
@@ -330,10 +245,6 @@ class Worker(Node[Config]):
         """Finish sending partitions."""
         self.transfers.pop(("sent", about), None)
         self.send(about[0], serving.fetch_response(self, about[1]))
-
-    def stored_output(self, number: int) -> StoredOutput | None:
-        """A map task's output, if this worker stores it."""
-        return self._held.get(number)
 
     def on_pieces(self, m: Pieces, src: str) -> None:
         """Receive fetched partitions."""
@@ -363,22 +274,22 @@ class Worker(Node[Config]):
 
     def _write(self, attempt: TaskAttempt) -> None:
         attempt.phase, attempt.from_ns, attempt.until_ns = WRITE, self.cluster.now_ns, 0
-        self.send_request(attempt, self.roster["file_system"][0], WriteOutput(attempt.id, attempt.number, attempt.pairs))
-        self.update_view(attempt)
+        phases.send_request(self, attempt, self.roster["file_system"][0], WriteOutput(attempt.id, attempt.number, attempt.pairs))
+        phases.update_view(self, attempt)
 
     def on_written(self, m: Written, src: str) -> None:
         """Request permission to commit."""
         attempt = self.attempts.get(m.attempt)
         if attempt is not None and attempt.phase == WRITE:
             attempt.phase = COMMIT
-            self.send_request(attempt, self.master, MayICommit(attempt.id))
-            self.update_view(attempt)
+            phases.send_request(self, attempt, self.master, MayICommit(attempt.id))
+            phases.update_view(self, attempt)
 
     def on_commit(self, m: Commit, src: str) -> None:
         """Commit by renaming the temporary file."""
         attempt = self.attempts.get(m.attempt)
         if attempt is not None and attempt.phase == COMMIT:
-            self.send_request(attempt, self.roster["file_system"][0], Rename(attempt.id, attempt.number))
+            phases.send_request(self, attempt, self.roster["file_system"][0], Rename(attempt.id, attempt.number))
 
     def on_renamed(self, m: Renamed, src: str) -> None:
         """Report completion, or write the file again if it was missing."""

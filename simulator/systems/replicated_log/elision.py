@@ -10,7 +10,7 @@ assumed to have a typical delay.
 These modules stand in for messages, so they access both nodes of an exchange.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from simulator.engine.actor import Node
 from simulator.engine.agenda import BIRTH
@@ -18,11 +18,6 @@ from simulator.engine.clock import ns_from_ms
 from simulator.engine.heartbeat_elision import is_reliable, put_in_flight, round_trip
 from simulator.parts.options import ConstantDelay, Delay, ExponentialDelay, UniformDelay
 from simulator.systems.replicated_log.config import Config
-
-if TYPE_CHECKING:
-    from simulator.systems.replicated_log.broker.state import BrokerState
-    from simulator.systems.replicated_log.clients.metadata_cache import Client
-    from simulator.systems.replicated_log.controller.state import ControllerState
 
 BACK_OFF_NS = 1_000_000_000
 """Kafka's replica.fetch.backoff.ms: the time from a fetch's maximum wait to its retry."""
@@ -37,6 +32,17 @@ class Delays(NamedTuple):
     fetch_ns: int
     records_ns: int
     round_trip_ns: int
+
+
+class ElidingNode(Node[Config]):
+    """A node whose exchanges can be suspended. delays: the assumed delays of its elided messages."""
+
+    __slots__ = ()
+    delays: Delays | None
+
+    def resume_exchanges(self) -> None:
+        """Resume this node's suspended exchanges, because an action is about to be applied."""
+        raise NotImplementedError
 
 
 def delays(options: Config) -> Delays | None:
@@ -71,7 +77,7 @@ def is_reachable(node: Node, peer: str) -> bool:
     return is_reliable(out) and is_reliable(back)
 
 
-def can_suspend(node: "BrokerState | Client | ControllerState", peer: str) -> bool:
+def can_suspend(node: ElidingNode, peer: str) -> bool:
     """Whether a request from `node` and its response arrive exactly once and on time, so that they need no timeout."""
     cluster = node.cluster
     other = cluster.nodes[peer]

@@ -2,18 +2,20 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, TypeVar, cast
+from typing import Protocol, TypeVar, cast
 
 from simulator.engine.actor import Node
-from simulator.systems.replicated_log.elision import BACK_OFF_NS, can_suspend
+from simulator.systems.replicated_log.elision import BACK_OFF_NS, ElidingNode, can_suspend
 from simulator.systems.replicated_log.messages import Fetch, FetchPosition, FetchResponse
 
-if TYPE_CHECKING:
-    from simulator.systems.replicated_log.broker.node import Broker
-    from simulator.systems.replicated_log.broker.state import BrokerState
-    from simulator.systems.replicated_log.groups.consumer.state import ConsumerState
+Reader = TypeVar("Reader", bound=ElidingNode)
 
-Reader = TypeVar("Reader", bound="BrokerState | ConsumerState")
+
+class FetchLeader(Protocol):
+    """The broker at which a fetch is parked."""
+
+    def resume_fetch(self, reader: str) -> None:
+        """Resume this reader's suspended fetch."""
 
 
 @dataclass(slots=True)
@@ -87,7 +89,7 @@ def cancel_timeout(node: Node, fetcher: Fetcher) -> None:
 def resume(node: Node, fetcher: Fetcher) -> None:
     """Resume a suspended fetch before the fetcher changes."""
     if fetcher.suspended:
-        cast("Broker", node.cluster.nodes[fetcher.leader]).resume_fetch(node.id)
+        cast("FetchLeader", node.cluster.nodes[fetcher.leader]).resume_fetch(node.id)
 
 
 def resume_with_timeout(node: Node, fetcher: Fetcher, wait_ns: int) -> None:

@@ -1,14 +1,12 @@
 """Suspends and resumes the empty fetches of followers and consumers (see elision.py)."""
 
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from simulator.engine.clock import ns_from_ms
 from simulator.systems.replicated_log.broker.state import BrokerState, FetchSession
 from simulator.systems.replicated_log.elision import restore_in_flight
+from simulator.systems.replicated_log.groups.consumer.state import ConsumerState
 from simulator.systems.replicated_log.messages import Fetch, FetchResponse
-
-if TYPE_CHECKING:
-    from simulator.systems.replicated_log.groups.consumer.state import ConsumerState
 
 
 def wait_ns(broker: BrokerState, session: FetchSession) -> int:

@@ -7,7 +7,7 @@ from simulator.engine.words import N_
 from simulator.engine.world import World, node_as
 from simulator.systems.replicated_log.bootstrap import TRANSACTIONS, partition_for, transactional_id
 from simulator.systems.replicated_log.broker.state import BrokerState, Replica
-from simulator.systems.replicated_log.broker.transaction_coordinator import ONGOING, Coordinator
+from simulator.systems.replicated_log.broker.transaction_state import ONGOING, Coordinator
 from simulator.systems.replicated_log.clients.producer_state import ProducerState
 from simulator.systems.replicated_log.config import Config
 from simulator.systems.replicated_log.controller.state import ControllerState

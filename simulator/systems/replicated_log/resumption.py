@@ -1,18 +1,13 @@
 """Resumes every suspended exchange before an action or a shutdown (see elision.py)."""
 
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from simulator.engine.actor import Node
 from simulator.engine.cluster import Cluster
 from simulator.systems.replicated_log.broker.fetch_sessions import set_exact_timer
 from simulator.systems.replicated_log.broker.state import BrokerState
 from simulator.systems.replicated_log.config import Config
-
-if TYPE_CHECKING:
-    from simulator.systems.replicated_log.broker.node import Broker
-    from simulator.systems.replicated_log.clients.producer import Producer
-    from simulator.systems.replicated_log.controller.node import Controller
-    from simulator.systems.replicated_log.groups.consumer.node import Consumer
+from simulator.systems.replicated_log.elision import ElidingNode
 
 SKIPPED_TIMERS = ("election", "expire", "heartbeat", "patience", "resign", "sessions", "waited")
 """Timers that are not set while their exchange is suspended."""
@@ -20,7 +15,7 @@ SKIPPED_TIMERS = ("election", "expire", "heartbeat", "patience", "resign", "sess
 
 def resume_all(cluster: Cluster[Config]) -> None:
     """Resume all exchanges. Fetches come first, in arrival order, so that timers due at the same instant keep that order."""
-    nodes = cast("list[Broker | Consumer | Controller | Producer]", cluster.ordered)
+    nodes = cast("list[ElidingNode]", cluster.ordered)
     running = [node for node in nodes if node.engine_state in ("up", "paused")]
     fetches = [(node, session) for node in running if isinstance(node, BrokerState) for session in node.sessions.values()]
     for broker, session in sorted(fetches, key=lambda pair: pair[1].event):

@@ -9,7 +9,7 @@ from simulator.scenarios import play
 from simulator.scenarios.action_effect import measure_effect
 from simulator.scenarios.document import parse
 from simulator.stage import codec
-from simulator.systems.load_balancer import sample_rows
+from simulator.systems.load_balancer import bulk_samples
 from simulator.systems.load_balancer.simulation import LoadBalancer
 from tests.builtin import builtin
 from tests.systems.load_balancer.twins import STRATEGIES, drawn_options
@@ -33,7 +33,7 @@ def test_results_equal_those_of_single_samples(monkeypatch, seed):
     document = parse({"format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 2.03, "warm_up_s": 0.33, "config": config})
     action = [("crash", "server-0"), ("pause", "server-0"), ("add_server", "")][seed % 3]
     together = branch(document, *action)
-    monkeypatch.setattr(sample_rows, "take_before", lambda _run, _end_ns: None)
+    monkeypatch.setattr(bulk_samples, "take_before", lambda _run, _end_ns: None)
     monkeypatch.delattr(LoadBalancer, "open_and_failed_at")
     assert branch(document, *action) == together
 

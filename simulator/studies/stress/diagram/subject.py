@@ -23,7 +23,7 @@ from simulator.studies.stress.tasks import Beat, Limits, Performed, Results, Tas
 from simulator.studies.stress.verdict.diagram.summary import Doubts
 from simulator.studies.stress.verdict.diagram.table import describe_components, judge_cells
 from simulator.studies.stress.verdict.model import StressResult
-from simulator.systems.architecture.options.assumptions import list_unconfirmed
+from simulator.systems.architecture.options.diagram import list_unconfirmed
 from simulator.systems.architecture.options.unknown_limits import unknown_limits
 
 

@@ -4,17 +4,11 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Sequence
-from functools import partial
 from math import ceil
-from typing import TYPE_CHECKING
 
 from simulator.engine.clock import S
 from simulator.parts.sums import plain_sum
-from simulator.systems.architecture.bottlenecks.usage import busy_ns
 from simulator.systems.architecture.options.policies import Autoscaling, ScalingPolicy, ScalingRules
-
-if TYPE_CHECKING:
-    from simulator.systems.architecture.control.replicas import ReplicaSet
 
 History = Sequence[tuple[int, int]]
 """(time in ns, instances)"""
@@ -127,39 +121,3 @@ class ScalingLimits:
 def _expire(history: deque[tuple[int, int]], cutoff_ns: int) -> None:
     while history and history[0][0] <= cutoff_ns:
         history.popleft()
-
-
-class Autoscaler:
-    """Measures a service's CPU usage in every sync period, and sets its desired number of instances."""
-
-    def __init__(self, replicas: ReplicaSet, options: Autoscaling) -> None:
-        self._replicas, self._run, self._options = replicas, replicas.run, options
-        self._limits = ScalingLimits(options, replicas.desired)
-        self._sync_ns, self._window_ns = round(options.sync_s * S), round(options.metric_window_s * S)
-        self._open_window(self._sync_ns)
-
-    def _open_window(self, sync_at_ns: int) -> None:
-        """Measure from now until a sync. Windows may overlap, and the first ones may be cut short by the start of the run."""
-        run = self._run
-        if sync_at_ns - self._window_ns > run.now_ns:
-            run.call_later(sync_at_ns - self._window_ns - run.now_ns, partial(self._open_window, sync_at_ns))
-            return
-        run.call_later(sync_at_ns - run.now_ns, partial(self._sync, run.now_ns, self._busy_ns()))
-        run.call_later(0, partial(self._open_window, sync_at_ns + self._sync_ns))
-
-    def _busy_ns(self) -> dict[int, int]:
-        busy = busy_ns(self._run.state)
-        return {node.index: int(busy[node.index]) for node in self._replicas.nodes}
-
-    def _sync(self, start_ns: int, before: dict[int, int]) -> None:
-        replicas, now_ns, busy = self._replicas, self._run.now_ns, self._busy_ns()
-        request_ns = (self._options.cpu_request or replicas.service.cores) * (now_ns - start_ns)
-        pods = replicas.active()
-        missing = sum(pod.node.state == "down" for pod in pods)
-        usage = [
-            (busy[pod.node.index] - before[pod.node.index]) / request_ns
-            for pod in pods
-            if pod.ready_ns <= start_ns and pod.node.state != "down"
-        ]
-        recommended = recommendation(self._options, replicas.desired, usage, len(pods) - len(usage) - missing, missing)
-        replicas.scale(self._limits.decide(now_ns, replicas.desired, recommended))

@@ -79,7 +79,8 @@ class InstanceHealth:
 
     def _probe(self, kind: ProbeKind, delay_s: float) -> None:
         on_result = self._set_ready if kind == ProbeKind.READINESS else self._kill_unless
-        self.while_running(round(delay_s * S), Prober(self, kind, probes_of(self._service)[kind], on_result).send)
+        prober = Prober(self.run, self.node.index, self.while_running, kind, probes_of(self._service)[kind], on_result)
+        self.while_running(round(delay_s * S), prober.send)
 
     def _set_ready(self, is_ready: bool) -> None:
         if is_ready == self.node.is_ready:

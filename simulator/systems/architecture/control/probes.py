@@ -1,18 +1,15 @@
 """Sends the readiness and liveness probes of an instance and acts on their results, as the kubelet does."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
 
 from simulator.engine.clock import MS, S
 from simulator.systems.architecture.kernel.enums import PROBE_KINDS, Command, Outcome, ProbeKind
 from simulator.systems.architecture.options.health import ProbeOptions, ReadinessProbe
+from simulator.systems.architecture.run import Run
 
-if TYPE_CHECKING:
-    from simulator.systems.architecture.control.health import InstanceHealth
-
+Schedule = Callable[[int, Callable[[], None]], None]
+"""Calls a function after a delay in ns, unless the instance has stopped running by then."""
 POLL_NS = 100 * MS
 """How often an unfinished probe is checked, because the kernel cannot call Python. The last check is exactly at the timeout."""
 
@@ -20,10 +17,12 @@ POLL_NS = 100 * MS
 class Prober:
     """One probe of an instance, from a start until it stops running. on_result: called with True or False when a threshold is reached."""
 
-    def __init__(self, health: InstanceHealth, kind: ProbeKind, options: ProbeOptions, on_result: Callable[[bool], None]) -> None:
-        self._health, self._run = health, health.run
+    def __init__(
+        self, run: Run, index: int, while_running: Schedule, kind: ProbeKind, options: ProbeOptions, on_result: Callable[[bool], None]
+    ) -> None:
+        self._run, self._while_running = run, while_running
         self._options, self._on_result = options, on_result
-        self._probe_id = health.node.index * PROBE_KINDS + kind.value
+        self._probe_id = index * PROBE_KINDS + kind.value
         self._successes = self._failures = 0  # consecutive
 
     def send(self) -> None:
@@ -35,9 +34,9 @@ class Prober:
         outcome = self._run.state.probes["outcome"][self._probe_id]
         left_ns = sent_ns + round(self._options.timeout_s * S) - self._run.now_ns
         if outcome == Outcome.OPEN.value and left_ns > 0:
-            self._health.while_running(min(POLL_NS, left_ns), partial(self._check, sent_ns))
+            self._while_running(min(POLL_NS, left_ns), partial(self._check, sent_ns))
             return
-        self._health.while_running(max(0, sent_ns + round(self._options.period_s * S) - self._run.now_ns), self.send)
+        self._while_running(max(0, sent_ns + round(self._options.period_s * S) - self._run.now_ns), self.send)
         self._count(outcome == Outcome.OK.value)
 
     def _count(self, has_passed: bool) -> None:

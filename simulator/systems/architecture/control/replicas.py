@@ -1,14 +1,16 @@
 """Keeps the desired number of instances of a service running, and replaces them in a deploy as a Kubernetes Deployment does."""
 
 from collections import Counter
+from functools import partial
 
 from simulator.engine.clock import S
 from simulator.engine.words import N_
-from simulator.systems.architecture.control.autoscaling import Autoscaler
+from simulator.systems.architecture.bottlenecks.usage import busy_ns
+from simulator.systems.architecture.control.autoscaling import ScalingLimits, recommendation
 from simulator.systems.architecture.control.pods import Pod
 from simulator.systems.architecture.kernel.enums import Command, Phase
 from simulator.systems.architecture.options.diagram import ServicePart
-from simulator.systems.architecture.options.policies import Rollout
+from simulator.systems.architecture.options.policies import Autoscaling, Rollout
 from simulator.systems.architecture.results.result_types import Metric, metric
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.translation.zones import zones
@@ -120,3 +122,39 @@ class ReplicaSet:
         if self._version:
             metrics.append(metric(f"{name}_deploy_s", N_("Duration of the last deploy"), self._deploy_took_s, "s"))
         return metrics
+
+
+class Autoscaler:
+    """Measures a service's CPU usage in every sync period, and sets its desired number of instances."""
+
+    def __init__(self, replicas: ReplicaSet, options: Autoscaling) -> None:
+        self._replicas, self._run, self._options = replicas, replicas.run, options
+        self._limits = ScalingLimits(options, replicas.desired)
+        self._sync_ns, self._window_ns = round(options.sync_s * S), round(options.metric_window_s * S)
+        self._open_window(self._sync_ns)
+
+    def _open_window(self, sync_at_ns: int) -> None:
+        """Measure from now until a sync. Windows may overlap, and the first ones may be cut short by the start of the run."""
+        run = self._run
+        if sync_at_ns - self._window_ns > run.now_ns:
+            run.call_later(sync_at_ns - self._window_ns - run.now_ns, partial(self._open_window, sync_at_ns))
+            return
+        run.call_later(sync_at_ns - run.now_ns, partial(self._sync, run.now_ns, self._busy_ns()))
+        run.call_later(0, partial(self._open_window, sync_at_ns + self._sync_ns))
+
+    def _busy_ns(self) -> dict[int, int]:
+        busy = busy_ns(self._run.state)
+        return {node.index: int(busy[node.index]) for node in self._replicas.nodes}
+
+    def _sync(self, start_ns: int, before: dict[int, int]) -> None:
+        replicas, now_ns, busy = self._replicas, self._run.now_ns, self._busy_ns()
+        request_ns = (self._options.cpu_request or replicas.service.cores) * (now_ns - start_ns)
+        pods = replicas.active()
+        missing = sum(pod.node.state == "down" for pod in pods)
+        usage = [
+            (busy[pod.node.index] - before[pod.node.index]) / request_ns
+            for pod in pods
+            if pod.ready_ns <= start_ns and pod.node.state != "down"
+        ]
+        recommended = recommendation(self._options, replicas.desired, usage, len(pods) - len(usage) - missing, missing)
+        replicas.scale(self._limits.decide(now_ns, replicas.desired, recommended))

@@ -4,4 +4,5 @@ spool      message queues and drop policies                   session   the stat
 delivery   QoS 0, 1 and 2, the same in both directions        client    connecting, keep-alive, reconnecting
 broker     sessions, subscriptions, retained messages, wills  elision   when pings are computed instead of sent
 pings      the computed keep-alive timers                     options   settings of connections and sessions
+state      the fields of a node, and its role's hooks
 """

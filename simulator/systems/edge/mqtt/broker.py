@@ -2,41 +2,21 @@
 
 from __future__ import annotations
 
-from collections import deque
-from dataclasses import dataclass, field
 from math import inf
-from typing import TYPE_CHECKING
 
 from simulator.engine.clock import ns_from_s
 from simulator.systems.edge.messages import Connack, Connect, Reset, Suback, Subscribe
 from simulator.systems.edge.mqtt import delivery, elision
 from simulator.systems.edge.mqtt.pings import GRACE
 from simulator.systems.edge.mqtt.session import Session, begin_connection, policy_of, transmit
+from simulator.systems.edge.mqtt.state import EndpointState
 from simulator.systems.edge.outcomes import SESSION
 from simulator.systems.edge.payloads import Message
-
-if TYPE_CHECKING:
-    from simulator.systems.edge.endpoint import MqttEndpoint
-
-
-@dataclass(slots=True)
-class Broker:
-    """Broker state. Topics have two levels, and a filter is either a topic or "<first level>/#".
-
-    subscribers: filter -> client ID -> QoS. retained: first level -> topic -> retained message.
-    backlog: queued CONNECTs, each with its sender. latest: each client's newest connection; the TCP handshake rejects older ones.
-    """
-
-    subscribers: dict[str, dict[str, int]] = field(default_factory=dict)
-    retained: dict[str, dict[str, Message]] = field(default_factory=dict)
-    backlog: deque[tuple[Connect, str]] = field(default_factory=deque)
-    latest: dict[str, int] = field(default_factory=dict)
-
 
 # Connections
 
 
-def on_connect(node: MqttEndpoint, m: Connect, src: str) -> None:
+def on_connect(node: EndpointState, m: Connect, src: str) -> None:
     """Queue a connection request. It is processed even if the client has timed out by then."""
     node.broker.backlog.append((m, src))
     node.knocking += 1
@@ -44,7 +24,7 @@ def on_connect(node: MqttEndpoint, m: Connect, src: str) -> None:
         accept_next(node)
 
 
-def accept_next(node: MqttEndpoint) -> None:
+def accept_next(node: EndpointState) -> None:
     """Accept the first queued request. The accept rate determines when the next one is processed."""
     if not node.broker.backlog:
         return
@@ -54,7 +34,7 @@ def accept_next(node: MqttEndpoint) -> None:
         node.set_timer("accept", ns_from_s(1 / rate))
 
 
-def _accept(node: MqttEndpoint, m: Connect, src: str) -> None:
+def _accept(node: EndpointState, m: Connect, src: str) -> None:
     client, connection, options = m.client, m.connection, node.options.mqtt
     if connection <= node.broker.latest.get(client, 0):
         return
@@ -81,16 +61,23 @@ def _accept(node: MqttEndpoint, m: Connect, src: str) -> None:
         check_keep_alive(node, session)
 
 
-def check_keep_alive(node: MqttEndpoint, session: Session) -> None:
+def check_keep_alive(node: EndpointState, session: Session) -> None:
     """Close the connection if its keep-alive has expired; otherwise set a timer for when it would."""
     left_ns = session.received_ns + ns_from_s(GRACE * node.options.mqtt.keep_alive_s) - node.cluster.now_ns
     if left_ns > 0:
         node.set_timer("silence", left_ns, session.client)
     else:
-        node.abort_connection(session)
+        abort(node, session)
 
 
-def close(node: MqttEndpoint, session: Session) -> None:
+def abort(node: EndpointState, session: Session, send_reset: bool = True) -> None:
+    """Close a broken connection."""
+    if send_reset:
+        node.send(session.peer, Reset(session.client, session.connection))
+    close(node, session)
+
+
+def close(node: EndpointState, session: Session) -> None:
     """Close a connection. The will is published now or after its delay; the session ends now, on expiry or never."""
     options = node.options.mqtt
     elision.resume_peer(node, session)
@@ -107,7 +94,7 @@ def close(node: MqttEndpoint, session: Session) -> None:
         publish_will(node, session)
 
 
-def close_all(node: MqttEndpoint) -> int:
+def close_all(node: EndpointState) -> int:
     """Reset all client connections and return their number."""
     connected = [session for session in node.sessions.values() if session.open and not session.is_client]
     for session in connected:
@@ -119,13 +106,13 @@ def close_all(node: MqttEndpoint) -> int:
 # Sessions
 
 
-def schedule_expiry(node: MqttEndpoint, session: Session) -> None:
+def schedule_expiry(node: EndpointState, session: Session) -> None:
     """Start the expiry timer of a disconnected session (version 5 only)."""
     if node.options.mqtt.version == "v5":
         node.set_timer("expiry", ns_from_s(node.options.mqtt.session_expiry_s), session.client)
 
 
-def end(node: MqttEndpoint, session: Session, cause: str = SESSION) -> None:
+def end(node: EndpointState, session: Session, cause: str = SESSION) -> None:
     """Discard a session with its subscriptions and messages, and publish its pending will."""
     del node.sessions[session.client]
     for topic_filter in session.filters:
@@ -135,7 +122,7 @@ def end(node: MqttEndpoint, session: Session, cause: str = SESSION) -> None:
     publish_will(node, session)
 
 
-def publish_will(node: MqttEndpoint, session: Session) -> None:
+def publish_will(node: EndpointState, session: Session) -> None:
     """Publish the session's will message, at most once."""
     will, session.will = session.will, None
     if will is not None:
@@ -145,7 +132,7 @@ def publish_will(node: MqttEndpoint, session: Session) -> None:
 # Messages
 
 
-def on_subscribe(node: MqttEndpoint, session: Session, m: Subscribe) -> None:
+def on_subscribe(node: EndpointState, session: Session, m: Subscribe) -> None:
     """Add the subscriptions and send the retained message of every matching topic."""
     broker = node.broker
     session.filters = m.filters
@@ -161,7 +148,7 @@ def on_subscribe(node: MqttEndpoint, session: Session, m: Subscribe) -> None:
             delivery.publish(node, session, retained[topic], min(retained[topic].qos, m.qos))
 
 
-def route(node: MqttEndpoint, message: Message) -> None:
+def route(node: EndpointState, message: Message) -> None:
     """Send a message to its subscribers, each at the lower of the message's QoS and the subscription's."""
     broker, level = node.broker, message.topic.partition("/")[0]
     if message.retain:

@@ -2,26 +2,22 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from simulator.engine.clock import S, ns_from_s
 from simulator.systems.edge.messages import Connack, Connect, Disconnect, Pingreq, Reset, Subscribe
 from simulator.systems.edge.mqtt import delivery, elision
 from simulator.systems.edge.mqtt.session import Session, begin_connection, transmit
-
-if TYPE_CHECKING:
-    from simulator.systems.edge.endpoint import MqttEndpoint
+from simulator.systems.edge.mqtt.state import EndpointState
 
 MAX_DOUBLINGS = 30
 
 
-def schedule_connect(node: MqttEndpoint, session: Session, after_s: float = 0.0) -> None:
+def schedule_connect(node: EndpointState, session: Session, after_s: float = 0.0) -> None:
     """Schedule the first connection attempt, with jitter so that clients do not all connect at once."""
     session.attempts = 0
     node.set_timer("connect", round((after_s + node.options.reconnect.first_within_s * node.uniform()) * S), session.client)
 
 
-def connect(node: MqttEndpoint, session: Session) -> None:
+def connect(node: EndpointState, session: Session) -> None:
     """Start a connection attempt."""
     session.connection = node.observer.next_connection()
     session.attempts += 1
@@ -29,7 +25,7 @@ def connect(node: MqttEndpoint, session: Session) -> None:
     node.set_timer("connack", ns_from_s(node.options.reconnect.give_up_s), session.client)
 
 
-def abandon_attempt(node: MqttEndpoint, session: Session) -> None:
+def abandon_attempt(node: EndpointState, session: Session) -> None:
     """Abandon an attempt that has timed out, and retry after an exponential backoff with full jitter."""
     options = node.options.reconnect
     session.connection, session.subscribed = 0, False
@@ -37,7 +33,7 @@ def abandon_attempt(node: MqttEndpoint, session: Session) -> None:
     node.set_timer("connect", round(pause_s * node.uniform() * S), session.client)
 
 
-def on_connack(node: MqttEndpoint, session: Session, m: Connack) -> None:
+def on_connack(node: EndpointState, session: Session, m: Connack) -> None:
     """Open the connection, and subscribe if the session is new.
 
     The client also subscribes after a failed attempt, because the CONNACK that announced a new session may have been lost.
@@ -52,7 +48,7 @@ def on_connack(node: MqttEndpoint, session: Session, m: Connack) -> None:
         node.set_timer("keep_alive", ns_from_s(keep_alive_s), session.client)
 
 
-def subscribe(node: MqttEndpoint, session: Session) -> None:
+def subscribe(node: EndpointState, session: Session) -> None:
     """Subscribe to the client's topics."""
     session.subscribed = False
     transmit(node, session, Subscribe, node.subscriptions(session))
@@ -60,10 +56,10 @@ def subscribe(node: MqttEndpoint, session: Session) -> None:
         node.set_timer("subscribe", session.policy.resend_ns, session.client)
 
 
-def keep_alive(node: MqttEndpoint, session: Session) -> None:
+def keep_alive(node: EndpointState, session: Session) -> None:
     """Ping if either direction has been idle for the keep-alive interval; close if there is no response within another interval."""
     if session.pinged:
-        node.abort_connection(session)
+        abort(node, session)
         return
     if elision.try_suspend(node, session):
         return
@@ -75,7 +71,13 @@ def keep_alive(node: MqttEndpoint, session: Session) -> None:
     node.set_timer("keep_alive", left_ns if left_ns > 0 else interval_ns, session.client)
 
 
-def close(node: MqttEndpoint, session: Session, final_packet: type[Disconnect] | type[Reset] | None = None) -> None:
+def abort(node: EndpointState, session: Session, send_reset: bool = True) -> None:
+    """Close a broken connection, and reconnect."""
+    close(node, session, Reset if send_reset else None)
+    schedule_connect(node, session)
+
+
+def close(node: EndpointState, session: Session, final_packet: type[Disconnect] | type[Reset] | None = None) -> None:
     """Close the connection or cancel the attempt. Without a `final_packet` the broker has to detect this itself."""
     elision.resume(node, session)
     if final_packet is not None and session.connection:

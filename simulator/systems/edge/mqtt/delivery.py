@@ -8,17 +8,14 @@ QoS 2  PUBLISH, PUBREC, PUBREL, PUBCOMP        exactly once: the receiver stores
 from __future__ import annotations
 
 from itertools import chain
-from typing import TYPE_CHECKING
 
 from simulator.engine.clock import MS
 from simulator.systems.edge.messages import Puback, Pubcomp, Publish, Pubrec, Pubrel
 from simulator.systems.edge.mqtt.session import Session, transmit
 from simulator.systems.edge.mqtt.spool import QueueEntry
+from simulator.systems.edge.mqtt.state import EndpointState
 from simulator.systems.edge.outcomes import FULL, LOST, OFFLINE, SESSION
 from simulator.systems.edge.payloads import Message, Reading
-
-if TYPE_CHECKING:
-    from simulator.systems.edge.endpoint import MqttEndpoint
 
 SOCKET_NS = 100 * MS
 """A bridge's socket buffer, as transmission time. Further messages stay in the spool, where they can be dropped or reordered."""
@@ -27,7 +24,7 @@ SOCKET_NS = 100 * MS
 # Sender
 
 
-def publish(node: MqttEndpoint, session: Session, message: Message, qos: int) -> None:
+def publish(node: EndpointState, session: Session, message: Message, qos: int) -> None:
     """Send `message` at this QoS, or queue it."""
     entry = node.observer.queued(node.role, session.counters, message, qos)
     spool, policy, size = session.spool, session.policy, message.size
@@ -48,7 +45,7 @@ def publish(node: MqttEndpoint, session: Session, message: Message, qos: int) ->
             flush(node, session)
 
 
-def flush(node: MqttEndpoint, session: Session) -> None:
+def flush(node: EndpointState, session: Session) -> None:
     """Send queued messages while the connection has room."""
     spool = session.spool
     while spool.count and _has_room(node, session):
@@ -59,7 +56,7 @@ def flush(node: MqttEndpoint, session: Session) -> None:
         _start_delivery(node, session, spool.next_qos_0(session.policy.newest_first))
 
 
-def resume(node: MqttEndpoint, session: Session) -> None:
+def resume(node: EndpointState, session: Session) -> None:
     """On a new connection, resend the unacknowledged packets in order, then send the queued messages."""
     if not session.counters.enqueued:
         return
@@ -71,7 +68,7 @@ def resume(node: MqttEndpoint, session: Session) -> None:
     node.audit(session)
 
 
-def retransmit(node: MqttEndpoint, session: Session, packet: int) -> None:
+def retransmit(node: EndpointState, session: Session, packet: int) -> None:
     """Retransmit the last packet of an exchange."""
     if packet in session.released:
         _release(node, session, packet)
@@ -79,7 +76,7 @@ def retransmit(node: MqttEndpoint, session: Session, packet: int) -> None:
         _send(node, session, session.in_flight[packet], True)
 
 
-def on_pubrec(node: MqttEndpoint, session: Session, packet: int) -> None:
+def on_pubrec(node: EndpointState, session: Session, packet: int) -> None:
     """Handle PUBREC: the receiver has the message, so from now on only PUBREL is retransmitted."""
     if packet in session.in_flight:
         session.released.add(packet)
@@ -88,7 +85,7 @@ def on_pubrec(node: MqttEndpoint, session: Session, packet: int) -> None:
     _release(node, session, packet)
 
 
-def on_final_ack(node: MqttEndpoint, session: Session, packet: int) -> None:
+def on_final_ack(node: EndpointState, session: Session, packet: int) -> None:
     """Handle PUBACK or PUBCOMP, which frees a slot in the in-flight window."""
     entry = session.in_flight.pop(packet, None)
     if entry is None:
@@ -103,14 +100,14 @@ def on_final_ack(node: MqttEndpoint, session: Session, packet: int) -> None:
         flush(node, session)
 
 
-def drop(node: MqttEndpoint, session: Session, entry: QueueEntry, cause: str = SESSION) -> None:
+def drop(node: EndpointState, session: Session, entry: QueueEntry, cause: str = SESSION) -> None:
     """Count `entry`, already removed from its queue, as dropped. See outcomes.py for the causes."""
     session.held_bytes -= entry.message.size
     node.dropped += 1
     node.observer.dropped(node.role, session.counters, entry, cause)
 
 
-def abandon(node: MqttEndpoint, session: Session, cause: str = SESSION) -> None:
+def abandon(node: EndpointState, session: Session, cause: str = SESSION) -> None:
     """Drop the unacknowledged messages of a session that ends with its connection."""
     for entry in session.in_flight.values():
         drop(node, session, entry, cause)
@@ -118,7 +115,7 @@ def abandon(node: MqttEndpoint, session: Session, cause: str = SESSION) -> None:
     session.counters.accepted_ids.clear()
 
 
-def discard(node: MqttEndpoint, session: Session, cause: str = SESSION) -> None:
+def discard(node: EndpointState, session: Session, cause: str = SESSION) -> None:
     """Drop all messages of a session that has ended."""
     abandon(node, session, cause)
     node.queued -= session.spool.count
@@ -126,7 +123,7 @@ def discard(node: MqttEndpoint, session: Session, cause: str = SESSION) -> None:
         drop(node, session, session.spool.oldest(), cause)
 
 
-def _can_send_now(node: MqttEndpoint, session: Session, qos: int) -> bool:
+def _can_send_now(node: EndpointState, session: Session, qos: int) -> bool:
     """Whether a new message with this QoS can be sent immediately."""
     if not qos and node.options.mqtt.qos_0_skips_window:
         is_next = not session.spool.qos_0
@@ -135,12 +132,12 @@ def _can_send_now(node: MqttEndpoint, session: Session, qos: int) -> bool:
     return is_next and session.open and (session is not node.bridge or _is_writable(node, session))
 
 
-def _has_room(node: MqttEndpoint, session: Session) -> bool:
+def _has_room(node: EndpointState, session: Session) -> bool:
     """Whether the in-flight window and the connection have room for a message."""
     return len(session.in_flight) < session.policy.max_in_flight and _is_writable(node, session)
 
 
-def _is_writable(node: MqttEndpoint, session: Session) -> bool:
+def _is_writable(node: EndpointState, session: Session) -> bool:
     """Whether the connection has room for a message. If a bridge's uplink is busy, set a timer for when it has room again."""
     if not session.open:
         return False
@@ -152,7 +149,7 @@ def _is_writable(node: MqttEndpoint, session: Session) -> bool:
     return wait_ns <= 0
 
 
-def _start_delivery(node: MqttEndpoint, session: Session, entry: QueueEntry) -> None:
+def _start_delivery(node: EndpointState, session: Session, entry: QueueEntry) -> None:
     if entry.qos and not node.lacks("forgets_when_sent"):
         session.in_flight[entry.packet] = entry
     else:
@@ -161,7 +158,7 @@ def _start_delivery(node: MqttEndpoint, session: Session, entry: QueueEntry) -> 
     _send(node, session, entry, False)
 
 
-def _send(node: MqttEndpoint, session: Session, entry: QueueEntry, dup: bool) -> None:
+def _send(node: EndpointState, session: Session, entry: QueueEntry, dup: bool) -> None:
     packet, qos, message = entry.packet, entry.qos, entry.message  # faster than unpacking a NamedTuple
     if type(message.payload) is Reading:
         node.observer.count_reading(node.role, entry, dup)
@@ -170,14 +167,14 @@ def _send(node: MqttEndpoint, session: Session, entry: QueueEntry, dup: bool) ->
         _await_ack(node, session, packet)
 
 
-def _release(node: MqttEndpoint, session: Session, packet: int) -> None:
+def _release(node: EndpointState, session: Session, packet: int) -> None:
     node.observer.packets += node.observer.local[packet]
     transmit(node, session, Pubrel, (packet,))
     if session.policy.resend_ns:
         _await_ack(node, session, packet)
 
 
-def _await_ack(node: MqttEndpoint, session: Session, packet: int) -> None:
+def _await_ack(node: EndpointState, session: Session, packet: int) -> None:
     node.set_timer("resend", session.policy.resend_ns, (session.client, packet))
 
 
@@ -186,14 +183,14 @@ def _count_passed(session: Session, entry: QueueEntry) -> None:
     session.counters.passed += 1
 
 
-def _make_room(node: MqttEndpoint, session: Session) -> None:
+def _make_room(node: EndpointState, session: Session) -> None:
     spool, policy = session.spool, session.policy
     while spool.count and (session.held_bytes > policy.max_bytes or spool.count > policy.max_queued):
         node.queued -= 1
         _overflow(node, session, spool.evict(policy.drop))
 
 
-def _overflow(node: MqttEndpoint, session: Session, entry: QueueEntry) -> None:
+def _overflow(node: EndpointState, session: Session, entry: QueueEntry) -> None:
     node.queue_overflowed(session)
     if node.lacks("drops_silently"):
         session.held_bytes -= entry.message.size
@@ -206,7 +203,7 @@ def _overflow(node: MqttEndpoint, session: Session, entry: QueueEntry) -> None:
 # Receiver
 
 
-def on_publish(node: MqttEndpoint, session: Session, m: Publish) -> None:
+def on_publish(node: EndpointState, session: Session, m: Publish) -> None:
     """Accept the message unless its packet ID marks it as a duplicate, then acknowledge it."""
     packet, qos, message = m.packet, m.qos, m.message
     observer = node.observer
@@ -223,7 +220,7 @@ def on_publish(node: MqttEndpoint, session: Session, m: Publish) -> None:
         transmit(node, session, Puback if qos == 1 else Pubrec, (packet,))
 
 
-def on_pubrel(node: MqttEndpoint, session: Session, packet: int) -> None:
+def on_pubrel(node: EndpointState, session: Session, packet: int) -> None:
     """Release the packet ID. PUBCOMP is sent even if the ID is unknown."""
     session.received.discard(packet)
     node.observer.packets += node.observer.local[packet]

@@ -7,7 +7,7 @@ flight is put on its link. Single devices, bridges and the cloud send every ping
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from simulator.engine.clock import S, ns_from_s
 from simulator.engine.cluster import Cluster
@@ -17,16 +17,14 @@ from simulator.systems.edge.config import Config
 from simulator.systems.edge.messages import SHORT_BYTES, Pingreq, Pingresp
 from simulator.systems.edge.mqtt.pings import GRACE, Pings
 from simulator.systems.edge.mqtt.session import Session
+from simulator.systems.edge.mqtt.state import EndpointState
 from simulator.systems.edge.observer import observer_of
-
-if TYPE_CHECKING:
-    from simulator.systems.edge.endpoint import MqttEndpoint
 
 SLOW_LINK = 0.1
 """Pings are never suspended on a link whose delay exceeds this fraction of the keep-alive interval."""
 
 
-def try_suspend(node: MqttEndpoint, session: Session) -> bool:
+def try_suspend(node: EndpointState, session: Session) -> bool:
     """Suspend this client's pings if that is safe, and return whether it was. Called when its keep-alive timer fires."""
     devices = node.options.devices
     if node.role != "device" or devices.count <= devices.nodes:  # not a batch
@@ -50,7 +48,7 @@ def try_suspend(node: MqttEndpoint, session: Session) -> bool:
     return True
 
 
-def resume(node: MqttEndpoint, session: Session) -> None:
+def resume(node: EndpointState, session: Session) -> None:
     """Restore the timers of a client and its broker, and any ping in flight, as if pings had been sent all along."""
     pings = session.pings
     if pings is None:
@@ -78,14 +76,14 @@ def resume(node: MqttEndpoint, session: Session) -> None:
         _restore_packet(to_client, other, session, Pingresp, arrives_ns + pings.response_ns)
 
 
-def resume_peer(broker: MqttEndpoint, session: Session) -> None:
+def resume_peer(broker: EndpointState, session: Session) -> None:
     """Like `resume`, for the broker's side of a session."""
     if session.pings is not None:
         device = _endpoint(broker.cluster, session.peer)
         resume(device, device.sessions[session.client])
 
 
-def resume_if_congested(node: MqttEndpoint, peer: str) -> None:
+def resume_if_congested(node: EndpointState, peer: str) -> None:
     """Resume a batch's pings if they could arrive late behind the backlog on its link. Called after the batch has sent data."""
     sessions = node.observer.suspended.get(node.id)
     if sessions and _is_congested(node, peer):
@@ -122,7 +120,7 @@ def _restore_packet(link: Link, sender: Session, receiver: Session, kind: type[P
     put_in_flight(link, kind(sender.client, sender.connection, sender.last_sent), arrives_ns)
 
 
-def _healthy_delays_ns(node: MqttEndpoint, peer: str) -> tuple[int, int] | None:
+def _healthy_delays_ns(node: EndpointState, peer: str) -> tuple[int, int] | None:
     """The delays of a ping and of its response, or None if they are not certain to arrive in time."""
     to_broker, to_client = round_trip(node, peer)
     for link in (to_broker, to_client):
@@ -133,13 +131,13 @@ def _healthy_delays_ns(node: MqttEndpoint, peer: str) -> tuple[int, int] | None:
     return None if request_ns > limit_ns or response_ns > limit_ns or _is_congested(node, peer) else (request_ns, response_ns)
 
 
-def _is_congested(node: MqttEndpoint, peer: str) -> bool:
+def _is_congested(node: EndpointState, peer: str) -> bool:
     to_broker, to_client = round_trip(node, peer)
     last_ns: int = to_broker.last_ns if to_broker.last_ns > to_client.last_ns else to_client.last_ns
     return last_ns - node.cluster.now_ns > _limit_ns(node)
 
 
-def _limit_ns(node: MqttEndpoint) -> float:
+def _limit_ns(node: EndpointState) -> float:
     return SLOW_LINK * S * node.options.mqtt.keep_alive_s
 
 
@@ -149,18 +147,18 @@ def _delay_ns(link: Link) -> int:
     return link.delay(lambda: 0.5) + (round(SHORT_BYTES * S / bandwidth) if bandwidth else 0)
 
 
-def _is_in_sync(node: MqttEndpoint, session: Session) -> bool:
+def _is_in_sync(node: EndpointState, session: Session) -> bool:
     """Whether each side has received every packet that the other has sent."""
     other = _broker_side(node, session)[1]
     return other is not None and (other.last_received, other.last_sent) == (session.last_sent, session.last_received)
 
 
-def _broker_side(node: MqttEndpoint, session: Session) -> tuple[MqttEndpoint, Session | None]:
+def _broker_side(node: EndpointState, session: Session) -> tuple[EndpointState, Session | None]:
     """A client's broker, and the broker's side of the session if it has the same connection."""
     broker = _endpoint(node.cluster, session.peer)
     other = broker.sessions.get(session.client)
     return broker, other if other is not None and other.connection == session.connection else None
 
 
-def _endpoint(cluster: Cluster[Config], id: str) -> MqttEndpoint:
-    return cast("MqttEndpoint", cluster.nodes[id])
+def _endpoint(cluster: Cluster[Config], id: str) -> EndpointState:
+    return cast("EndpointState", cluster.nodes[id])

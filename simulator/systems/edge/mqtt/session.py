@@ -9,17 +9,14 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from functools import lru_cache
 from math import inf
-from typing import TYPE_CHECKING
 
+from simulator.engine.actor import Node
 from simulator.engine.clock import ns_from_s
+from simulator.systems.edge.config import Config
 from simulator.systems.edge.messages import Sequenced
 from simulator.systems.edge.mqtt.pings import Pings
 from simulator.systems.edge.mqtt.spool import QueueEntry, Spool
-from simulator.systems.edge.observer import QueueCounters
 from simulator.systems.edge.payloads import Message
-
-if TYPE_CHECKING:
-    from simulator.systems.edge.endpoint import MqttEndpoint
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,10 +39,25 @@ _shared_policy = lru_cache(typed=True)(Policy)
 """Thousands of sessions have the same policy, and a frozen dataclass is slow to build."""
 
 
-def policy_of(node: MqttEndpoint, drop: str, max_queued: float = inf, max_bytes: float = inf, newest_first: bool = False) -> Policy:
+def policy_of(node: Node[Config], drop: str, max_queued: float = inf, max_bytes: float = inf, newest_first: bool = False) -> Policy:
     """The policy of a queue on `node`."""
     options = node.options.mqtt
     return _shared_policy(options.in_flight, ns_from_s(options.resend_s or 0), drop, max_queued, max_bytes, newest_first)
+
+
+@dataclass(slots=True, eq=False)
+class QueueCounters:
+    """Message counts for one side of a session: enqueued, passed on to the peer, and dropped.
+
+    undelivered: QoS 1 and 2 messages that have been neither received by the peer nor dropped.
+    accepted_ids: the QoS 2 packet IDs that this side has accepted.
+    """
+
+    enqueued: int = 0
+    passed: int = 0
+    dropped: int = 0
+    undelivered: int = 0
+    accepted_ids: set[int] = field(default_factory=set)
 
 
 @dataclass(slots=True, eq=False)
@@ -87,7 +99,7 @@ class Session:
     pings: Pings | None = None
 
 
-def transmit(node: MqttEndpoint, session: Session, kind: type[Sequenced], fields: tuple[object, ...] = ()) -> None:
+def transmit(node: Node[Config], session: Session, kind: type[Sequenced], fields: tuple[object, ...] = ()) -> None:
     """Send the next packet on the connection. `fields` are those after the sequence number."""
     now_ns = node.cluster.now_ns
     if session.pings is not None:
@@ -98,7 +110,7 @@ def transmit(node: MqttEndpoint, session: Session, kind: type[Sequenced], fields
     node.send(session.peer, tuple.__new__(kind, header + fields))
 
 
-def begin_connection(node: MqttEndpoint, session: Session, connection: int) -> None:
+def begin_connection(node: Node[Config], session: Session, connection: int) -> None:
     """Open a connection and reset its sequence numbers."""
     session.connection, session.open, session.pinged = connection, True, False
     session.last_sent = session.last_received = 0

@@ -4,22 +4,18 @@ from collections import deque
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import cache
-from typing import TYPE_CHECKING, NamedTuple, TypeAlias
+from typing import NamedTuple
 
-from simulator.engine.actor import Node
 from simulator.engine.log import Log
-from simulator.systems.replicated_log.config import Config
-from simulator.systems.replicated_log.elision import Delays, delays
+from simulator.systems.replicated_log.broker.transaction_state import Coordinator
+from simulator.systems.replicated_log.elision import ElidingNode, delays
 from simulator.systems.replicated_log.fetchers import Fetcher
+from simulator.systems.replicated_log.groups.coordinator_state import CoordinatorShard, GroupSummary
 from simulator.systems.replicated_log.messages import PartitionData
 from simulator.systems.replicated_log.metadata import Image, Partition
 from simulator.systems.replicated_log.records import Batch, CompletedTxn, Epochs
 
-if TYPE_CHECKING:
-    from simulator.systems.replicated_log.broker.transaction_coordinator import Coordinator
-    from simulator.systems.replicated_log.groups.coordinator import CoordinatorShard, GroupSummary
-
-LoadedCoordinator: TypeAlias = "Coordinator | CoordinatorShard"
+LoadedCoordinator = Coordinator | CoordinatorShard
 
 TRACED_BATCHES, MIN_TRACED_BATCHES = 300, 2
 """The number of batches in the trace: for all logs of a broker together, and the minimum per log."""
@@ -183,7 +179,7 @@ UNTRACED = (
 """Working state: kept in slots, so it is not traced."""
 
 
-class BrokerState(Node[Config]):
+class BrokerState(ElidingNode):
     """The fields of a broker. These are traced:
 
     standing: "starting", "running" or "leaving".
@@ -208,8 +204,6 @@ class BrokerState(Node[Config]):
     number: int
     controller: str
     """The controller that it believes to be active."""
-    delays: Delays | None
-    """The assumed delays of elided messages (see elision.py)."""
     heartbeat_acked: bool
     """Whether the controller responded to the last heartbeat."""
     image: Image

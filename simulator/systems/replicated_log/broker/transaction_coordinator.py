@@ -5,8 +5,6 @@ written to every partition (KIP-98). Ending a transaction bumps the producer epo
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass, field
-from typing import NamedTuple
 
 from simulator.engine.clock import S, ns_from_s
 from simulator.systems.replicated_log import notes
@@ -15,6 +13,15 @@ from simulator.systems.replicated_log.broker.coordinator_runtime import write
 from simulator.systems.replicated_log.broker.fetch_sessions import complete_fetches
 from simulator.systems.replicated_log.broker.leader import advance_high_watermark, append, when_replicated
 from simulator.systems.replicated_log.broker.state import BrokerState, CoordinatorType, broker_id
+from simulator.systems.replicated_log.broker.transaction_state import (
+    COMPLETE,
+    EMPTY,
+    ONGOING,
+    PREPARE_ABORT,
+    PREPARE_COMMIT,
+    Coordinator,
+    Transaction,
+)
 from simulator.systems.replicated_log.messages import (
     CONCURRENT,
     FENCED,
@@ -30,39 +37,9 @@ from simulator.systems.replicated_log.messages import (
 )
 from simulator.systems.replicated_log.records import ABORT, COMMIT, Batch
 
-EMPTY = "Empty"
-ONGOING = "Ongoing"
-PREPARE_COMMIT = "PrepareCommit"
-PREPARE_ABORT = "PrepareAbort"
-COMPLETE = {PREPARE_COMMIT: "CompleteCommit", PREPARE_ABORT: "CompleteAbort"}
 MARKER_RETRY_NS = S
 """The interval at which unacknowledged markers are resent."""
 IDS_PER_BROKER = 1_000_000
-
-
-class Transaction(NamedTuple):
-    """The transaction log's record for one transactional ID. numbers: the committed record count per partition."""
-
-    id: str
-    producer: int
-    epoch: int
-    state: str = EMPTY
-    partitions: tuple[str, ...] = ()
-    since_ns: int = 0
-    numbers: tuple[tuple[str, int], ...] = ()
-
-
-@dataclass(slots=True)
-class Coordinator:
-    """The state of one partition of the transaction log. All keys are transactional IDs.
-
-    writing: IDs with a write in progress. pending_markers: the partitions that have not acknowledged their marker.
-    """
-
-    partition: str
-    transactions: dict[str, Transaction] = field(default_factory=dict)
-    writing: dict[str, None] = field(default_factory=dict)
-    pending_markers: dict[str, dict[str, None]] = field(default_factory=dict)
 
 
 def _load(broker: BrokerState, partition: str, values: list[object]) -> Coordinator:

@@ -2,11 +2,9 @@
 
 from collections.abc import Iterable
 
-from simulator.engine.actor import Node
 from simulator.engine.clock import MS, S
 from simulator.systems.replicated_log.bootstrap import initial_leaders
-from simulator.systems.replicated_log.config import Config
-from simulator.systems.replicated_log.elision import Delays, delays
+from simulator.systems.replicated_log.elision import ElidingNode, delays
 from simulator.systems.replicated_log.messages import InitProducerId, Leader, Metadata, MetadataResponse
 
 BACK_OFF_NS, MAX_BACK_OFF_NS = 100 * MS, 1000 * MS
@@ -18,14 +16,12 @@ UNTRACED = ("delays", "leaderless", "leaders", "next_broker", "number", "refresh
 """Working state: kept in slots, so it is not traced."""
 
 
-class Client(Node[Config]):
+class Client(ElidingNode):
     """The base class of producers and consumers."""
 
     __slots__ = UNTRACED
 
     number: int
-    delays: Delays | None
-    """The assumed delays of elided messages (see elision.py)."""
     leaders: dict[str, Leader]
     leaderless: dict[str, None]
     """The partitions of `leaders` that have no leader."""

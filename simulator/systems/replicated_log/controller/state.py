@@ -3,11 +3,9 @@
 from collections import deque
 from collections.abc import Callable
 
-from simulator.engine.actor import Node
 from simulator.engine.log import Log
 from simulator.systems.replicated_log.bootstrap import initial_entries
-from simulator.systems.replicated_log.config import Config
-from simulator.systems.replicated_log.elision import Delays, delays
+from simulator.systems.replicated_log.elision import ElidingNode, delays
 from simulator.systems.replicated_log.messages import Entry
 from simulator.systems.replicated_log.metadata import Broker, Image, Partition
 
@@ -34,7 +32,7 @@ UNTRACED = (
 """Working state: kept in slots, so it is not traced."""
 
 
-class ControllerState(Node[Config]):
+class ControllerState(ElidingNode):
     """The fields of a controller.
 
     standing: its role.
@@ -61,8 +59,6 @@ class ControllerState(Node[Config]):
     """The number of entries on its own disk."""
     parked: dict[str, tuple[int, bool]]
     """Parked fetches: node -> (fetch offset, whether it is a voter)."""
-    delays: Delays | None
-    """The assumed delays of elided messages (see elision.py)."""
     suspended_voters: dict[str, int]
     """Voters whose fetches are suspended, with the time at which their election timer was due."""
     suspended_brokers: dict[int, int]

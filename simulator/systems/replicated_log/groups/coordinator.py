@@ -4,7 +4,6 @@ A response is sent only after all earlier writes are replicated, so another brok
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass, field
 from typing import NamedTuple, TypeVar
 
 from simulator.parts.run_totals import run_totals
@@ -18,18 +17,10 @@ from simulator.systems.replicated_log.groups import messages as api
 from simulator.systems.replicated_log.groups.classic_protocol import COMPLETING, ClassicGroup
 from simulator.systems.replicated_log.groups.consumer_protocol import ConsumerGroup
 from simulator.systems.replicated_log.groups.coordination import Outcome, Settings
+from simulator.systems.replicated_log.groups.coordinator_state import Committed, CoordinatorShard, Group, GroupSummary
 from simulator.systems.replicated_log.groups.stored_groups import StoredGroup, to_stored
 
-Group = ClassicGroup | ConsumerGroup
 G = TypeVar("G", ClassicGroup, ConsumerGroup)
-
-
-class Committed(NamedTuple):
-    """A committed offset. member, number: the member and the request that committed it."""
-
-    offset: int
-    member: str
-    number: int
 
 
 class GroupRecord(NamedTuple):
@@ -44,24 +35,6 @@ class OffsetsRecord(NamedTuple):
 
     group: str
     offsets: tuple[tuple[str, Committed], ...]
-
-
-class GroupSummary(NamedTuple):
-    """The traced summary of a group. generation: the generation or group epoch. members: member -> assigned partitions."""
-
-    phase: str
-    generation: int
-    members: dict[str, tuple[str, ...]]
-
-
-@dataclass(slots=True)
-class CoordinatorShard:
-    """The groups and committed offsets of one partition of the offsets topic. due_ns: when each group's timer is due."""
-
-    partition: str
-    groups: dict[str, Group] = field(default_factory=dict)
-    offsets: dict[str, dict[str, Committed]] = field(default_factory=dict)
-    due_ns: dict[str, int] = field(default_factory=dict)
 
 
 # Loading and unloading

@@ -3,13 +3,11 @@
 import re
 from collections.abc import Callable, Mapping, Sequence
 from functools import lru_cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple, Protocol
 
+from simulator.engine.actor import Node
 from simulator.engine.words import N_
 from simulator.systems.replicated_store.client import LETTERS
-
-if TYPE_CHECKING:
-    from simulator.systems.replicated_store.transactions.transactor import Transactor
 
 READ, WRITE, APPEND = "r", "w", "append"
 MAX_KEYS = 3
@@ -23,6 +21,13 @@ LIST_LENGTH = 24
 
 Values = Mapping[str, object]
 """The values that a transaction has read, by key: a string for a register, a tuple of strings for a list, None if never written."""
+
+
+class KeyOptions(Protocol):
+    """The fields of the store's Config from which transactions are drawn."""
+
+    keys: int
+    read_share: float
 
 
 class Step(NamedTuple):
@@ -43,7 +48,7 @@ class Workload(NamedTuple):
     """
 
     title: str
-    draw: Callable[["Transactor"], tuple[Step, ...]]
+    draw: Callable[[Node[KeyOptions]], tuple[Step, ...]]
     writes: Callable[[Sequence[Step], Values], tuple[Step, ...]]
     lists: bool = False
 
@@ -66,7 +71,7 @@ def _all(steps: Sequence[Step], _seen: Values) -> tuple[Step, ...]:
     return tuple(step for step in steps if step.f != READ)
 
 
-def _draw_keys(node: "Transactor", least: int, most: int, among: int) -> list[int]:
+def _draw_keys(node: Node[KeyOptions], least: int, most: int, among: int) -> list[int]:
     """Draw between `least` and `most` distinct key indexes."""
     count = min(among, least + node.below(most - least + 1))
     found: list[int] = []
@@ -77,19 +82,19 @@ def _draw_keys(node: "Transactor", least: int, most: int, among: int) -> list[in
     return found
 
 
-def _current_list(node: "Transactor", index: int) -> str:
+def _current_list(node: Node[KeyOptions], index: int) -> str:
     """The name of the current list for a key index."""
     number = len(node.cluster.operations) // (LIST_LENGTH * max(2, node.options.keys))
     return f"{key_name(index)}-{number}" if number else key_name(index)
 
 
-def _registers(node: "Transactor") -> tuple[Step, ...]:
+def _registers(node: Node[KeyOptions]) -> tuple[Step, ...]:
     """Read some registers and overwrite some of them."""
     keys = [key_name(index) for index in _draw_keys(node, 1, MAX_KEYS, node.options.keys)]
     return (*(Step(READ, key) for key in keys), *(Step(WRITE, key) for key in keys if node.uniform() >= node.options.read_share))
 
 
-def _lists(node: "Transactor") -> tuple[Step, ...]:
+def _lists(node: Node[KeyOptions]) -> tuple[Step, ...]:
     """Read some lists, and append to others."""
     reads, appends = [], []
     for index in _draw_keys(node, 1, MAX_KEYS, node.options.keys):
@@ -101,7 +106,7 @@ def _lists(node: "Transactor") -> tuple[Step, ...]:
     return (*reads, *appends)
 
 
-def _on_call(node: "Transactor") -> tuple[Step, ...]:
+def _on_call(node: Node[KeyOptions]) -> tuple[Step, ...]:
     """One doctor of a pair requests to go off call or back on call."""
     pair = 2 * node.below(max(1, node.options.keys // 2))
     doctors = key_name(pair), key_name(pair + 1)
@@ -122,7 +127,7 @@ def _one_stays_on_call(steps: Sequence[Step], seen: Values) -> tuple[Step, ...]:
     return (wanted,) if may else ()
 
 
-def _transfers(node: "Transactor") -> tuple[Step, ...]:
+def _transfers(node: Node[KeyOptions]) -> tuple[Step, ...]:
     """Transfer money between two accounts. An account is a list of credits and debits."""
     source, target = (_current_list(node, index) for index in _draw_keys(node, 2, 2, max(2, node.options.keys)))
     return Step(READ, source), Step(READ, target), Step(APPEND, source, f"-{TRANSFER}"), Step(APPEND, target, f"+{TRANSFER}")

@@ -5,7 +5,7 @@ This file: data nodes and their reports. serving.py: clients; repairing.py: what
 
 from simulator.systems.sharded_files.files import number, rack_of
 from simulator.systems.sharded_files.hdfs.block_map import BlockMap, Known
-from simulator.systems.sharded_files.hdfs.health import observe
+from simulator.systems.sharded_files.hdfs.health import health
 from simulator.systems.sharded_files.hdfs.messages import BadBlock, BlockDeleted, BlockReceived, BlockReport, Commands, Heartbeat
 from simulator.systems.sharded_files.hdfs.namespace import Namespace
 from simulator.systems.sharded_files.hdfs.preload import preload
@@ -130,7 +130,12 @@ class NameNode(Serving):
         if more > 0:
             count(self, "trimmed", more)
         self.trimmed = self.map.trimmed
-        observe(self)
+        if self.active and not self.safe_mode and self._first_active() is self:
+            health(self.cluster).observe(self.cluster.now_ns, self.under_replicated, self.lost)
+
+    def _first_active(self):
+        """The first running active NameNode. Defaults to this one, which is not yet listed while the cluster is being built."""
+        return next((node for node in self.cluster.playing.get("name_node", ()) if node.active and node.engine_state == "up"), self)
 
     def _watch(self) -> None:
         """Look again when the next node can become stale or dead."""
