@@ -249,14 +249,6 @@ class Chronicle:
         self._put(number, row["at_ns"], row["at_ns"], -1, OUTSIDE, dst, 0, DELIVERED, ACTION)
 
 
-def gather(system, windows: Iterable[tuple[dict, dict]]) -> Chronicle:
-    """The story of (keyframe, tables) windows, which follow each other from time 0 on."""
-    story = Chronicle(system)
-    for keyframe, tables in windows:
-        story.add(keyframe, tables)
-    return story.finish()
-
-
 def _whole(column) -> list[int]:
     """A column as ints: on the wire they are floats, which hold them exactly."""
     return [int(value) for value in (column.tolist() if hasattr(column, "tolist") else column)]

@@ -47,11 +47,6 @@ class Disk:
         self.holds = {}
 
 
-def persist(cluster, node, fields: tuple[str, ...], force: bool, then: tuple) -> None:
-    """Write `fields` of `node` to its disk; see Node.persist."""
-    write_fields(cluster, node, fields, force, then)
-
-
 def write_fields(self, node, fields: tuple[str, ...], force: bool, then: tuple) -> None:
     """Cluster.persist: write `fields` of `node` to its disk; see Node.persist. then: (name of the handler or "", about)."""
     disk, state, values = node.disk, node.__dict__, {}

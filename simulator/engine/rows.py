@@ -14,7 +14,6 @@ KIND = 24  # its low byte: a system has at most 256 messages and 256 timers
 FATE = 26
 WHAT = 27
 pack = ROW.pack
-pack_head = Struct("<qqi").pack
 pack_tail = Struct("<HHHBB").pack
 pack_with_tail = Struct("<qqi8s").pack
 """A row from its first three columns and the others as `pack_tail` has packed them."""
@@ -28,5 +27,3 @@ IN_FLIGHT, DELIVERED, LOST, CUT, DOWN, DROPPED, WAITING, CANCELLED = range(8)
 FATES = ("in flight", "delivered", "lost", "cut", "down", "dropped", "waiting", "cancelled")
 OUTSIDE = 65535
 """src or dst of what comes from outside."""
-DTYPE = [("sent_ns", "<i8"), ("at_ns", "<i8"), ("cause", "<i4"), ("src", "<u2"), ("dst", "<u2"), ("kind", "<u2"), ("fate", "u1"), ("what", "u1")]
-"""The same as numpy reads it."""

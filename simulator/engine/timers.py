@@ -10,12 +10,6 @@ from simulator.engine.actor import Key, Node, Timer, arm, clock_of
 from simulator.engine.rows import CANCELLED, ENGINE, SIZE, TIMER, WHAT
 
 
-def set_timer(node: Node, name: str, after_ns: int, about: Hashable) -> None:
-    """See Node.set_timer."""
-    cancel_timer(node, (name, about))
-    arm(node, (name, about), clock_of(node) + after_ns)
-
-
 def cancel_timer(node: Node, key: Key) -> None:
     """The same as Node.cancel_timer, which a field of that name may shadow."""
     timer = node.timers.pop(key, None)

@@ -48,13 +48,13 @@ class RecordedRun:
 
 
 def scenario_of(
-    program: str, config: Config, seed: int, duration_ns: int, actions: Sequence[Mapping[str, object]] = (), system: str = KEY
+    program: str, config: Config, seed: int, duration_ns: int, actions: Sequence[Mapping[str, object]] = ()
 ) -> ScenarioDocument:
     """The scenario of a test. Raises Mistake for an action that does not fit it."""
     return parse(
         {
             "format": FORMAT,
-            "system": system,
+            "system": KEY,
             "title": f"{program}: {config.workload}",
             "config": config.model_dump(mode="json"),
             "seed": seed,

@@ -76,21 +76,6 @@ def mean_intervals(rows: Sequence[Sequence[float]], confidence: float = 0.95) ->
             for mean, deviation in zip(values.mean(axis=1).tolist(), values.std(axis=1, ddof=1).tolist(), strict=True)]
 
 
-def jain(shares: Sequence[float]) -> float:
-    """Jain's fairness index of non-negative shares: 1 all equal, 1/n one has all; 1 if all are 0.
-
-    Jain, Chiu, Hawe, "A quantitative measure of fairness", DEC-TR-301 (1984).
-    """
-    values = np.asarray(shares, dtype=np.float64)
-    if len(values) == 0 or values.min() < 0.0:
-        raise ValueError("Fairness needs at least one share, and none below 0.")
-    largest = float(values.max())
-    if largest == 0.0:
-        return 1.0
-    values = values / largest  # squares of tiny or huge shares must not under- or overflow
-    return float(values.sum() ** 2 / (len(values) * (values**2).sum()))
-
-
 @lru_cache(maxsize=1024)
 def student_t(probability: float, freedom: float) -> float:
     """The t with P(T <= t) = `probability` for Student's law with `freedom` degrees of freedom."""

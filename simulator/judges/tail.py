@@ -56,10 +56,6 @@ class Tail:
             return 0
         return self.count if ns >= self.longest else int(self.rows[self._means <= ns, 1].sum())
 
-    def plus(self, other: "Tail") -> "Tail":
-        """Both together."""
-        return together([self, other])
-
     def beyond(self, points: int = 200) -> tuple[list[float], list[float]]:
         """The complementary distribution: (latencies in ns, share of all that is slower), at most `points` of them, evenly
         spaced in the logarithm of the latency, from the quickest hundredth on. The share never rises, and the last is above 0."""

@@ -6,7 +6,7 @@ copyset; here blocks go to few copysets, each of which then holds more: a loss i
 """
 
 from collections.abc import Callable, Sequence
-from math import ceil, comb
+from math import ceil
 
 
 def permutation_phase(nodes: Sequence, replicas: int, scatter_width: int, below: Callable[[int], int],
@@ -62,8 +62,3 @@ def replication_phase(copysets: Sequence[tuple], first, below: Callable[[int], i
 def scatter_width(copysets: Sequence[tuple], node) -> int:
     """How many other nodes share a copyset with `node`: so many have replicas of what it holds."""
     return len({other for copyset in copysets if node in copyset for other in copyset} - {node})
-
-
-def chance_of_loss(nodes: int, replicas: int, failed: int, copysets: int) -> float:
-    """The chance that `failed` random nodes, lost at once, include all of one of so many random copysets."""
-    return 1.0 - (1.0 - comb(failed, replicas) / comb(nodes, replicas)) ** copysets

@@ -1,4 +1,4 @@
-"""Hashes that products write down: Kafka's murmur2, Hadoop's, the slots of Redis Cluster, the jump hash; numbers as good as random,
+"""Hashes that products write down: Kafka's murmur2, Hadoop's, the jump hash; numbers as good as random,
 and fingerprints of texts."""
 
 from hashlib import sha256
@@ -9,7 +9,6 @@ from simulator.engine.chance import GOLDEN
 if TYPE_CHECKING:
     import numpy as np
 
-SLOTS = 16_384
 _KAFKA_SEED = 0x9747B28C
 _MURMUR, _LCG = 0x5BD1E995, 2862933555777941757
 _WORD, _LONG = 0xFFFFFFFF, 0xFFFFFFFFFFFFFFFF
@@ -42,27 +41,6 @@ def murmur2(data: bytes) -> int:
 def kafka_partition(key: bytes, partitions: int) -> int:
     """Where Kafka's default partitioner puts a record with a key (Utils.toPositive(murmur2(key)) % partitions)."""
     return (murmur2(key) & 0x7FFFFFFF) % partitions
-
-
-def crc16(data: bytes) -> int:
-    """CRC-16/XMODEM: polynomial 0x1021, from 0."""
-    crc = 0
-    for byte in data:
-        crc ^= byte << 8
-        for _ in range(8):
-            crc = ((crc << 1) ^ 0x1021 if crc & 0x8000 else crc << 1) & 0xFFFF
-    return crc
-
-
-def redis_slot(key: bytes) -> int:
-    """The slot of a key in a Redis Cluster (Redis 7.2, cluster specification, "Hash tags").
-
-    Only what stands between the first { and the next } is hashed, if anything stands there.
-    """
-    begin = key.find(b"{")
-    end = key.find(b"}", begin + 1)
-    tag = key[begin + 1 : end] if begin >= 0 and end > begin + 1 else key
-    return crc16(tag) % SLOTS
 
 
 def jump_hash(key: int, buckets: int) -> int:

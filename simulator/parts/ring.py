@@ -36,12 +36,6 @@ def positions_of(node: int, points: int, key: int) -> tuple[int, ...]:
     return tuple(sorted(chance.bits(key, node * POINTS_AT_MOST + point) >> 32 for point in range(points)))
 
 
-def owner(table: "tuple[np.ndarray, np.ndarray]", position: int) -> int:
-    """The node at `position` or behind it, and behind the last point the first."""
-    positions, owners = table
-    return int(owners[positions.searchsorted(position) % len(owners)])
-
-
 def points_of(weights: Sequence[float], per_weight: float, minimum: int, maximum: int) -> list[int]:
     """How many points each node gets: so many for a weight of 1, more where they would be fewer than `minimum` in all,
     fewer where they would be more than `maximum`; at least one."""

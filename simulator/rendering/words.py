@@ -35,10 +35,3 @@ def in_language(text) -> str:
     if not isinstance(text, dict):
         return str(text)
     return text.get(get_language()) or text.get("en") or next(iter(text.values()), "")
-
-
-def sentences(texts) -> list[str]:
-    """`texts` (nothing, one text, or a list of texts) as a list of strings in the language in force."""
-    if not texts:
-        return []
-    return [in_language(text) for text in (texts if isinstance(texts, list) else [texts])]

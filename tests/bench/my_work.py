@@ -58,12 +58,13 @@ def _store(user: object, rows: int) -> None:
     """Copies of one computed run, under `rows` titles."""
     from simulator.runs.access import Who
     from simulator.runs.models import Run
-    from simulator.runs.runs.creation import unasked
+    from simulator.runs.runs.creation import _new
     from simulator.scenarios import play
     from simulator.scenarios.library import builtin
 
     document = builtin()[SCENARIO]
-    run, playing = unasked(document, Who(user)), play.prepare(document)
+    run, playing = _new(document, Who(user), None, ()), play.prepare(document)
+    run.lineage = [[0, str(run.id)]]
     run.state, run.summary = "done", play.finish(playing) | {"timeline": playing.timeline()}
     fields = {field.attname: getattr(run, field.attname) for field in Run._meta.concrete_fields if field.name not in ("id", "created")}
     copies = (fields | {"id": uuid.uuid4(), "document": run.document | {"title": f"Raft {number % rows}"}} for number in range(RUNS))

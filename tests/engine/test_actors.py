@@ -9,12 +9,11 @@ from pathlib import Path
 import pytest
 
 from simulator.engine.chance import dice, exponential
-from simulator.engine.chronicle import gather
 from simulator.engine.clock import MS, S
 from simulator.engine.protocol import Protocol
 from simulator.engine.simulation import Plan, plan
 from simulator.conformance.strict import strictly
-from tests.tools.toys import TOY, Peer, act, after, do, heard_by, start, told
+from tests.tools.toys import TOY, Peer, act, after, do, gather, heard_by, start, told
 
 ROOT = Path(__file__).resolve().parent.parent.parent
 ROUGH = {"chats": 50, "peers": 4, "stagger_ms": 5, "network": {

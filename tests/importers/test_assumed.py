@@ -6,13 +6,14 @@ from io import BytesIO
 import pytest
 
 import distviz
-from simulator.importers.traces import call_graph, scenario_of_traces
+from simulator.importers.traces import call_graph
 from simulator.importers.uploads import scenario_of_file
 from simulator.scenarios.document import parse
 from simulator.systems.architecture.options.wiring import Wiring
 from simulator.systems.architecture.remedies.calls import list_links, name_link
 from simulator.systems.architecture.remedies.draft import apply_remedy
 from tests.importers.traces.traced_application import Application, Run
+from tests.importers.traces.uncalibrated import scenario_of_traces
 from tests.importers.traces.workloads import steady
 from tests.importers.traces.written import numbered, read, zipkin
 from tests.systems.architecture.observations import find

@@ -3,7 +3,7 @@
 import numpy as np
 import pytest
 
-from simulator.judges.statistics import jain, mean_interval, mean_intervals, mser5, student_t, student_t_tail
+from simulator.judges.statistics import mean_interval, mean_intervals, mser5, student_t, student_t_tail
 
 # Two-sided 95 % and friends; closed forms for 1 and 2 degrees of freedom, tables for the rest.
 QUANTILES = [
@@ -81,15 +81,3 @@ def test_mean_interval_refuses_one_sample_and_odd_confidences():
         mean_interval([1.0])
     with pytest.raises(ValueError, match="confidence"):
         mean_interval([1.0, 2.0], 1.0)
-
-
-def test_jain():
-    assert jain([3.0, 3.0, 3.0]) == 1.0
-    assert jain([1.0, 0.0, 0.0, 0.0]) == 0.25
-    assert jain([1.0, 2.0, 3.0]) == pytest.approx(36.0 / 42.0)
-    assert jain([1e-300, 1e-300]) == 1.0
-    assert jain([0.0, 0.0]) == 1.0
-    with pytest.raises(ValueError, match="share"):
-        jain([])
-    with pytest.raises(ValueError, match="share"):
-        jain([1.0, -1.0])

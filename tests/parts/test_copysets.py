@@ -6,10 +6,15 @@ from math import comb
 import numpy as np
 import pytest
 
-from simulator.parts.copysets import chance_of_loss, permutation_phase, replication_phase, scatter_width
+from simulator.parts.copysets import permutation_phase, replication_phase, scatter_width
 
 NODES, R, FAILED = 100, 3, 5
 TRIPLES = np.array(list(combinations(range(FAILED), R)))
+
+
+def chance_of_loss(nodes: int, replicas: int, failed: int, copysets: int) -> float:
+    """The chance that `failed` random nodes, lost at once, include all of one of so many random copysets."""
+    return 1.0 - (1.0 - comb(failed, replicas) / comb(nodes, replicas)) ** copysets
 
 
 def draws(seed):

@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 
 from simulator.engine import chance
-from simulator.parts.hashing import bits, crc16, jump_hash, kafka_partition, murmur2, redis_slot
+from simulator.parts.hashing import bits, jump_hash, kafka_partition, murmur2
 
 pytestmark = pytest.mark.slow
 
@@ -31,14 +31,6 @@ def test_jump_hash_moves_keys_to_the_new_bucket_only():
 ])
 def test_murmur2_is_that_of_kafka(key, expected, partition):
     assert (murmur2(key), kafka_partition(key, 10)) == (expected, partition)
-
-
-def test_slots_are_those_of_redis():
-    assert crc16(b"123456789") == 0x31C3
-    assert redis_slot(b"foo") == 12182
-    assert redis_slot(b"{user1000}.following") == redis_slot(b"{user1000}.followers") == redis_slot(b"user1000") == 3443
-    assert redis_slot(b"foo{}{bar}") == crc16(b"foo{}{bar}") % 16384  # an empty tag is none
-    assert redis_slot(b"foo{{bar}}zap") == redis_slot(b"{bar")
 
 
 def test_bits_are_those_of_chance():

@@ -5,12 +5,23 @@ import pytest
 
 from simulator.parts.maglev import maglev, orders
 from simulator.parts.placement import by_jumps, by_score, copied, modulo, on_ring, without
-from simulator.parts.rendezvous import rendezvous
-from simulator.parts.ring import owner, points_of, positions_of, ring
+from simulator.parts.rendezvous import score
+from simulator.parts.ring import points_of, positions_of, ring
 
 pytestmark = pytest.mark.slow
 
 KEYS = range(4000)
+
+
+def owner(table, position):
+    """The node at `position` or behind it, and behind the last point the first."""
+    positions, owners = table
+    return int(owners[positions.searchsorted(position) % len(owners)])
+
+
+def rendezvous(key, item, nodes, weights):
+    """The node of an item, in proportion to the weights; among equals the first."""
+    return max(zip(nodes, weights, strict=True), key=lambda pair: score(key, item, *pair))[0]
 
 
 def place_on_ring(nodes, key=7, points=100):

@@ -11,12 +11,12 @@ from simulator.runs.access import Who
 from simulator.runs.challenges import guarded
 from simulator.runs.models import Recording, Run
 from simulator.runs.recordings.storage import described, endpoints_of, inputs_of
-from simulator.runs.recordings.uploads import store_recording
 from simulator.runs.runs import worker as run_worker
 from simulator.runs.runs.creation import create_run
-from simulator.runs.runs.exports import export_document, import_document
+from simulator.runs.runs.exports import import_document
 from simulator.scenarios.document import parse
 from tests.runs.conftest import CRASH
+from tests.runs.files import export_document, store_recording
 
 pytestmark = [pytest.mark.proof, pytest.mark.django_db]
 PATHS = ("/", "/orders/7", "/secret")

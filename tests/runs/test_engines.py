@@ -16,10 +16,11 @@ from simulator.runs.hunts.creation import create_hunt
 from simulator.runs.models import Run, Segment
 from simulator.runs.runs import worker as run_worker
 from simulator.runs.runs.creation import create_run
-from simulator.runs.runs.exports import export_document, import_document
+from simulator.runs.runs.exports import import_document
 from simulator.runs.runs.presentation import run_json, segment_payload
 from simulator.runs.scheduling import leased_work
 from tests.runs.conftest import BUG, CRASH, DOCUMENT, PROTOCOL
+from tests.runs.files import export_document
 from tests.runs.playing import Playing
 from tests.runs.test_making import stored
 

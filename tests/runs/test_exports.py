@@ -8,14 +8,15 @@ import pytest
 from simulator.runs import Mistake
 from simulator.runs.challenges import guarded
 from simulator.runs.recordings.storage import described
-from simulator.runs.recordings.uploads import preview_recording, store_recording
+from simulator.runs.recordings.uploads import preview_recording
 from simulator.runs.runs.creation import create_run
-from simulator.runs.runs.exports import export_document, export_series, import_document
+from simulator.runs.runs.exports import export_series, import_document
 from simulator.runs.shelf import parsed
 from simulator.runs.access import BUDGETS, Who
 from simulator.runs.models import Recording, Run, Scenario, Segment
 from simulator.runs.runs import worker as run_worker
 from tests.runs.conftest import CRASH, DOCUMENT
+from tests.runs.files import export_document, store_recording
 from tests.runs.playing import Playing
 
 pytestmark = pytest.mark.slow

@@ -8,14 +8,14 @@ from collections import Counter
 import pytest
 
 from simulator.runs.challenges import guarded
-from simulator.runs.recordings.uploads import store_recording
 from simulator.runs.runs.creation import create_run
-from simulator.runs.runs.exports import export_document, export_requests, export_series, import_document
+from simulator.runs.runs.exports import export_requests, export_series, import_document
 from simulator.runs.runs.presentation import run_json, segment_payload
 from simulator.stage import codec
 from simulator.runs.models import Segment
 from simulator.runs.runs import worker as run_worker
 from tests.runs.conftest import CRASH, DOCUMENT
+from tests.runs.files import export_document, store_recording
 
 S = 1_000_000_000
 SCHEDULED = {**DOCUMENT, "actions": [{"at_ns": 6 * S, "kind": "crash", "target": "server-2", "params": {}},

@@ -10,9 +10,9 @@ from simulator.runs.experiments.creation import create_experiment, run_cell
 from simulator.runs.experiments.presentation import experiment_json
 from simulator.runs.models import Experiment, Recording
 from simulator.runs.recordings.storage import described
-from simulator.runs.recordings.uploads import store_recording
 from simulator.runs.runs import worker as run_worker
 from simulator.runs.runs.creation import create_run
+from tests.runs.files import store_recording
 
 pytestmark = pytest.mark.django_db
 LOG = "time,work\n" + "".join(f"{number * number % 997 / 50:.3f},{1 + number % 7}\n" for number in range(600))

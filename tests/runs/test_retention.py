@@ -11,11 +11,11 @@ from simulator.runs import Forbidden, Mistake
 from simulator.runs.challenges import guarded
 from simulator.runs.models import Comparison, Hunt, Run, Segment
 from simulator.runs.owners.retention import delete_expired, last_days, set_kept
-from simulator.runs.recordings.uploads import store_recording
 from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.runs.shelf import set_visibility
 from tests.runs.backdating import age
 from tests.runs.conftest import CRASH, DOCUMENT
+from tests.runs.files import store_recording
 
 LANES = [{"title": name, "config": {"strategy": {"name": name}}} for name in ("random", "round_robin")]
 

@@ -13,9 +13,9 @@ from simulator.runs.access import BUDGETS, Who
 from simulator.runs.challenges import guarded
 from simulator.runs.models import Loan, Run, Scenario, Segment
 from simulator.runs.runs import creation, identity, worker
-from simulator.runs.runs.exports import export_document
 from simulator.runs.runs.presentation import run_json
 from tests.runs.conftest import CRASH
+from tests.runs.files import export_document
 from tests.runs.stub_runs import DOCUMENT, WHOLE, assert_whole, at_once, quick, work
 from tests.runs.test_execute import Killed, after, kill
 

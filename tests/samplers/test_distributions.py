@@ -20,7 +20,7 @@ from simulator.parts import options as protocols
 from simulator.parts.balancing import hashing
 from simulator.parts.load import options as load
 from simulator.parts.load.workload import zipf
-from simulator.parts.rendezvous import rendezvous
+from simulator.parts.rendezvous import score
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from simulator.systems.architecture.options.empirical import Empirical
@@ -152,7 +152,12 @@ ROWS = [
     Row("shuffle of nodes", shuffled_nodes, fit.discrete([1] * 24)),
     Row("distinct choices", numbered(distinct_pair), fit.discrete([1] * 20), cost=3),
     Row("hash of a source", numbered(lambda k: hashing.hashed(KEY, k)), fit.uniform(0, hashing.POSITIONS)),
-    Row("rendezvous", numbered(lambda k: rendezvous(KEY, k, [0, 1, 2], [1, 2, 5])), fit.discrete([1, 2, 5]), cost=3),
+    Row(
+        "rendezvous",
+        numbered(lambda k: max(range(3), key=lambda n: score(KEY, k, n, (1, 2, 5)[n]))),
+        fit.discrete([1, 2, 5]),
+        cost=3,
+    ),
     Row("times within a tick", spread_times, fit.uniform(0, 1)),
     of_option(load.Poisson(rate_per_s=100.0), arrival_gaps, fit.exponential(10)),
     of_option(load.Deterministic(rate_per_s=100.0), arrival_gaps, fit.constant(10)),

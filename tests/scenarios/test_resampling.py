@@ -11,6 +11,7 @@ from simulator.engine.chance import key, uniform
 from simulator.engine.clock import MS, S
 from simulator.engine.draws import uniforms
 from simulator.importers.logs import Recording
+from simulator.judges.tail import together
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import prepare, simulate
@@ -175,7 +176,7 @@ def measured(made: Recording, count: int, servers: int = 15, limit_ms: float | N
 def test_seeds_resample_different_days_and_widen_interval():
     made = traffic(1, 20)
     found = measured(made, 3)
-    facts = cells.facts([result for result, _tail in found], found[0][1].plus(found[1][1]).plus(found[2][1]))
+    facts = cells.facts([result for result, _tail in found], together([tail for _result, tail in found]))
     assert len({result["sent"] for result, _tail in found}) == 3 and facts["latency_ms"]["p99"]["half"] > 0
     values = [result["utilisation"] for result, _tail in found]
     assert facts["utilisation"]["half"] == pytest.approx(cells.estimate(values)["half"] * 7**0.5)

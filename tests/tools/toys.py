@@ -7,7 +7,7 @@ import json
 from typing import Literal, NamedTuple
 
 from simulator.engine.actor import Node
-from simulator.engine.chronicle import Chronicle, gather
+from simulator.engine.chronicle import Chronicle
 from simulator.engine.clock import MS, S
 from simulator.engine.faults import specs
 from simulator.engine.action import Action
@@ -159,6 +159,14 @@ def after(run: Protocol, ms: float) -> Protocol:
 def heard_by(run: Protocol, node: str) -> list[str]:
     """The texts that a node has heard since it began."""
     return [text for _src, text in run.cluster.nodes[node].heard]
+
+
+def gather(system, windows) -> Chronicle:
+    """The story of (keyframe, tables) windows, which follow each other from time 0 on."""
+    story = Chronicle(system)
+    for keyframe, tables in windows:
+        story.add(keyframe, tables)
+    return story.finish()
 
 
 def told(run: Protocol) -> Chronicle:

@@ -11,13 +11,13 @@ from django.test import Client
 from django.utils import translation
 
 from simulator.engine import simulation as engine
-from simulator.runs.recordings.uploads import store_recording
 from simulator.runs.runs.creation import create_run
 from simulator.runs.shelf import save_scenario
 from simulator.stage import codec
 from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who
 from simulator.runs.models import Recording, Run, Segment, State
+from tests.runs.files import store_recording
 
 DOCUMENT = {"format": "distviz-scenario/1", "system": "load_balancer", "title": "Ten servers", "duration_s": 10,
             "config": {"servers": [{"count": 4}]}, "seed": 7}

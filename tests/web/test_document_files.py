@@ -14,9 +14,9 @@ from simulator.importers import logs
 from simulator.runs import Mistake
 from simulator.runs.recordings import storage
 from simulator.runs.runs.creation import create_run
-from simulator.runs.runs.exports import export_document
 from simulator.web.api import parsers
 from simulator.web.runs import document_export, document_import
+from tests.runs.files import export_document
 from tests.web.conftest import store, who_of
 
 

@@ -17,13 +17,13 @@ from simulator.runs.models import Challenge, Comparison, Experiment, Recording, 
 from simulator.runs.my_work import changes
 from simulator.runs.owners.ownership import adopt
 from simulator.runs.recordings.storage import described
-from simulator.runs.recordings.uploads import store_recording
 from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.worker import execute
 from simulator.runs.scheduling import task_queue
 from simulator.runs.shelf import parsed, save_scenario
 from simulator.web.my_work import entries
 from tests.runs.challenge_actions import SOLVES
+from tests.runs.files import store_recording
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.my_work import expanded, rows
 from tests.web.work_samples import LANES, PAXOS

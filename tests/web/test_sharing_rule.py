@@ -17,12 +17,12 @@ from simulator.runs.models import Assignment, Challenge, Comparison, Experiment,
 from simulator.runs.owners.ownership import owned_models
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.recordings.storage import endpoints_of
-from simulator.runs.recordings.uploads import store_recording
 from simulator.runs.runs import worker
 from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.runs.shelf import save_scenario, set_visibility
 from simulator.scenarios.challenges.library import challenges
 from simulator.scenarios.recordings.recording import sealed
+from tests.runs.files import store_recording
 from tests.scenarios.questions import single
 from tests.web import fixes, stress
 from tests.web.conftest import DOCUMENT, who_of

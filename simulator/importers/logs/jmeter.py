@@ -108,11 +108,6 @@ class SubResults:
         return kept
 
 
-def without_parents(chunks: Iterable[Rows], label: int, thread: int | None) -> Iterator[Rows]:
-    """SubResults for a file of which only labels and threads are known. A released function."""
-    return SubResults(Places(label, thread, None, None, None, None)).requests(chunks)
-
-
 def _is_first_sub_result(sample: _Sample, before: _Sample) -> bool:
     """JMeter 5 appends -0 to the parent's label. Otherwise it starts with its parent, which two samples of one thread cannot do."""
     if sample[0].endswith("-0") and before[0] == sample[0][:-2]:

@@ -11,7 +11,7 @@ from simulator.engine.words import N_
 from simulator.importers.logs.backends import Backends
 from simulator.importers.logs.duplicates import counting_doubt
 from simulator.importers.logs.endpoints import Endpoints, keys
-from simulator.importers.logs.formats import Cutter, Rows
+from simulator.importers.logs.formats import Cutter
 from simulator.importers.logs.haproxy_detection import timer_doubt
 from simulator.importers.logs.hashes import hashes, source_role
 from simulator.importers.logs.health_paths import match_health_paths
@@ -102,10 +102,6 @@ class Roles:
             scale = upstream_scale(self._length("duration", self._first), self._length("upstream", self._first))
             self._lengths["upstream"] = lengths(factor * Decimal(str(scale)), mark)
             self.length_guess *= "duration" in texts
-
-    def requests_only(self, rows: Rows) -> Rows:
-        """Drop the rows that are not requests in this format."""
-        return next(self.selection.requests([rows]))
 
     def read(self, cells: Cells) -> dict[str, Column]:
         """An integer column for each role. BAD marks an invalid value and UNKNOWN a missing one."""

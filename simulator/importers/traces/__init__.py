@@ -16,7 +16,7 @@ credentials.py masks tokens in endpoint names, and redaction.py hides host names
 from simulator.importers.traces.graph import CallGraph, Endpoint, call_graph
 from simulator.importers.traces.latencies import LatencyComparison
 from simulator.importers.traces.reading import Traces, read_traces
-from simulator.importers.traces.scenario import calibrated_scenario, calibration, scenario_of_traces
+from simulator.importers.traces.scenario import calibrated_scenario
 from simulator.importers.traces.span import Span
 from simulator.importers.traces.steps import Call, Parallel, Step, Wait, Work, calls_in
 
@@ -32,11 +32,9 @@ __all__ = [
     "Wait",
     "Work",
     "calibrated_scenario",
-    "calibration",
     "call_graph",
     "calls_in",
     "read_traces",
-    "scenario_of_traces",
 ]
 
 Compared, Together = LatencyComparison, Parallel  # the released names

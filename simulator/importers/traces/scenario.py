@@ -24,7 +24,7 @@ from simulator.importers.traces.diagram import Diagram
 from simulator.importers.traces.embedded import find_embedded, fold
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.latencies import QUANTILES as QUANTILES  # a released name
-from simulator.importers.traces.latencies import LatencyComparison, calibrated, calibrated_with_queueing, compared, measured_ms
+from simulator.importers.traces.latencies import calibrated, calibrated_with_queueing, measured_ms
 from simulator.importers.traces.limit_findings import find_doubts
 from simulator.importers.traces.limit_text import limit_text, rejection_text
 from simulator.importers.traces.model import model_of
@@ -56,13 +56,6 @@ _NOTABLE_BURSTS = 1.25
 _ENDPOINTS_SHOWN, _SENTENCES = 5, Path(__file__).parent / "scenario.json"
 
 
-class Rate(NamedTuple):
-    """The total request rate, either measured or assumed. A released name; the importer itself uses Traffic."""
-
-    per_s: float
-    measured: bool
-
-
 class _Source(NamedTuple):
     """What a scenario is built from. embedded: the databases whose queries have become work of their callers in `graph`."""
 
@@ -79,21 +72,12 @@ class CalibratedScenario(ImportedScenario, total=False):
     calibration: Json
 
 
-def scenario_of_traces(
-    graph: CallGraph, name: str, *, cores: Cores = None, sampling_rate: SamplingRate = None, threads: Threads = None, pools: Pools = None
-) -> ImportedScenario:
-    """The scenario document (for `parse`) of a call graph, titled after `name`. Raises Mistake if no valid diagram can be built.
-
-    See options.py for the keywords.
-    """
-    return _scenario(_source(graph, name, cores, threads, pools, sampling_rate), by_slowdown=True)[0]
-
-
 def calibrated_scenario(
     graph: CallGraph, name: str, *, cores: Cores = None, sampling_rate: SamplingRate = None, threads: Threads = None, pools: Pools = None
 ) -> CalibratedScenario:
-    """Like scenario_of_traces, with a calibration.
+    """The scenario document of a call graph, with a calibration. Raises Mistake if no valid diagram can be built.
 
+    See options.py for the keywords.
     Limits that rest on a slowdown alone are dropped if the traces fit only without them, and the description then says so.
     """
     source = _source(graph, name, cores, threads, pools, sampling_rate)
@@ -126,11 +110,6 @@ def _given(graph: CallGraph, cores: Cores, threads: Threads, pools: Pools) -> Gi
         cores_by_component(parse_threads(threads), services, [other for other in others if is_service(graph, other)], "threads"),
         pools_by_link(parse_pools(pools), links, [other for other in others if graph.kinds[other] == "store"]),
     )
-
-
-def calibration(graph: CallGraph, seconds: float | None = None) -> dict[EndpointKey, LatencyComparison]:
-    """Compare the measured and simulated latency of each entry endpoint. `seconds` overrides the simulated duration."""
-    return compared(graph, parse(dict(scenario_of_traces(graph, ""))), seconds)
 
 
 def _calibration(graph: CallGraph, document: ImportedScenario, diagram: Diagram) -> TraceCalibration | None:

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Iterable
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import Any
 
 OUTCOMES = ("ok", "fail", "info")
@@ -86,8 +86,3 @@ def _operation(row: dict, begins: int, ends: int | None) -> Operation:
 def named(value) -> str:
     """One name for equal JSON values: 1, 1.0, "1" and true have different ones."""
     return json.dumps(value, sort_keys=True, ensure_ascii=False)
-
-
-def restricted(history: History, keys: tuple) -> History:
-    """Only the operations on `keys`."""
-    return replace(history, operations=tuple(one for one in history.operations if one.key in keys), by_id={})

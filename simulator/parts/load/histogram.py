@@ -41,10 +41,6 @@ class Histogram:
     def _counts_up_to(self) -> np.ndarray:
         return self.cells[:, 0].cumsum()
 
-    def plus(self, other: "Histogram") -> "Histogram":
-        """Both together."""
-        return Histogram(self.cells + other.cells, min(self.minimum, other.minimum), max(self.maximum, other.maximum))
-
     def coarse(self) -> dict:
         """{"edges_ms": [n + 1], "counts": [n]}: log-spaced, at most 200 bins, from the smallest to the largest."""
         used = np.flatnonzero(self.cells[:, 0])

@@ -44,12 +44,12 @@ def available_bytes(disk: Disk) -> int:
     return working + int(database.reusable_bytes()) if working >= SMALL_WRITE_BYTES else 0
 
 
-def has_space(beyond_reserve: int = 0) -> bool:
+def has_space() -> bool:
     """Whether there is room for new work. Unless the disk is nearly full, this takes no query."""
     if connections[DEFAULT_DB_ALIAS].vendor != "sqlite":
         return not recent.database_failed_recently()
     disk = measure()
-    return disk is None or not disk.reserve or _has(disk, disk.reserve + beyond_reserve)
+    return disk is None or not disk.reserve or _has(disk, disk.reserve)
 
 
 def is_writable() -> bool:

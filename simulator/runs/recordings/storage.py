@@ -47,18 +47,12 @@ def preview_recording(file: BinaryIO, filename: str, mapping: dict | None, who: 
     return found.document(gettext) | ({"proxy": report_for(_replay(found.recording, proxy))} if proxy else {})
 
 
-def store_recording(file: BinaryIO, filename: str, mapping: dict | None, name: str, who: Who,
-                    visibility: str = Visibility.PRIVATE, servers: int | None = None) -> Recording:
-    """Read `file` by `mapping` and keep what it holds, with a Scenario that replays it. servers: how many there are today.
-
-    The same content twice is one Recording.
-    """
-    return store_replay(file, filename, mapping, name, who, visibility, servers, LogSetup())[0]
-
-
 def store_replay(file: BinaryIO, filename: str, mapping: dict | None, name: str, who: Who, visibility: str, servers: int | None,
                  setup: LogSetup) -> tuple[Recording, Scenario | None]:
-    """Like store_recording, with the Scenario. A log that is imported again with a setup gets the new fit and a Scenario for it."""
+    """Read `file` by `mapping` and keep what it holds, with a Scenario that replays it. servers: how many there are today.
+
+    The same content twice is one Recording. A log that is imported again with a setup gets the new fit and a Scenario for it.
+    """
     needs_create(who)
     needs_quota(who)
     current, proxy = setup.read()
@@ -74,10 +68,10 @@ def store_replay(file: BinaryIO, filename: str, mapping: dict | None, name: str,
         return keep(read, who, visibility, refit=True), scenario
 
 
-def keep(read: Requests, who: Who, visibility: str = Visibility.PRIVATE, replay: bool = False, refit: bool = False) -> Recording:
+def keep(read: Requests, who: Who, visibility: str = Visibility.PRIVATE, refit: bool = False) -> Recording:
     """Store what was read as this person's own, unless they have it.
 
-    replay: also store a Scenario that plays it. refit: if they have it, replace how it was read and fitted.
+    refit: if they have it, replace how it was read and fitted.
     """
     own = next((row for row in Recording.objects.defer("arrays").filter(key=read.key) if who.made(row)), None)
     if own and not refit and (read.reading is None or "reading" in own.figures):
@@ -88,11 +82,8 @@ def keep(read: Requests, who: Who, visibility: str = Visibility.PRIVATE, replay:
     if own:  # refitted, or kept by the first release, which remembered less of a log
         Recording.objects.filter(pk=own.pk).update(**facts)
         return Recording.objects.defer("arrays").get(pk=own.pk)
-    with transaction.atomic():
-        if replay:
-            save_scenario(logs.replay(read, read.today), who, visibility=visibility, confirmed=True)
-        return Recording.objects.create(key=read.key, name=read.name[:200], rows=read.rows, span_ns=read.span_ns,
-                                        demand=read.demand_ns is not None, visibility=visibility, **facts, **who.marks())
+    return Recording.objects.create(key=read.key, name=read.name[:200], rows=read.rows, span_ns=read.span_ns,
+                                    demand=read.demand_ns is not None, visibility=visibility, **facts, **who.marks())
 
 
 def described(row: Recording) -> dict:

@@ -71,19 +71,6 @@ def _preview(
     return storage.preview_recording(file, filename, mapping, who, servers, setup)
 
 
-def store_recording(
-    file: BinaryIO,
-    filename: str,
-    mapping: dict[str, object] | None,
-    name: str,
-    who: Who,
-    visibility: str = "private",
-    servers: int | None = None,
-) -> Recording:
-    """Like storage.store_recording, with the arrays deferred. Raises Mistake (415) for a file of another kind."""
-    return store_replay(file, filename, mapping, name, who, visibility, servers)[0]
-
-
 def store_replay(
     file: BinaryIO,
     filename: str,
@@ -94,14 +81,12 @@ def store_replay(
     servers: int | None = None,
     setup: LogSetup = NO_SETUP,
 ) -> tuple[Recording, str | None]:
-    """Like store_recording, with the key of the scenario that replays the log on `setup`. None if the user has deleted it."""
+    """Store a log. Returns it with the key of the scenario that replays it on `setup`, or None if the user has deleted that.
+
+    Raises Mistake (415) for a file of another kind.
+    """
     pk, key = _read(_stored, file, filename, mapping, name, who, visibility, servers, setup)
     return Recording.objects.defer("arrays").get(pk=pk), key
-
-
-def store_architecture(file: BinaryIO, filename: str, who: Who, visibility: str = "private") -> Scenario:
-    """Build a scenario from traces, a Compose file or Kubernetes manifests, and save it for this user."""
-    return import_architecture(file, filename, who, visibility)[0]
 
 
 def import_architecture(
@@ -115,7 +100,7 @@ def import_architecture(
     threads: Threads = None,
     pools: Pools = None,
 ) -> tuple[Scenario, str]:
-    """Like store_architecture, with the kind of the file. The keyword arguments apply to the kinds in ACCEPTED_FIELDS."""
+    """Save a scenario built from the file, and return it with the file's kind. The keywords apply to the kinds in ACCEPTED_FIELDS."""
     needs_create(who)
     kind, document, remarks = _read(read_architecture, file, filename, cores, sampling_rate, None, threads, pools)
     return save_scenario(dict(with_remarks(document, remarks)), who, visibility=visibility), kind

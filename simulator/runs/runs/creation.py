@@ -200,13 +200,6 @@ def _branch(parent: Run, at_ns: int, action: dict, who: Who, comparison: Compari
     return run
 
 
-def unasked(document: ScenarioDocument, who: Who) -> Run:
-    """An unsaved Run of a checked document, which `who` could have asked for."""
-    run = _new(document, who, None, ())
-    run.lineage = [[0, str(run.id)]]
-    return run
-
-
 def _begin_all(runs: list[Run], who: Who, comparison: Comparison | None = None) -> None:
     """Store all or none. They were checked before the transaction: an estimate may wait for a job, and SQLite has one writer."""
     with write_turn(), transaction.atomic():

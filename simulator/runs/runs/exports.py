@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-import numpy as np
 
 from simulator.engine.system import find_system
 from simulator.engine.words import N_
@@ -41,16 +40,8 @@ def engine_of_export(run: Run, name: str) -> str:
     return engine_of(run.document) if name in COMPUTED_ANEW else run.engine_version
 
 
-def export_document(run: Run, who: Who | None = None) -> dict:
-    """The whole Run as JSON: all that it was made from, and what came out. who: for whom, its owner if left out."""
-    parts = document_parts(run, who)
-    listed = {key: {name: value.tolist() if isinstance(value, np.ndarray) else value for name, value in recording.items()}
-              for key, recording in parts["recordings"].items()}
-    return parts | {"recordings": listed, "series": list(parts["series"])}
-
-
 def document_parts(run: Run, who: Who | None = None) -> dict:
-    """`export_document` with the columns of its recordings as arrays, and its series as an iterator."""
+    """The whole Run: all that it was made from, and what came out. Columns are arrays, the series an iterator. who: for whom, else its owner."""
     seen = redacted_run(run, who) if who else run
     if is_recorded(run):
         return parts_of(seen, {key: recording.document() for key, recording in stored(run).items()}, export_series(run))
@@ -68,7 +59,7 @@ def document_parts(run: Run, who: Who | None = None) -> dict:
 
 
 def import_document(document: dict, who: Who) -> Run:
-    """A new Run from what `export_document` gave; it ends with the same digest, or tells what an older engine had made of it."""
+    """A new Run from an exported document; it ends with the same digest, or tells what an older engine had made of it."""
     needs_create(who)
     needs_quota(who)
     checked = check_document(document)

@@ -30,7 +30,6 @@ STANDARD_FAULTS = (
     "partition",
     "heal",
 )
-PRESENT = ("up", "paused", "down")
 ZONE = Param("zone", N_("Zone"), 1, 1, 16, integer=True)
 COUNT = Param("count", N_("Instances"), 1, 1, 1000, integer=True)
 

@@ -8,8 +8,6 @@ from simulator.engine.words import N_
 from simulator.parts.options import CHOSEN, ActorConfig, Option, quantity
 from simulator.systems.sharded_files.designs import design_of, designs, mapped
 
-SHVACHKO = "K. Shvachko, H. Kuang, S. Radia, R. Chansler, The Hadoop Distributed File System, IEEE MSST 2010"
-
 
 class ConstantSize(Option, title=N_("Constant")):
     __doc__ = N_("All files have the same size.")

@@ -38,11 +38,6 @@ class Free(s.DictField):
     child = s.JSONField(allow_null=True)
 
 
-def promising(document: dict, wanted: dict) -> dict:
-    """`document` with the objective that is wanted instead of its own, where one is."""
-    return {**document, "objective": wanted["objective"]} if "objective" in wanted else document
-
-
 class VisibilityOnly(s.Serializer):
     """The visibility: private, unlisted (anyone with the link) or public."""
 
@@ -313,10 +308,6 @@ class PreviewShape(s.Serializer):
     warnings = s.ListField(child=s.CharField())
     proxy = ProxyReportShape(required=False)
     send_to = s.CharField(required=False, help_text=N_("If the file is not a request log, the URL to upload it to instead."))
-
-
-class Index(s.Serializer):
-    """The names and URLs of the API's resources."""
 
 
 def page_of(shape: type[s.Serializer]) -> s.Serializer:

@@ -9,5 +9,5 @@ from simulator.runs.runs.exports import document_parts
 
 
 def pieces(run: Run, who: Who) -> Iterator[str]:
-    """The JSON text of `service.export_document`. Errors are raised before the first piece."""
+    """The JSON text of an exported run. Errors are raised before the first piece."""
     yield from document_text(document_parts(run, who))

@@ -18,11 +18,6 @@ def frame(run: UUID, number: int, payload: bytes) -> bytes:
     return bytes([VERSION]) + run.bytes + number.to_bytes(4, "little") + payload
 
 
-def payload_in(made: bytes) -> memoryview:
-    """The payload of a frame."""
-    return memoryview(made)[HEAD:]
-
-
 class Source(NamedTuple):
     """The run that stores a segment, for itself, its branches and identical runs. Another engine replaces an unfinished run's segments."""
 

@@ -3,13 +3,14 @@
 import pytest
 
 import distviz
-from simulator.importers.traces import calibrated_scenario, call_graph, scenario_of_traces
+from simulator.importers.traces import calibrated_scenario, call_graph
 from simulator.importers.traces.queueing import slowdowns
 from simulator.scenarios.trace_calibration import TraceCalibration
 from simulator.terminal.import_report import report
 from tests.importers.traces.documents import parts, rate
 from tests.importers.traces.traced_application import Application, Run, find_highest_load
 from tests.importers.traces.traced_system import Setup, System
+from tests.importers.traces.uncalibrated import scenario_of_traces
 
 pytestmark = pytest.mark.slow
 

@@ -4,9 +4,10 @@ import json
 
 import pytest
 
-from simulator.importers.traces import calibrated_scenario, call_graph, scenario_of_traces
+from simulator.importers.traces import calibrated_scenario, call_graph
 from simulator.importers.traces.names import endpoint
 from tests.importers.traces.documents import edited, numbers, parts
+from tests.importers.traces.uncalibrated import scenario_of_traces
 from tests.importers.traces.workloads import requests, root
 from tests.importers.traces.written import Piece, jaeger, numbered, otlp, read, zipkin
 

@@ -3,9 +3,9 @@
 import numpy as np
 import pytest
 
-from simulator.importers.traces import scenario_of_traces
 from simulator.importers.traces.gaps import gaps_between
 from tests.importers.traces.documents import rate
+from tests.importers.traces.uncalibrated import scenario_of_traces
 from tests.importers.traces.written import Piece, graph
 
 pytestmark = pytest.mark.slow

@@ -7,11 +7,12 @@ from io import BytesIO
 
 import pytest
 
-from simulator.importers.traces import call_graph, scenario_of_traces
+from simulator.importers.traces import call_graph
 from simulator.importers.traces.options import parse_cores, parse_sampling_rate
 from simulator.importers.uploads import scenario_of_file
 from simulator.scenarios.mistake import Mistake
 from tests.importers.traces.documents import edited, numbers, parts, rate
+from tests.importers.traces.uncalibrated import scenario_of_traces
 from tests.importers.traces.workloads import call, root, steady
 from tests.importers.traces.written import Piece, graph, jaeger, numbered, otlp, read, zipkin
 

@@ -6,10 +6,11 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from simulator.importers.report.reasons import REASONS
-from simulator.importers.traces import call_graph, scenario_of_traces
+from simulator.importers.traces import call_graph
 from simulator.importers.traces.attributes import READ
 from simulator.importers.traces.import_report import import_report
 from simulator.importers.traces.unread import HARMLESS, SPAN_FIELDS
+from tests.importers.traces.uncalibrated import scenario_of_traces
 from tests.importers.traces.written import FORMATS, Piece, jaeger, numbered, otlp, read, zipkin
 
 pytestmark = pytest.mark.slow

@@ -7,13 +7,14 @@ import numpy as np
 import pytest
 
 from simulator.importers.diagram.steps import sequential
-from simulator.importers.traces import calibrated_scenario, call_graph, scenario_of_traces
+from simulator.importers.traces import calibrated_scenario, call_graph
 from simulator.importers.traces.diagram import _hold_connection
 from simulator.importers.traces.options import parse_pools, pools_by_link
 from simulator.importers.traces.span import Origin, Peer, Span
 from simulator.scenarios.mistake import Mistake
 from tests.importers.traces.documents import edited, numbers, parts
 from tests.importers.traces.traced_system import Setup, System
+from tests.importers.traces.uncalibrated import scenario_of_traces
 from tests.importers.traces.written import Piece, jaeger, numbered, otlp, read, zipkin
 
 pytestmark = pytest.mark.slow

@@ -2,18 +2,39 @@
 
 import json
 from collections import Counter
+from collections.abc import Iterable
 from io import BytesIO
 
 import pytest
 
 from simulator.importers.traces import Call, Parallel, Work, call_graph, read_traces
-from simulator.importers.traces.timing import calls, critical_path, self_times_ns
-from simulator.importers.traces.trees import subtree, trees
+from simulator.importers.traces.timing import free
+from simulator.importers.traces.trees import Node, subtree, trees
 from tests.importers.logs.reading import shared
 from tests.importers.traces.public_samples import SAMPLES
 
 IN_ORDER = [name for name in SAMPLES if "ai-agent" not in name and "messaging" not in name]
 """The samples in which each service works sequentially, so that its work adds up to its self time."""
+
+
+def self_time_ns(node: Node) -> int:
+    """The time during which the span had no running child."""
+    own = free(node.start_ns, node.end_ns, ((child.start_ns, child.end_ns) for child in node.children))
+    return sum(end - start for start, end in own)
+
+
+def self_times_ns(root: Node) -> dict[str, int]:
+    """The self time of each service under `root`. Parallel work counts in full, so the sum can exceed the request's latency."""
+    times: Counter[str] = Counter()
+    for node in subtree(root):
+        times[node.span.service] += self_time_ns(node)
+    return dict(times)
+
+
+def calls(roots: Iterable[Node]) -> dict[tuple[str, str], int]:
+    """The number of calls and messages by (caller, callee)."""
+    pairs = ((node.parent.span.service, node.span.service) for root in roots for node in subtree(root) if node.parent)
+    return dict(Counter(pair for pair in pairs if pair[0] != pair[1]))
 
 
 def sample(name: str):
@@ -38,21 +59,11 @@ def test_samples_match_expected_spans_and_calls(name):
 
 
 @pytest.mark.parametrize("name", SAMPLES)
-def test_sample_self_times_and_critical_path(name):
+def test_sample_self_times(name):
     found, wanted = sample(name)
     root, tree = max(trees(found.spans), key=lambda root: len(list(subtree(root)))), wanted["tree"]
     assert (root.end_ns - root.start_ns) / 1e6 == pytest.approx(tree["ms"])
     assert in_ms(self_times_ns(root)) == pytest.approx(tree["self_ms"], abs=1e-3)
-    path, critical = critical_path(root), Counter()
-    for stretch in path:
-        critical[stretch.node.span.service] += stretch.end_ns - stretch.start_ns
-    assert in_ms(critical) == pytest.approx(tree["critical_ms"], abs=1e-3)
-    assert [[segment.node.span.service, segment.node.span.operation] for segment in path] == [
-        place for *place, _ms in tree["critical_path"]
-    ]
-    assert [(segment.end_ns - segment.start_ns) / 1e6 for segment in path] == pytest.approx(
-        [ms for *_place, ms in tree["critical_path"]], abs=1e-3
-    )
 
 
 def own_ns(steps, service: str, found: Counter) -> Counter:

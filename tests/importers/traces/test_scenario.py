@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 from hypothesis import given, settings
 
-from simulator.importers.traces import calibration, call_graph, read_traces, scenario_of_traces
+from simulator.importers.traces import call_graph, read_traces
 from simulator.importers.traces.distributions import distribution
 from simulator.importers.traces.sizing import size
 from simulator.scenarios.document import parse, with_config
@@ -16,6 +16,7 @@ from tests.importers.logs.reading import shared
 from tests.importers.traces.documents import numbers, parts
 from tests.importers.traces.generated import requests
 from tests.importers.traces.public_samples import SAMPLES
+from tests.importers.traces.uncalibrated import calibration, scenario_of_traces
 from tests.importers.traces.written import Piece, graph
 
 

@@ -6,12 +6,13 @@ from io import BytesIO
 import numpy as np
 import pytest
 
-from simulator.importers.traces import call_graph, read_traces, scenario_of_traces
+from simulator.importers.traces import call_graph, read_traces
 from simulator.importers.traces.samples import count_samples, represent
 from simulator.importers.traces.span import Span
 from simulator.importers.traces.traffic import entries
 from tests.importers.traces.documents import numbers, parts
 from tests.importers.traces.traced_event_loop import EventLoop
+from tests.importers.traces.uncalibrated import scenario_of_traces
 from tests.validation.services import store
 from tests.validation.services.systems import SYSTEMS
 

@@ -104,8 +104,7 @@ def test_buckets_are_log_linear_and_merge_by_adding():
         octave = max(value, 1).bit_length() - 1
         assert bucket == 512 * octave + max(0, (value * 512 >> octave) - 512)
         cells[index % 2][bucket] += (1, value)
-    both = Histogram(cells[0], int(values[::2].min()), int(values[::2].max())).plus(
-        Histogram(cells[1], int(values[1::2].min()), int(values[1::2].max())))
+    both = Histogram(cells[0] + cells[1], int(values.min()), int(values.max()))
     assert (both.count, both.mean, both.maximum) == (2000, values.sum() / 2000, values.max())
     assert both.quantile(0.5) == pytest.approx(np.sort(values)[999], rel=0.002)
 

@@ -29,9 +29,6 @@ from simulator.systems.replicated_log.messages import (
 )
 from simulator.systems.replicated_log.resumption import resume_all
 
-STOPPED = "stopped"
-"""The crash point that a broker reaches at the end of a controlled shutdown."""
-
 
 def register(broker: BrokerState) -> None:
     """Send a registration request. The heartbeat timer retries it."""

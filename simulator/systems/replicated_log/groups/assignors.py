@@ -5,7 +5,7 @@ coordinator runs uniform or sticky_range (KIP-848). Members are processed in nam
 """
 
 from collections import Counter, deque
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from itertools import cycle
 from typing import NamedTuple
 
@@ -106,11 +106,6 @@ def kept(members: Members, topics: Topics) -> Shares:
         wanted = (partition for topic in sorted(set(member.topics) & set(topics)) for partition in partitions_of(topic, topics[topic]))
         shares[name] = [partition for partition in wanted if claims[partition] == 1 and partition in member.owned]
     return shares
-
-
-def taken(before: Mapping[str, Iterable[str]], after: Mapping[str, Iterable[str]]) -> int:
-    """The number of partitions revoked from members that remain in the group. Each one interrupts a consumer."""
-    return sum(len(set(share) - set(after[member])) for member, share in before.items() if member in after)
 
 
 def _empty(members: Members) -> Shares:

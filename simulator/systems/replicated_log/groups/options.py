@@ -157,8 +157,3 @@ class Coordinators(Option, title=N_("Group coordinators")):
     def settings(self, static: bool = False) -> Settings:
         """These options in the form that the group protocols use."""
         return Settings(ns_from_s(self.first_wait_s), ns_from_s(self.session_s), self.assignor, static)
-
-
-def cooperative(consumers: Consumers) -> bool:
-    """Whether members keep consuming their retained partitions during a rebalance."""
-    return consumers.protocol == "consumer" or consumers.assignor == "cooperative_sticky"

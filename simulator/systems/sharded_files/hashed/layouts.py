@@ -60,11 +60,6 @@ def owners_in(options, membership: Membership, shard: int) -> list[tuple[str, ..
     return [table(options, layout)[shard] for layout in membership.layouts]
 
 
-def witnesses(options, membership: Membership, shard: int) -> list[str]:
-    """See Places.witnesses."""
-    return Places(options, membership).witnesses(shard)
-
-
 class Places:
     """Where the shards are under one membership. tables: one for each layout, oldest first."""
 

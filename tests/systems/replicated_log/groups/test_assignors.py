@@ -15,7 +15,6 @@ from simulator.systems.replicated_log.groups.assignors import (
     round_robin,
     sticky,
     sticky_range,
-    taken,
     uniform,
 )
 
@@ -24,6 +23,11 @@ pytestmark = pytest.mark.slow
 EVERY = {f"classic {name}": rule for name, rule in CLASSIC.items()} | {f"new {name}": rule for name, rule in NEW.items()}
 EVEN = {"round_robin": round_robin, "sticky": sticky, "uniform": uniform}
 STICKY = {"sticky": sticky, "uniform": uniform, "sticky_range": sticky_range}
+
+
+def taken(before, after) -> int:
+    """The number of partitions revoked from members that remain in the group. Each one interrupts a consumer."""
+    return sum(len(set(share) - set(after[member])) for member, share in before.items() if member in after)
 
 
 def group(count, topics, before=None, first=1):
