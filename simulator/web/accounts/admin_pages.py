@@ -10,7 +10,6 @@ admin_links.html    shown after an import, and by the action in the user list
     days        the lifetime of a link
 """
 
-import csv
 from collections.abc import Iterable
 from typing import Any
 
@@ -25,10 +24,10 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as __
 from django.utils.translation import gettext_noop as N_
 
-from simulator.rendering.spreadsheet import plain
 from simulator.runs import Mistake, Phrase
 from simulator.web.accounts import class_list
 from simulator.web.accounts.links import link_for
+from simulator.web.csv_download import csv_download
 from simulator.web.errors import answer
 
 CLASS, LINKS = "people of a class", "people with links"
@@ -112,16 +111,9 @@ def download(request: HttpRequest) -> HttpResponse:
     chosen = _signed_data(request, LINKS)
     if chosen is None:
         return answer(request, 400)
-    file = HttpResponse(
-        "\ufeff",
-        content_type="text/csv; charset=utf-8",
-        headers={"Content-Disposition": 'attachment; filename="distviz-links.csv"', "Cache-Control": "no-store"},
-    )
-    rows = csv.writer(file)
-    rows.writerow(["username", "email", "first_name", "last_name", "link"])
-    for person in User.objects.filter(pk__in=chosen).order_by("pk"):
-        rows.writerow(map(plain, [person.username, person.email, person.first_name, person.last_name, link_for(person, request)]))
-    return file
+    people = User.objects.filter(pk__in=chosen).order_by("pk")
+    rows = [[person.username, person.email, person.first_name, person.last_name, link_for(person, request)] for person in people]
+    return csv_download("distviz-links.csv", [["username", "email", "first_name", "last_name", "link"], *rows])
 
 
 def _signed_data(request: HttpRequest, salt: str) -> list[Any] | None:

@@ -1,6 +1,5 @@
 """REST endpoints for challenges, assignments and submissions."""
 
-import csv
 from uuid import UUID
 
 from django.http import HttpResponse, JsonResponse
@@ -11,7 +10,6 @@ from rest_framework.request import Request
 from rest_framework.response import Response
 from rest_framework.throttling import BaseThrottle
 
-from simulator.rendering.spreadsheet import cell
 from simulator.routes.challenges import Begin, Judging
 from simulator.runs import Mistake, access
 from simulator.runs.challenges.attempts import check_run, start_attempt
@@ -28,6 +26,7 @@ from simulator.web.api.shared_routes import read_request
 from simulator.web.api.throttles import Heavy
 from simulator.web.challenges import presentation
 from simulator.web.challenges import serializers as challenge_serializers
+from simulator.web.csv_download import csv_download
 
 
 class Played(Api):
@@ -221,31 +220,12 @@ class ResultsCSV(Api):
     def get(self, request: Request, id: UUID) -> HttpResponse:
         row = lookup.assignment(id, self.who)
         students = presentation.students(row, self.who)
-        response = HttpResponse(
-            "\ufeff",
-            content_type="text/csv; charset=utf-8",
-            headers={"Content-Disposition": f'attachment; filename="distviz-assignment-{row.pk}.csv"', "Cache-Control": "no-store"},
-        )
-        lines = csv.writer(response)
-        lines.writerow(["name", "account", "challenge", "solved", "handed_in", "late", "faults", "tries", "run", "same_run_as"])
+        header = ["name", "account", "challenge", "solved", "handed_in", "late", "faults", "tries", "run", "same_run_as"]
+        rows = []
         for student in students:
             for key, entry in sorted(student["hand_ins"].items()):
+                solved, late = ("yes" if flag else "no" for flag in (entry["met"], entry["late"]))
                 address = request.build_absolute_uri(entry["url"]) if entry["url"] else ""
-                lines.writerow(
-                    map(
-                        cell,
-                        [
-                            student["name"],
-                            student["account"],
-                            key,
-                            "yes" if entry["met"] else "no",
-                            entry["created"],
-                            "yes" if entry["late"] else "no",
-                            entry["faults"],
-                            entry["tries"],
-                            address,
-                            ", ".join(entry["alike"]),
-                        ],
-                    )
-                )
-        return response
+                hand_in = [solved, entry["created"], late, entry["faults"], entry["tries"], address, ", ".join(entry["alike"])]
+                rows.append([student["name"], student["account"], key, *hand_in])
+        return csv_download(f"distviz-assignment-{row.pk}.csv", [header, *rows])

@@ -1,7 +1,5 @@
 """REST endpoints for a learner's progress, and for a class's progress and submitted runs as CSV."""
 
-import csv
-from collections.abc import Iterable
 from uuid import UUID
 
 from django.http import HttpResponse
@@ -12,7 +10,6 @@ from rest_framework.request import Request
 from rest_framework.response import Response
 from rest_framework.throttling import BaseThrottle
 
-from simulator.rendering.spreadsheet import cell
 from simulator.runs.course import service
 from simulator.web.api.base import Api, checked
 from simulator.web.api.schema import operation
@@ -20,6 +17,7 @@ from simulator.web.api.throttles import Heavy
 from simulator.web.course import program_table
 from simulator.web.course.class_pages import find_class
 from simulator.web.course.class_table import csv_rows
+from simulator.web.csv_download import csv_download
 
 
 class NewCourseAnswer(s.Serializer):
@@ -99,7 +97,7 @@ class ClassCSV(ClassExport):
 
     @operation(N_("The progress of a class, with one row per learner. Teacher only."), OpenApiTypes.STR, media="text/csv")
     def get(self, request: Request, id: UUID) -> HttpResponse:
-        return _csv(f"distviz-class-{id}.csv", csv_rows(service.class_progress(find_class(id, self.who), self.who)))
+        return csv_download(f"distviz-class-{id}.csv", csv_rows(service.class_progress(find_class(id, self.who), self.who)))
 
 
 class ProgramsCSV(ClassExport):
@@ -108,18 +106,6 @@ class ProgramsCSV(ClassExport):
     @operation(N_("The unverified program runs submitted to a class, with one row each. Teacher only."), OpenApiTypes.STR, media="text/csv")
     def get(self, request: Request, id: UUID) -> HttpResponse:
         submitted = service.program_submissions(find_class(id, self.who), self.who)
-        return _csv(f"distviz-class-{id}-programs.csv", program_table.csv_rows(submitted, request.build_absolute_uri("/").rstrip("/")))
-
-
-def _csv(filename: str, rows: Iterable[list[str | int]]) -> HttpResponse:
-    response = HttpResponse(
-        "\ufeff",
-        content_type="text/csv; charset=utf-8",
-        headers={  # without the BOM, Excel misreads UTF-8
-            "Content-Disposition": f'attachment; filename="{filename}"',
-            "Cache-Control": "no-store",
-        },
-    )
-    # Unquoted, "a;=1" would become a formula in locales where Excel splits lines at semicolons.
-    csv.writer(response, quoting=csv.QUOTE_NONNUMERIC).writerows(map(cell, row) for row in rows)
-    return response
+        return csv_download(
+            f"distviz-class-{id}-programs.csv", program_table.csv_rows(submitted, request.build_absolute_uri("/").rstrip("/"))
+        )
