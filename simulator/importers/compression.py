@@ -9,14 +9,14 @@ import zlib
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from io import BufferedIOBase, BytesIO
-from typing import BinaryIO
+from typing import BinaryIO, cast
 
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake
 
 Stream = BinaryIO | BufferedIOBase
 
-_OPENERS: dict[bytes, Callable[[Stream], BufferedIOBase]] = {b"\x1f\x8b": gzip.open, b"BZh": bz2.open, b"\xfd7zXZ\0": lzma.open}
+_OPENERS: dict[bytes, Callable[[BinaryIO], BufferedIOBase]] = {b"\x1f\x8b": gzip.open, b"BZh": bz2.open, b"\xfd7zXZ\0": lzma.open}
 _DAMAGE = (OSError, EOFError, RuntimeError, ValueError, zlib.error, lzma.LZMAError, tarfile.TarError, zipfile.BadZipFile)
 """The standard library's exceptions for corrupt or encrypted files."""
 
@@ -46,7 +46,7 @@ def open_bounded(file: Stream, head: bytes, most: int, too_large: Mistake) -> It
     if opener is None:
         yield Bounded(file, most, too_large)
         return
-    with refusing_damage(), opener(file) as content:
+    with refusing_damage(), opener(cast(BinaryIO, file)) as content:
         yield Bounded(content, most, too_large)
 
 
@@ -82,5 +82,5 @@ def refusing_damage() -> Iterator[None]:
         raise Mistake("file", N_("This compressed file is truncated, corrupt or password-protected.")) from None
 
 
-def _opener(head: bytes) -> Callable[[Stream], BufferedIOBase] | None:
+def _opener(head: bytes) -> Callable[[BinaryIO], BufferedIOBase] | None:
     return next((opener for magic, opener in _OPENERS.items() if head.startswith(magic)), None)

@@ -2,7 +2,7 @@
 
 from simulator.importers.compose.composition import Policy
 from simulator.importers.diagram.common import Json
-from simulator.importers.kubernetes.durations import duration_ms, timeout_ms
+from simulator.importers.durations import duration_ms, timeout_ms
 from simulator.importers.kubernetes.manifests import Manifest, entries, mapping, marked, string, strings
 from simulator.importers.kubernetes.route_rules import Backend, Match, RouteRule, Routes, retries_of, weight_of
 from simulator.importers.report.fields import HARMLESS, mark, mark_whole, remark, take

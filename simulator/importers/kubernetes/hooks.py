@@ -3,7 +3,7 @@
 import re
 from collections.abc import Mapping
 
-from simulator.importers.kubernetes.durations import sleep_s
+from simulator.importers.durations import sleep_s
 
 _SHELL = re.compile(r"\A(?:\S*/)?(?:env )?(?:ba|a|da)?sh (?:-\w+ )+")
 _VARIABLE = re.compile(r"\$[({]?(\w{1,253})[)}]?")

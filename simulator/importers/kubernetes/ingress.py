@@ -11,11 +11,11 @@ from simulator.importers.compose.expansion import Budget
 from simulator.importers.compose.rules import Rule, routes_of
 from simulator.importers.compose.tools import is_evident_tool
 from simulator.importers.diagram.common import rounded
+from simulator.importers.durations import seconds_timeout_ms
 from simulator.importers.kubernetes import gateway_api, istio, other_routes
 from simulator.importers.kubernetes.backends import Backends
 from simulator.importers.kubernetes.canaries import PREFIX, is_canary, selects_requests, split
 from simulator.importers.kubernetes.cluster import Cluster
-from simulator.importers.kubernetes.durations import seconds_timeout_ms
 from simulator.importers.kubernetes.manifests import Manifest, entries, mapping, marked, string
 from simulator.importers.kubernetes.route_rules import Outcomes, RouteRule, Routes, retries_of
 from simulator.importers.report.entries import Finding

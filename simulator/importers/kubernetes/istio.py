@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from simulator.importers.compose.composition import NO_POLICY, Policy
 from simulator.importers.diagram.common import Json
-from simulator.importers.kubernetes.durations import duration_ms, timeout_ms
+from simulator.importers.durations import duration_ms, timeout_ms
 from simulator.importers.kubernetes.manifests import Manifest, entries, mapping, marked, string, strings
 from simulator.importers.kubernetes.route_rules import Backend, Match, RouteRule, Routes, retries_of, weight_of
 from simulator.importers.report.fields import HARMLESS, mark, remark, take

@@ -6,7 +6,7 @@ from simulator.importers.compose.composition import Policy
 from simulator.importers.compose.expansion import Budget
 from simulator.importers.compose.traefik import has_condition, parse_rule
 from simulator.importers.diagram.common import Json
-from simulator.importers.kubernetes.durations import timeout_ms
+from simulator.importers.durations import timeout_ms
 from simulator.importers.kubernetes.manifests import Manifest, entries, mapping, marked, string, strings
 from simulator.importers.kubernetes.route_rules import Backend, Match, RouteRule, Routes, weight_of
 from simulator.importers.report.fields import take

@@ -45,7 +45,7 @@ def preview(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None
     current: what else is known about today's setup.
     """
     limits = limits or Limits()
-    source = Source(file if mapping else refuse_traces(file), limits)
+    source = Source(file if mapping else refuse_traces(file, limits), limits)
     mapping = _with_hash(configured_mapping(mapping, source.head, current.log_formats if current else ()), current)
     names, rows = head_rows(mapping, source.head)
     recording = _recording(source, filename, mapping, limits, servers, current)
@@ -56,7 +56,7 @@ def read(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None, l
          servers: int | None = None, current: CurrentSetup | None = None) -> Recording:
     """The Recording in `file`, called `filename`; servers as for `preview`. Mistake says what is wrong; status 413 where it is too large."""
     limits = limits or Limits()
-    source = Source(file if mapping else refuse_traces(file), limits)
+    source = Source(file if mapping else refuse_traces(file, limits), limits)
     mapping = _with_hash(configured_mapping(mapping, source.head, current.log_formats if current else ()), current)
     return _recording(source, filename, mapping, limits, servers, current)
 

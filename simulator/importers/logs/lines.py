@@ -109,7 +109,7 @@ def read_chunks(file: BinaryIO, limits: Limits) -> Iterator[bytes]:
             if b"[Content_Types].xml" in first[:1000]:
                 raise Mistake("file", N_("The file is a spreadsheet. Save it as CSV and upload that."))
             raise Mistake("file", Phrase(N_("The file is in {name} format. Upload plain text or .gz."), name=name))
-    raw = Bounded(file, limits.max_bytes, _too_large(N_("The file must not exceed {most:,} bytes."), limits.max_bytes), first)
+    raw = resume(file, first, limits)
     too_much_text = _too_large(N_("The file's uncompressed text must not exceed {most:,} bytes."), limits.max_text_bytes)
     with open_bounded(raw, first, limits.max_text_bytes, too_much_text) as text:
         while chunk := text.read(CHUNK):
@@ -118,6 +118,11 @@ def read_chunks(file: BinaryIO, limits: Limits) -> Iterator[bytes]:
             yield chunk
     if text.bytes_read == 0:
         raise Mistake("file", N_("The file is empty."))
+
+
+def resume(file: BinaryIO, start: bytes, limits: Limits) -> Bounded:
+    """The whole file, whose `start` has been read already. It may be a pipe."""
+    return Bounded(file, limits.max_bytes, _too_large(N_("The file must not exceed {most:,} bytes."), limits.max_bytes), start)
 
 
 def _too_large(template: str, most: int) -> Mistake:

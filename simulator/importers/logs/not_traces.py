@@ -7,25 +7,13 @@ from typing import BinaryIO, cast
 from simulator.engine.words import N_
 from simulator.importers import otlp_wire, trace_signs
 from simulator.importers.compression import peek
-from simulator.importers.logs.lines import CHUNK, decode_chunks
+from simulator.importers.logs.lines import CHUNK, Limits, decode_chunks, resume
 from simulator.scenarios.mistake import Mistake
 
 _TRACES = N_("The file contains traces, not a request log. Turn it into a scenario with: distviz import FILE -o scenario.json")
 
 
-class _Resumed:
-    """A stream whose start has been read already."""
-
-    def __init__(self, start: bytes, rest: BinaryIO) -> None:
-        self._start, self._rest = BytesIO(start), rest
-
-    def read(self, size: int) -> bytes:
-        """Read `size` bytes, or all that are left."""
-        start = self._start.read(size)
-        return start + self._rest.read(size - len(start))
-
-
-def refuse_traces(file: BinaryIO) -> BinaryIO:
+def refuse_traces(file: BinaryIO, limits: Limits) -> BinaryIO:
     """Raise Mistake (415) for traces. Otherwise return a stream to read in place of `file`."""
     start = file.read(CHUNK)
     head = peek(BytesIO(start), CHUNK)
@@ -36,4 +24,4 @@ def refuse_traces(file: BinaryIO) -> BinaryIO:
         raise Mistake("file", _TRACES, status=415)
     if error := trace_signs.exporter_error(text, may_be_log=True):
         raise error
-    return cast(BinaryIO, _Resumed(start, file))
+    return cast(BinaryIO, resume(file, start, limits))

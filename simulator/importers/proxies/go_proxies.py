@@ -3,6 +3,7 @@
 import ipaddress
 import re
 
+from simulator.importers.durations import duration_ms
 from simulator.importers.proxies.derivation import DAY_MS, Json, Range, Reader
 from simulator.importers.proxies.keep_alive import reuse_connections
 from simulator.importers.proxies.reasons import finding
@@ -15,18 +16,7 @@ MAX_WAIT_MS = 3_600_000
 EJECTION_PRECISION_MS = 50
 """Both return a server by a timer, whereas outlier ejection looks for expired ejections periodically."""
 
-_UNITS_MS = {"ns": 1e-6, "us": 1e-3, "ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": DAY_MS}
-_PART = re.compile(r"([0-9]{1,12}(?:\.[0-9]{0,9})?|\.[0-9]{1,9})(ns|us|ms|[smhd])")
-
-
-def milliseconds(word: str) -> float | None:
-    """A duration such as `1m30s` or `1.5s`. Only 0 needs no unit."""
-    if not word or len(word) > 60 or (word != "0" and _PART.sub("", word)):
-        return None
-    return sum(float(amount) * _UNITS_MS[unit] for amount, unit in _PART.findall(word))
-
-
-DURATIONS = Range(milliseconds, 0, DAY_MS)
+DURATIONS = Range(duration_ms, 0, DAY_MS)
 
 
 def active_checks(interval_ms: float | None, timeout_ms: float | None, rise: float | None = None, fall: float | None = None) -> Json:

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from math import ceil
 
+from simulator.importers.durations import duration_ms
 from simulator.importers.proxies.caddy import retry_match, vocabulary
 from simulator.importers.proxies.derivation import (
     MAX_COUNT,
@@ -18,7 +19,7 @@ from simulator.importers.proxies.derivation import (
     first_choice,
     statuses,
 )
-from simulator.importers.proxies.go_proxies import DURATIONS, MAX_WAIT_MS, active_checks, milliseconds, passive_checks, pool_connections
+from simulator.importers.proxies.go_proxies import DURATIONS, MAX_WAIT_MS, active_checks, passive_checks, pool_connections
 from simulator.importers.proxies.redaction import UNREADABLE
 from simulator.importers.proxies.selection import Words
 from simulator.scenarios.proxy_origin import Directive
@@ -97,7 +98,7 @@ def _strategy(reader: Reader) -> Directive | None:
         reader.note(policy, "sets", option="strategy")
     if cookie:
         reader.persist(cookie, first_choice(strategy))
-        reader.limit_cookie_age("max_age", milliseconds)
+        reader.limit_cookie_age("max_age", duration_ms)
     return policy
 
 
@@ -139,7 +140,7 @@ def _retries(reader: Reader) -> None:
         if not reader.all("lb_retries") and not reader.all("lb_try_duration"):
             reader.assume("lb_retries 0")
         return
-    interval = reader.setting("lb_try_interval", Range(milliseconds, 0, MAX_WAIT_MS), "retries.wait_ms")
+    interval = reader.setting("lb_try_interval", Range(duration_ms, 0, MAX_WAIT_MS), "retries.wait_ms")
     if duration and not interval:
         interval = TRY_INTERVAL_MS
         reader.assume(f"lb_try_interval {TRY_INTERVAL_MS}ms")

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from math import gcd
 from typing import NamedTuple
 
+from simulator.importers.durations import duration_ms
 from simulator.importers.proxies.derivation import (
     DAY_MS,
     MAX_COUNT,
@@ -22,7 +23,7 @@ from simulator.importers.proxies.derivation import (
     integer,
     statuses,
 )
-from simulator.importers.proxies.go_proxies import MAX_WAIT_MS, active_checks, milliseconds, passive_checks, pool_connections
+from simulator.importers.proxies.go_proxies import MAX_WAIT_MS, active_checks, passive_checks, pool_connections
 from simulator.importers.proxies.redaction import UNREADABLE
 from simulator.importers.proxies.traefik import vocabulary
 from simulator.scenarios.proxy_origin import Directive
@@ -46,7 +47,7 @@ _STRUCTURE = ("http", "loadBalancer", "service", "router", "middlewares", "serve
 
 def _duration(word: str) -> float | None:
     """A number without a unit means seconds."""
-    return milliseconds(f"{word}s" if word.isdecimal() else word)
+    return duration_ms(f"{word}s" if word.isdecimal() else word)
 
 
 _DURATIONS = Range(_duration, 0, DAY_MS)
