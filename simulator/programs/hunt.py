@@ -13,9 +13,9 @@ from simulator.programs.search.shrinking import DEPEND_ON_LENGTH as DEPEND_ON_LE
 from simulator.programs.search.shrinking import STEPS_PER_S as STEPS_PER_S
 from simulator.programs.search.shrinking import shrink
 from simulator.programs.search.space import Space
-from simulator.python_api.hunt_search import Tally
 from simulator.python_api.pool import Pool
 from simulator.studies.hunt import search
+from simulator.studies.hunt.results import Tally
 
 KEY = "maelstrom_program"
 """The key for a system that starts a program. A scenario cannot use it."""

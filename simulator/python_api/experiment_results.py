@@ -13,12 +13,12 @@ from typing import TYPE_CHECKING
 from simulator.python_api import display, experiment_tables
 from simulator.python_api.arguments import as_int, file_name
 from simulator.python_api.errors import DistvizError, user_errors
-from simulator.python_api.experiment_runner import LocalExperiment
 from simulator.python_api.experiment_summary import summarise
 from simulator.python_api.runs import Run, simulate
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.tables import Table
 from simulator.reports.model import Report
+from simulator.studies.experiment.data import LocalExperiment
 from simulator.studies.experiment.exports import tables
 from simulator.studies.experiment.exports.presentation import grid_of
 from simulator.studies.experiment.plan import cell_document

@@ -4,10 +4,10 @@ import json
 from collections.abc import Mapping
 from typing import NotRequired, TypedDict, cast
 
-from simulator.python_api.experiment_runner import LocalExperiment
 from simulator.python_api.notebook_systems import engine_version
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.recordings.recording import Recording
+from simulator.studies.experiment.data import LocalExperiment
 from simulator.studies.experiment.exports import presentation as results
 from simulator.studies.experiment.exports.warnings import grid_warnings
 from simulator.studies.experiment.preparation import requested_fields

@@ -11,9 +11,10 @@ from simulator.python_api.arguments import ActionLike, Options, as_json, check_p
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.experiment_axes import expanded_axis
 from simulator.python_api.experiment_results import Experiment
-from simulator.python_api.experiment_runner import LocalExperiment, run_experiment
+from simulator.python_api.job import Job
 from simulator.python_api.pool import Progress
 from simulator.python_api.scenarios import Scenario, Source, load_scenario, variable
+from simulator.python_api.studies import run_job
 from simulator.python_api.tables import flattened
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.recordings.recording import Recording
@@ -21,8 +22,8 @@ from simulator.scenarios.spelling import did_you_mean
 from simulator.studies.experiment import plan as planning
 from simulator.studies.experiment.axes import options as axis_options
 from simulator.studies.experiment.kinds import kind_of
-from simulator.studies.experiment.preparation import prepare_plan
 from simulator.studies.experiment.results import Axis, AxisOption
+from simulator.studies.experiment.study import ExperimentStudy
 
 __all__ = ["Experiment", "experiment"]
 
@@ -80,17 +81,11 @@ def experiment(
             "warm_up_s": warm_up_s,
             "sizing": sizing,
         }
-        plan = planning.planned(document, {name: json.loads(as_json(value, name)) for name, value in wanted.items()})
-        recordings = _recordings(planning.documents(document, plan), loaded)  # also validates each combination before any work is done
-        data, url = LocalExperiment(document.document(), plan), None
-        prepare_plan(document, data.plan, lambda _cell: recordings)
-        if server is None:
-            run_experiment(data, recordings, jobs, progress)
-        else:
-            from simulator.python_api.remote import remote_experiment
-
-            url = remote_experiment(server, token, data, recordings, progress)
-        return Experiment(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None)), data, url)
+        request = {name: json.loads(as_json(value, name)) for name, value in wanted.items()}
+        cells = planning.documents(document, planning.planned(document, request))
+        job = Job(ExperimentStudy, document, request, _recordings(cells, loaded), progress)
+        data = run_job(job, jobs, server, token)
+        return Experiment(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None)), data, job.url)
 
 
 def _load(

@@ -2,22 +2,23 @@
 
 import json
 import os
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from pathlib import Path
+
+from pydantic import JsonValue
 
 from simulator.inputs.simulation_inputs import Inputs
 from simulator.python_api import display
 from simulator.python_api.arguments import require_choice, require_type
 from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
-from simulator.python_api.fix_runner import Searched
 from simulator.python_api.readers import ProxyConfig
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.stress_results import tabulate_numbers, tabulate_texts
 from simulator.python_api.tables import Table
 from simulator.scenarios.document import parse
 from simulator.studies.fix.exports import page as exports
-from simulator.studies.fix.verdict.model import Change, Fix
+from simulator.studies.fix.verdict.model import Change, Fix, FixResult
 
 STOPPED = "The search was stopped, so no fix is confirmed."
 FRAME_PX, FIX_PX = 480, 420
@@ -33,12 +34,12 @@ class FixSearch:
     `url` is the search's page if a server computed it.
     """
 
-    def __init__(self, scenario: Scenario, searched: Searched) -> None:
-        self.scenario, self.result, self.url = scenario, searched.result, searched.url
+    def __init__(self, scenario: Scenario, result: FixResult, documents: Mapping[str, Mapping[str, JsonValue]], url: str | None) -> None:
+        self.scenario, self.result, self.url = scenario, result, url
         self.fixes, self.report, self.passed = self.result.fixes, self.result.report, self.result.passed
         self.alternative = self.result.alternative
         self.summary = self.result.document()
-        self._documents = searched.documents
+        self._documents = documents  # the scenario of each fix, by its key
 
     @property
     def verdict(self) -> str:

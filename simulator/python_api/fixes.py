@@ -6,13 +6,17 @@ from dataclasses import replace
 from simulator.python_api.arguments import ActionLike, Options, check_progress, check_token
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.fix_results import FixSearch
-from simulator.python_api.fix_runner import Watchers, search_locally
+from simulator.python_api.job import Job
 from simulator.python_api.pool import Progress
 from simulator.python_api.scenarios import Scenario, Source, load_scenario, variable
+from simulator.python_api.studies import run_job
 from simulator.python_api.suite_requests import add_params, build_request, find_recordings, list_items
 from simulator.scenarios.document import parse
-from simulator.studies.fix import study as steps
+from simulator.studies.fix.plan import Plan
+from simulator.studies.fix.study import FixStudy
+from simulator.studies.fix.tasks import Task
 from simulator.studies.fix.verdict.model import FixResult
+from simulator.studies.study import TaskResult
 
 
 def fix(
@@ -58,11 +62,32 @@ def fix(
         request |= build_request(
             None, None, locks=list_items("locks", locks, '["timeouts"]'), allow=list_items("allow", allow, '["unsafe_retries"]')
         )
-        plan, watchers = steps.plan_fix(document, request, inputs), Watchers(progress, interim)
-        if server is None:
-            searched = search_locally(document, plan, inputs, jobs, watchers)
-        else:
-            from simulator.python_api.remote_fix import search_remotely
+        job = Job(FixStudy, document, request, inputs, progress)
+        result = _search(job, interim, jobs, server, token)
+        study = FixStudy(document, job.study.plan)
+        documents = {fix.key: study.apply(job.results, fix.key) for fix in result.list_choices()}
+    searched = Scenario(replace(loaded.inputs, document=document, journal=(), seed=None), loaded.changes)
+    return FixSearch(searched, result, documents, job.url)
 
-            searched = search_remotely(server, token, document, request, inputs, watchers)
-    return FixSearch(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None), loaded.changes), searched)
+
+def _search(
+    job: Job[Plan, Task, dict[Task, TaskResult], FixResult],
+    interim: Callable[[FixResult], None] | None,
+    jobs: int | None,
+    server: str | None,
+    token: str | None,
+) -> FixResult:
+    """Ctrl-C ends the search with the tasks that are done."""
+    shown = 0
+
+    def show_best() -> None:
+        nonlocal shown
+        if interim and job.done > shown:  # only then can the best fix have changed, and the workers wait
+            shown = job.done
+            interim(job.conclude())
+
+    job.on_stage = show_best
+    try:
+        return run_job(job, jobs, server, token)
+    except KeyboardInterrupt:
+        return job.conclude()

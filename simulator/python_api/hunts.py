@@ -1,30 +1,29 @@
 """`hunt`, and the `Hunt` that it returns."""
 
-import json
 from collections.abc import Iterable
 from dataclasses import replace
 from functools import cached_property
-from typing import cast
 
 from simulator.judges.consistency.verdict import MODELS
 from simulator.python_api import display
 from simulator.python_api.arguments import ActionLike, Options, as_int, as_pairs, check_progress, check_token, require_choice, require_type
 from simulator.python_api.errors import DistvizError, user_errors
-from simulator.python_api.hunt_search import hunt_json, search_seeds
+from simulator.python_api.job import Job
 from simulator.python_api.outcome import Outcome
 from simulator.python_api.pool import Progress
 from simulator.python_api.runs import Run, Violation, simulate
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
+from simulator.python_api.studies import run_job
 from simulator.python_api.tables import Table
 from simulator.reports.model import Severity
-from simulator.scenarios.kernels import compile_on_demand
 from simulator.studies.hunt import minimization, search
-from simulator.studies.hunt.rejection import check_model
-from simulator.studies.hunt.results import HuntJson, Shrinking, Tally
+from simulator.studies.hunt.plan import is_long
+from simulator.studies.hunt.results import HuntJson
+from simulator.studies.hunt.study import HuntStudy
 from simulator.studies.hunt.unchecked import unchecked_seeds
 from simulator.studies.hunt.verdict import Search, hunt_report
 
-__all__ = ["Hunt", "hunt", "search_seeds"]
+__all__ = ["Hunt", "hunt"]
 
 Row = dict[str, object]
 
@@ -35,18 +34,14 @@ class Hunt(Outcome):
     `scenario` has the nemesis on. `url` is the hunt's page if a server computed it.
     """
 
-    def __init__(
-        self, scenario: Scenario, model: str, tally: Tally, shrinking: Shrinking | None, stop_at_first: bool = False, url: str | None = None
-    ) -> None:
-        self.scenario, self.url = scenario, url
-        self.seeds, self.violations = tally["done"], tally["violations"]
-        self.unchecked = unchecked_seeds(tally)
-        self.rate, self.interval = self.violations / self.seeds, search.interval(self.violations, self.seeds)
-        # Through JSON, so that a local hunt has the same lists and plain strings as one from a server.
-        self._found = cast(HuntJson, json.loads(json.dumps(hunt_json(tally, model, shrinking))))
+    def __init__(self, scenario: Scenario, result: HuntJson, stop_at_first: bool, url: str | None) -> None:
+        self.scenario, self.url, self._found = scenario, url, result
+        self.seeds, self.violations = result["done"], result["violations"]
+        self.unchecked = unchecked_seeds(result)
+        self.rate, self.interval = result["rate"], search.interval(self.violations, self.seeds)
         self.summary: Row = dict(self._found)
         found = Search.of(scenario.document, self._found, stop_at_first)
-        self.report, self._model = hunt_report(found), model
+        self.report, self._model = hunt_report(found), result["model"]
         self._shrinking = found.shrinking if found.shrinking and found.shrinking["breach"] else None
 
     @property
@@ -151,16 +146,11 @@ def hunt(
     if server is not None and stop_at_first:
         raise DistvizError("A server always runs all seeds, so stop_at_first cannot be combined with server.", "stop_at_first")
     loaded = load_scenario(scenario, options, actions=actions)
-    with user_errors(), compile_on_demand():
+    with user_errors():
         search.check_seeds(first_seed, seeds, search.MAX_SEED)
         document = search.hunted(loaded.document, pairs=as_pairs(options))
-        check_model(model or "", document.facts)
-        if server is None:
-            tally = search_seeds(document, range(first_seed, first_seed + seeds), model or "", jobs, progress, stop_at_first)
-            shrinking, url = minimization.shrink(document, tally), None
-        else:
-            from simulator.python_api.remote import remote_hunt
-
-            tally, shrinking, url = remote_hunt(server, token, document, first_seed, seeds, model or "", progress)
+        request = {"seeds": seeds, "first_seed": first_seed, "model": model or "", "stop_at_first": stop_at_first}
+        job = Job(HuntStudy, document, request, {}, progress)
+        found = run_job(job, jobs, server, token, at_once=is_long(job.study.plan))
     hunted = Scenario(replace(loaded.inputs, document=document, journal=(), seed=None))
-    return Hunt(hunted, model or "", tally, shrinking, stop_at_first, url)
+    return Hunt(hunted, found, stop_at_first, job.url)

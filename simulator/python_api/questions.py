@@ -5,15 +5,16 @@ from dataclasses import replace
 
 from simulator.python_api.arguments import ActionLike, Options, check_progress, check_token, require_type
 from simulator.python_api.errors import user_errors
+from simulator.python_api.job import Job
 from simulator.python_api.pool import Progress
 from simulator.python_api.question_results import Answer
-from simulator.python_api.question_runner import run_question
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
+from simulator.python_api.studies import run_job
 from simulator.python_api.suite_requests import find_recordings
 from simulator.python_api.tables import Table
 from simulator.scenarios.document import parse
-from simulator.studies.question.exports.question_json import describe_question
 from simulator.studies.question.offered import choose_question, list_offers
+from simulator.studies.question.study import QuestionStudy
 
 
 def list_questions(scenario: Source) -> Table:
@@ -56,11 +57,6 @@ def ask(
     with user_errors():
         chosen = choose_question(loaded.document, question, component, mitigation)
         document = parse(loaded.to_dict())
-        inputs, url = find_recordings(document, loaded), None
-        if server is None:
-            content = describe_question(document, chosen, run_question(document, chosen, inputs, jobs, progress))
-        else:
-            from simulator.python_api.remote_question import ask_remotely
-
-            content, url = ask_remotely(server, token, document, chosen, inputs, progress)
-    return Answer(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None), loaded.changes), content, url)
+        job = Job(QuestionStudy, document, chosen, find_recordings(document, loaded), progress)
+        content = run_job(job, jobs, server, token)
+    return Answer(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None), loaded.changes), content, job.url)

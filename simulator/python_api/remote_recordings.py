@@ -1,7 +1,6 @@
 """Gives a server the recordings that a scenario replays. They stay private to the token's owner."""
 
 from collections.abc import Mapping
-from dataclasses import replace
 from typing import cast
 
 import numpy as np
@@ -14,7 +13,6 @@ from simulator.inputs.exported_facts import exported_facts
 from simulator.inputs.exported_fit import exported_fit
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.remote_client import Client
-from simulator.reports.model import Report
 from simulator.scenarios.document import ScenarioDocument, bare
 from simulator.scenarios.recordings.recording import REPLAYED, Recording
 
@@ -42,15 +40,6 @@ def upload_recordings(client: Client, document: ScenarioDocument, recordings: Ma
     for key, recording in missing.items():
         if not _is_there(client, key, recording):
             raise DistvizError(f"The server {client.url} did not store the recording {key}.", "server")
-
-
-def add_log_warnings(report: Report, recordings: Mapping[str, Recording]) -> Report:
-    """A server's report with the warnings from reading the logs, which an upload does not carry."""
-    from simulator.advice.simulation_advice import log_warnings
-
-    unquoted = (replace(recording, refused=[]) for recording in recordings.values())  # as in a local report
-    read = (str(warning) for recording in unquoted for warning in log_warnings(recording))
-    return replace(report, warnings=tuple(dict.fromkeys([*report.warnings, *read])))
 
 
 def _is_there(client: Client, key: str, recording: Recording) -> bool:

@@ -5,13 +5,14 @@ from dataclasses import replace
 
 from simulator.python_api.arguments import ActionLike, Options, check_progress, check_token
 from simulator.python_api.errors import user_errors
+from simulator.python_api.job import Job
 from simulator.python_api.pool import Progress
 from simulator.python_api.scenarios import Scenario, Source, load_scenario, variable
 from simulator.python_api.stress_results import Stress
-from simulator.python_api.stress_runner import run_stress
+from simulator.python_api.studies import run_job
 from simulator.python_api.suite_requests import add_params, build_request, find_recordings, list_items
 from simulator.scenarios.document import parse
-from simulator.studies.stress.study import describe_stress, plan_stress
+from simulator.studies.stress.study import StressStudy
 
 
 def stress(
@@ -53,11 +54,6 @@ def stress(
         rows = {"strategies": list_items("strategies", strategies, '["maglev"]'), "all_strategies": all_strategies, "proxy": proxy}
         request = build_request(tests, objective, **rows, load=load, fault_s=fault_s, seeds=seeds, first_seed=first_seed)
         request = add_params(params, document, request, inputs)
-        plan, url = plan_stress(document, request, inputs), None
-        if server is None:
-            result = describe_stress(document, plan, run_stress(document, plan, inputs, jobs, progress))
-        else:
-            from simulator.python_api.remote_stress import run_remotely
-
-            result, url = run_remotely(server, token, document, request, inputs, progress)
-    return Stress(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None), loaded.changes), result, url)
+        job = Job(StressStudy, document, request, inputs, progress)
+        result = run_job(job, jobs, server, token)
+    return Stress(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None), loaded.changes), result, job.url)

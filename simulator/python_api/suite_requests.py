@@ -10,7 +10,8 @@ from simulator.python_api.scenarios import Scenario
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.slo_text import parse_slo
 from simulator.studies.stress.request import read_request
-from simulator.studies.stress.study import Inputs, describe_stress, plan_stress
+from simulator.studies.stress.study import StressStudy
+from simulator.studies.study import Inputs, Limits
 
 Json = dict[str, object]
 Tests = Iterable[str | Mapping[str, object]]
@@ -53,7 +54,7 @@ def _list_tests(document: ScenarioDocument, request: Json, inputs: Inputs) -> li
     """The selected tests in their long form. Only a plan knows which tests of the suite apply to a scenario."""
     if chosen := read_request(request).tests:
         return [test.model_dump(mode="json", exclude_unset=True) for test in chosen]
-    empty = describe_stress(document, plan_stress(document, request, inputs), {})
+    empty = StressStudy(document, StressStudy.make_plan(document, request, inputs, Limits())).conclude({})
     return [{"key": test.key} for test in empty.tests]
 
 

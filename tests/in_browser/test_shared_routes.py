@@ -14,7 +14,7 @@ from simulator.browser_engine import routes as browser_routes
 from simulator.routes import challenges, results, runs, stress, workbench
 from simulator.routes.table import SHARED, SITE_ONLY, Route
 from simulator.runs import Mistake
-from simulator.studies.stress.tasks import Limits
+from simulator.studies.study import Limits
 from simulator.web.api.docs import document
 from simulator.web.api.errors import first
 from simulator.web.api.request_serializers import serializer_of

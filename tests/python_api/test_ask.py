@@ -5,7 +5,8 @@ import json
 import pytest
 
 import distviz
-from simulator.studies.question import plan, recovery_setup
+from simulator.studies.question import recovery_setup
+from simulator.studies.question.request import TITLES
 from tests.scenarios.questions import FORMER_CALIBRATION, S, pooled, single, storm
 
 pytestmark = pytest.mark.slow
@@ -66,10 +67,10 @@ def test_an_answer_is_shown_and_saved(tmp_path):
 
 def test_a_diagram_offers_the_questions_that_apply_to_it():
     offers = {row["question"]: row for row in distviz.list_questions(pooled())}
-    assert offers.keys() == plan.TITLES.keys() - {"warm"}
+    assert offers.keys() == TITLES.keys() - {"warm"}
     assert (offers["down"]["components"], offers["capacity"]["components"]) == (["gateway", "orders", "db"], [])
     assert (offers["recovery"]["needs_component"], offers["recovery"]["mitigations"]) == (False, ["load_shedding"])
-    assert set(distviz.list_questions("architecture-cold-starts")["question"]) == plan.TITLES.keys()
+    assert set(distviz.list_questions("architecture-cold-starts")["question"]) == TITLES.keys()
 
 
 @pytest.mark.parametrize(

@@ -3,6 +3,9 @@
 from simulator.reports.model import Report
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.studies.question import plan
+from simulator.studies.question import request as questions
+from simulator.studies.question import tasks as question_tasks
+from simulator.studies.question.request import RECOVERY
 from simulator.studies.question.study import run_stages
 from simulator.studies.question.trials import Lab
 from simulator.studies.question.verdict.report import question_report
@@ -81,8 +84,8 @@ def shop() -> dict:
 def answers(raw: dict, key: str, component: str = "") -> list:
     """The results of a question's first tasks: the answer and those of its variants, or the setup of a map."""
     document = parse(raw)
-    question = plan.checked(document, key, component)
-    return [plan.perform(Lab(document, {}), question, task) for task in plan.first_tasks(document, question)]
+    question = questions.checked(document, key, component)
+    return [question_tasks.perform(Lab(document, {}), question, task) for task in plan.first_tasks(document, question)]
 
 
 def finished(raw: dict, key: str, component: str = "", **setup) -> tuple[ScenarioDocument, plan.Question, dict]:
@@ -91,11 +94,11 @@ def finished(raw: dict, key: str, component: str = "", **setup) -> tuple[Scenari
     Of a recovery map, only the diagram's own load is computed, with one seed. `setup` replaces fields of its setup.
     """
     document = parse(raw)
-    question = plan.checked(document, key, component)
+    question = questions.checked(document, key, component)
 
     def perform(tasks: list[plan.Task], known: dict | None) -> list:
-        results = [plan.perform(Lab(document, {}), question, task, known) for task in tasks]
-        if key == plan.RECOVERY and known is None:
+        results = [question_tasks.perform(Lab(document, {}), question, task, known) for task in tasks]
+        if key == RECOVERY and known is None:
             return [results[0] | {"seeds": 1, "loads": [results[0]["load"]]} | setup]
         return results
 

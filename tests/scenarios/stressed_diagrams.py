@@ -4,8 +4,9 @@ import json
 from typing import NamedTuple
 
 from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.studies.stress.plan import Plan
 from simulator.studies.stress.study import describe_stress, list_next_tasks, perform_task, plan_stress, watch_cell
-from simulator.studies.stress.tasks import SETUP, Plan, Results
+from simulator.studies.stress.tasks import SETUP, Results
 from simulator.studies.stress.verdict.model import StressCell, StressResult
 
 

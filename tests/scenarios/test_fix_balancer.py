@@ -13,7 +13,7 @@ from simulator.studies.fix.balancer import subject as balancer
 from simulator.studies.fix.balancer.runs import read_scale
 from simulator.studies.fix.tasks import SETUP, Task
 from simulator.studies.stress.study import plan_stress
-from simulator.studies.stress.tasks import Limits
+from simulator.studies.study import Limits
 from simulator.systems.load_balancer.remedies import list_remedies
 from simulator.systems.load_balancer.remedies.base import Scale
 from simulator.systems.load_balancer.remedies.retries import repeats_more

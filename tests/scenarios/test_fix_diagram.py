@@ -13,11 +13,12 @@ from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.recording import Recording
 from simulator.studies.fix import study as steps
 from simulator.studies.fix.diagram import subject as diagram
+from simulator.studies.fix.plan import Plan
 from simulator.studies.fix.request import read_request
-from simulator.studies.fix.tasks import SETUP, Plan, Setup, Task
+from simulator.studies.fix.tasks import SETUP, Setup, Task
 from simulator.studies.stress import study as subjects
 from simulator.studies.stress.tasks import SETUP as STRESS_SETUP
-from simulator.studies.stress.tasks import Limits
+from simulator.studies.study import Limits
 from tests.bench.fix_diagrams import search_fix
 from tests.quick import outcome
 from tests.systems.architecture.diagrams import at_rate, clients, constant, link, service

@@ -9,7 +9,8 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import simulate
 from simulator.studies.stress.study import describe_stress, list_next_tasks, plan_stress, watch_cell
-from simulator.studies.stress.tasks import SETUP, Limits
+from simulator.studies.stress.tasks import SETUP
+from simulator.studies.study import Limits
 from tests.scenarios.questions import S, exponential, pooled, scenario, service, single, storm, users
 from tests.scenarios.stressed_diagrams import stress
 

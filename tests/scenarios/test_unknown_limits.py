@@ -10,6 +10,7 @@ from simulator.scenarios.document import parse
 from simulator.studies.experiment.axes import options
 from simulator.studies.experiment.verdict import findings
 from simulator.studies.question import guesses, plan
+from simulator.studies.question import request as questions
 from simulator.studies.question.trials import situation
 from simulator.studies.question.verdict.doubts import agree
 from simulator.studies.question.verdict.limits import is_unrecorded
@@ -36,7 +37,7 @@ def test_the_worse_variant_has_the_lower_bounds_of_only_the_unknown_limits():
     db = {"guessed": ["cores"], "min_cores": 7}
     raw = pooled(pool=UNKNOWN_POOL, gateway={"min_threads": 9, "min_cores": 2}, orders={"threads": 16, "min_threads": 5}, db=db)
     document = parse(raw)
-    question = plan.checked(document, "capacity")
+    question = questions.checked(document, "capacity")
     found = plan.guesses_of(document, question), guesses.WORSE, plan.limits_of(document, question)
     config = guesses.varied(situation(document), *found).config
     _users, gateway, orders, database = config.parts

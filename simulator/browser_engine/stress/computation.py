@@ -13,8 +13,10 @@ from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.studies.stress.plan import Plan
 from simulator.studies.stress.study import list_next_tasks, perform_task, plan_stress
-from simulator.studies.stress.tasks import SETUP, Limits, Plan, Task, TaskResult
+from simulator.studies.stress.tasks import SETUP, Task
+from simulator.studies.study import Limits, TaskResult
 
 LIMITS = Limits(seeds=3, cell_requests=120_000)
 MAX_REQUESTS = 100_000_000

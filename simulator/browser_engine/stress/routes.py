@@ -19,8 +19,9 @@ from simulator.stage.data import JsonObject
 from simulator.studies.stress.exports import files as exports
 from simulator.studies.stress.exports.colours import choose_colours
 from simulator.studies.stress.study import describe_stress, watch_cell
-from simulator.studies.stress.tasks import Task, TaskResult
+from simulator.studies.stress.tasks import Task
 from simulator.studies.stress.verdict.model import StressResult
+from simulator.studies.study import TaskResult
 
 KEPT = 4
 """The number of stress tests whose results are cached."""

@@ -37,7 +37,7 @@ from simulator.studies.experiment.proposal import fewest_servers
 from simulator.studies.experiment.server_groups import default_sized
 from simulator.scenarios.late_limit import late_limit_ms
 from simulator.scenarios.program_replay import refuse_program
-from simulator.studies.question import plan as question_plan
+from simulator.studies.question import request as question_plan
 
 WHOLE = ("config", "duration_s", "objective")
 """What an Experiment may change of the Scenario before the axes are laid over it."""

@@ -11,9 +11,10 @@ from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.scheduling.task_queue import CHAINS
 from simulator.studies.fix import study as steps
+from simulator.studies.fix.plan import Plan
 from simulator.studies.fix.search.conclusion import conclude
-from simulator.studies.fix.tasks import CONCLUSION, SETUP, Plan, Results, Setup, Task, read_task
-from simulator.studies.stress.tasks import Performed
+from simulator.studies.fix.tasks import CONCLUSION, SETUP, Results, Setup, Task, read_task
+from simulator.studies.study import Performed
 
 KIND = "fix"
 

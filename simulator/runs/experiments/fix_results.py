@@ -21,7 +21,8 @@ from simulator.scenarios.content import MAX_TITLE
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.studies.fix import study as steps
 from simulator.studies.fix.exports.patch import write_patch
-from simulator.studies.fix.tasks import Plan, Results
+from simulator.studies.fix.plan import Plan
+from simulator.studies.fix.tasks import Results
 from simulator.studies.fix.verdict.model import Fix, FixResult
 from simulator.studies.stress.study import describe_stress
 

@@ -16,11 +16,12 @@ from simulator.runs.models import Comparison, Experiment, Run
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.scenarios.document import bare, parse
-from simulator.studies.question import mitigations, plan
+from simulator.studies.question import mitigations
 from simulator.studies.question.exports.question_json import SETUP_FIELDS as SETUP_FIELDS
 from simulator.studies.question.exports.question_json import QuestionJson, describe_question, list_rows
 from simulator.studies.question.plan import Task
 from simulator.studies.question.recovery_setup import cell_trial, lasting_of
+from simulator.studies.question.request import RECOVERY
 from simulator.studies.question.results import get_setup
 from simulator.studies.question.trials import Trial, get_diagram, situation, trial_document
 from simulator.studies.question.verdict import recovery
@@ -49,7 +50,7 @@ def _describe(row: Experiment) -> QuestionJson:
 
 def _main_answer(row: Experiment) -> FinalAnswer:
     found, question = results(row), row.plan["question"]
-    if Task() not in found or question["key"] == plan.RECOVERY:
+    if Task() not in found or question["key"] == RECOVERY:
         raise Mistake("case", NOT_YET, status=409)
     return final_answer(parse(row.document), question, found)
 

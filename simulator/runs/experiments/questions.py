@@ -7,10 +7,13 @@ from simulator.runs import Phrase
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import inputs_of
 from simulator.scenarios.document import parse
-from simulator.studies.question import plan
-from simulator.studies.question.plan import Question, Task
+from simulator.studies.question import request as questions
+from simulator.studies.question import tasks as question_tasks
+from simulator.studies.question.plan import Task
 from simulator.studies.question.recovery_setup import Setup
-from simulator.studies.question.study import list_next_tasks, restore_result, store_result
+from simulator.studies.question.request import RECOVERY, Question
+from simulator.studies.question.results import restore_result, store_result
+from simulator.studies.question.study import list_next_tasks
 from simulator.studies.question.trials import Lab
 
 KIND = "question"
@@ -23,7 +26,7 @@ def experiment_plan(question: Question, seed: int) -> dict[str, object]:
 
 def heading(row: Experiment) -> Phrase:
     """The question in words."""
-    return plan.title(row.plan["question"])
+    return questions.title(row.plan["question"])
 
 
 def next_tasks(row: Experiment, count: int) -> list[Task]:
@@ -35,13 +38,13 @@ def perform(row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> 
     """Compute a cell and return its record."""
     document = parse(row.document)
     lab = Lab(document, inputs_of(document, row), beat)
-    result = plan.perform(lab, row.plan["question"], Task(*cell.at), setup_of(row))
+    result = question_tasks.perform(lab, row.plan["question"], Task(*cell.at), setup_of(row))
     return {"seed": document.seed, "events": lab.events, "sent": lab.requests, "result": store_result(result)}
 
 
 def setup_of(row: Experiment) -> Setup | None:
     """The setup of a recovery map, once it is known."""
-    if row.plan["question"]["key"] != plan.RECOVERY:
+    if row.plan["question"]["key"] != RECOVERY:
         return None
     records = row.cells.filter(number=0).values_list("records", flat=True).first()
     return cast(Setup, records[0]["result"]) if records else None

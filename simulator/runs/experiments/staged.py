@@ -11,7 +11,7 @@ from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.studies.fix.request import SHARED
 from simulator.studies.single_flight import SingleFlight
 from simulator.studies.stress.request import read_request
-from simulator.studies.stress.tasks import Performed, TaskResult
+from simulator.studies.study import Performed, TaskResult
 
 Json = Mapping[str, object]
 

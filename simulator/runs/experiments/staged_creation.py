@@ -15,9 +15,9 @@ from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, Scenario
 from simulator.runs.recordings.storage import has_large_inputs
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.studies.fix.tasks import Plan as FixPlan
-from simulator.studies.stress.tasks import Limits
-from simulator.studies.stress.tasks import Plan as StressPlan
+from simulator.studies.fix.plan import Plan as FixPlan
+from simulator.studies.stress.plan import Plan as StressPlan
+from simulator.studies.study import Limits
 
 Plan = TypeVar("Plan", StressPlan, FixPlan)
 

@@ -10,8 +10,9 @@ from simulator.runs.experiments import staged
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.scheduling.task_queue import CHAINS
+from simulator.studies.stress.plan import Plan
 from simulator.studies.stress.study import list_next_tasks, perform_task
-from simulator.studies.stress.tasks import SETUP, Plan, Results, Task
+from simulator.studies.stress.tasks import SETUP, Results, Task
 
 KIND = "stress"
 

@@ -13,8 +13,8 @@ from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.scenarios.document import parse
 from simulator.studies.stress.exports.colours import choose_colours
 from simulator.studies.stress.study import describe_stress, watch_cell
-from simulator.studies.stress.tasks import Watched
 from simulator.studies.stress.verdict.model import StressResult
+from simulator.studies.stress.watched import Watched
 
 
 class Opened(NamedTuple):

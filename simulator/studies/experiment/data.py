@@ -1,8 +1,9 @@
 """The data of an experiment, wherever it is kept: in the database, or in memory for the Python API."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import Protocol
-from uuid import UUID
+from uuid import UUID, uuid4
 
 from pydantic import JsonValue
 
@@ -48,6 +49,46 @@ class ExperimentData(Protocol):
 
     def read_cell(self, number: int, *fields: str) -> CellData:
         """One cell, with the large fields that are named."""
+
+
+@dataclass
+class LocalCell:
+    """A CellData in memory."""
+
+    number: int
+    at: list[int]
+    servers: int | None = None
+    pilot_ns: int | None = None
+    warm_ns: int | None = None
+    records: Sequence[Record] = ()
+    tail: bytes = b""
+    facts: CellFacts | None = None
+    stamp: int = 0
+
+
+@dataclass
+class LocalExperiment:
+    """A complete ExperimentData in memory."""
+
+    document: dict[str, JsonValue]
+    plan: Plan
+    cells: list[CellData]
+    pk: UUID = field(default_factory=uuid4)
+    stamp: int = 0
+    unfinished: bool = False
+
+    def read_cells(self, *_fields: str) -> Iterator[CellData]:
+        """The cells in order."""
+        return iter(self.cells)
+
+    def read_cell(self, number: int, *_fields: str) -> CellData:
+        """One cell."""
+        return self.cells[number]
+
+    @property
+    def done(self) -> int:
+        """The number of replications and pilot runs."""
+        return sum(len(cell.records) + (cell.pilot_ns is not None) for cell in self.cells)
 
 
 def latency_facts(cell: CellData) -> LatencyFacts | None:

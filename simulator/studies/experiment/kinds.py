@@ -37,7 +37,13 @@ class ExperimentKind(Protocol):
     # Execution
 
     def replicate(
-        self, plan: Plan, cell: CellData, document: ScenarioDocument, seed: int, inputs: Mapping[str, Recording], beat: Callable[[], None]
+        self,
+        plan: Plan,
+        warm_ns: int | None,
+        document: ScenarioDocument,
+        seed: int,
+        inputs: Mapping[str, Recording],
+        beat: Callable[[], None],
     ) -> tuple[Mapping[str, object], Tail]:
         """Run the cell's scenario `document` with `seed` on the recordings `inputs`. Return its record and its latency histogram."""
 

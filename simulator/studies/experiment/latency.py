@@ -69,12 +69,18 @@ class LatencyExperiment:
         return with_lane_choices(document, shortlist) if document.facts.kernel == "traffic" else shortlist, shortlist
 
     def replicate(
-        self, plan: Plan, cell: CellData, document: ScenarioDocument, seed: int, inputs: Mapping[str, Recording], beat: Callable[[], None]
+        self,
+        plan: Plan,
+        warm_ns: int | None,
+        document: ScenarioDocument,
+        seed: int,
+        inputs: Mapping[str, Recording],
+        beat: Callable[[], None],
     ) -> tuple[Mapping[str, object], Tail]:
         """Measure the time after the cell's warm-up. A sizing's latency threshold replaces that of the scenario's SLO."""
         limit_ms = plan["sizing"]["below_ms"] if plan["sizing"] else None
-        assert cell.warm_ns is not None, "the pilot run comes first"
-        return replication.record(document, seed, cell.warm_ns, inputs, limit_ms, beat, plan.get("late_ms"))
+        assert warm_ns is not None, "the pilot run comes first"
+        return replication.record(document, seed, warm_ns, inputs, limit_ms, beat, plan.get("late_ms"))
 
     def summarise(self, cell: CellData, document: ScenarioDocument, tail: Tail) -> LatencyFacts:
         """Rates, stability, and the percentiles of the merged histogram."""

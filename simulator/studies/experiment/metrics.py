@@ -44,7 +44,13 @@ class MetricExperiment:
         return proposed_axes(document, options), []
 
     def replicate(
-        self, plan: Plan, cell: CellData, document: ScenarioDocument, seed: int, inputs: Mapping[str, Recording], beat: Callable[[], None]
+        self,
+        plan: Plan,
+        warm_ns: int | None,
+        document: ScenarioDocument,
+        seed: int,
+        inputs: Mapping[str, Recording],
+        beat: Callable[[], None],
     ) -> tuple[Mapping[str, object], Tail]:
         """Measure a whole run. The latency histogram stays empty."""
         return metric_replication.record(document, seed, beat), Tail(NOTHING)

@@ -1,24 +1,22 @@
 """What the search for a fix needs of a load balancer or a diagram."""
 
-from collections.abc import Mapping
 from importlib import import_module
 from typing import Protocol, cast
 
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.recordings.recording import Recording
+from simulator.studies.fix.plan import Plan
 from simulator.studies.fix.request import FixRequest
-from simulator.studies.fix.tasks import Candidate, Plan, Setup, Task
+from simulator.studies.fix.tasks import Candidate, Setup, Task
 from simulator.studies.fix.verdict.subject_texts import CandidateTexts, SetupTexts
-from simulator.studies.stress.tasks import Beat, Limits, Performed, Watched
-
-Inputs = Mapping[str, Recording]
+from simulator.studies.stress.watched import Watched
+from simulator.studies.study import Beat, Inputs, Limits, Performed
 
 SUBJECTS = {"load_balancer": "balancer", "architecture": "diagram"}
 """By system. Each is imported on demand."""
 
 
 class Subject(Protocol):
-    """The functions of a module of this package that is named in SUBJECTS.
+    """The functions of a subject's module, subject.py.
 
     A module declares its own types for the plan and the setup. A plan names its subject, so each gets back only what it has made.
     """

@@ -5,7 +5,7 @@ from typing import Generic, Literal, NamedTuple, NotRequired, TypedDict, TypeVar
 
 from pydantic import JsonValue
 
-from simulator.studies.stress.tasks import TaskResult
+from simulator.studies.study import TaskResult
 
 Candidate = tuple[str, ...]
 """The keys of some remedies, in the order of the menu, which is that in which they are applied. () is the user's setup."""
@@ -23,24 +23,6 @@ Flaw = Literal["", "unstable", "no_recovery", "violation", "single_point", "mess
 """What fails a test, however few requests fail or are late. messages: some are lost or overdue. hanging: users wait for ever."""
 
 DetailsT = TypeVar("DetailsT")
-
-
-class PlanOf(TypedDict, Generic[DetailsT]):
-    """What is decided before anything runs. With the scenario, it fixes every number.
-
-    request: the FixRequest, as given. runs, requests: how many to expect in all. seeds: those of each phase. details: the subject's own.
-    """
-
-    subject: Literal["balancer", "diagram"]
-    request: dict[str, JsonValue]
-    runs: int
-    requests: float
-    seeds: dict[str, list[int]]
-    details: DetailsT
-
-
-Plan = PlanOf[object]
-"""A plan of any subject. The search and its schedulers only hand the details back to that subject."""
 
 
 class Task(NamedTuple):

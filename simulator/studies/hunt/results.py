@@ -68,3 +68,10 @@ class HuntJson(Tally):
     rate: float  # violations per seed
     interval: Sequence[float]  # the lower and upper bound of the rate, at 95 % confidence
     shrunk: Shrinking | None  # None without a violation
+
+
+class Results(TypedDict):
+    """A hunt so far."""
+
+    tally: Tally
+    shrinking: Shrinking | None  # None until all seeds are done, and without a violation

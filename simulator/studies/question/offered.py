@@ -8,15 +8,15 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.option_paths import suggesting
 from simulator.scenarios.spelling import similar
-from simulator.studies.question import plan
+from simulator.studies.question import request as questions
 from simulator.studies.question.mitigations import MITIGATIONS
-from simulator.studies.question.plan import Question
+from simulator.studies.question.request import RECOVERY, TITLES, Question
 from simulator.studies.question.trials import get_diagram
 from simulator.systems.architecture.config import Config
 
 ANSWERS = {
     "capacity": "the highest load that meets the SLO, and what saturates first",
-    plan.RECOVERY: "the time to recover from a disturbance, by load and by its length",
+    RECOVERY: "the time to recover from a disturbance, by load and by its length",
     "slower": "p99, errors and cost when its work and pauses take twice as long",
     "down": "p99, errors and cost with all its instances crashed, and with one",
     "size": "the fewest instances, cores or connections that meet the SLO",
@@ -50,7 +50,7 @@ def list_offers(document: ScenarioDocument) -> list[Offer]:
     """The questions that apply. Raises Mistake if the scenario allows none."""
     if not isinstance(document.options, Config):
         raise Mistake("scenario", Phrase(NO_DIAGRAM, system=document.system))
-    plan.checked(document, "capacity")  # what rules this one out rules out all
+    questions.checked(document, "capacity")  # what rules this one out rules out all
     offers = [_make_offer(document, key) for key in ANSWERS]
     return [offer for offer in offers if offer.components or not offer.needs_component]
 
@@ -71,14 +71,14 @@ def choose_question(document: ScenarioDocument, key: str, component: str | None,
         raise Mistake("mitigation", N_("Only the question recovery takes a mitigation."))
     if mitigation is not None and mitigation not in MITIGATIONS:
         raise _refuse("mitigation", NO_MITIGATION, key, mitigation, offer.mitigations)
-    return plan.checked(document, key, component or "", mitigation or "")
+    return questions.checked(document, key, component or "", mitigation or "")
 
 
 def _make_offer(document: ScenarioDocument, key: str) -> Offer:
     names = [part.name for part in get_diagram(document).parts]
     return Offer(
         question=key,
-        title=plan.TITLES[key].format(name="COMPONENT"),
+        title=TITLES[key].format(name="COMPONENT"),
         answer=ANSWERS[key],
         needs_component=not _applies(document, key),
         components=[name for name in names if _applies(document, key, name)],
@@ -88,7 +88,7 @@ def _make_offer(document: ScenarioDocument, key: str) -> Offer:
 
 def _applies(document: ScenarioDocument, key: str, component: str = "", mitigation: str = "") -> bool:
     try:
-        plan.checked(document, key, component, mitigation)
+        questions.checked(document, key, component, mitigation)
     except Mistake:
         return False
     return True

@@ -1,59 +1,19 @@
-"""The questions, and the independent tasks that answer each of them."""
+"""The independent tasks that answer a question."""
 
-from collections.abc import Callable, Sequence
-from dataclasses import replace
-from typing import NamedTuple, TypedDict
+from typing import NamedTuple
 
-from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.studies.question import edits, guesses, margins, mitigations, what_if
-from simulator.studies.question.answers import Answer, Lifted, tested
-from simulator.studies.question.capacity import capacity
-from simulator.studies.question.lower_bounds import binding, throttling
-from simulator.studies.question.recovery import Cell, recovery_row
-from simulator.studies.question.recovery_setup import Setup, cell_trial, lasting_of, on_screen, set_up
-from simulator.studies.question.sizing import has_limited_connections, size, sized_option, sizes_connections
-from simulator.studies.question.trials import Lab, Trial, get_diagram, situation
-from simulator.systems.architecture.config import Config
+from simulator.studies.question import guesses
+from simulator.studies.question.lower_bounds import throttling
+from simulator.studies.question.recovery_setup import Setup
+from simulator.studies.question.request import RECOVERY, Question
+from simulator.studies.question.sizing import has_limited_connections, sized_option
+from simulator.studies.question.trials import get_diagram, situation
 from simulator.systems.architecture.options.unknown_limits import Limit, unknown_limits
 
-RECOVERY = "recovery"
 LIFTED, SLOWER, FASTER, UNTHROTTLED = range(3, 7)
 """Further variants of a row of a recovery map: the worse one without the limit that holds it back, those of margins.py, and the worse
 one without the limits that hold retries back."""
-FAULTS = ("slower", "down")
-"""The questions that add a fault of their own."""
-TITLES = {
-    "slower": N_("What if {name} is 2× slower?"),
-    "down": N_("What if {name} is down?"),
-    "size": N_("What size does {name} need?"),
-    "warm": N_("What if {name} is kept warm?"),
-    "capacity": N_("How much load can it take?"),
-    RECOVERY: N_("Will it recover?"),
-}
-ANSWERS: dict[str, Callable[[Lab, Trial, str], Answer]] = {
-    "slower": what_if.slower,
-    "down": what_if.down,
-    "warm": what_if.warm,
-    "size": size,
-    "capacity": capacity,
-}
-
-
-class Question(TypedDict):
-    """`component` and `mitigation` are empty if they do not apply or are to be chosen automatically."""
-
-    key: str
-    component: str
-    mitigation: str
-
-
-class LiftedRow(TypedDict):
-    """The result of LIFTED. Both are empty if nothing queues for an unknown limit. limit: the fields of a Limit."""
-
-    limit: list[str | int]
-    cells: list[Cell]
 
 
 class Task(NamedTuple):
@@ -62,32 +22,6 @@ class Task(NamedTuple):
     variant: int = guesses.AS_DRAWN
     row: int = -1
     is_mitigated: bool = False
-
-
-def checked(document: ScenarioDocument, key: str, component: str = "", mitigation: str = "") -> Question:
-    """Raises Mistake if the question does not apply to the scenario."""
-    config = document.options
-    if not isinstance(config, Config):
-        raise Mistake("document", N_("Questions apply only to scenarios whose system is architecture."))
-    if all(clients.hostile for clients in config.clients):
-        raise Mistake("document", N_("The diagram needs clients that are not malicious."))
-    kind = next((part.kind for part in config.parts if part.name == component), None)
-    if key == "capacity" and component:
-        raise Mistake("component", N_("component must be omitted: this question is about the whole system."))
-    if (component or key not in ("capacity", RECOVERY)) and kind in (None, "clients"):
-        raise Mistake("component", N_("component must be the name of a component other than clients."))
-    if key == "warm" and kind != "function":
-        raise Mistake("component", N_("component must be a function: nothing else has cold starts."))
-    if mitigation and key != RECOVERY:
-        raise Mistake("mitigation", N_("mitigation must be omitted: only a recovery map has one."))
-    if mitigation == mitigations.RETRY_BUDGET and not mitigations.unbudgeted(config):
-        raise Mistake("mitigation", N_("No link retries without a retry budget, so adding one would change nothing."))
-    return Question(key=key, component=component, mitigation=mitigation)
-
-
-def title(question: Question) -> Phrase:
-    """The question in words."""
-    return Phrase(TITLES[question["key"]], name=question["component"])
 
 
 def guesses_of(document: ScenarioDocument, question: Question, of_connections: bool = False) -> list[guesses.Guess]:
@@ -145,63 +79,11 @@ def checks(document: ScenarioDocument, question: Question, setup: Setup) -> list
     tasks = [Task(variant, own) for variant in variants(document, question)]
     if Task(guesses.WORSE, own) in tasks and limits_of(document, question):
         tasks += [Task(guesses.WORSE, own, True), Task(LIFTED, own)]
-        if _throttling(document, question):
+        if find_throttling(document, question):
             tasks += [Task(UNTHROTTLED, own), Task(UNTHROTTLED, own, True)]
     return tasks + [Task(variant, own) for variant in (SLOWER, FASTER) if setup.get("is_sensitive")]
 
 
-def perform(lab: Lab, question: Question, task: Task, setup: Setup | None = None) -> Answer | Setup | list[Cell] | LiftedRow:
-    """The result of a task. The rows of a recovery map need its `setup`."""
-    document = lab.document
-    if question["key"] != RECOVERY:
-        return _answer(lab, question, task.variant)
-    if setup is None:
-        shown = on_screen(document, question["component"])
-        return set_up(lab, situation(document, shown.lasting), question["component"], question["mitigation"], shown)
-    trial = situation(document, lasting_of(document, setup))
-    if task.variant == LIFTED:
-        return _lifted_row(lab, question, trial, setup)
-    if task.variant in (SLOWER, FASTER):
-        trial = margins.with_service_times(trial, margins.FACTORS[task.variant - SLOWER])
-    elif task.variant == UNTHROTTLED:
-        trial = _varied(document, question, trial, guesses.WORSE, _throttling(document, question))
-    else:
-        trial = _varied(document, question, trial, task.variant)
-    return recovery_row(lab, trial, setup, setup["loads"][task.row], task.is_mitigated)
-
-
-def _throttling(document: ScenarioDocument, question: Question) -> list[Limit]:
+def find_throttling(document: ScenarioDocument, question: Question) -> list[Limit]:
+    """The unknown limits that hold retries back."""
     return throttling(get_diagram(document), limits_of(document, question))
-
-
-def _varied(document: ScenarioDocument, question: Question, trial: Trial, variant: int, lifted: Sequence[Limit] = ()) -> Trial:
-    return guesses.varied(trial, guesses_of(document, question), variant, limits_of(document, question), lifted)
-
-
-def _answer(lab: Lab, question: Question, variant: int) -> Answer:
-    trial = situation(lab.document)
-    trial = replace(trial, slo=trial.slo or lab.default_slo(trial))
-    of_connections = question["key"] == "size" and variant != guesses.AS_DRAWN and sizes_connections(lab, trial, question["component"])
-    guessed, limits = guesses_of(lab.document, question, of_connections), limits_of(lab.document, question, of_connections)
-    may_merge = question["key"] in ("capacity", "slower") and not trial.actions
-
-    def ask(*lifted: Limit) -> Answer:
-        return ANSWERS[question["key"]](lab, guesses.varied(trial, guessed, variant, limits, lifted, may_merge), question["component"])
-
-    answer = ask()
-    deciding = answer.pop("deciding", None)
-    if deciding and variant == guesses.AS_DRAWN and (found := margins.margins(lab, deciding)):
-        answer["margins"] = found
-    if deciding and variant == guesses.WORSE and (limit := binding(limits, deciding.test.measured)):
-        answer["lifted"] = Lifted(limit=[*limit], result=ask(limit)["result"])
-    return answer
-
-
-def _lifted_row(lab: Lab, question: Question, trial: Trial, setup: Setup) -> LiftedRow:
-    """A backlog drains as fast as the bottleneck allows, which shows at twice the load."""
-    calm = cell_trial(_varied(lab.document, question, trial, guesses.WORSE), setup, setup["load"], None, False)
-    busy = tested(lab, Trial(edits.with_load(calm.config, 2), calm.actions, calm.seed))
-    if not (limit := binding(limits_of(lab.document, question), busy.measured)):
-        return LiftedRow(limit=[], cells=[])
-    lifted = _varied(lab.document, question, trial, guesses.WORSE, [limit])
-    return LiftedRow(limit=[*limit], cells=recovery_row(lab, lifted, setup, setup["load"], False))

@@ -1,63 +1,80 @@
-"""The order of a question's tasks and the stored form of their results. A server's workers and local processes share both."""
+"""A what-if question as a study."""
 
-from collections.abc import Callable, Iterable, Mapping
-from typing import TypeVar, cast
+from collections.abc import Mapping, Sequence
+from typing import cast
 
-from simulator.rendering.told import said
+from pydantic import JsonValue
+
+from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.mistake import Phrase, kept
-from simulator.studies.question import plan
-from simulator.studies.question.plan import Question, Task
+from simulator.scenarios.mistake import Phrase
+from simulator.studies.question import plan as planning
+from simulator.studies.question import request as questions
+from simulator.studies.question import tasks
+from simulator.studies.question.exports.question_json import QuestionJson, describe_question
+from simulator.studies.question.plan import Task
 from simulator.studies.question.recovery_setup import Setup
-from simulator.studies.question.results import get_setup
+from simulator.studies.question.request import RECOVERY, Question, QuestionRequest
+from simulator.studies.question.results import restore_result, restore_results, store_result
+from simulator.studies.question.trials import Lab
+from simulator.studies.study import Beat, Cost, Inputs, Limits, Performed, Request, Stage, TaskResult, TaskStudy
 
-Value = TypeVar("Value")
-Perform = Callable[[list[Task], Setup | None], Iterable[object]]
-"""Gives the results of a stage's tasks, in their order. It also gets the setup of a recovery map, once that is known."""
+MAX_REQUESTS = 25_000_000
+"""A question chooses its own runs, so its size is not known in advance. A server stops it like a study of this many requests."""
 
 
-def list_next_tasks(document: ScenarioDocument, question: Question, count: int, setup: Setup | None) -> list[Task]:
-    """The tasks that follow the first `count`. There are none once the question is answered."""
+class QuestionStudy(TaskStudy[Question, Task, QuestionJson]):
+    """It has one stage, or for a recovery map two: the setup and the rows."""
+
+    key = "question"
+
+    def __init__(self, document: ScenarioDocument, plan: Question, inputs: Inputs | None = None, workers: int = 1) -> None:
+        super().__init__(document, plan, inputs, workers)
+        self.setup_task = Task() if plan["key"] == RECOVERY else None
+
+    @classmethod
+    def make_plan(cls, document: ScenarioDocument, request: Request, inputs: Inputs, limits: Limits) -> Question:
+        """request: a QuestionRequest."""
+        asked = checked(QuestionRequest, loaded(dict(request)))
+        return questions.checked(document, asked.key, asked.component, asked.mitigation)
+
+    @classmethod
+    def name(cls, plan: Question) -> Phrase:
+        """The question in words."""
+        return questions.title(plan)
+
+    def estimate(self) -> Cost:
+        """An upper bound on the requests. The runs are short and differ in their kernels, so they count as one."""
+        return Cost(1, MAX_REQUESTS)
+
+    def list_tasks(self, results: Mapping[Task, TaskResult]) -> Stage[Task]:
+        """The progress counts the tasks of the last stage, which does nearly all the work."""
+        if self.setup_task is None:
+            wanted = planning.first_tasks(self.document, self.plan)
+        elif self.setup_task in results:
+            wanted = planning.map_tasks(self.document, self.plan, cast(Setup, results[self.setup_task]))
+        else:
+            return Stage([self.setup_task])
+        missing = [task for task in wanted if task not in results]
+        return Stage(missing, len(wanted) - len(missing), len(wanted))
+
+    def read_task(self, stored: Sequence[JsonValue]) -> Task:
+        """From its fields."""
+        return Task(*cast(tuple[int, int, bool], stored))
+
+    def perform(self, task: Task, setup: TaskResult, beat: Beat) -> Performed:
+        """An answer, the setup of a recovery map, or one of its rows."""
+        lab = Lab(self.document, self.inputs, beat)
+        result = tasks.perform(lab, self.plan, task, cast(Setup | None, restore_result(setup)))
+        return Performed(store_result(result), lab.events, lab.requests)
+
+    def conclude(self, results: Mapping[Task, TaskResult]) -> QuestionJson:
+        """The answer as far as it is known, in the active language."""
+        return describe_question(self.document, self.plan, restore_results(results))
+
+
+# TRANSITION: to be deleted with their last callers.
+def list_next_tasks(document, question, count, setup):  # noqa
     if count == 0:
-        return plan.first_tasks(document, question)
-    return plan.map_tasks(document, question, setup) if count == 1 and setup else []
-
-
-def run_stages(document: ScenarioDocument, question: Question, perform: Perform) -> dict[Task, object]:
-    """The results of all tasks of a question."""
-    found: dict[Task, object] = {}
-    setup = None
-    while tasks := list_next_tasks(document, question, len(found), setup):
-        found.update(zip(tasks, perform(tasks, setup), strict=True))
-        setup = get_setup(found) if question["key"] == plan.RECOVERY else None
-    return found
-
-
-def translate_phrases(value: Value) -> Value:
-    """A copy in which each Phrase is a plain string in the active language. Its structure stays, and so does its type."""
-    return cast(Value, map_phrases(value, said))
-
-
-def map_phrases(value: object, change: Callable[[Phrase], object]) -> object:
-    """A copy of nested dicts and lists with `change` applied to each Phrase."""
-    if isinstance(value, Phrase):
-        return change(value)
-    if isinstance(value, Mapping):
-        return {key: map_phrases(item, change) for key, item in value.items()}
-    return [map_phrases(item, change) for item in value] if isinstance(value, list | tuple) else value
-
-
-def store_result(result: object) -> object:
-    """A task's result as JSON that keeps its Phrases."""
-    return map_phrases(result, kept)
-
-
-def restore_result(value: object) -> object:
-    """The inverse of `store_result`."""
-    if isinstance(value, list):
-        return [restore_result(item) for item in value]
-    if not isinstance(value, dict):
-        return value
-    if value.keys() == {"template", "values"} and isinstance(value["template"], str):
-        return Phrase(value["template"], **{name: restore_result(item) for name, item in value["values"].items()})
-    return {key: restore_result(item) for key, item in value.items()}
+        return planning.first_tasks(document, question)
+    return planning.map_tasks(document, question, setup) if count == 1 and setup else []

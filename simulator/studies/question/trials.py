@@ -76,7 +76,7 @@ class Trial:
 
 
 def get_diagram(document: ScenarioDocument) -> Config:
-    """The options of a scenario whose system is the architecture, which `plan.checked`, `plan_stress` and `plan_fix` have checked."""
+    """The options of a scenario whose system is the architecture, which the study's `make_plan` has checked."""
     return cast(Config, document.options)
 
 

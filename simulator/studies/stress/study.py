@@ -1,85 +1,90 @@
-"""The steps of a stress test, whatever its subject. A server, a local pool and the browser differ only in how they schedule the tasks.
+"""The stress test as a study, whatever its subject."""
 
-plan = plan_stress(document, request, inputs)
-while tasks := list_next_tasks(document, plan, results):
-    results |= {task: perform_task(document, plan, task, results.get(SETUP), inputs).result for task in tasks}
-result = describe_stress(document, plan, results)
-"""
+from collections.abc import Sequence
+from typing import cast
 
-from collections.abc import Mapping
-from importlib import import_module
-from typing import Protocol, cast
+from pydantic import JsonValue
 
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.recordings.recording import Recording
-from simulator.studies.stress.request import StressRequest, read_request
-from simulator.studies.stress.tasks import SETUP, Beat, Limits, Performed, Plan, Results, Task, TaskResult, Watched
+from simulator.studies.stress.plan import Plan
+from simulator.studies.stress.request import read_request
+from simulator.studies.stress.subjects import SUBJECTS, Subject, load_subject
+from simulator.studies.stress.tasks import SETUP, Results, Task
 from simulator.studies.stress.verdict.model import StressResult
-
-Inputs = Mapping[str, Recording]
-
-SUBJECTS = {"load_balancer": "strategies", "architecture": "components"}
-"""By system. Each is imported on demand, because the browser downloads a system only when it is used."""
-FOLDERS = {"strategies": "balancer", "components": "diagram"}
-"""By the name that a stored plan has for its subject."""
-DEFAULT_LIMITS = Limits()
+from simulator.studies.stress.watched import Watched
+from simulator.studies.study import Beat, Cost, Inputs, Limits, Performed, Request, Stage, TaskResult, TaskStudy
 
 
-class Subject(Protocol):
-    """The functions of a module of this package that is named in SUBJECTS.
+class StressStudy(TaskStudy[Plan, Task, StressResult]):
+    """Its stages are the setup, the cells, and whatever their results call for."""
 
-    A module declares its own types for the plan and the setup. A plan names its subject, so each gets back only what it has made.
-    """
+    key = "stress"
+    setup_task = SETUP
 
-    def plan(self, document: ScenarioDocument, request: StressRequest, inputs: Inputs, limits: Limits) -> Plan:
-        """See `plan_stress`."""
+    @classmethod
+    def make_plan(cls, document: ScenarioDocument, request: Request, inputs: Inputs, limits: Limits) -> Plan:
+        """request: a StressRequest."""
+        if document.system not in SUBJECTS:
+            sentence = N_("A stress test needs a load balancer or an architecture, not {system}. A hunt injects faults into a protocol.")
+            raise Mistake("system", Phrase(sentence, system=document.system))
+        return load_subject(SUBJECTS[document.system]).plan(document, read_request(request), inputs, limits)
 
-    def list_tasks(self, document: ScenarioDocument, plan: Plan, results: Results) -> list[Task]:
-        """The tasks that these results, which include the setup, call for; also those that are done."""
+    @classmethod
+    def name(cls, plan: Plan) -> Phrase:
+        """With the load, unless it is the scenario's own."""
+        load = plan["request"].get("load", 1)
+        return Phrase(N_("Stress test")) if load == 1 else Phrase(N_("Stress test at {factor}× the load"), factor=f"{load:.3g}")
 
-    def perform(self, document: ScenarioDocument, plan: Plan, task: Task, setup: TaskResult, inputs: Inputs, beat: Beat) -> Performed:
-        """See `perform_task`."""
+    def estimate(self) -> Cost:
+        """As planned."""
+        return Cost(self.plan["runs"], self.plan["requests"])
 
-    def describe(self, document: ScenarioDocument, plan: Plan, results: Results) -> StressResult:
-        """See `describe_stress`."""
+    def list_tasks(self, results: Results) -> Stage[Task]:
+        """The progress counts tasks. Its total grows if their results call for more."""
+        if SETUP not in results:
+            return Stage([SETUP])
+        tasks = [task for task in self._subject.list_tasks(self.document, self.plan, results) if task not in results]
+        return Stage(tasks, len(results), len(results) + len(tasks))
 
-    def watch(self, document: ScenarioDocument, plan: Plan, results: Results, row: str, test: str) -> Watched:
-        """See `watch_cell`."""
+    def read_task(self, stored: Sequence[JsonValue]) -> Task:
+        """From its indices."""
+        return Task(*cast(Sequence[int], stored))
 
+    def perform(self, task: Task, setup: TaskResult, beat: Beat) -> Performed:
+        """The setup, or all seeds of a cell."""
+        return self._subject.perform(self.document, self.plan, task, setup, self.inputs, beat)
 
-def plan_stress(document: ScenarioDocument, request: Mapping[str, object], inputs: Inputs, limits: Limits = DEFAULT_LIMITS) -> Plan:
-    """Check a StressRequest and decide what to run. inputs: the scenario's recordings by key. Raises Mistake."""
-    if document.system not in SUBJECTS:
-        sentence = N_("A stress test needs a load balancer or an architecture, not {system}. A hunt injects faults into a protocol.")
-        raise Mistake("system", Phrase(sentence, system=document.system))
-    return _load(SUBJECTS[document.system]).plan(document, read_request(request), inputs, limits)
+    def conclude(self, results: Results) -> StressResult:
+        """The table and its verdict, from any number of results."""
+        return self._subject.describe(self.document, self.plan, results)
 
+    def watch(self, results: Results, row: str, test: str) -> Watched:
+        """A run of the cell with these keys, with titles in the active language. Raises Mistake if there is none, or none yet."""
+        return self._subject.watch(self.document, self.plan, results, row, test)
 
-def list_next_tasks(document: ScenarioDocument, plan: Plan, results: Results) -> list[Task]:
-    """The next stage, once all tasks of the earlier ones have their results. The most urgent come first. It is empty at the end."""
-    if SETUP not in results:
-        return [SETUP]
-    return [task for task in _load(plan["subject"]).list_tasks(document, plan, results) if task not in results]
-
-
-def perform_task(
-    document: ScenarioDocument, plan: Plan, task: Task, setup: TaskResult, inputs: Inputs, beat: Beat = lambda: None
-) -> Performed:
-    """Compute a task. setup: the result of SETUP, or None for that task itself."""
-    return _load(plan["subject"]).perform(document, plan, task, setup, inputs, beat)
-
-
-def describe_stress(document: ScenarioDocument, plan: Plan, results: Results) -> StressResult:
-    """The table and its verdict, from any number of results. It runs nothing."""
-    return _load(plan["subject"]).describe(document, plan, results)
-
-
-def watch_cell(document: ScenarioDocument, plan: Plan, results: Results, row: str, test: str) -> Watched:
-    """A run of the cell with these keys, with titles in the active language. Raises Mistake if there is none, or none yet."""
-    return _load(plan["subject"]).watch(document, plan, results, row, test)
+    @property
+    def _subject(self) -> Subject:
+        return load_subject(self.plan["subject"])
 
 
-def _load(subject: str) -> Subject:
-    return cast(Subject, import_module(f"{__package__}.{FOLDERS[subject]}.subject"))
+# TRANSITION: to be deleted with their last callers.
+def plan_stress(document, request, inputs, limits=Limits()):  # noqa
+    return StressStudy.make_plan(document, request, inputs, limits)
+
+
+def list_next_tasks(document, plan, results):  # noqa
+    return list(StressStudy(document, plan).list_tasks(results).tasks)
+
+
+def perform_task(document, plan, task, setup, inputs, beat=lambda: None):  # noqa
+    return StressStudy(document, plan, inputs).perform(task, setup, beat)
+
+
+def describe_stress(document, plan, results):  # noqa
+    return StressStudy(document, plan).conclude(results)
+
+
+def watch_cell(document, plan, results, row, test):  # noqa
+    return StressStudy(document, plan).watch(results, row, test)

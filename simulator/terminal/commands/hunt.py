@@ -3,7 +3,6 @@
 import json
 from argparse import ArgumentParser
 from collections.abc import Iterator
-from contextlib import ExitStack
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -17,9 +16,8 @@ from simulator.terminal.errors import reported_errors
 from simulator.terminal.process import command_line
 
 if TYPE_CHECKING:
-    from simulator.python_api.pool import Pool
     from simulator.scenarios.document import ScenarioDocument
-    from simulator.studies.hunt.results import HuntJson, Shrinking, Tally
+    from simulator.studies.hunt.results import HuntJson
     from simulator.studies.hunt.verdict import Search
 
 Result = dict[str, object]
@@ -34,9 +32,6 @@ class Command(TerminalCommand):
         "Report how often an invariant is violated, and a minimal fault schedule."
     )
     _seeds: range
-    _cleanup: ExitStack
-    _pool: "Pool"
-    _from_server: tuple["Shrinking | None"] | None
     _failing: "ScenarioDocument | None"
     _violation_ns: int
 
@@ -83,7 +78,7 @@ class Command(TerminalCommand):
             raise CommandError("A server always runs all seeds, so --stop-at-first cannot be combined with --server.")
         if systems is None:
             check_name(str(options["scenario"]))
-        with compile_on_demand(), self.start(), self.forking(), ExitStack() as self._cleanup, reported_errors(self):
+        with compile_on_demand(), self.start(), self.forking(), reported_errors(self):
             use_systems(systems, self.stderr)
             document, found = self._hunt(first_seed, seeds, str(options["model"]))
         self.stdout.write(self._output(found, document))
@@ -98,17 +93,16 @@ class Command(TerminalCommand):
 
     def _hunt(self, first_seed: int, seeds: int, model: str) -> tuple["ScenarioDocument", "HuntJson"]:
         from simulator.inputs.overrides import overridden
-        from simulator.python_api.hunt_search import hunt_json
         from simulator.scenarios.document import parse  # not for --help or a mistyped key: these load the systems
         from simulator.studies.hunt import search
-        from simulator.studies.hunt.rejection import check_model
 
         search.check_seeds(first_seed, seeds, search.MAX_SEED)
         scenario, pairs = document_in(str(self.options["scenario"]))["scenario"], texts(self.options, "pairs")
         document = search.hunted(overridden(parse(scenario), pairs), pairs=pairs)
-        check_model(model, document.facts)
-        tally = self._search(document, range(first_seed, first_seed + seeds), model)
-        return document, hunt_json(tally, model, self._shrink(document, tally))
+        request = {"seeds": seeds, "first_seed": first_seed, "model": model, "stop_at_first": bool(self.options.get("stop_at_first"))}
+        found = self._search(document, request)
+        self._seeds = range(first_seed, first_seed + found["done"])
+        return document, found
 
     def _save(self, path: Path, document: "ScenarioDocument") -> None:
         try:
@@ -145,42 +139,32 @@ class Command(TerminalCommand):
     def _same(self) -> list[str]:
         return ["hunt", str(self.options["scenario"]), *self.flags("pairs", "model", "systems")]
 
-    def _search(self, document: "ScenarioDocument", seeds: range, model: str) -> "Tally":
+    def _search(self, document: "ScenarioDocument", request: dict[str, object]) -> "HuntJson":
         from simulator.python_api.errors import DistvizError
-        from simulator.python_api.hunt_search import pool_for, search_with
+        from simulator.python_api.job import Job
+        from simulator.python_api.studies import run_job
+        from simulator.studies.hunt.plan import is_long
+        from simulator.studies.hunt.study import HuntStudy
 
-        jobs, server, token = workers(self.options)
-        self._seeds, self._from_server, update = seeds, None, self.progress.step("Searching", "seeds")
+        job = Job(HuntStudy, document, request, {}, self.progress.step("Searching", "seeds"))
+        show_attempts = None
+
+        def show_shrinking() -> None:
+            nonlocal show_attempts
+            if shrinking := job.results["shrinking"]:
+                show_attempts = show_attempts or self.progress.step("Shrinking", "attempts")
+                show_attempts(shrinking["tried"])
+
+        job.on_stage = show_shrinking
         try:
-            if server is None:
-                stop_at_first = bool(self.options.get("stop_at_first"))
-                self._pool = self._cleanup.enter_context(pool_for(seeds, jobs, stop_at_first))
-                tally = search_with(self._pool, document, seeds, model, update, stop_at_first)
-                self._seeds = seeds[: tally["done"]]
-                return tally
-            from simulator.python_api.remote import remote_hunt
-
-            tally, shrinking, _url = remote_hunt(server, token, document, seeds[0], len(seeds), model, update)
-            self._from_server = (shrinking,)
-            return tally
+            return run_job(job, *workers(self.options), at_once=is_long(job.study.plan))
         except DistvizError:
             raise
         except BaseException as error:
-            self._report_exception(error, document)
-            raise
-
-    def _shrink(self, document: "ScenarioDocument", tally: "Tally") -> "Shrinking | None":
-        from simulator.python_api.hunt_search import shrink_with
-
-        try:
-            if self._from_server:
-                return self._from_server[0]
-            return shrink_with(self._pool, document, tally, self.progress.step("Shrinking", "attempts"))
-        except Exception as error:
-            self._report_exception(error, document, shrinking=True)
+            is_shrinking = not isinstance(job.study.list_tasks(job.results).tasks, range)
+            self._report_exception(error, document, is_shrinking)
             raise
         finally:
-            self._cleanup.close()
             self.progress.close()
 
     def _output(self, found: "HuntJson", document: "ScenarioDocument") -> str:

@@ -11,7 +11,8 @@ from pydantic import JsonValue
 from simulator.inputs.simulation_inputs import Options, read_inputs
 from simulator.scenarios.document import FORMAT, ScenarioDocument
 from simulator.studies.stress import study as subjects
-from simulator.studies.stress.tasks import SETUP, Plan, Results, Task
+from simulator.studies.stress.plan import Plan
+from simulator.studies.stress.tasks import SETUP, Results, Task
 from tests.validation.stress.cases import MEAN_WORK_S, OWN, RATE_PER_S, SERVERS, SLO, TESTS, WORKERS, Table
 from tests.validation.stress.trial import Action, Trial
 

@@ -1,13 +1,13 @@
 """An experiment as table rows: one per cell, or one per replication. The downloads and the Python API both use them."""
 
 import json
-from base64 import b64encode
+from base64 import b64decode, b64encode
 from collections.abc import Iterator
 
 from simulator.reports.language import gettext
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.studies.experiment.axes import label_of
-from simulator.studies.experiment.data import CellData, ExperimentData
+from simulator.studies.experiment.data import CellData, ExperimentData, LocalCell
 from simulator.studies.experiment.kinds import kind_of
 from simulator.studies.experiment.results import Plan
 
@@ -45,10 +45,22 @@ def like_replications(row: ExperimentData) -> Row:
 
 
 def export_records(row: ExperimentData) -> Iterator[Row]:
-    """The fields of each cell as they are stored, with the packed latency histogram `tail` in Base64."""
+    """`export_cell` of each cell."""
     for number in [cell.number for cell in row.read_cells()]:
-        cell = row.read_cell(number, "records", "tail")
-        yield {name: getattr(cell, name) for name in CELL_FIELDS} | {"tail": b64encode(cell.tail).decode()}
+        yield export_cell(row.read_cell(number, "records", "tail"))
+
+
+def export_cell(cell: CellData) -> Row:
+    """Its fields as they are stored, with the packed latency histogram `tail` in Base64."""
+    return {name: getattr(cell, name) for name in CELL_FIELDS} | {"tail": b64encode(cell.tail).decode()}
+
+
+def read_exported_cell(exported: Row) -> LocalCell:
+    """The inverse of `export_cell`."""
+    cell = LocalCell(0, [], tail=b64decode(str(exported["tail"])))
+    for name in CELL_FIELDS:
+        setattr(cell, name, exported[name])
+    return cell
 
 
 def cell_columns(document: ScenarioDocument, plan: Plan, cell: CellData) -> Row:

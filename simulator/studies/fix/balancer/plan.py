@@ -7,15 +7,16 @@ from typing import NotRequired, TypedDict
 from simulator.scenarios.document import ScenarioDocument
 from simulator.studies.fix.balancer.checks import build_condition, choose_frame, is_check
 from simulator.studies.fix.locks import check_locks
+from simulator.studies.fix.plan import PlanOf
 from simulator.studies.fix.request import FixRequest, list_seeds
-from simulator.studies.fix.tasks import Phase, PlanOf
+from simulator.studies.fix.tasks import Phase
 from simulator.studies.stress.balancer import plan as stress_plan
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.plan import CALM, CellScenario, StrategiesPlan
 from simulator.studies.stress.balancer.rows import get_strategy
 from simulator.studies.stress.balancer.timing import MIN_SEEDS, follows_schedule, shorten
 from simulator.studies.stress.suite import PlannedTest
-from simulator.studies.stress.tasks import Limits
+from simulator.studies.study import Limits
 from simulator.systems.load_balancer.remedies.base import KINDS
 
 RUNS, CONFIRMED_TESTS, CONFIRMED_CHECKS = {"screen": 300, "search": 400}, 21, 24

@@ -13,7 +13,6 @@ from simulator.studies.fix.balancer.plan import BalancerPlan, build_scenario, pl
 from simulator.studies.fix.balancer.runs import BalancerSetup, build_setup, measure_test, read_scale
 from simulator.studies.fix.balancer.withholding import examine_site
 from simulator.studies.fix.request import FixRequest, read_request
-from simulator.studies.fix.subjects import Inputs
 from simulator.studies.fix.tasks import Candidate, Task
 from simulator.studies.fix.verdict.subject_texts import CandidateTexts, SetupTexts
 from simulator.studies.stress.balancer import subject as strategies
@@ -21,7 +20,8 @@ from simulator.studies.stress.balancer.cells import Runner
 from simulator.studies.stress.balancer.pilots import run_setup
 from simulator.studies.stress.balancer.timing import STEPS
 from simulator.studies.stress.suite import read_actions
-from simulator.studies.stress.tasks import Beat, Limits, Performed, Watched
+from simulator.studies.stress.watched import Watched
+from simulator.studies.study import Beat, Inputs, Limits, Performed
 from simulator.systems.load_balancer.config import Config
 
 FEW_STEPS = 12

@@ -19,7 +19,7 @@ from simulator.studies.stress.diagram.records import Details, TimedTest, Timing
 from simulator.studies.stress.diagram.trials import build_drawn
 from simulator.studies.stress.request import ChosenTest, StressRequest
 from simulator.studies.stress.suite import NO_FAULT, OWN
-from simulator.studies.stress.tasks import Limits
+from simulator.studies.study import Limits
 
 MAX_EVENTS, REFUSED_EVENTS = 45_000_000, 4_000_000_000
 """Estimated events. The first, about half a minute of CPU time, is for the search before it confirms. The second is an hour."""

@@ -2,7 +2,8 @@
 
 from typing import NotRequired, TypedDict
 
-from simulator.studies.fix.tasks import Phase, PlanOf, Role, SetupOf
+from simulator.studies.fix.plan import PlanOf
+from simulator.studies.fix.tasks import Phase, Role, SetupOf
 from simulator.studies.stress.diagram import records as stress
 from simulator.systems.architecture.remedies.observed import Observed
 

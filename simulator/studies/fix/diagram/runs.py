@@ -18,8 +18,8 @@ from simulator.studies.question.trials import Lab, Trial, get_diagram
 from simulator.studies.stress.diagram import records as stress
 from simulator.studies.stress.diagram.runs import Runner, are_stable
 from simulator.studies.stress.suite import NO_FAULT
-from simulator.studies.stress.tasks import Beat
 from simulator.studies.stress.verdict.diagram.verdicts import FAULTY, Judged, Loss, judge_cell
+from simulator.studies.study import Beat
 
 
 class Tester:

@@ -17,7 +17,6 @@ from simulator.studies.fix.diagram.records import DiagramPlan, DiagramSetup, get
 from simulator.studies.fix.diagram.runs import Tester, find_setup
 from simulator.studies.fix.diagram.trials import Trials
 from simulator.studies.fix.request import FixRequest, read_request
-from simulator.studies.fix.subjects import Inputs
 from simulator.studies.fix.tasks import Candidate, Task
 from simulator.studies.fix.verdict.diagram import changes
 from simulator.studies.fix.verdict.diagram.columns import describe_search_test, list_omissions
@@ -26,8 +25,9 @@ from simulator.studies.fix.verdict.subject_texts import CandidateTexts, SetupTex
 from simulator.studies.question.trials import Lab, get_diagram, trial_document
 from simulator.studies.question.verdict.limits import inferred_assumption
 from simulator.studies.stress.diagram.subject import collect_doubts
-from simulator.studies.stress.tasks import Beat, Limits, Performed, Watched
 from simulator.studies.stress.verdict.measures import describe_slo
+from simulator.studies.stress.watched import Watched
+from simulator.studies.study import Beat, Inputs, Limits, Performed
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.remedies.calls import name_link
 from simulator.systems.architecture.remedies.menu import KINDS, list_remedies

@@ -13,7 +13,8 @@ from simulator.studies.stress.diagram.suite import ALL_DOWN
 from simulator.studies.stress.diagram.trials import build_cell_trial, build_steady, settle
 from simulator.studies.stress.request import StressRequest
 from simulator.studies.stress.suite import OWN
-from simulator.studies.stress.tasks import Beat, Task
+from simulator.studies.stress.tasks import Task
+from simulator.studies.study import Beat
 
 
 class Trials:

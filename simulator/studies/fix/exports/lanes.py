@@ -7,7 +7,7 @@ from pydantic import JsonValue
 from simulator.engine.words import N_
 from simulator.rendering.told import said
 from simulator.scenarios.mistake import Phrase
-from simulator.studies.stress.tasks import Watched, WatchedLane
+from simulator.studies.stress.watched import Watched, WatchedLane
 
 Json = dict[str, JsonValue]
 

@@ -11,10 +11,11 @@ from simulator.reports.sentences import capitalised, counted, enumerated, joined
 from simulator.reports.units import number
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
+from simulator.studies.fix.plan import Plan
 from simulator.studies.fix.request import read_request
 from simulator.studies.fix.search.course import Outcome
 from simulator.studies.fix.search.evidence import ORIGINAL
-from simulator.studies.fix.tasks import Candidate, Plan
+from simulator.studies.fix.tasks import Candidate
 from simulator.studies.fix.verdict import headline as verdict
 from simulator.studies.fix.verdict.fixes import describe_fix, describe_rejected
 from simulator.studies.fix.verdict.model import ALTERNATIVE, OWN, SERVERS, SETTINGS, Choice, FixResult

@@ -9,13 +9,15 @@ from simulator.reports.model import Report
 from simulator.reports.sentences import listed
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
-from simulator.studies.question import mitigations, plan
+from simulator.studies.question import mitigations
+from simulator.studies.question import request as questions
 from simulator.studies.question.answers import Change, Result, Tone
 from simulator.studies.question.guesses import AS_DRAWN
-from simulator.studies.question.plan import Question, Task
+from simulator.studies.question.plan import Task
 from simulator.studies.question.recovery import Cell
 from simulator.studies.question.recovery_setup import TYPICAL_LENGTH, on_screen
-from simulator.studies.question.study import translate_phrases
+from simulator.studies.question.request import RECOVERY, Question
+from simulator.studies.question.results import translate_phrases
 from simulator.studies.question.trials import get_diagram
 from simulator.studies.question.verdict import answer_range, recovery, recovery_range
 from simulator.studies.question.verdict.recovery_range import RecoveryMap
@@ -108,14 +110,14 @@ class QuestionJson(TypedDict):
 
 def describe_question(document: ScenarioDocument, question: Question, found: Results) -> QuestionJson:
     """A question with the results of its finished tasks, in the active language."""
-    report, is_map = question_report(document, question, found), question["key"] == plan.RECOVERY
+    report, is_map = question_report(document, question, found), question["key"] == RECOVERY
     guessed = guess_range(document, question, found)
     recovery_map = RecoveryMap(document, question, found) if is_map and Task() in found else None
     results = variant_results(document, question, found)
     content = QuestionJson(
         question=question["key"],
         component=question["component"] or None,
-        heading=plan.title(question),
+        heading=questions.title(question),
         report=report.document() if report else None,
         range=_find_range(results, is_map) if results else None,
         answer=_describe_answer(final_answer(document, question, found), guessed) if report and not is_map else None,

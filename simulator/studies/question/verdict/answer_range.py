@@ -11,7 +11,7 @@ from simulator.studies.question import sizing, what_if
 from simulator.studies.question.answers import Answer, Case, Result
 from simulator.studies.question.capacity import AT_LEAST
 from simulator.studies.question.guesses import AS_DRAWN, WORSE
-from simulator.studies.question.plan import Question
+from simulator.studies.question.request import Question
 from simulator.studies.question.verdict import doubts as doubt
 from simulator.studies.question.verdict.doubts import Doubts
 from simulator.studies.question.verdict.limits import limit_name

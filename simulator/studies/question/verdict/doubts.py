@@ -12,7 +12,7 @@ from simulator.scenarios.mistake import Phrase
 from simulator.studies.question import plan
 from simulator.studies.question.answers import Result
 from simulator.studies.question.guesses import AS_DRAWN, BETTER, KINDS, WORSE, Guess, unbounded
-from simulator.studies.question.plan import Question
+from simulator.studies.question.request import Question
 from simulator.studies.question.trials import get_diagram
 from simulator.studies.question.verdict.limits import grouped, is_unrecorded, limit_name, name_some
 from simulator.systems.architecture.options.diagram import list_unconfirmed

@@ -13,9 +13,10 @@ from simulator.scenarios.mistake import Phrase
 from simulator.studies.question import plan
 from simulator.studies.question.answers import Result
 from simulator.studies.question.guesses import AS_DRAWN, WORSE
-from simulator.studies.question.plan import Question, Task
+from simulator.studies.question.plan import Task
 from simulator.studies.question.recovery import Cell
 from simulator.studies.question.recovery_setup import Setup
+from simulator.studies.question.request import Question
 from simulator.studies.question.results import Results, find_row, get_lifted_row, get_setup
 from simulator.studies.question.trials import get_diagram
 from simulator.studies.question.verdict import doubts as doubt

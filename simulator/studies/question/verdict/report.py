@@ -13,10 +13,11 @@ from simulator.reports.model import Cell, Report, ReportFinding, Row, Severity, 
 from simulator.reports.sentences import Statement, capitalised, joined, listed, sentence
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
-from simulator.studies.question import faults, plan
+from simulator.studies.question import faults
 from simulator.studies.question.answers import Answer, Case, Change, Result, Tone
 from simulator.studies.question.guesses import AS_DRAWN
-from simulator.studies.question.plan import Question, Task
+from simulator.studies.question.plan import Task
+from simulator.studies.question.request import FAULTS, RECOVERY, Question
 from simulator.studies.question.results import Results as Results
 from simulator.studies.question.results import get_answers
 from simulator.studies.question.trials import get_diagram, lasting_faults
@@ -60,9 +61,7 @@ def question_report(document: ScenarioDocument, question: Question, found: Resul
     """The report of the tasks that have finished; None until the diagram's own result is known, and undecided until its variants are."""
     if Task() not in found:
         return None
-    report = (
-        RecoveryMap(document, question, found).report if question["key"] == plan.RECOVERY else _answer_report(document, question, found)
-    )
+    report = RecoveryMap(document, question, found).report if question["key"] == RECOVERY else _answer_report(document, question, found)
     warnings = (
         unrecorded_warning(document),
         guess_range(document, question, found),
@@ -128,7 +127,7 @@ def _no_faults(document: ScenarioDocument, adds_fault: bool) -> Phrase:
 
 
 def _assumed(document: ScenarioDocument, question: Question, answer: Answer, concluded: answer_range.Conclusion) -> list[str]:
-    assumed = with_doubts(_included(document, answer) or [_no_faults(document, question["key"] in plan.FAULTS)], concluded.assumed)
+    assumed = with_doubts(_included(document, answer) or [_no_faults(document, question["key"] in FAULTS)], concluded.assumed)
     if answer["result"]["kind"] == "load":
         slo = Objective.model_validate(answer["cases"][0]["trial"]["objective"])
         assumed.append(Phrase(N_("the SLO ({slo}) as the limit"), slo=slo_text(slo)))
@@ -165,7 +164,7 @@ def guess_range(document: ScenarioDocument, question: Question, found: Results) 
     """Names the guesses and unknown limits, if there are any. Once all variants are known, it gives their results."""
     if Task() not in found:
         return None
-    if question["key"] == plan.RECOVERY:
+    if question["key"] == RECOVERY:
         doubts = doubts_of(document, question)
     else:
         doubts, _answers = _doubts_and_answers(document, question, found)
@@ -178,7 +177,7 @@ def variant_results(document: ScenarioDocument, question: Question, found: Resul
     """The results of the diagram and of its variants, by variant. None while some are missing."""
     if Task() not in found:
         return None
-    if question["key"] == plan.RECOVERY:
+    if question["key"] == RECOVERY:
         recovery_map = RecoveryMap(document, question, found)
         return recovery_map.results if AS_DRAWN in recovery_map.results and not recovery_map.is_pending else None
     doubts, answers = _doubts_and_answers(document, question, found)

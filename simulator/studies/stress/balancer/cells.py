@@ -19,7 +19,7 @@ from simulator.studies.experiment.cell import is_stable
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.plan import CellScenario
 from simulator.studies.stress.balancer.timing import STEPS
-from simulator.studies.stress.tasks import Beat
+from simulator.studies.study import Beat
 from simulator.systems.load_balancer.observation import SERIES, Observation, observe
 from simulator.systems.load_balancer.totals import Totals, count_totals
 

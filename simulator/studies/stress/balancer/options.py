@@ -10,5 +10,5 @@ SetupOptions = Config
 
 
 def get_balancer(document: ScenarioDocument) -> Config:
-    """The options of a scenario whose system is the load balancer, which `plan_stress` and `plan_fix` have checked."""
+    """The options of a scenario whose system is the load balancer, which the study's `make_plan` has checked."""
     return cast(Config, document.options)

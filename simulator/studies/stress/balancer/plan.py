@@ -21,9 +21,10 @@ from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.rows import Adapt, PlannedRow, Strategy, list_rows
 from simulator.studies.stress.balancer.server_fault import find_largest_server, measure_remaining
 from simulator.studies.stress.balancer.timing import STEPS, STEPS_BEFORE, STEPS_DURING, choose_timing
+from simulator.studies.stress.plan import PlanOf
 from simulator.studies.stress.request import StressRequest
 from simulator.studies.stress.suite import NO_FAULT, OWN, PlannedTest, select_tests
-from simulator.studies.stress.tasks import Limits, PlanOf
+from simulator.studies.study import Limits
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.slowest import find_slowest_ms
 

@@ -18,14 +18,15 @@ from simulator.studies.stress.balancer.plan import StrategiesPlan, build_scenari
 from simulator.studies.stress.balancer.rows import Strategy
 from simulator.studies.stress.balancer.server_fault import find_server_fault
 from simulator.studies.stress.request import StressRequest
-from simulator.studies.stress.study import Inputs
-from simulator.studies.stress.tasks import SETUP, Beat, Limits, Performed, Results, Task, Watched, WatchedLane
+from simulator.studies.stress.tasks import SETUP, Results, Task
 from simulator.studies.stress.verdict.balancer.cells import choose_other_row
 from simulator.studies.stress.verdict.balancer.grid import HIGHER_LOADS, LOWER_LOADS, OWN_ROW, Grid, Judged
 from simulator.studies.stress.verdict.balancer.names import name_row
 from simulator.studies.stress.verdict.balancer.result import describe_strategies, describe_unusable_log
 from simulator.studies.stress.verdict.balancer.traffic import find_end_s
 from simulator.studies.stress.verdict.model import StressResult
+from simulator.studies.stress.watched import Watched, WatchedLane
+from simulator.studies.study import Beat, Inputs, Limits, Performed
 
 
 def plan(document: ScenarioDocument, request: StressRequest, inputs: Inputs, limits: Limits) -> StrategiesPlan:

@@ -5,7 +5,7 @@ from math import ceil, floor, log10
 from typing import NamedTuple
 
 from simulator.studies.stress.request import StressRequest
-from simulator.studies.stress.tasks import Limits
+from simulator.studies.study import Limits
 from simulator.systems.load_balancer.config import Config
 
 STEPS_BEFORE, STEPS_DURING, STEPS = 10, 30, 60

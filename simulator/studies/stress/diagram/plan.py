@@ -18,7 +18,7 @@ from simulator.studies.stress.diagram.records import ComponentsPlan, Details, Pl
 from simulator.studies.stress.diagram.trials import FOLLOWED_SEEDS, build_drawn, list_variants
 from simulator.studies.stress.request import StressRequest
 from simulator.studies.stress.suite import OWN, PlannedTest, SuiteTest, list_given_actions, read_actions, select_tests
-from simulator.studies.stress.tasks import Limits
+from simulator.studies.study import Limits
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.assumptions import get_assumed
 from simulator.systems.architecture.options.diagram import Drawn, Link

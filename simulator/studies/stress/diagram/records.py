@@ -4,8 +4,9 @@ from typing import Literal, NotRequired, TypedDict, cast
 
 from pydantic import JsonValue
 
+from simulator.studies.stress.plan import PlanOf
 from simulator.studies.stress.suite import PlannedTest
-from simulator.studies.stress.tasks import SETUP, PlanOf, Results, Task
+from simulator.studies.stress.tasks import SETUP, Results, Task
 from simulator.systems.architecture.options.assumptions import Assumed
 
 SYSTEM_ROW = 0

@@ -32,7 +32,8 @@ from simulator.studies.stress.diagram.records import (
 from simulator.studies.stress.diagram.trials import FOLLOWED_SEEDS, build_cell_trial, build_drawn, build_steady, settle
 from simulator.studies.stress.request import StressRequest
 from simulator.studies.stress.suite import NO_FAULT
-from simulator.studies.stress.tasks import Beat, Task
+from simulator.studies.stress.tasks import Task
+from simulator.studies.study import Beat
 
 if TYPE_CHECKING:
     from simulator.systems.architecture.fault_probe import FaultProbe

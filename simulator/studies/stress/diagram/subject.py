@@ -18,11 +18,12 @@ from simulator.studies.stress.diagram.plan import plan_components
 from simulator.studies.stress.diagram.records import ComponentsPlan, Setup, get_setup
 from simulator.studies.stress.diagram.trials import build_cell_trial, list_guesses
 from simulator.studies.stress.request import StressRequest, read_request
-from simulator.studies.stress.study import Inputs
-from simulator.studies.stress.tasks import Beat, Limits, Performed, Results, Task, Watched
+from simulator.studies.stress.tasks import Results, Task
 from simulator.studies.stress.verdict.diagram.summary import Doubts
 from simulator.studies.stress.verdict.diagram.table import describe_components, judge_cells
 from simulator.studies.stress.verdict.model import StressResult
+from simulator.studies.stress.watched import Watched
+from simulator.studies.study import Beat, Inputs, Limits, Performed
 from simulator.systems.architecture.options.diagram import list_unconfirmed
 from simulator.systems.architecture.options.unknown_limits import unknown_limits
 
