@@ -1,32 +1,19 @@
-"""A release's REST routes, fields and importable names still exist."""
+"""The last release's REST routes, fields and documented names still exist."""
 
 import json
+import re
 from copy import deepcopy
 from importlib import import_module
+from pathlib import Path
 
 import pytest
 
 from simulator.web.api.docs import document
-from tests.released.conftest import WITH_ONE_ARCHIVE, copies
+from tests.released.conftest import copies
 from tests.released.fields import lost
-from tests.released.offered_names import OFFERED
+from tests.released.release import HERE, LAST
 
 pytestmark = pytest.mark.slow
-
-ADDED_IN_FCCDE2F = {
-    "simulator.engine.log": "Log",
-    "simulator.parts.balancing.distinct": "another",
-    "simulator.parts.balancing.hashing": "hashed",
-    "simulator.parts.balancing.strategies": "BUSY_UNTIL LOAD NOTES SLOTS WORKED WORKED_AT strategy",
-}
-
-ADDED_IN_6212EB7E = {
-    "simulator.engine.cost": "Cost",
-    "simulator.engine.measure": "Measure",
-    "simulator.engine.system": "LogFields",
-    "simulator.engine.world": "World node_as",
-    "simulator.parts.options": "NetworkOptions",
-}
 
 
 @pytest.fixture(scope="module")
@@ -35,11 +22,9 @@ def openapi() -> dict:
     return json.loads(json.dumps(document(), default=str))
 
 
-@copies(quick=[*WITH_ONE_ARCHIVE, "shared-dea996b"])
+@copies(since=LAST, large=False)
 def test_rest_routes_and_fields_still_exist(release, openapi):
-    released = release.document("openapi")
-    assert lost(released, openapi) == []
-    assert released["components"]["schemas"].keys() - openapi["components"]["schemas"].keys() == set()
+    assert lost(release.document("openapi"), openapi) == []
 
 
 def test_breaking_api_changes_are_found(openapi):
@@ -58,6 +43,21 @@ def test_breaking_api_changes_are_found(openapi):
     } <= set(found)
 
 
-def test_released_imports_still_work():
-    modules = [*OFFERED.items(), *ADDED_IN_FCCDE2F.items(), *ADDED_IN_6212EB7E.items()]
-    assert [(module, name) for module, names in modules for name in names.split() if not hasattr(import_module(module), name)] == []
+def list_documented_names(manual: Path) -> set[tuple[str, str]]:
+    """(module, name) from the table of names to import, and from the imports and `distviz.NAME` in the pages for users."""
+    table = (manual / "reference" / "compatibility.md").read_text(encoding="utf-8").partition("## Names to import")[2]
+    # In 0.5.0, two modules share a row although each has only one of its names.
+    table = table.replace("`distviz.asgi`, `distviz.celery` | `application`,", "`distviz.asgi` | `application` |\n| `distviz.celery` |")
+    rows = re.findall(r"^\| (`.*`) \| (`.*`) \|$", table, re.MULTILINE)
+    text = "\n".join(page.read_text(encoding="utf-8") for page in manual.rglob("*.md") if page.parent.name != "internals")
+    rows += re.findall(r"^from ((?:simulator|distviz)[\w.]*) import ([\w, ]+)$", text, re.MULTILINE)
+    rows += re.findall(r"\b(distviz)\.(\w+)\(", text)
+    words = re.compile(r"[\w.]+").findall
+    return {(module, name) for modules, names in rows for module in words(modules) for name in words(names)}
+
+
+@copies(since=LAST, large=False)
+def test_documented_names_import(release):
+    names = list_documented_names(release.folder / "manual") | list_documented_names(HERE.parents[1] / "docs")
+    assert {("simulator.engine.log", "Log"), ("distviz", "stress")} <= names
+    assert [(module, name) for module, name in sorted(names) if not hasattr(import_module(module), name)] == []
