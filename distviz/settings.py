@@ -158,7 +158,6 @@ SPECTACULAR_SETTINGS = {
     "DESCRIPTION": _("A web laboratory for distributed systems."),
     "VERSION": "1",
     "SERVE_INCLUDE_SCHEMA": False,
-    "POSTPROCESSING_HOOKS": ["drf_spectacular.hooks.postprocess_schema_enums", "simulator.web.api.former_schemas.add_former_names"],
     # Two nouns have a phase, each with words of its own.
     "ENUM_NAME_OVERRIDES": {
         "HuntPhaseEnum": [(word, word) for word in ("searching", "shrinking")],

@@ -9,7 +9,6 @@ import shutil
 import subprocess
 import sys
 from dataclasses import fields
-from importlib import import_module
 from importlib.util import find_spec
 from io import StringIO
 from pathlib import Path
@@ -48,7 +47,6 @@ from tests.importers.traces.written import Piece, numbered, otlp
 from tests.manual_pages import DOCS, PAGES, ROOT, TEXTS, blocks, page
 from tests.released.asking import commands
 from tests.released.conftest import tasks_at_once
-from tests.released.offered_names import OFFERED
 from tests.test_tidy import name, tracked
 
 SITE, DEPLOYED = "http://127.0.0.1:8000", "https://distviz.example"
@@ -352,41 +350,7 @@ def test_the_document_formats_are_in_the_manual():
         assert set(first_column(section(text, heading))) == tags | {tag}
 
 
-OFFERED_SINCE = (
-    "simulator.engine.log",
-    "Log",
-    "simulator.engine.cost",
-    "Cost",
-    "simulator.engine.measure",
-    "Measure",
-    "simulator.engine.client_measure",
-    "ClientMeasure",
-    "simulator.engine.suspect",
-    "Suspect",
-    "simulator.engine.system",
-    "LogFields",
-    "simulator.engine.world",
-    "World",
-    "node_as",
-    "NetworkOptions",
-    "simulator.parts.balancing.distinct",
-    "simulator.parts.balancing.hashing",
-    "simulator.parts.balancing.strategies",
-)
-
-
-def test_models_formats_and_names_are_in_the_manual():
+def test_models_and_the_engine_version_are_in_the_manual():
     assert re.findall(r"^\| `(\w+)` \|", page("guides/check-a-history.md"), re.MULTILINE) == [*MODELS, *GUARANTEES]
     text = page("reference/compatibility.md")
     assert f"| Engine | `engine_version` of a run | {ENGINE_VERSION} |" in text
-    rows = re.findall(r"^\| ((?:`[\w.]+`,? ?)+) \| (.*) \|$", text.partition("## Names to import")[2], re.MULTILINE)
-    listed = {name for modules, names in rows for name in (*re.findall(r"`([\w.]+)`", modules), *re.findall(r"`(\w+)`", names))}
-    assert listed == {*OFFERED, *(name for names in OFFERED.values() for name in names.split()), *OFFERED_SINCE}
-    offers = [
-        (module, name)
-        for modules, names in rows
-        for module in re.findall(r"`([\w.]+)`", modules)
-        for name in re.findall(r"`(\w+)`", names)
-        if name in OFFERED_SINCE
-    ]
-    assert [(module, name) for module, name in offers if not hasattr(import_module(module), name)] == []

@@ -49,7 +49,7 @@ SECOND_MEANINGS = {
 }
 """Phrases in which "lesson" or "model" has another meaning than in the glossary. Other uses need a reader to tell."""
 
-PRESENTATION_SOURCES = re.compile(r"static/distviz/lesson/|simulator/(runs|web)/lessons/|templates/follow\.html")
+PRESENTATION_SOURCES = re.compile(r"static/distviz/lesson/|simulator/(runs|web)/presentations/|templates/follow\.html")
 """The code of live presentations keeps its released names, but none of its texts may say "lesson"."""
 
 BARE_CONSISTENCY_MODEL = re.compile(

@@ -7,7 +7,6 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from simulator.advice.imported import report_warnings
-from simulator.advice.warnings import REFUSED_SHOWN as REFUSED_SHOWN  # a released name
 from simulator.advice.warnings import (
     as_phrase,
     change_warnings,

@@ -11,10 +11,9 @@ from simulator.browser_engine.budget import Budget
 from simulator.browser_engine.links import Link
 from simulator.engine.runtime.garbage import rare_collections
 from simulator.inputs.simulation_inputs import Inputs
-from simulator.rendering.told import kept
 from simulator.scenarios import play
 from simulator.scenarios.action_effect import effect_steps
-from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.mistake import Mistake, kept
 from simulator.stage import codec
 from simulator.stage.data import JsonObject, RunData
 from simulator.stage.summary import has_history, partial_summary, stage_summary

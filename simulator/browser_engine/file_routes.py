@@ -14,7 +14,7 @@ from simulator.browser_engine.computation import LinkedRun
 from simulator.engine.words import N_
 from simulator.rendering import static_files
 from simulator.reports.language import CATALOGUES
-from simulator.stage.lanes import play_lane, stage_file
+from simulator.stage.lanes import play_lane
 
 
 def needed_files(call: Call) -> list[str]:
@@ -32,7 +32,8 @@ def file(call: Call) -> Download:
     lane = play_lane(run.inputs)
     if run.data.state == "done":  # its summary also has the effect of the last action
         lane = replace(lane, run=replace(lane.run, summary=run.data.summary))
-    return Download("text/html", stage_file([lane], 0, _decoded(call.body["engine"]) | _decoded(sources["licences"])).encode())
+    engine = _decoded(call.body["engine"]) | _decoded(sources["licences"])
+    return Download("text/html", interactive_file.assemble_lane(lane, engine).encode())
 
 
 def _checked_run(call: Call) -> LinkedRun:

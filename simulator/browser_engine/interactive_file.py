@@ -19,6 +19,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.stage import html_file
 from simulator.stage.data import RunData
+from simulator.stage.lanes import Lane, pack_lanes
 
 ENTRY = "distviz/site/saved_file.js"
 MANIFEST = "manifest.json"
@@ -56,6 +57,12 @@ def assemble(run: RunData, block: bytes, analyses: html_file.Analyses, engine: M
         raise refusal(Phrase(sentence, count=events, most=most))
     variant = html_file.Variant(ENTRY, POLICY, _engine_markup(engine, parsed(run.document)))
     return html_file.assemble(lambda: recorded_page_data(run), [block], analyses, at_ns, variant)
+
+
+def assemble_lane(lane: Lane, engine: Mapping[str, bytes], at_ns: int = 0) -> str:
+    """Like `assemble`, for a run that this process has simulated."""
+    (block,), analyses = pack_lanes([lane])
+    return assemble(lane.run, block, analyses, engine, at_ns)
 
 
 def needed_files(manifest_json: str | bytes, document: ScenarioDocument) -> list[str]:

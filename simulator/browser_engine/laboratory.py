@@ -16,9 +16,8 @@ from simulator.engine.simulation import plan
 from simulator.engine.words import N_
 from simulator.inputs.documents import checked_journal
 from simulator.inputs.simulation_inputs import Inputs
-from simulator.rendering.told import kept
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.mistake import Mistake, kept
 from simulator.scenarios.program_replay import recording_of
 from simulator.stage.data import ComparisonData, RunData, as_json
 

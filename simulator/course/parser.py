@@ -7,9 +7,7 @@ from typing import TypeVar
 
 from simulator.course.document import Figure, Header, Lesson, Step
 from simulator.course.errors import LessonError, joined
-from simulator.course.figure_checks import MAX_RUNS as MAX_RUNS
 from simulator.course.figure_checks import check_figure
-from simulator.course.outline import MAX_STEPS as MAX_STEPS
 from simulator.course.outline import Outline, read_outline
 from simulator.course.translations import Translation, inherit, read_translation
 from simulator.course.yaml_block import validated

@@ -8,7 +8,7 @@ from simulator.custom_systems import files
 from simulator.custom_systems.load_errors import LoadError, error_at, line_of
 from simulator.engine.system import System, system_keys
 from simulator.engine.words import N_
-from simulator.scenarios.default_scenario import DURATION_S, default_scenario  # noqa: F401  a released name
+from simulator.scenarios.default_scenario import default_scenario
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.files import builtin_files
 from simulator.scenarios.json_lines import line_of_field

@@ -206,13 +206,6 @@ class Timer:
     def __iter__(self) -> Iterator[int]:
         return iter((self.due_ns, self.event))
 
-    def __getitem__(self, index: int) -> int:
-        """It was a tuple in earlier releases."""
-        return (self.due_ns, self.event)[index]
-
-    def __len__(self) -> int:
-        return 2
-
 
 def clock_of(node: Node) -> int:
     """The same as Node.clock, which a field of that name may shadow."""

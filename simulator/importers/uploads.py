@@ -6,15 +6,13 @@ from typing import BinaryIO
 from simulator.engine.words import N_
 from simulator.importers.compose import scenario_of_compose
 from simulator.importers.deployments import read_deployment
-from simulator.importers.detection import Kind, kind_of_file, supported_kind
+from simulator.importers.detection import Kind, supported_kind
 from simulator.importers.diagram.common import ImportedScenario
 from simulator.importers.traces import calibrated_scenario, call_graph, read_traces
 from simulator.importers.traces.import_report import import_report as trace_report
 from simulator.importers.traces.options import Cores, Pools, SamplingRate, Threads, parse_cores
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake, Phrase
-
-__all__ = ["Kind", "kind_of_file", "scenario_of_file"]
 
 _ENDINGS = re.compile(r"(?:\.(?:json|jsonl|ndjson|pb|binpb|otlp|txt|ya?ml|gz|zip|tar|tgz))+$", re.I)
 MIN_RATE_PER_S, MAX_RATE_PER_S = 0.001, 10_000_000

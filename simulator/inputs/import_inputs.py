@@ -12,8 +12,8 @@ from tempfile import TemporaryFile
 from typing import BinaryIO
 
 from simulator.importers import archives, deployments
+from simulator.importers.detection import kind_of_file
 from simulator.importers.diagram.common import ImportedScenario
-from simulator.importers.uploads import kind_of_file
 from simulator.inputs.architectures import read_architecture, with_remarks
 from simulator.inputs.errors import InputError
 from simulator.inputs.wrong_files import NOUNS, explain_failure, reject_other_kind

@@ -9,8 +9,6 @@ from simulator.maelstrom.results import PROGRESS, WORKLOAD
 from simulator.programs.runner import Trial
 from simulator.programs.search.coverage_report import HuntCoverage
 from simulator.programs.search.seeds import SeedResult, run_seed
-from simulator.programs.search.shrinking import DEPEND_ON_LENGTH as DEPEND_ON_LENGTH
-from simulator.programs.search.shrinking import STEPS_PER_S as STEPS_PER_S
 from simulator.programs.search.shrinking import shrink
 from simulator.programs.search.space import Space
 from simulator.python_api.pool import Pool

@@ -12,7 +12,7 @@ def expanded_axis(document: ScenarioDocument, path: str, values: Sequence[object
     if path == "servers":
         return _servers(document, values)
     from simulator.inputs.proxy_terms import strategy_for
-    from simulator.systems.load_balancer.strategies import strategies
+    from simulator.parts.balancing.strategies import strategies
 
     names = [value for value in values if isinstance(value, str)]
     if path == "strategy.name" and not any(name not in strategies() and strategy_for(name) for name in names):

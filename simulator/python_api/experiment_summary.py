@@ -11,10 +11,8 @@ from simulator.studies.experiment.data import LocalExperiment
 from simulator.studies.experiment.exports import presentation as results
 from simulator.studies.experiment.exports.warnings import grid_warnings
 from simulator.studies.experiment.preparation import requested_fields
-from simulator.studies.experiment.results import AxisValue as AxisValue
 from simulator.studies.experiment.results import ExperimentAnswer, Metric, SizingTarget
 from simulator.studies.experiment.results import LabelledAxis as LabelledAxis
-from simulator.studies.experiment.results import Probe as Probe  # a released name
 
 
 class Summary(TypedDict):

@@ -10,8 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from simulator.python_api.errors import DistvizError, user_errors
-from simulator.stage.lanes import MAX_TRACE_BYTES, stage_file
-from simulator.stage.lanes import play_lane as play_inputs  # `play_lane` was released here with other arguments
+from simulator.stage.lanes import MAX_TRACE_BYTES, play_lane, stage_file
 
 if TYPE_CHECKING:
     from simulator.python_api.scenarios import Scenario
@@ -53,15 +52,21 @@ def stage_html(
         raise DistvizError("The lanes of a stage must have the same system and duration.", "lanes")
     with user_errors():
         max_bytes = MAX_TRACE_BYTES // len(lanes)
-        played = [play_inputs(lane.inputs, label, max_bytes) for lane, label in zip(lanes, labels or _labels(lanes), strict=True)]
+        played = [play_lane(lane.inputs, label, max_bytes) for lane, label in zip(lanes, labels or _labels(lanes), strict=True)]
     if digests and [lane.summary["digest"] for lane in played] != list(digests):
         raise DistvizError(
             "The stage cannot show this run, because the system's code has changed or is not deterministic. Simulate it again.", "system"
         )
     if len(lanes) == 1 and lanes[0].changes:
         played[0].run.document = played[0].run.document | {"title": lanes[0].heading}
+    at_ns = max(0, min(at_ns, first.duration_ns))
     with user_errors():
-        return stage_file(played, max(0, min(at_ns, first.duration_ns)), engine)
+        if engine is None:
+            return stage_file(played, at_ns)
+        from simulator.browser_engine import interactive_file
+
+        (lane,) = played
+        return interactive_file.assemble_lane(lane, engine, at_ns)
 
 
 def engine_for(scenario: "Scenario") -> dict[str, bytes]:

@@ -3,7 +3,6 @@
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Phrase
 from simulator.reports.language import get_language, gettext
-from simulator.scenarios.mistake import kept as kept  # a released name
 from simulator.scenarios.mistake import restored
 
 STORED_ONLY = (N_("Time limit reached: {most} s of compute time."), N_("The run needs more memory than the worker has available."),

@@ -8,7 +8,6 @@ from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES
 from simulator.maelstrom.problems import STDERR
 from simulator.maelstrom.result_types import CheckRow, Output
-from simulator.maelstrom.result_types import Operations as Operations  # a release offered it here
 from simulator.maelstrom.results import OUTCOMES, PROGRESS, PROTOCOL, WORKLOAD
 from simulator.maelstrom.workloads.counterexamples import Sentence, nested_sentence
 from simulator.reports import assumptions

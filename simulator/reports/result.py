@@ -14,15 +14,7 @@ from simulator.engine.metrics.timeline import Queue, Timeline
 from simulator.judges.thresholds import NOTICEABLE_NS, USUAL_LATENCIES
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase, restored
-from simulator.scenarios.summary import Bottleneck as Bottleneck
-from simulator.scenarios.summary import FailureOrigin as FailureOrigin
 from simulator.scenarios.summary import Latencies, RunSummary
-from simulator.scenarios.summary import Messages as Messages
-from simulator.scenarios.summary import Metric as Metric
-from simulator.scenarios.summary import Server as Server
-from simulator.scenarios.summary import Slo as Slo
-from simulator.scenarios.summary import Values as Values
-from simulator.scenarios.summary import Violation as Violation
 
 if TYPE_CHECKING:
     from simulator.importers.proxies.changes import ChangesJson

@@ -24,9 +24,6 @@ def compile_on_demand() -> AbstractContextManager[None]:
     return compiled.allow_compiling(_reporter())
 
 
-compile_at_once = compile_on_demand  # a released name
-
-
 def list_kernels() -> list["KernelDefinition"]:
     """The kernels of all systems. This imports NumPy, which a protocol's run does without."""
     from simulator.systems.architecture import compiled_kernel as architecture

@@ -8,10 +8,9 @@ from simulator.engine.system import system_named
 from simulator.engine.words import N_
 from simulator.histories.verdicts import verdicts_of
 from simulator.inputs.simulation_inputs import Inputs
-from simulator.rendering.told import kept
 from simulator.scenarios import play
 from simulator.scenarios.kernels import compile_on_demand
-from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.mistake import Mistake, Phrase, kept
 from simulator.stage import codec, explanation, html_file
 from simulator.stage.bundle import bundle_payloads
 from simulator.stage.data import ComparisonData, JsonObject, RunData, fixed_id, prepare
@@ -95,22 +94,19 @@ def on_one_stage(lanes: Sequence[Lane]) -> tuple[list[RunData], ComparisonData |
     return numbered, comparison
 
 
-def stage_file(lanes: Sequence[Lane], at_ns: int = 0, engine: Mapping[str, bytes] | None = None) -> str:
-    """The self-contained HTML file. It plays from the start, or opens paused at `at_ns`. Raises Mistake if a run is far too long.
-
-    With the `engine`'s files, that of a single lane is interactive; see interactive_file.py.
-    """
+def stage_file(lanes: Sequence[Lane], at_ns: int = 0) -> str:
+    """The self-contained HTML file. It plays from the start, or opens paused at `at_ns`. Raises Mistake if a run is far too long."""
     runs, comparison = on_one_stage(lanes)
-    blocks = [bundle_payloads(lane.payloads.copy, html_file.MAX_BLOCKS // len(lanes), ZLIB_LEVEL).block for lane in lanes]
-    beats_ns = beat_times_ns(runs, comparison)
-    explanations = [lane.explanations(beats_ns) if _is_worth_explaining(lane) else [] for lane in lanes]
-    analyses = explanations, [lane.verdicts() for lane in lanes]
-    if engine is None:
-        return html_file.assemble(lambda: read_only_data(runs, comparison), blocks, analyses, at_ns)
-    from simulator.browser_engine import interactive_file
+    blocks, analyses = pack_lanes(lanes)
+    return html_file.assemble(lambda: read_only_data(runs, comparison), blocks, analyses, at_ns)
 
-    assert comparison is None
-    return interactive_file.assemble(runs[0], blocks[0], analyses, engine, at_ns)
+
+def pack_lanes(lanes: Sequence[Lane]) -> tuple[list[bytes], html_file.Analyses]:
+    """The block of each lane's segments for an HTML file, and their explanations and verdicts."""
+    blocks = [bundle_payloads(lane.payloads.copy, html_file.MAX_BLOCKS // len(lanes), ZLIB_LEVEL).block for lane in lanes]
+    beats_ns = beat_times_ns(*on_one_stage(lanes))
+    explanations = [lane.explanations(beats_ns) if _is_worth_explaining(lane) else [] for lane in lanes]
+    return blocks, (explanations, [lane.verdicts() for lane in lanes])
 
 
 def _is_worth_explaining(lane: Lane) -> bool:

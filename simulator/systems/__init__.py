@@ -20,7 +20,5 @@ from simulator.parts.plugins import STRATEGIES, SYSTEMS, plugins
 register_modules({module.name: f"{__name__}.{module.name}" for module in iter_modules(__path__)})
 
 _added = [*plugins(SYSTEMS), *plugins(STRATEGIES)]
-if any(iter_modules([f"{__path__[0]}/load_balancer/strategies"])):  # where earlier releases told users to put a strategy
-    _added.append(import_module(f"{__name__}.load_balancer.strategies"))
 if _added:  # strategies may have come after the Options that name them
     import_module("simulator.parts.balancing.choice").refresh_strategy_options()

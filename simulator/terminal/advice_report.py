@@ -9,7 +9,6 @@ from simulator.reports.result import Log as Log
 from simulator.reports.result import Prediction as Prediction
 from simulator.reports.units import UNKNOWN, duration, number, quantity, titled
 from simulator.scenarios.mistake import counted
-from simulator.scenarios.summary import Latencies as Latencies
 from simulator.scenarios.trace_calibration import EntryJson
 from simulator.terminal.import_rows import status_cell, write_import_report
 from simulator.terminal.page import Figure, Page, Styled, Tone

@@ -39,10 +39,8 @@ class EpilogFormatter(HelpFormatter):
 
 
 def add_standard_options(parser: ArgumentParser, version: str) -> None:
-    """The options of every Django command. --settings and --pythonpath take effect before the command is loaded."""
+    """The options that every command shares with Django's. --settings and --pythonpath take effect before the command is loaded."""
     parser.add_argument("--version", action="version", version=version, help="Show program's version number and exit.")
-    levels = "Verbosity level; 0=minimal output, 1=normal output, 2=verbose output, 3=very verbose output"
-    parser.add_argument("-v", "--verbosity", default=1, type=int, choices=[0, 1, 2, 3], help=levels)
     parser.add_argument(
         "--settings",
         help=(

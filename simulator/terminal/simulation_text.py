@@ -10,7 +10,6 @@ if TYPE_CHECKING:
     from simulator.reports.model import Report
     from simulator.scenarios.summary import RunSummary
 
-Summary = dict[str, object]  # a released name
 
 VERDICTS = ("stability", "service", "objective", "failures", "bottleneck_sentence", "unused_link", "guess_note")
 """The verdicts on a load. They come first, one sentence each."""

@@ -17,6 +17,9 @@ SHARED = HERE.parents[2] / "shared" / "released"
 RELEASES = ["dea996b", "fccde2f", "6212eb7e", "5c6fa7dc", "94263520"]
 """Oldest first. Each has a small copy in a folder of this name, and may have a large archive in SHARED."""
 
+LAST = RELEASES[-1]
+"""Programs must keep working if they follow the manual of this release. Of the others, only the data must."""
+
 VISITOR, LOCAL = "visitor", "local"
 """The browser session of `kept.json`, and the user of single-user mode. All other owners are named after their account."""
 

@@ -1,4 +1,4 @@
-"""Programs that users wrote for a release, in Python, in the shell and as a node, run unchanged and get the recorded output."""
+"""Programs that users wrote for the last release, in Python, in the shell and as a node, run unchanged with the recorded output."""
 
 import json
 import re
@@ -11,7 +11,7 @@ from tests.released import user_programs
 from tests.released.compare import differences
 from tests.released.conftest import copies
 from tests.released.outputs import output_differences, stable_differences
-from tests.released.release import SHARED
+from tests.released.release import LAST, SHARED
 from tests.released.server import SETTINGS, tasks_at_once
 
 pytestmark = pytest.mark.slow
@@ -36,17 +36,17 @@ def without_verdicts_of_a_search(codes: str) -> str:
     return re.sub(r"^(fix|fix-log|stress-patched)\.json [01]$", r"\1.json 0 or 1", codes, flags=re.MULTILINE)
 
 
-@copies(since="6212eb7e")
+@copies(since=LAST)
 def test_python_program_gets_the_recorded_results(release, tmp_path):
     check_python_program(release, tmp_path, "python_api")
 
 
-@copies(since="6212eb7e", quick=[], large=False)
+@copies(since=LAST, quick=[], large=False)
 def test_python_program_with_extensions_gets_the_recorded_results(release, tmp_path):
     check_python_program(release, tmp_path, "python_extensions")
 
 
-@copies(since="94263520", quick=[], large=False)
+@copies(since=LAST, quick=[], large=False)
 def test_python_program_that_searches_for_a_fix_gets_the_documented_fields(release, tmp_path):
     check_python_program(release, tmp_path, "python_fix")
 
@@ -69,7 +69,7 @@ def read_rest_output(text: str) -> list:
     return [json.loads(stress), stress_format, columns.split(","), watched, json.loads(search), json.loads(verdict)[:2], *others]
 
 
-@copies(since="6212eb7e", quick=[])
+@copies(since=LAST, quick=[])
 def test_shell_script_and_node_get_the_recorded_exit_codes_and_output(release, tmp_path):
     expected = release.folder / "programs" / "expected"
     before = {file.name: file.read_text(encoding="utf-8") for file in (expected / "commands").iterdir()}

@@ -23,7 +23,7 @@ def test_version_reports_distviz_version(capsys, words):
     assert capsys.readouterr().out.startswith("distviz 0.")
 
 
-@pytest.mark.parametrize("words", ["simulate version", "judge -- --version", "simulate --verbosity 2"])
+@pytest.mark.parametrize("words", ["simulate version", "judge -- --version", "simulate --seed 2"])
 def test_other_arguments_do_not_ask_for_the_version(words):
     assert not asks_for_version(words.split())
 

@@ -9,10 +9,11 @@ import pytest
 from django.core.management import call_command
 
 from simulator.importers import logs
+from simulator.inputs.exported_columns import recording_from
 from simulator.inputs.exported_fit import exported_fit
 from simulator.runs import Mistake
 from simulator.runs.models import Recording
-from simulator.runs.recordings.storage import described, inputs_for, inputs_of, keep, recording_from
+from simulator.runs.recordings.storage import described, inputs_for, inputs_of, keep
 from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.exports import import_document, recordings_in
 from simulator.scenarios.document import parse

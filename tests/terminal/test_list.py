@@ -7,8 +7,8 @@ from django.core.management import CommandError
 
 from simulator.engine.system import registered
 from simulator.inputs.overrides import overridden
+from simulator.parts.balancing.strategies import strategies
 from simulator.scenarios.library import builtin
-from simulator.systems.load_balancer.strategies import strategies
 from tests.terminal.screens import as_json, piped, row, shown
 
 

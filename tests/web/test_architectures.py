@@ -5,7 +5,7 @@ import io
 
 import pytest
 
-from simulator.importers.uploads import kind_of_file
+from simulator.importers.detection import kind_of_file
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Recording, Scenario
 from tests.importers.compose.diagrams import SHOP

@@ -9,7 +9,9 @@ from django.test import AsyncClient
 from simulator.engine import ENGINE_VERSION
 from simulator.runs import Mistake
 from simulator.runs.models import Run, State
-from simulator.web.runs.exports_api import ROWS_A_CHUNK, as_csv, as_json
+from simulator.web.runs.exports_api import ROWS_A_CHUNK
+from simulator.exports.tables import as_json
+from simulator.exports.tables import as_csv
 from tests.web.conftest import who_of
 
 ROWS = [{"at_ns": number, "text": 'a "quoted", one' if number == 3 else None} for number in range(3 * ROWS_A_CHUNK)]

@@ -7,7 +7,7 @@ from simulator.engine.actor import Node
 from simulator.engine.cluster import Cluster
 from simulator.engine.custom.checked_calls import wrong_signature
 from simulator.engine.custom.checked_declarations import accepts
-from simulator.engine.custom.checked_fields import DIFFERENT, DURABLE, IN_PLACE, NO_FIELD, SHARED, ClassAttributes, Fields
+from simulator.engine.custom.checked_fields import ClassAttributes, Fields
 from simulator.engine.custom.checked_node import install_checks
 from simulator.engine.custom.checked_telling import CheckedTelling
 from simulator.engine.custom.compared_constants import compared_constants
@@ -18,8 +18,6 @@ from simulator.engine.system import System
 from simulator.engine.trace import Trace
 from simulator.engine.tracing.field_values import detached, immutable
 from simulator.engine.world import Role
-
-__all__ = ["DIFFERENT", "DURABLE", "IN_PLACE", "NO_FIELD", "SHARED", "CheckedCluster"]  # a release offered the constants here
 
 
 class _NodeClass(NamedTuple):

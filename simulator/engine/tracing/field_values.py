@@ -10,7 +10,6 @@ from typing import cast
 
 from simulator.engine.custom.containers import CONTAINERS, blank, delegates, own_attributes, refill, shallow
 from simulator.engine.custom.recordable import attributes, equals_only_itself, is_data_object
-from simulator.engine.custom.snapshots import Snapshot as Snapshot  # a release offered it here
 from simulator.engine.log import Log
 from simulator.engine.plain import SCALARS
 

@@ -23,12 +23,12 @@ from simulator.importers.compose.document import documents
 from simulator.importers.compose.endpoints import outside_remarks
 from simulator.importers.compose.known_fields import findings_of
 from simulator.importers.compose.lifecycle import container_ports, exposure, with_roles
-from simulator.importers.compose.links import links as links_of  # importing the module by its former name rebinds `links`
+from simulator.importers.compose.links import links as links_of
 from simulator.importers.compose.links import outside_settings
 from simulator.importers.compose.naming import classified, corrected, is_tool_image
 from simulator.importers.compose.scenario import scenario_of_compose
 from simulator.importers.compose.services import Service, as_mapping
-from simulator.importers.compose.services import services as services_of  # likewise
+from simulator.importers.compose.services import services as services_of
 from simulator.importers.compose.sizes import cpus, instances, memory_bytes, reserved_cpus
 from simulator.importers.compose.traefik import EXTERNAL_PROXY, traefik_routes
 from simulator.importers.diagram.kinds import ComponentKind, kind_of
@@ -37,8 +37,6 @@ from simulator.importers.report.fields import mark
 from simulator.scenarios.mistake import Phrase
 
 __all__ = ["Component", "ComponentKind", "Composition", "Link", "kind_of", "read_compose", "scenario_of_compose"]
-
-Part, PartKind = Component, ComponentKind  # the released names
 
 
 def read_compose(file: BinaryIO, variables: Mapping[str, str] | None = None, name: str = "") -> Composition:

@@ -6,7 +6,6 @@ from enum import IntEnum
 from typing import Literal, NamedTuple
 
 from simulator.importers.diagram.kinds import ComponentKind
-from simulator.importers.former_names import former_fields
 from simulator.importers.report.entries import Finding
 from simulator.scenarios.mistake import Phrase
 
@@ -49,7 +48,6 @@ class Route(NamedTuple):
     policy: Policy = NO_POLICY
 
 
-@former_fields(watches="monitoring")
 @dataclass(frozen=True)
 class Component:
     """A Compose service or a Kubernetes workload.
@@ -94,7 +92,6 @@ class Component:
         return self.monitoring or bool(self.profiles) or self.instances < 1 or self.role in ("job", "infrastructure")
 
 
-@former_fields(said="evidence")
 @dataclass(frozen=True)
 class Link:
     """A dependency of `source` on `target`. `evidence` lists the settings that imply it, and `schemes` those of its URLs.
@@ -114,7 +111,6 @@ class Link:
         return not {"links", "environment", "command", "labels"}.isdisjoint(self.evidence)
 
 
-@former_fields(parts="components")
 @dataclass(frozen=True)
 class Composition:
     """A parsed file. Components are in file order and links in component order. `remarks` report what the file leaves undefined.

@@ -12,7 +12,7 @@ from typing import cast
 from simulator.importers.compose.assumptions import find_assumed
 from simulator.importers.compose.caches import cached_databases
 from simulator.importers.compose.composition import Component, Composition, Route
-from simulator.importers.compose.cores import CORES, MAX_CORES, cpus_of
+from simulator.importers.compose.cores import MAX_CORES, cpus_of
 from simulator.importers.compose.load import Load
 from simulator.importers.compose.timeouts import DEFAULT_TIMEOUT_MS, Timeouts
 from simulator.importers.compose.topology import Topology, is_http_cache
@@ -20,8 +20,6 @@ from simulator.importers.diagram.bounds import MAX_LINKS
 from simulator.importers.diagram.common import MAX_REQUEST_TYPES, Json, Names, clients, rounded
 from simulator.importers.diagram.steps import sequential
 from simulator.systems.architecture.options.route_options import MAX_ROUTES
-
-__all__ = ["CORES", "HIT_SHARE", "RATE_PER_S", "WORK_MS", "Diagram"]
 
 WORK_MS = {"service": 5.0, "proxy": 0.1, "cache": 0.1, "store": 1.0, "queue": 0.1}
 """Default service times."""

@@ -5,7 +5,8 @@ from pathlib import Path
 
 from simulator.importers.compose.assumptions import list_guessed_calls
 from simulator.importers.compose.composition import Composition, Exposure
-from simulator.importers.compose.diagram import CORES, HIT_SHARE, WORK_MS, Diagram
+from simulator.importers.compose.cores import CORES
+from simulator.importers.compose.diagram import HIT_SHARE, WORK_MS, Diagram
 from simulator.importers.compose.load import MAX_VISITS
 from simulator.importers.compose.naming import is_omitted_by_name
 from simulator.importers.compose.report import import_report

@@ -12,8 +12,7 @@ from simulator.importers.compose.expansion import Budget
 from simulator.importers.diagram.common import Json, name_list, shortened
 from simulator.importers.logs.lines import Limits, decoded
 from simulator.importers.report.entries import Finding
-from simulator.importers.report.fields import field as field  # a released name
-from simulator.importers.report.fields import mark, tracked
+from simulator.importers.report.fields import field, mark, tracked
 from simulator.scenarios.mistake import Mistake, Phrase
 
 LIMITS = Limits(max_bytes=1 << 20, max_text_bytes=1 << 20, max_ratio=2000)

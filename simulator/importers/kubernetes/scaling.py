@@ -9,11 +9,9 @@ from simulator.importers.compose.composition import Component
 from simulator.importers.diagram.common import Json
 from simulator.importers.kubernetes.manifests import Manifest, entries, field, mapping, marked, string
 from simulator.importers.kubernetes.quantities import count, cpus
-from simulator.importers.kubernetes.rollouts import Options, with_rollout, within
+from simulator.importers.kubernetes.rollouts import Options, within
 from simulator.importers.report.fields import mark, mark_whole, remark, take
 from simulator.systems.architecture.options.diagram import MAX_INSTANCES
-
-__all__ = ["Options", "with_autoscaler", "with_rollout", "within_limits"]
 
 _DEFAULT_UTILISATION, _KEDA_MAXIMUM, _ROOM_FOR_CLIENTS = 80, 100, 50
 _MAX_POLICIES, _MAX_CPUS = 10, 1000

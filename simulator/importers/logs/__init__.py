@@ -22,7 +22,6 @@ from simulator.importers.logs.lines import Limits
 from simulator.importers.logs.mapping import Mapping, parse_mapping
 from simulator.importers.logs.not_traces import refuse_traces
 from simulator.importers.logs.preview import Preview, columns_of, figures, first_rows
-from simulator.importers.logs.proposal import agreed  # noqa: F401  a released name
 from simulator.importers.logs.provenance import OF_LINES, formats, provenance
 from simulator.importers.logs.reading import Source, head_rows, read_source
 from simulator.scenarios.recordings.current import MAX_WORKERS, CurrentSetup
@@ -31,7 +30,7 @@ from simulator.importers.logs.replay import SERVERS_AT_MOST, readable, scenario
 from simulator.importers.logs.upstream_rows import as_asked, for_upstream
 from simulator.scenarios.option_paths import suggesting
 from simulator.scenarios.spelling import similar
-from simulator.systems.load_balancer.strategies import strategies
+from simulator.parts.balancing.strategies import strategies
 
 __all__ = ["OF_LINES", "CurrentSetup", "Limits", "Mapping", "Preview", "Recording", "figures", "formats", "parse_mapping", "preview",
            "provenance", "read", "readable", "replay", "scenario", "source_role"]

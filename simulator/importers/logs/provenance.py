@@ -8,14 +8,12 @@ from numpy.typing import NDArray
 
 from simulator.engine.clock import MS, S
 from simulator.engine.words import N_
-from simulator.importers.former_names import former_arguments
 from simulator.importers.logs.hashes import Hash, source_role
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.mapping import Format
 from simulator.importers.logs.work import describe_source
 from simulator.importers.report.rows import rows_of
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.recordings.fit_notes import SERVER_ERROR as FAILED  # noqa: F401  a released name
 from simulator.scenarios.recordings.recording import Recording
 
 TITLES = {
@@ -36,7 +34,6 @@ _FEW = 20
 _UNUSABLE = N_("No successful request has a duration above zero, so service times are sampled from a distribution.")
 
 
-@former_arguments(keep="render")
 def provenance(recording: Recording, render: Callable[[str], object] = str) -> dict[str, object]:
     """The provenance of `recording` as JSON. `render` converts each sentence. Values that the log lacks are null.
 

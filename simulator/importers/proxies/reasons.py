@@ -1,7 +1,7 @@
 """The explanations in a report. Scenarios store their keys, so a key keeps its meaning and its placeholders."""
 
 from simulator.engine.words import N_
-from simulator.importers.report.reason import Reason as Reason  # a released name
+from simulator.importers.report.reason import Reason
 from simulator.scenarios.proxy_origin import Finding
 
 REASONS = {

@@ -18,6 +18,7 @@ from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.responsibility import APPLICATION, BALANCER_SIDE, TRAFFIC
 from simulator.importers.proxies.returning_clients import assume_clients
 from simulator.importers.proxies.setup import EXAMPLE_CLIENTS, ProxySetup
+from simulator.parts.balancing.strategies import strategies
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, parse
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -25,7 +26,6 @@ from simulator.scenarios.proxy_origin import Finding
 from simulator.scenarios.recordings.recording import Recording
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.presets import PRESETS
-from simulator.systems.load_balancer.strategies import strategies
 
 EXAMPLE_SERVERS, EXAMPLE_LOAD, EXAMPLE_WORK_MS = 10, 0.7, 100
 MAX_LANES = 4

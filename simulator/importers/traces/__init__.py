@@ -36,5 +36,3 @@ __all__ = [
     "calls_in",
     "read_traces",
 ]
-
-Compared, Together = LatencyComparison, Parallel  # the released names

@@ -8,7 +8,6 @@ import numpy as np
 
 from simulator.engine.words import N_
 from simulator.importers.diagram.kinds import ComponentKind
-from simulator.importers.former_names import former_fields
 from simulator.importers.traces.aggregation import steps
 from simulator.importers.traces.limits import check_graph
 from simulator.importers.traces.names import EndpointKey
@@ -20,7 +19,6 @@ from simulator.importers.traces.visits import Activity, Visit, Visits
 from simulator.scenarios.mistake import Phrase
 
 
-@former_fields(began="root_requests", later="async_calls")
 @dataclass(frozen=True, eq=False)
 class Endpoint:
     """An endpoint of a service.
@@ -45,7 +43,6 @@ class Endpoint:
     work: Samples = field(default_factory=lambda: np.zeros((0, 2), np.int64))
 
 
-@former_fields(lasted_ns="duration_ns")
 @dataclass(frozen=True, eq=False)
 class CallGraph:
     """A call graph.

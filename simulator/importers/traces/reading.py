@@ -5,7 +5,6 @@ from dataclasses import dataclass, field
 from typing import BinaryIO
 
 from simulator.engine.words import N_
-from simulator.importers.former_names import former_arguments
 from simulator.importers.logs.lines import Limits
 from simulator.importers.traces import jaeger, otlp, zipkin
 from simulator.importers.traces.documents import too_deep
@@ -43,7 +42,6 @@ class Traces:
     untimed: int = 0
 
 
-@former_arguments(spans_at_most="max_spans")
 def read_traces(file: BinaryIO, limits: Limits = LIMITS, max_spans: int = MAX_SPANS) -> Traces:
     """Read the spans in `file`. Raises Mistake for an invalid file, with status 413 if it is too large."""
     sources = Sources(limits, Tally(max_spans))

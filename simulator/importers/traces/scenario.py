@@ -23,7 +23,6 @@ from simulator.importers.traces.components import is_external, is_service
 from simulator.importers.traces.diagram import Diagram
 from simulator.importers.traces.embedded import find_embedded, fold
 from simulator.importers.traces.graph import CallGraph
-from simulator.importers.traces.latencies import QUANTILES as QUANTILES  # a released name
 from simulator.importers.traces.latencies import calibrated, calibrated_with_queueing, measured_ms
 from simulator.importers.traces.limit_findings import find_doubts
 from simulator.importers.traces.limit_text import limit_text, rejection_text
@@ -43,7 +42,6 @@ from simulator.importers.traces.options import (
 )
 from simulator.importers.traces.queueing.limits import Given
 from simulator.importers.traces.steps import calls_in
-from simulator.importers.traces.traffic import REQUESTS_FOR_A_RATE as REQUESTS_FOR_A_RATE  # a released name
 from simulator.importers.traces.traffic import Traffic, traffic_of
 from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.mistake import Mistake

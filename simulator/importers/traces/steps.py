@@ -7,13 +7,11 @@ from typing import TypeAlias
 import numpy as np
 import numpy.typing as npt
 
-from simulator.importers.former_names import former_fields
 from simulator.importers.traces.visits import Activity
 
 Samples: TypeAlias = npt.NDArray[np.int64]
 
 
-@former_fields(at_once="concurrency")
 @dataclass(frozen=True, eq=False)
 class Work:
     """Local work.
@@ -35,13 +33,11 @@ class Work:
         return float(self.samples_ns.mean())
 
 
-@former_fields(at_once="concurrency")
 @dataclass(frozen=True, eq=False)
 class Wait(Work):
     """Idle time in a branch that pauses or starts later than the others. It uses no core."""
 
 
-@former_fields(at_once="concurrency")
 @dataclass(frozen=True, eq=False)
 class Call:
     """A synchronous call to another endpoint.

@@ -32,7 +32,6 @@ class Unit(NamedTuple):
     modules: tuple[ModuleType, ...]  # further modules that affect the compiled code, such as that of `transform`
     transform: Callable[..., Callable[..., object]] | None = None  # if set, transform(function, variant) is compiled in its place
     variant: Hashable = ()
-    slow: bool = False  # ignored; released callers may pass it
 
 
 class _CompileResult(Protocol):

@@ -6,7 +6,6 @@ from typing import cast
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES
 from simulator.maelstrom.config import Config
-from simulator.maelstrom.result_types import Operations as Operations  # a release offered it here
 from simulator.maelstrom.results import fault_of
 from simulator.programs.search.coverage_report import options_of
 from simulator.reports import assumptions

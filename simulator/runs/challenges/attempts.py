@@ -2,11 +2,11 @@
 
 from django.db.models import F, Sum
 
+from simulator.challenges.presentation import verdict_json
 from simulator.challenges.types import VerdictJson
 from simulator.runs import Mistake
 from simulator.runs.access import Who, mine
 from simulator.runs.challenges.evidence import evidence_of
-from simulator.runs.challenges.presentation import verdict_json
 from simulator.runs.challenges.repository import parsed
 from simulator.runs.challenges.secret import attempt_of, secret_of
 from simulator.runs.jobs import web_jobs

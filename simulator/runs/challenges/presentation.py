@@ -1,13 +1,10 @@
 """JSON representations of stored challenges, in the active language."""
 
 from simulator.challenges import presentation
-from simulator.challenges.presentation import verdict_json
 from simulator.challenges.types import ChallengeJson
 from simulator.runs.access import Who, can_change
 from simulator.runs.challenges.repository import parsed
 from simulator.runs.models import Challenge
-
-__all__ = ["action_kinds", "challenge_json", "lesson", "verdict_json"]
 
 
 def challenge_json(row: Challenge, who: Who) -> ChallengeJson:

@@ -8,7 +8,6 @@ from django.db import transaction
 from django.utils import timezone
 
 from simulator.engine.words import N_
-from simulator.rendering.told import kept
 from simulator.runs import Forbidden, Mistake, Phrase
 from simulator.runs.access import Who, mine, needs_change, needs_create
 from simulator.runs.challenges.attempts import attempt_count, record_verdict, verdict
@@ -17,6 +16,7 @@ from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.owner_keys import of_session
 from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
 from simulator.runs.program_runs.storage import is_recorded
+from simulator.scenarios.mistake import kept
 
 MAX_CHALLENGES = 50
 MAX_SUBMISSIONS = 50

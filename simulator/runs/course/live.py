@@ -15,7 +15,6 @@ from simulator.scenarios.document import ScenarioDocument, parse, with_config
 from simulator.scenarios.library import builtin_named
 from simulator.stage import codec
 from simulator.stage.bundle import bundle_payloads
-from simulator.stage.data import EPOCH as EPOCH  # a released name
 from simulator.stage.data import RunData, fixed_id, prepare
 from simulator.stage.lanes import play_lane
 from simulator.stage.page_data import beat_times_ns

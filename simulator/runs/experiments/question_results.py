@@ -25,8 +25,9 @@ from simulator.studies.question.request import RECOVERY
 from simulator.studies.question.results import get_setup
 from simulator.studies.question.trials import Trial, get_diagram, situation, trial_document
 from simulator.studies.question.verdict import recovery
+from simulator.studies.question.verdict.recovery_range import rows
 from simulator.studies.question.verdict.report import TONES as TONES
-from simulator.studies.question.verdict.report import FinalAnswer, final_answer, rows
+from simulator.studies.question.verdict.report import FinalAnswer, final_answer
 from simulator.studies.question.verdict.report import Results as Results
 
 ENTRY_FIELDS = ("id", "state", "title", "done", "total", "compiled", "unattended", "events", "seconds", "error", "visibility", "mine")

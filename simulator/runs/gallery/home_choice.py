@@ -13,20 +13,9 @@ from simulator.runs.gallery.catalogue import Line
 from simulator.runs.models import Version
 from simulator.runs.revisions import require_revision
 from simulator.scenarios.checked import checked, loaded
-from simulator.scenarios.home import PLACES, Choice, Featured, Picture, home
+from simulator.scenarios.home import PLACES, Choice, Featured, home
+from simulator.scenarios.home import Picture as Picture  # for the admin, which does not import scenarios
 
-__all__ = [
-    "Choice",
-    "Picture",
-    "choice",
-    "choose",
-    "default_choice",
-    "dump_choice",
-    "featured",
-    "in_default_order",
-    "parse_choice",
-    "system_rank",
-]
 log = logging.getLogger(__name__)
 
 
@@ -91,6 +80,3 @@ def _parsed(document: dict[str, object]) -> Choice:
     if len({entry.scenario for entry in chosen.featured}) < len(chosen.featured):
         raise Mistake("featured", N_("A scenario can appear on the home page only once."))
     return chosen
-
-
-understood, usual = parse_choice, default_choice  # the released names

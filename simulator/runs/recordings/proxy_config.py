@@ -10,7 +10,6 @@ from typing import BinaryIO
 from simulator.advice.warnings import scenario_warnings
 from simulator.engine.words import N_
 from simulator.importers.deferred import logs, proxies
-from simulator.inputs.architectures import WRONG_ENDPOINT  # noqa: F401  a released name
 from simulator.rendering.told import said
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, can_see, needs_create

@@ -18,11 +18,10 @@ from simulator.runs.models import Recording, Scenario
 from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.owners.owner_keys import same_owner, usable_by_owner
 from simulator.runs.owners.quota import needs_quota
-from simulator.inputs.exported_columns import ENDPOINTS_AT_MOST, LONGEST_NAME, MAX_ROWS, recording_from  # noqa: F401  released names
 from simulator.runs.recordings.fits import Copy, find_copies, select_copies
 from simulator.runs.recordings.proxy_config import LogSetup, report_for
 from simulator.runs.shelf import save_scenario
-from simulator.rendering.told import kept
+from simulator.scenarios.mistake import kept
 from simulator.importers.deferred import logs, proxies
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.recordings.recording import Recording as Requests  # a run needs no importer

@@ -10,7 +10,7 @@ from django.utils.translation import gettext
 
 from simulator.engine.words import N_
 from simulator.importers.deferred import detection
-from simulator.inputs.architectures import MAX_TEXT_LENGTH, read_architecture, with_remarks  # noqa: F401  a released name
+from simulator.inputs.architectures import WRONG_ENDPOINT, read_architecture, with_remarks
 from simulator.runs import Mistake
 from simulator.runs.access import Who, needs_create
 from simulator.runs.jobs import web_jobs
@@ -35,7 +35,7 @@ PROXY_CONFIG = "proxy_config"
 NO_SETUP = LogSetup()
 
 _NO_LOG = {
-    PROXY_CONFIG: proxy_config.WRONG_ENDPOINT,
+    PROXY_CONFIG: WRONG_ENDPOINT,
     "traces": N_("The file contains traces, not a request log. Send it to /api/recordings/architecture/ to create a scenario from it."),
     "compose": N_("This is a Compose file, not a request log. Send it to /api/recordings/architecture/ to create a scenario from it."),
     "kubernetes": N_(

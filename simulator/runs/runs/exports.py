@@ -24,7 +24,7 @@ from simulator.inputs.exported_facts import exported_facts
 from simulator.inputs.exported_fit import exported_fit
 from simulator.runs.recordings.storage import inputs_of, keep
 from simulator.runs.runs.creation import create_run
-from simulator.inputs.documents import DIGEST, FORMAT, PARTS, check_document, recordings_in  # noqa: F401  released names
+from simulator.inputs.documents import check_document, recordings_in
 from simulator.runs.runs.presentation import operations, segment_payload
 from simulator.runs.runs.recompute import came_from
 from simulator.runs.runs.worker import prepare

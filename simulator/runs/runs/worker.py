@@ -37,7 +37,7 @@ from simulator.runs.runs.preemption import Turn
 from simulator.runs.runs.recompute import renew
 from simulator.runs.runs.requeue import preempt
 from simulator.runs.runs.sharing import advance, borrow, end, followers, release, summary_for, share
-from simulator.rendering.told import kept
+from simulator.scenarios.mistake import kept
 from simulator.runs.privacy.private_sources import recording_keys
 from simulator.advice.simulation_advice import advice_for
 from simulator.inputs.simulation_inputs import LOAD_BALANCER, Inputs

@@ -24,7 +24,6 @@ from simulator.custom_systems import limits
 from simulator.custom_systems.folder import check_loadable, custom_error_message, engine_of, folder_of
 from simulator.engine.runtime.compiled import BackendError
 from simulator.engine.words import N_
-from simulator.rendering.told import kept
 from simulator.runs import Mistake, Phrase
 from simulator.runs.announce import announce
 from simulator.runs.disk import failures, space
@@ -32,6 +31,7 @@ from simulator.runs.jobs import child, notes
 from simulator.runs.jobs.limits import out_of_memory
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentChunk, Hunt, HuntChunk, Run, State
 from simulator.runs.scheduling import task_queue
+from simulator.scenarios.mistake import kept
 from simulator.studies.hunt.seed_note import seed_of
 
 ATTEMPTS_AT_MOST = 5

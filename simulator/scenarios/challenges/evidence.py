@@ -9,8 +9,6 @@ from simulator.judges.consistency.history import History, of_rows
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.play import prepare
 from simulator.scenarios.summary import RunSummary as RunSummary
-from simulator.scenarios.summary import Slo
-from simulator.scenarios.summary import Violation as Violation
 
 if TYPE_CHECKING:
     import numpy as np
@@ -18,7 +16,6 @@ if TYPE_CHECKING:
 
 Sample = tuple[int, float]
 """A time in ns and the value of a gauge at that time."""
-SloResult = Slo  # a released name
 
 
 @dataclass(frozen=True, slots=True)

@@ -21,7 +21,6 @@ from simulator.scenarios.summary import Step as Step
 from simulator.studies.hunt.results import HuntJson
 from simulator.studies.hunt.results import Shrinking as Shrinking
 from simulator.studies.hunt.results import Tally as Tally
-from simulator.studies.hunt.results import Violation as Violation
 from simulator.studies.hunt.search import interval
 from simulator.studies.hunt.unchecked import has_invariants
 

@@ -12,7 +12,6 @@ from simulator.systems.architecture.remedies.links import TOKEN_RATIO as TOKEN_R
 from simulator.systems.architecture.remedies.links import TOKENS as TOKENS
 from simulator.systems.architecture.remedies.links import unbudgeted as unbudgeted
 from simulator.systems.architecture.remedies.menu import list_remedies
-from simulator.systems.architecture.remedies.shedding import WAIT_SHARE as WAIT_SHARE
 from simulator.systems.architecture.remedies.shedding import Limits as Limits
 from simulator.systems.architecture.remedies.shedding import timeouts_s as timeouts_s
 

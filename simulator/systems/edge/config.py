@@ -11,7 +11,6 @@ from simulator.engine.words import N_
 from simulator.parts.options import CHOSEN, ActorConfig, ConstantDelay, Delay, NetworkOptions, Option, quantity
 from simulator.systems.edge.messages import size_of
 from simulator.systems.edge.mqtt.options import DAY_S, Mqtt, Reconnect
-from simulator.systems.edge.mqtt.options import MOSQUITTO as MOSQUITTO
 
 GREENGRASS = "AWS IoT Greengrass, nucleus, mqtt.spooler."
 

@@ -1,4 +1,4 @@
-"""Re-exports simulator.parts.balancing.distinct under its released import path."""
+"""The second documented path of these names, which custom strategies import."""
 
 from simulator.parts.balancing.distinct import another
 

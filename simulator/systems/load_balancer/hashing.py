@@ -1,5 +1,5 @@
-"""Re-exports simulator.parts.balancing.hashing under its released import path."""
+"""The second documented path of these names, which custom strategies import."""
 
-from simulator.parts.balancing.hashing import POSITIONS, hashed, successor
+from simulator.parts.balancing.hashing import hashed
 
-__all__ = ["POSITIONS", "hashed", "successor"]
+__all__ = ["hashed"]

@@ -10,7 +10,7 @@ from simulator.engine.action import ActionRefused
 from simulator.engine.words import N_
 from simulator.parts.occurrences import record_occurrence
 from simulator.systems.two_phase_commit.coordinator import acknowledged
-from simulator.systems.two_phase_commit.locks import Lock
+from simulator.parts.locks import Lock
 from simulator.systems.two_phase_commit.log import without
 from simulator.systems.two_phase_commit.messages import Ack, DecisionReply, DecisionRequest, Inquiry, Vote
 from simulator.systems.two_phase_commit.tally import tally

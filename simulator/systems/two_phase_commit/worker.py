@@ -8,7 +8,7 @@ from typing import NamedTuple
 from simulator.engine.words import N_
 from simulator.parts.records import replaced
 from simulator.parts.occurrences import record_occurrence
-from simulator.systems.two_phase_commit.locks import Waiting, free, granted, next_grantable, released
+from simulator.parts.locks import Waiting, free, granted, next_grantable, released
 from simulator.systems.two_phase_commit.log import Logging, latest, without
 from simulator.systems.two_phase_commit.messages import Ping, Refused, Worked
 from simulator.systems.two_phase_commit.tally import tally

@@ -23,7 +23,7 @@ from simulator.web.api.errors import NO_CSRF_TOKEN, answer
 from simulator.web.api.parsers import StrictJSON
 from simulator.web.api.throttles import Reading, Writing
 from simulator.web.my_work.origin import file_created
-from simulator.web.shown import log, readable  # noqa: F401  log is a released name
+from simulator.web.shown import readable
 from simulator.web.who import remembered, who_of
 
 SAFE = {"GET", "HEAD", "OPTIONS"}

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from rest_framework.exceptions import ParseError
 from rest_framework.parsers import BaseParser
 
-from simulator.routes.json_values import DEPTH_AT_MOST, NOT_FINITE, TOO_DEEP, UNSTORABLE, check_storable  # noqa: F401  released names
+from simulator.routes.json_values import NOT_FINITE, TOO_DEEP, check_storable
 from simulator.runs import Mistake
 
 

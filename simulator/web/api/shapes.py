@@ -5,11 +5,11 @@ from rest_framework import serializers as s
 
 from simulator.routes import runs
 from simulator.routes.runs import OBJECTIVE, SCENARIO_DOCUMENT, SCENARIO_KEY  # noqa: F401  for other modules' shapes
-from simulator.web.api.change_serializers import NANOSECONDS, ChangeShape, MeasureShape  # noqa: F401  NANOSECONDS is a released name
+from simulator.web.api.change_serializers import ChangeShape, MeasureShape
 from simulator.web.recordings.architecture_serializers import TraceFields
 from simulator.web.recordings.proxy_serializers import WARNINGS, AdviceFields, LogSetupFields, ProxyReportShape
 from simulator.web.api.document_field import Document
-from simulator.web.api.request_serializers import NumberOrText, serializer_of  # noqa: F401  NumberOrText is a released name
+from simulator.web.api.request_serializers import serializer_of
 
 VISIBILITIES = ("private", "unlisted", "public")
 

@@ -7,8 +7,6 @@ from simulator.routes import challenges
 from simulator.web.api.request_serializers import serializer_of
 from simulator.web.api.shapes import REVISION, SEEN_REVISION, Document
 
-Begin = serializer_of(challenges.Begin)  # a released name
-
 
 class Judging(serializer_of(challenges.Judging)):  # type: ignore[misc]
     """The fields that a submission shares with a run to check."""

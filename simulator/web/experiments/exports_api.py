@@ -20,7 +20,8 @@ from simulator.web.api.base import CONFIRM, Api, confirmed
 from simulator.web.api.schema import BINARY, operation
 from simulator.web.api.throttles import Heavy
 from simulator.web.experiments import notebook, report
-from simulator.web.runs.exports_api import WHOLE_BYTES, as_csv, download
+from simulator.web.runs.exports_api import WHOLE_BYTES, download
+from simulator.exports.tables import as_csv
 from simulator.web.sharing.display import ANONYMOUS
 
 PARQUET = "application/vnd.apache.parquet"

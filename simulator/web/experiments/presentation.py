@@ -17,7 +17,6 @@ from simulator.runs.privacy.redaction import redact
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.web import shown
-from simulator.web.shown import log  # noqa: F401  a released name
 
 S = 1_000_000_000
 SMALL_DOCUMENT = 16 * 1024

@@ -9,6 +9,7 @@ from drf_spectacular.types import OpenApiTypes
 from rest_framework.request import Request
 from rest_framework.response import Response
 
+from simulator.exports.tables import as_csv
 from simulator.runs.access import Who
 from simulator.runs.experiments import question_results
 from simulator.runs.experiments.creation import create_question
@@ -21,7 +22,6 @@ from simulator.web.api.schema import operation
 from simulator.web.experiments.exports_api import named
 from simulator.web.experiments.question_serializers import MapPosition, NewQuestion, QuestionRun, QuestionShape
 from simulator.web.experiments.shapes import RunAtMoment
-from simulator.web.runs.exports_api import as_csv
 
 
 def shown_question(row: Experiment, who: Who) -> dict[str, object]:

@@ -73,9 +73,6 @@ class Branch(Api):
         return Response(shown.comparison(made, self.who), status=201)
 
 
-CopiedLane, NewLanes = serializer_of(declared.CopiedLane), serializer_of(declared.NewLanes)  # released names
-
-
 class Lanes(Api):
     """Adds, changes or removes lanes."""
 

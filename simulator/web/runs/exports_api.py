@@ -16,7 +16,7 @@ from simulator.runs.runs.exports import engine_of_export, export_history, export
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
 from simulator.exports.contents import flat_messages
-from simulator.exports.tables import MEDIA_TYPES, ROWS_A_CHUNK, as_csv, as_json, table  # noqa: F401  released names
+from simulator.exports.tables import MEDIA_TYPES, ROWS_A_CHUNK, table
 from simulator.web import lookup
 from simulator.web.api import shapes
 from simulator.web.api.base import Api

@@ -14,12 +14,9 @@ from simulator.runs.runs.layout import set_layout
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import Api
-from simulator.web.api.request_serializers import serializer_of
 from simulator.web.api.schema import BINARY, operation
 from simulator.web.api.shared_routes import read_request
 from simulator.web.api.throttles import Reading, Writing
-
-LayoutChange = serializer_of(workbench.LayoutChange)  # a released name
 
 
 class Layout(Api):

@@ -7,8 +7,7 @@ import pytest
 
 from simulator.importers.logs.conditions import any_of, parse_condition
 from simulator.importers.logs.mapping import parse_mapping
-from simulator.rendering.told import kept
-from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.mistake import Mistake, kept
 from tests.importers.logs.reading import read
 from tests.importers.logs.written import asked, combined, haproxy, s, text_of
 

@@ -228,7 +228,6 @@ NAMES = {
     "role_changes": _reserved("role", "pass", "self.role = 'leader'; self.see(self.role)"),
     "role_in_begin": _reserved("role", "self.role = 'follower'", top="def violated(world): return len(world.of('follower')) != 3"),
     "state_in_mixin": _reserved("state", "pass", top="BASES = (Node, type('Mixin', (), {'state': 0}))"),
-    "timer_as_tuple": Case(tick="self.set_timer('later', MS); self.see(self.timers['later', None][0], len(self.timers['later', None]))"),
 }
 CLASSES = {
     "slots_node": Case("self._x = 1", "self.see(self._x)", members="__slots__ = ('_x',)"),

@@ -7,7 +7,8 @@ from simulator.engine.clock import S
 from simulator.engine.rows import CUT, DELIVERED, LOST
 from simulator.parts.balancing.strategies import strategies
 from simulator.systems.architecture.kernel.enums import Outcome
-from simulator.systems.architecture.tracing.segment_writer import CALL, RESPONSE
+from simulator.systems.architecture.tracing.call_messages import RESPONSE
+from simulator.systems.architecture.tracing.segment_writer import CALL
 from tests.systems.architecture.diagrams import ROUGH, built, chain, clients, go, service, shop
 from tests.systems.load_balancer.twins import balancer, requests
 

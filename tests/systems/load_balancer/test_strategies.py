@@ -54,15 +54,6 @@ def test_every_file_is_a_strategy_with_a_title_a_text_and_a_config():
         assert len(strategy.params(strategy.config())) <= 16
 
 
-def test_strategies_can_be_imported_by_the_name_of_the_load_balancer():
-    """Those of a user's own, and packages, do so."""
-    for name in ("strategies", "distinct", "hashing", *(f"strategies.{name}" for name in strategies())):
-        here, there = (import_module(f"simulator.{place}.{name}") for place in ("systems.load_balancer", "parts.balancing"))
-        assert [one for one in vars(there) if one[0] != "_" and callable(vars(there)[one]) and vars(there)[one].__module__ == there.__name__
-                and getattr(here, one) is not vars(there)[one]] == [], name
-    assert sys.modules["simulator.systems.load_balancer.strategies.prequal"] is sys.modules["simulator.parts.balancing.strategies.prequal"]
-
-
 ADDED = '''
 """Leftmost: always the first server that may be chosen."""
 from typing import Literal

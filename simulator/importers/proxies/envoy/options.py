@@ -15,7 +15,6 @@ from simulator.importers.proxies.derivation import (
     first_choice,
 )
 from simulator.importers.proxies.envoy import vocabulary
-from simulator.importers.proxies.envoy.failures import MEANINGS as MEANINGS  # a released name
 from simulator.importers.proxies.envoy.failures import derive_outliers, derive_retries
 from simulator.importers.proxies.envoy.values import PERCENT, POSITIVE_TIMES, SWITCH, TIMES, below, milliseconds, present, real
 from simulator.importers.proxies.keep_alive import reuse_connections

@@ -6,8 +6,6 @@ from itertools import count
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Server, retried
 from simulator.importers.proxies.envoy import vocabulary
-from simulator.importers.proxies.envoy.edits import edits as edits  # a released name
-from simulator.importers.proxies.envoy.edits import example as example  # a released name
 from simulator.importers.proxies.envoy.failures import CODES, GATEWAY_STATUSES, MEANINGS, METHODS
 from simulator.importers.proxies.envoy.options import PLAIN_FIELDS, THRESHOLDS, plain_fields
 from simulator.importers.proxies.methods import IDEMPOTENT

@@ -19,8 +19,6 @@ from simulator.importers.proxies.derivation import (
 )
 from simulator.importers.proxies.haproxy import versions, vocabulary
 from simulator.importers.proxies.haproxy.observing import derive_observation
-from simulator.importers.proxies.haproxy.retries import MEANINGS as MEANINGS  # a released name
-from simulator.importers.proxies.haproxy.retries import TURN_AROUND_MS as TURN_AROUND_MS  # a released name
 from simulator.importers.proxies.haproxy.retries import derive_retries
 from simulator.importers.proxies.haproxy.values import POSITIVE_TIMES, TIMES, Member, enabled, milliseconds, number, shared, signed
 from simulator.importers.proxies.keep_alive import reuse_connections

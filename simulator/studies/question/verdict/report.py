@@ -22,15 +22,10 @@ from simulator.studies.question.results import Results as Results
 from simulator.studies.question.results import get_answers
 from simulator.studies.question.trials import get_diagram, lasting_faults
 from simulator.studies.question.verdict import answer_range, recovery
-from simulator.studies.question.verdict.answer_range import SEVERITIES as SEVERITIES
-from simulator.studies.question.verdict.doubts import AGREEMENT as AGREEMENT
-from simulator.studies.question.verdict.doubts import GUESSES as GUESSES
 from simulator.studies.question.verdict.doubts import Doubts, doubts_of, if_confirmed, if_unsampled
 from simulator.studies.question.verdict.doubts import range_sentence as range_sentence
-from simulator.studies.question.verdict.limits import MAX_NAMED as MAX_NAMED
 from simulator.studies.question.verdict.limits import inferred_assumption, unrecorded_warning
 from simulator.studies.question.verdict.recovery_range import RecoveryMap
-from simulator.studies.question.verdict.recovery_range import rows as rows
 from simulator.studies.question.wording import slo_text
 from simulator.systems.architecture.options.unknown_limits import unknown_limits
 

@@ -23,7 +23,7 @@ from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.assumptions import get_assumed
 from simulator.systems.architecture.options.diagram import Drawn, Link
 from simulator.systems.architecture.options.names import valid_name
-from simulator.systems.architecture.translation.outbox import publications
+from simulator.systems.architecture.translation.publications import publications
 
 FAULT_S, SHORT_FAULT_S, MAX_FAULT_S, WARM_UP_S = 40, 8, 600, 10
 FAULT_REQUESTS = 400

@@ -21,8 +21,8 @@ from simulator.systems.architecture.kernel.records import Event, Task
 from simulator.systems.architecture.options.diagram import Clients, instance_count
 from simulator.systems.architecture.options.threats import is_active
 from simulator.systems.architecture.options.wiring import routes_of
-from simulator.systems.architecture.translation.outbox import publications
 from simulator.systems.architecture.translation.probes import probes_of
+from simulator.systems.architecture.translation.publications import publications
 from simulator.systems.architecture.translation.recorded import recorded
 
 EVENTS_PER_CALL, CALL_S, PROBE_S = 3, 5e-7, 1e-4

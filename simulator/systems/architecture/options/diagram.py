@@ -25,10 +25,8 @@ from simulator.systems.architecture.options.function_options import LAMBDA as LA
 from simulator.systems.architecture.options.function_options import FunctionPart
 from simulator.systems.architecture.options.gateway_options import GatewayPart
 from simulator.systems.architecture.options.health import InstanceWarmUp, LivenessProbe, ManualScaling, ReadinessProbe
-from simulator.systems.architecture.options.links import GRPC as GRPC
 from simulator.systems.architecture.options.links import Link as Link
 from simulator.systems.architecture.options.policies import Autoscaling, Rollout
-from simulator.systems.architecture.options.queue_options import ASYNCHRONOUS as ASYNCHRONOUS
 from simulator.systems.architecture.options.queue_options import QueuePart
 from simulator.systems.architecture.options.route_options import Route, routes_option
 from simulator.systems.architecture.options.steps import MAX_STEPS, Steps

@@ -14,18 +14,7 @@ from simulator.systems.architecture.options.links import POOLING_KINDS
 from simulator.systems.architecture.options.names import valid_name
 from simulator.systems.architecture.options.steps import Call, Publish
 from simulator.systems.architecture.options.steps import Part as SagaStep
-from simulator.systems.architecture.options.wiring import (
-    Wiring,
-    calls,
-    first_server,
-    is_look_aside,
-    is_proxy,
-    located_steps,
-    programs,
-    routes_of,
-)
-
-__all__ = ["calls", "check_calls", "check_links", "check_names", "check_total"]  # `calls` was released here
+from simulator.systems.architecture.options.wiring import Wiring, first_server, is_look_aside, is_proxy, located_steps, programs, routes_of
 
 MAX_FORWARDS = 20_000
 """Pairs of an endpoint of a proxy and a route that serves it. Each becomes a few operations."""

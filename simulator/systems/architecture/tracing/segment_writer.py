@@ -23,16 +23,10 @@ from simulator.systems.architecture.tracing.call_messages import (
     is_in_window,
     messages_of,
 )
-from simulator.systems.architecture.tracing.call_messages import INBOUND as INBOUND
-from simulator.systems.architecture.tracing.call_messages import OUTBOUND as OUTBOUND
-from simulator.systems.architecture.tracing.call_messages import RESPONSE as RESPONSE
-from simulator.systems.architecture.tracing.call_messages import Direction as Direction
-from simulator.systems.architecture.tracing.call_sampler import NO_CALLS as NO_CALLS
 from simulator.systems.architecture.tracing.call_sampler import CallSampler
 from simulator.systems.architecture.tracing.figures import FigureTables, LiveFigures
 from simulator.systems.architecture.tracing.recent import Recent
 from simulator.systems.architecture.tracing.sample_buffer import SampleBuffer
-from simulator.systems.architecture.tracing.sample_columns import LEVELS as LEVELS
 from simulator.systems.architecture.tracing.sample_columns import (
     busy,
     count_columns,

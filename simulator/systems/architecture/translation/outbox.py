@@ -13,7 +13,6 @@ from simulator.systems.architecture.options.diagram import QueuePart, StorePart
 from simulator.systems.architecture.options.steps import Publish
 from simulator.systems.architecture.translation.calls import CallAssembler
 from simulator.systems.architecture.translation.publications import MESSAGE, RELAY, ROW, Publication
-from simulator.systems.architecture.translation.publications import publications as publications  # released here
 
 
 def emit_write_and_publish(program: CallAssembler, step: Publish) -> None:

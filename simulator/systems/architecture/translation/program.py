@@ -14,7 +14,6 @@ from simulator.systems.architecture.options.diagram import Clients, Drawn, Queue
 from simulator.systems.architecture.options.wiring import first_server
 from simulator.systems.architecture.translation import attacks, caching, gateways, outbox, probes, sample_tables
 from simulator.systems.architecture.translation.forwarding import emit_forward
-from simulator.systems.architecture.translation.steps import PendingSaga as PendingSaga  # released here
 from simulator.systems.architecture.translation.steps import StepAssembler
 
 # The names of internal endpoints appear in traces and are part of the random seeds.

@@ -37,8 +37,6 @@ from simulator.systems.architecture.translation.endpoints import endpoint_table
 from simulator.systems.architecture.translation.functions import MAX_FUNCTION_DURATION, function_arrays, redelivery_table, unreserved_limit
 from simulator.systems.architecture.translation.gateways import rate_limiter_table, tracks_connections
 from simulator.systems.architecture.translation.growth import free_tasks
-from simulator.systems.architecture.translation.growth import with_larger_heap as with_larger_heap
-from simulator.systems.architecture.translation.growth import with_more_tasks as with_more_tasks
 from simulator.systems.architecture.translation.probes import probe_table
 from simulator.systems.architecture.translation.program import AUDIT, Program
 from simulator.systems.architecture.translation.sample_tables import decks

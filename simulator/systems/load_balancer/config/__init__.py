@@ -19,7 +19,7 @@ from simulator.systems.load_balancer.config.resilience import (
 )
 from simulator.systems.load_balancer.config.servers import DISCIPLINES, Slowness, Stops, WarmUp
 from simulator.systems.load_balancer.config.workload import ATTACKS_AT_MOST, CLASSES_AT_MOST, FAN_OUT_AT_MOST, RequestClass, drawn
-from simulator.systems.load_balancer.strategies import strategies
+from simulator.parts.balancing.strategies import strategies
 
 SERVERS_AT_MOST = 1000
 WEIGHTS = ("Envoy 1.31, config.endpoint.v3.LbEndpoint, load_balancing_weight; HAProxy 3.0, Configuration Manual, 5.2, weight; "

@@ -7,15 +7,12 @@ from simulator.rendering.markup import SafeString, format_html, format_html_join
 from simulator.reports.language import gettext as _
 from simulator.scenarios.trace_calibration import EntryJson
 
-Entry = EntryJson
-"""A released name."""
-
 
 class Calibration(TypedDict):
     """The fields of a calibration that the report shows."""
 
     sentence: str
-    entries: list[Entry]
+    entries: list[EntryJson]
 
 
 def trace_calibration(calibration: Calibration | None, shown: Collection[str]) -> SafeString:
@@ -40,6 +37,6 @@ def trace_calibration(calibration: Calibration | None, shown: Collection[str]) -
     )
 
 
-def _figures(entry: Entry) -> SafeString:
+def _figures(entry: EntryJson) -> SafeString:
     times = (side[figure] for figure in ("p50_ms", "p99_ms") for side in (entry["measured"], entry["simulated"]))
     return format_html_join("", "<td>{}</td>", (("–" if time is None else f"{time:,.10g}",) for time in times))
