@@ -4,7 +4,7 @@ import operator
 from functools import partial
 from typing import Annotated, Any, Literal, Union
 
-from pydantic import ConfigDict, Field, field_validator
+from pydantic import ConfigDict, Field, ValidationInfo, field_validator
 
 from simulator.engine.clock import MS, ns_from_ms
 from simulator.engine.nemesis import PALETTE
@@ -49,6 +49,17 @@ def quantity(default: Any, title: str, unit: str = "", *, about: str = "", sourc
     return field
 
 
+def not_below(field: str, other: str, error: str, may_equal: bool = True) -> object:
+    """A validator that refuses a `field` below the `other`, which is declared before it."""
+
+    def check(value: float, info: ValidationInfo) -> float:
+        if other in info.data and (value < info.data[other] or (value == info.data[other] and not may_equal)):
+            raise ValueError(error)
+        return value
+
+    return field_validator(field)(check)
+
+
 class ConstantDelay(Option, title=N_("Constant")):
     __doc__ = N_("Every message has the same delay.")
 
@@ -63,12 +74,7 @@ class UniformDelay(Option, title=N_("Uniform")):
     minimum_ms: float = quantity(0.5, N_("Minimum"), "ms", ge=0, le=86_400_000)
     maximum_ms: float = quantity(5.0, N_("Maximum"), "ms", ge=0, le=86_400_000)
 
-    @field_validator("maximum_ms")
-    @classmethod
-    def _maximum_is_higher(cls, maximum: float, info) -> float:
-        if maximum < info.data.get("minimum_ms", 0.0):
-            raise ValueError(N_("The maximum must not be below the minimum."))
-        return maximum
+    _maximum_is_higher = not_below("maximum_ms", "minimum_ms", N_("The maximum must not be below the minimum."))
 
 
 class ExponentialDelay(Option, title=N_("Exponential")):
@@ -78,12 +84,7 @@ class ExponentialDelay(Option, title=N_("Exponential")):
     minimum_ms: float = quantity(0.5, N_("Minimum"), "ms", ge=0, le=86_400_000)
     mean_ms: float = quantity(2.0, N_("Mean"), "ms", ge=0, le=86_400_000)
 
-    @field_validator("mean_ms")
-    @classmethod
-    def _mean_is_higher(cls, mean: float, info) -> float:
-        if mean < info.data.get("minimum_ms", 0.0):
-            raise ValueError(N_("The mean must not be below the minimum."))
-        return mean
+    _mean_is_higher = not_below("mean_ms", "minimum_ms", N_("The mean must not be below the minimum."))
 
 
 class MixedDelay(Option, title=N_("Pareto or exponential")):

@@ -116,11 +116,6 @@ def can_change(who: Who, thing: Owned) -> bool:
     return who.may_create and (who.made(thing) or who.role == "staff")
 
 
-def may_create(who: Who) -> bool:
-    """Whether this person may make Scenarios, Runs, Hunts, Experiments, Recordings and Comparisons at all."""
-    return who.may_create
-
-
 def needs_create(who: Who) -> None:
     """Forbidden unless this person may create."""
     if not who.may_create:

@@ -1,6 +1,6 @@
 """Scenarios that people keep, the built-in ones, who may see a thing, and how it is forgotten."""
 
-from django.db import IntegrityError, transaction
+from django.db import transaction
 from django.utils.text import slugify
 
 from simulator.engine.words import N_
@@ -10,7 +10,7 @@ from simulator.runs.access import Who, needs_change, needs_create
 from simulator.runs.disk.failures import with_reserve
 from simulator.runs.disk.space import needs_space
 from simulator.runs.privacy.confirmations import needs_consent, deletion_warning, sharing_warning, disclosure_warning
-from simulator.runs.keys import make_key, vacate_keys
+from simulator.runs.keys import insert, make_key, store_builtin
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Hunt, Recording, Run, Scenario
 from simulator.runs.my_work.grouping import retitled
 from simulator.runs.owners.owned import Owned, Visibility
@@ -35,14 +35,7 @@ def parsed_scenario(document: dict) -> ScenarioDocument:
 
 def load_builtin() -> int:
     """Bring the built-in Scenarios in the database up to date with the files; how many there are."""
-    documents = builtin()
-    with transaction.atomic():
-        Scenario.objects.filter(builtin=True).exclude(key__in=documents).delete()
-        vacate_keys(Scenario, documents)
-        for key, document in documents.items():
-            Scenario.objects.update_or_create(key=key, defaults={
-                "document": document.document(), "builtin": True, "visibility": Visibility.PUBLIC})
-    return len(documents)
+    return store_builtin(Scenario, {key: document.document() for key, document in builtin().items()})
 
 
 def load_own(documents: dict[str, ScenarioDocument], systems: list[str]) -> None:
@@ -68,11 +61,7 @@ def save_scenario(document: dict, who: Who, key: str | None = None, visibility: 
     made = Scenario(key=key or _key(checked), document=checked.document(), visibility=_visibility(visibility), origin=origin, **who.marks())
     if visibility != Visibility.PRIVATE:
         needs_consent(disclosure_warning(made), confirmed)
-    try:
-        with transaction.atomic():
-            made.save(force_insert=True)
-    except IntegrityError:
-        raise Mistake("key", Phrase(N_("key must be unique: {key} is already in use."), key=made.key), status=409) from None
+    insert(made)
     return made
 
 

@@ -49,11 +49,6 @@ def page_data() -> dict[str, object] | None:
     return None if current is None else {"path": str(current.path), "files": [_file(current, name) for name in current.codes]}
 
 
-def file_of(system: str) -> Path | None:
-    """The source file of a custom system."""
-    return folder.file_of(system)
-
-
 def unknown(system: str) -> Phrase:
     """The message for a system whose file is broken or whose folder is not loaded."""
     sentence = N_(

@@ -99,6 +99,7 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from simulator.custom_systems import folder
 from simulator.runs import Mistake, access
 from simulator.runs.challenges.secret import hides_bug
 from simulator.runs.privacy.redaction import redact
@@ -283,7 +284,7 @@ def recording(request: HttpRequest, key: str):
 def system(request: HttpRequest, key: str):
     """The fidelity sheet: what is modelled, what is left out, every parameter with its source."""
     facts = shown.system(key)
-    if facts is None and custom_systems.file_of(key):
+    if facts is None and folder.file_of(key):
         raise Mistake("system", custom_systems.unknown(key), status=409)
     if facts is None:
         raise Http404(f"no system {key}")
@@ -291,7 +292,7 @@ def system(request: HttpRequest, key: str):
     rows = access.visible(who, Scenario.objects.filter(document__system=key).order_by("-builtin", "created"))
     cards = shown.cards(rows, who)
     return render(request, "system.html", {
-        "system": facts, "file": custom_systems.file_of(key), "parameters": parameters(facts["schema"]), "actions": actions(facts), "scenarios": cards,
+        "system": facts, "file": folder.file_of(key), "parameters": parameters(facts["schema"]), "actions": actions(facts), "scenarios": cards,
         "hunt_url": next((card["hunt_url"] for card in cards), None),
         "page_data": data_of(request, system=facts, scenarios=cards),
     })

@@ -9,6 +9,7 @@ from simulator.engine.causality import Causality
 from simulator.judges.telling import chrome_trace, jepsen, shiviz
 from simulator.judges.telling.clocks import clocks
 from tests.engine.test_actors import ROUGH, SHORT
+from tests.judges.json_lines import json_lines
 from tests.tools.toys import act, after, do, start, told
 
 
@@ -132,7 +133,7 @@ def test_no_process_has_two_operations_at_once():
 def test_an_operation_that_takes_no_time_begins_before_it_ends():
     run = after(start(peers=2), 1)
     do(run, "peer-0", "ask", key="x", value=5)
-    lines = list(jepsen.json_lines(told(run).operations))
+    lines = list(json_lines(told(run).operations))
     assert [json.loads(line)["type"] for line in lines] == ["invoke", "ok"]
 
 

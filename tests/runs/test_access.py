@@ -52,7 +52,7 @@ def test_an_empty_session_owns_nothing(db, who):
 @pytest.mark.parametrize(("person", "may"), [
     (Who(None, "s", True), True), (Who(None, "", True), False), (Who(None, "s", False), False)])
 def test_who_may_create(person, may):
-    assert access.may_create(person) == may
+    assert person.may_create == may
     if not may:
         with pytest.raises(Forbidden):
             access.needs_create(person)

@@ -12,6 +12,7 @@ from simulator.judges.consistency.reading import read
 from simulator.judges.telling import jepsen
 from simulator.scenarios import play
 from simulator.scenarios.library import builtin
+from tests.judges.json_lines import json_lines
 
 RIGHT = '{"events": [[0, "inv", "write", 1], [0, "ok", "write", null], [1, "inv", "read", 1], [1, "ok", "read", null]]}'
 STALE = RIGHT.replace('"read", 1', '"read", null')
@@ -82,7 +83,7 @@ def test_the_history_of_a_scenario_is_judged_as_its_text_says_and_a_round_trip_c
     rows = play.prepare(document, document.seed).operations()
     known = judge(of_rows(rows))
     assert known[0].verdict == SCENARIOS[key]
-    for text in ("".join(jepsen.edn_lines(rows)), "".join(jepsen.json_lines(rows)), json.dumps(list(jepsen.entries(rows)))):
+    for text in ("".join(jepsen.edn_lines(rows)), "".join(json_lines(rows)), json.dumps(list(jepsen.entries(rows)))):
         found, = read(text)
         assert [(one.model, one.verdict, one.witness, one.conflict) for one in judge(found.history)] == [
             (one.model, one.verdict, one.witness, one.conflict) for one in known]

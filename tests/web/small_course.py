@@ -5,7 +5,7 @@ import json
 import pytest
 
 from simulator.runs.access import Who
-from simulator.runs.course import service
+from simulator.runs.course import courses
 from simulator.runs.models import Challenge, Course, Try
 from simulator.scenarios.challenges.library import challenges
 from simulator.scenarios.course import library
@@ -72,7 +72,7 @@ def small_course(tmp_path, monkeypatch):
 def course_of(title: str, is_default: bool = False, **chapters: list[str]) -> Course:
     """Store a course with these chapters and concepts."""
     course = Course(title=title, chapters=[{"key": key, "concepts": concepts} for key, concepts in chapters.items()])
-    service.save_course(course, is_default)
+    courses.save_course(course, is_default)
     return course
 
 

@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from simulator.runs import Mistake
 from simulator.runs.access import Who
-from simulator.runs.course import classes, service
+from simulator.runs.course import classes, learners, outlines
 from simulator.runs.models import Answer, CourseClass, Membership
 from tests.web.classroom import FORM, exported, table
 from tests.web.classroom import join as join
@@ -29,7 +29,7 @@ def test_opening_the_link_informs_but_does_not_join(teacher, visitor):
 
 def test_a_member_sees_the_assigned_chapters_until_they_leave(teacher, join):
     learner = join("Ada")
-    chapters = service.outline(who_of(learner)).chapters
+    chapters = outlines.outline(who_of(learner)).chapters
     assert [(chapter.key, chapter.assigned, chapter.due) for chapter in chapters] == [
         ("balancing", True, date(2030, 3, 1)),
         ("agreement", False, None),
@@ -37,9 +37,9 @@ def test_a_member_sees_the_assigned_chapters_until_they_leave(teacher, join):
     ]
     answer(learner, "quorum", "yes")
     learner.post(f"{teacher.link}leave/")
-    assert service.outline(who_of(learner)) == service.builtin_outline()
+    assert outlines.outline(who_of(learner)) == outlines.builtin_outline()
     assert exported(teacher) == []
-    assert service.progress(who_of(learner)).answers == {"quorum": "yes"}
+    assert learners.progress(who_of(learner)).answers == {"quorum": "yes"}
 
 
 def test_the_course_of_the_latest_class_comes_before_the_sites(teacher, join):
@@ -47,12 +47,12 @@ def test_the_course_of_the_latest_class_comes_before_the_sites(teacher, join):
     own = course_of("Own", agreement=["raft"])
     second = teacher.post(f"/classes/new/?course={own.pk}", {"title": "Autumn", "assign-agreement": "on"}).url
     learner = join("Ada")
-    assert service.outline(who_of(learner)).title == "Site"
+    assert outlines.outline(who_of(learner)).title == "Site"
     learner.post(f"{second}join/", {"name": "Ada"})
-    assert service.outline(who_of(learner)).title == "Own"
+    assert outlines.outline(who_of(learner)).title == "Own"
     assert "Switch to this class" in learner.get(teacher.link).content.decode()
     learner.post(f"{teacher.link}join/", {"name": "Ada"})
-    assert (service.outline(who_of(learner)).title, Membership.objects.count()) == ("Site", 2)
+    assert (outlines.outline(who_of(learner)).title, Membership.objects.count()) == ("Site", 2)
 
 
 def test_the_table_counts_answers_and_challenges(teacher, join, person, visitor):
@@ -99,7 +99,7 @@ def test_200_learners_match_a_recount_and_need_no_more_queries(teacher, join, pe
     for number in range(200):
         name = f"learner{number:03d}"
         who = Who(person(name)) if number % 10 == 0 else Who(session_key=f"browser-{number:032d}", open_mode=True)
-        service.join_class(row, who, name)
+        classes.join_class(row, who, name)
         choices, met = [rng.choice(["yes", "no", None]) for _ in range(2)], rng.random() < 0.5
         Answer.objects.bulk_create(
             Answer(concept=concept, choice=choice, **who.marks())
@@ -168,9 +168,9 @@ def test_a_class_that_was_deleted_during_the_request_stays_deleted(teacher, visi
     stale = CourseClass.objects.select_related("owner").get()
     teacher.post(f"{teacher.link}delete/")
     with pytest.raises(Mistake, match="has been deleted"):
-        service.join_class(stale, who_of(visitor), "Ada")
+        classes.join_class(stale, who_of(visitor), "Ada")
     with pytest.raises(Mistake, match="has been deleted"):
-        service.save_class(Who(stale.owner), "Spring", None, {"copies": None}, stale)
+        classes.save_class(Who(stale.owner), "Spring", None, {"copies": None}, stale)
     assert not CourseClass.objects.exists()
 
 

@@ -6,7 +6,7 @@ import pytest
 from django.contrib.auth.models import Permission
 
 from simulator.runs.access import Who
-from simulator.runs.course import service
+from simulator.runs.course import classes, outlines
 from simulator.runs.models import Course
 from tests.web.course_forms import ADD, checked_boxes
 from tests.web.small_course import course_of, small_course  # noqa: F401  (a fixture)
@@ -23,20 +23,20 @@ TRIMMED = {
 
 
 def listed(who: Who) -> list[tuple[str, tuple[str, ...]]]:
-    return [(chapter.key, chapter.concepts) for chapter in service.outline(who).chapters]
+    return [(chapter.key, chapter.concepts) for chapter in outlines.outline(who).chapters]
 
 
 def test_a_new_course_is_a_copy_of_the_builtin_one(boss):
     form = boss.get(ADD)
     assert 'value="maglev">' in form.content.decode()
     assert boss.post(ADD, checked_boxes(form) | {"title": "Copy", "site_default": "on"}).status_code == 302
-    assert service.outline(Who()) == service.Outline("Copy", service.builtin_outline().chapters)
+    assert outlines.outline(Who()) == outlines.Outline("Copy", outlines.builtin_outline().chapters)
     assert Course.objects.get().author == boss.user
 
 
 def test_order_and_selection_are_stored_and_shown_again(boss):
     boss.post(ADD, TRIMMED)
-    assert service.outline(Who()) == service.builtin_outline()
+    assert outlines.outline(Who()) == outlines.builtin_outline()
     address = f"/admin/runs/course/{Course.objects.get().pk}/change/"
     shown = checked_boxes(boss.get(address))
     assert (shown["chapter"], shown["concepts-balancing"]) == (TRIMMED["chapter"], TRIMMED["concepts-balancing"])
@@ -44,7 +44,7 @@ def test_order_and_selection_are_stored_and_shown_again(boss):
     assert listed(Who()) == [("copies", ("quorum",)), ("balancing", ("maglev", "load-balancing"))]
     assert 'name="site_default" checked' in boss.get(address).content.decode()
     boss.post(address, shown | {"title": "Short"})
-    assert service.outline(Who()) == service.builtin_outline()
+    assert outlines.outline(Who()) == outlines.builtin_outline()
 
 
 def test_a_new_default_replaces_the_previous_one(boss):
@@ -98,7 +98,7 @@ def test_view_permission_shows_the_course_but_cannot_change_it(person, client_of
 def test_a_course_in_use_cannot_be_deleted_and_outlives_its_author(boss, person):
     boss.post(ADD, TRIMMED)
     course = Course.objects.get()
-    service.save_class(Who(person()), "Spring", course, {"copies": None})
+    classes.save_class(Who(person()), "Spring", course, {"copies": None})
     assert "protected" in boss.post(f"/admin/runs/course/{course.pk}/delete/", {"post": "yes"}).content.decode()
     boss.user.delete()
     assert Course.objects.get().author is None

@@ -8,7 +8,8 @@ from html import unescape
 import pytest
 
 from simulator.runs.access import Who
-from simulator.runs.course import content, exercise_content, service
+from simulator.runs.course import content, exercise_content, learners, outlines
+from simulator.runs.course.class_progress import tally
 from simulator.runs.course.listings import difference, listing
 from simulator.runs.course.sequence import Step, after_challenge, next_step
 from simulator.scenarios.content import in_language
@@ -95,9 +96,9 @@ def test_a_stored_course_stays_as_it_is_until_its_teacher_adds_the_chapter(boss,
     course = course_of("Stored", is_default=True, security=["authentication"])
     answer(visitor, "authentication", content.page("authentication").question["answer"])
     attempt(who_of(visitor), "login-under-attack")
-    (chapter,) = service.outline(Who()).chapters
-    done = service.progress(who_of(visitor))
-    assert service.tally(chapter, done.answers, done.challenges).complete
+    (chapter,) = outlines.outline(Who()).chapters
+    done = learners.progress(who_of(visitor))
+    assert tally(chapter, done.answers, done.challenges).complete
     assert visitor.get("/learn/build-echo/").status_code == 200
     address = f"/admin/runs/course/{course.pk}/change/"
     form = checked_boxes(boss.get(address))
@@ -105,14 +106,14 @@ def test_a_stored_course_stays_as_it_is_until_its_teacher_adds_the_chapter(boss,
     boss.post(
         address, form | {"title": "Stored", "site_default": "on", "chapter": ["security", CHAPTER], f"concepts-{CHAPTER}": ["build-kafka"]}
     )
-    assert after_challenge("login-under-attack", service.outline(Who())) == Step("concept", "build-kafka")
+    assert after_challenge("login-under-attack", outlines.outline(Who())) == Step("concept", "build-kafka")
     assert checked_boxes(boss.get(ADD))["chapter"][-1] == CHAPTER
 
 
 def test_a_course_may_have_only_exercises(visitor):
     course_of("Practice", is_default=True, **{CHAPTER: ["build-lin-kv", "build-echo"]})
     assert 'data-continue href="/learn/build-lin-kv/"' in visitor.get("/learn/").content.decode()
-    assert next_step("calm", service.outline(Who()), ["calm"]) == Step("concept", "build-lin-kv")
+    assert next_step("calm", outlines.outline(Who()), ["calm"]) == Step("concept", "build-lin-kv")
 
 
 def test_a_listing_keeps_the_text_and_marks_the_lines_of_an_excerpt():

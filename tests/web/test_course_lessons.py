@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from simulator.runs.course import service
+from simulator.runs.course import learners
 from simulator.runs.models import Answer, Challenge
 from simulator.scenarios.course import library
 from simulator.web.course.next_step import after_solving
@@ -74,7 +74,7 @@ def test_a_chapter_needs_its_challenge_and_either_its_lesson_or_its_questions(te
         return own_chapter(teacher, learner)["cell"].state
 
     assert finish() == "overdue"
-    service.reset_progress(who_of(learner))
+    learners.reset_progress(who_of(learner))
     attempt(who_of(learner), library.chapters()[CHAPTER].challenge)
     assert finish() == "complete"
     assert table(teacher)[-1][-1].startswith("1 complete")

@@ -4,7 +4,7 @@ import pytest
 
 from simulator.runs.access import Who
 from simulator.runs.challenges.attempts import start_attempt
-from simulator.runs.course import service
+from simulator.runs.course import classes, outlines
 from simulator.runs.course.sequence import Step, next_step, opens
 from simulator.runs.models import Challenge
 from simulator.scenarios.course import library
@@ -55,22 +55,24 @@ def test_every_questions_stage_leads_back_to_its_concept(visitor):
     assert unlisted
     for key in unlisted.values():
         assert visitor.post(f"/learn/{key}/start/", follow=True).context["page_data"]["concept"]["url"] == f"/learn/{key}/"
-        assert next_step(pages[key].question.scenario, service.builtin_outline(), [], key) == Step("scenario", pages[key].scenarios[0], key)
+        assert next_step(pages[key].question.scenario, outlines.builtin_outline(), [], key) == Step(
+            "scenario", pages[key].scenarios[0], key
+        )
 
 
 @pytest.mark.proof
 @small
 def test_the_editor_names_the_classes_that_a_change_affects(boss, person):
     course, teacher = course_of("Own", copies=["quorum"], agreement=["raft", "paxos"]), Who(person())
-    service.save_class(teacher, "<Spring>", course, {"copies": None})
-    service.save_class(teacher, "Autumn", course, {"agreement": None})
+    classes.save_class(teacher, "<Spring>", course, {"copies": None})
+    classes.save_class(teacher, "Autumn", course, {"agreement": None})
     assert "Assigned to: &lt;Spring&gt;. " in boss.get(f"/admin/runs/course/{course.pk}/change/").content.decode()
     assert warnings_of(boss, course, agreement=["paxos", "raft"], copies=["quorum"]) == []
     assert warnings_of(boss, course, agreement=["paxos", "raft"]) == [
         "This changes the progress table of the class “<Spring>”: Copies. The learners' answers are kept."
     ]
     assert ["“Autumn”: Agreement" in text for text in warnings_of(boss, course, agreement=["raft"])] == [True]
-    service.save_class(teacher, "Site", None, {"agreement": None})
+    classes.save_class(teacher, "Site", None, {"agreement": None})
     assert ["“Site”: Agreement" in text for text in warnings_of(boss, None, copies=["quorum"])] == [True]
 
 
@@ -79,11 +81,11 @@ def test_the_editor_names_the_classes_that_a_change_affects(boss, person):
 @pytest.mark.parametrize("from_list", [False, True])
 def test_deleting_the_sites_course_names_the_classes_that_it_affects(boss, person, from_list):
     course = course_of("Site", is_default=True, copies=["quorum"], agreement=["raft"])
-    service.save_class(Who(person()), "Spring", None, {"copies": None, "agreement": None})
+    classes.save_class(Who(person()), "Spring", None, {"copies": None, "agreement": None})
     address = "/admin/runs/course/" if from_list else f"/admin/runs/course/{course.pk}/delete/"
     response = boss.post(address, {"post": "yes", "action": "delete_selected", "_selected_action": course.pk}, follow=True)
     assert "the class “Spring”: Agreement. " in response.content.decode()
-    assert service.course_outline(None) == service.builtin_outline()
+    assert outlines.course_outline(None) == outlines.builtin_outline()
 
 
 @small

@@ -4,7 +4,7 @@ import pytest
 from django.contrib.sessions.models import Session
 
 from simulator.runs.access import Who
-from simulator.runs.course import service
+from simulator.runs.course import learners
 from simulator.runs.models import Answer, FinishedStory
 from simulator.runs.privacy.confirmations import account_deletion_warnings
 from tests.builtin_rows import load_builtin
@@ -92,7 +92,7 @@ def test_a_deployment_stores_progress_only_for_accounts(settings, client_of, per
 
 def test_progress_is_deleted_with_the_account(person):
     user = person()
-    service.record_answer(Who(user), "raft", "yes")
+    learners.record_answer(Who(user), "raft", "yes")
     assert [warning.say(str) for warning in account_deletion_warnings(user, Who(user))] == ["Course answers: 1"]
     user.delete()
     assert not Answer.objects.exists()

@@ -5,7 +5,7 @@ from django.template.loader import render_to_string
 
 from simulator.course import library
 from simulator.runs.course import lesson_cache
-from simulator.runs.course.service import Outline, builtin_outline
+from simulator.runs.course.outlines import Outline, builtin_outline
 from simulator.web.course import lesson_context
 from simulator.web.course.links import SiteLinks
 from tests.lessons.fixture import CHAPTER

@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulator.runs.course import service
+from simulator.runs.course import outlines
 from simulator.runs.course.sequence import Step, next_step
 from simulator.runs.models import Scenario
 from simulator.scenarios.challenges.library import challenges
@@ -21,7 +21,7 @@ def stage_of(client, address: str) -> dict:
 
 @pytest.mark.proof
 def test_every_builtin_scenario_leads_on_to_a_challenge_or_through_its_system():
-    systems, course = {}, service.builtin_outline()
+    systems, course = {}, outlines.builtin_outline()
     for key, document in builtin().items():
         systems.setdefault(document.system, []).append(key)
     for start, document in builtin().items():
@@ -51,7 +51,7 @@ def test_every_builtin_scenario_leads_on_to_a_challenge_or_through_its_system():
 )
 @pytest.mark.usefixtures("small_course")
 def test_the_order_of_the_steps(scenario, concept, expected):
-    assert next_step(scenario, service.builtin_outline(), ["first", "second"], concept) == expected
+    assert next_step(scenario, outlines.builtin_outline(), ["first", "second"], concept) == expected
 
 
 @pytest.mark.proof

@@ -9,7 +9,8 @@ from django.contrib.auth.models import Group
 from django.test import RequestFactory
 
 from simulator.runs.challenges import repository
-from simulator.runs.course import service as courses
+from simulator.runs.course import classes
+from simulator.runs.course.courses import builtin_chapters
 from simulator.runs.gallery import home_choice
 from simulator.runs.models import Challenge, Course, CourseClass, Run, Scenario
 from simulator.runs.runs.creation import create_run
@@ -66,7 +67,7 @@ def test_a_stale_admin_tab_does_not_unpublish(boss, scenario_of):
 
 
 def test_the_admin_of_a_course(boss):
-    chapter = courses.builtin_chapters()[0]
+    chapter = builtin_chapters()[0]
     row = Course.objects.create(title="Old", chapters=[chapter])
     chosen = {"chapter": chapter["key"], f"concepts-{chapter['key']}": chapter["concepts"]}
     check_two_tabs(boss, f"/admin/runs/course/{row.pk}/change/", lambda text: chosen | {"title": text}, lambda: Course.objects.get().title)
@@ -91,8 +92,8 @@ def test_the_home_page(boss):
 
 
 def test_a_class(boss):
-    chapter = courses.builtin_chapters()[0]["key"]
-    row = courses.save_class(who_of(boss, boss.user), "Old", None, {chapter: None})
+    chapter = builtin_chapters()[0]["key"]
+    row = classes.save_class(who_of(boss, boss.user), "Old", None, {chapter: None})
     url = f"/classes/{row.pk}/edit/"
     check_two_tabs(boss, url, lambda text: {"title": text, f"assign-{chapter}": "on"}, lambda: CourseClass.objects.get().title)
 

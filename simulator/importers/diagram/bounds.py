@@ -14,22 +14,25 @@ MAX_CALLS = 10_000
 
 def check_components(count: int) -> None:
     """Raise Mistake (413) if `count` exceeds the component limit."""
-    _check(count, MAX_COMPONENTS, N_("The diagram for this file would have more than {most:,} components, including clients and queues."))
+    check_limit(
+        count, MAX_COMPONENTS, N_("The diagram for this file would have more than {most:,} components, including clients and queues.")
+    )
 
 
 def check_calls(count: int) -> None:
     """Raise Mistake (413) if `count` exceeds the limit on call steps."""
-    _check(count, MAX_CALLS, N_("The diagram for this file would have more than {most:,} calls."))
+    check_limit(count, MAX_CALLS, N_("The diagram for this file would have more than {most:,} calls."))
 
 
 def check_diagram(parts: Sequence[Mapping[str, object]], links: Sequence[Json] = ()) -> None:
     """Raise Mistake (413) if the finished diagram has too many components, instances or links."""
     check_components(len(parts))
     instances = sum(count for part in parts if isinstance(count := part.get("instances", 1), int))
-    _check(instances, MAX_INSTANCES, N_("The diagram for this file would have more than {most:,} instances."))
-    _check(len(links), MAX_LINKS, N_("The diagram for this file would have more than {most:,} links."))
+    check_limit(instances, MAX_INSTANCES, N_("The diagram for this file would have more than {most:,} instances."))
+    check_limit(len(links), MAX_LINKS, N_("The diagram for this file would have more than {most:,} links."))
 
 
-def _check(count: int, limit: int, sentence: str) -> None:
+def check_limit(count: int, limit: int, sentence: str) -> None:
+    """Raise Mistake (413) with `sentence` if `count` exceeds `limit`, which the sentence calls {most}."""
     if count > limit:
         raise Mistake("file", Phrase(sentence, most=limit), status=413)

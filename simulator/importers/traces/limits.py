@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 
 from simulator.engine.words import N_
-from simulator.importers.diagram.bounds import check_calls
+from simulator.importers.diagram.bounds import check_calls, check_limit
 from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.visits import Visit
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -63,9 +63,3 @@ def check_graph(visits: Mapping[EndpointKey, Sequence[Visit]]) -> None:
             "exceeds {most:,}. Export fewer traces."
         ),
     )
-
-
-def check_limit(count: int, limit: int, sentence: str) -> None:
-    """Raise Mistake (413) with `sentence` if `count` exceeds `limit`, which the sentence calls {most}."""
-    if count > limit:
-        raise Mistake("file", Phrase(sentence, most=limit), status=413)

@@ -4,7 +4,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from simulator.engine.words import N_
-from simulator.importers.traces.limits import MAX_CONTAINERS, MAX_DOCUMENTS, check_limit, check_spans
+from simulator.importers.diagram.bounds import check_limit
+from simulator.importers.traces.limits import MAX_CONTAINERS, MAX_DOCUMENTS, check_spans
 from simulator.scenarios.mistake import Phrase
 
 MAX_ATTRIBUTES = MAX_CONTAINERS // 2

@@ -86,3 +86,9 @@ def _operation(row: dict, begins: int, ends: int | None) -> Operation:
 def named(value) -> str:
     """One name for equal JSON values: 1, 1.0, "1" and true have different ones."""
     return json.dumps(value, sort_keys=True, ensure_ascii=False)
+
+
+def completion(operation: Operation) -> int:
+    """The position at which a completed operation ended."""
+    assert operation.ends is not None, "only completed operations are compared"
+    return operation.ends

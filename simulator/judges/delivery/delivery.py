@@ -6,7 +6,7 @@ An operation that sends several records is a transaction. If its outcome is inde
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from simulator.judges.consistency.history import Operation
+from simulator.judges.consistency.history import completion
 from simulator.judges.delivery.partition import Partition, Read, Send
 
 
@@ -36,7 +36,7 @@ def _committed(partitions: Sequence[Partition]) -> dict[int, Read]:
         for reading in partition.reads:
             senders = [sending.operation for sending in partition.senders.get(reading.record, ()) if sending.operation.outcome != "fail"]
             if len(senders) == 1 and senders[0].outcome == "info":
-                found[senders[0].id] = min(found.get(senders[0].id, reading), reading, key=lambda read: _end(read.operation))
+                found[senders[0].id] = min(found.get(senders[0].id, reading), reading, key=lambda read: completion(read.operation))
     return found
 
 
@@ -71,7 +71,7 @@ def _appended_later(sending: Send, sibling: Read, own: tuple[Send, Read] | None,
     """A read of a record that comes after one without an offset: later in its transaction, or sent after the commit had been observed."""
     if own is not None and own[0].step > sending.step:
         return own[1]
-    if newest is not None and newest[0].operation.begins > _end(sibling.operation):
+    if newest is not None and newest[0].operation.begins > completion(sibling.operation):
         return newest[1]
     return None
 
@@ -80,9 +80,4 @@ def _sent_after(later: Send, sending: Send) -> bool:
     """Compare two sends of one producer. Without an offset, an acknowledgement may precede the append (acks=0), so other producers prove
     nothing.
     """
-    return later.step > sending.step if later.operation is sending.operation else later.operation.begins > _end(sending.operation)
-
-
-def _end(operation: Operation) -> int:
-    assert operation.ends is not None, "only completed operations are compared"
-    return operation.ends
+    return later.step > sending.step if later.operation is sending.operation else later.operation.begins > completion(sending.operation)

@@ -41,12 +41,6 @@ def edn_lines(operations: Iterable[dict]) -> Iterator[str]:
         yield edn({Keyword(name): value for name, value in keywords.items()}) + "\n"
 
 
-def json_lines(operations: Iterable[dict]) -> Iterator[str]:
-    """The history in JSON, an entry a line."""
-    for entry in entries(operations):
-        yield json.dumps(entry) + "\n"
-
-
 class Keyword(str):
     """A text that is a keyword in EDN."""
 

@@ -53,12 +53,6 @@ def history_of(records: Sequence[Record]) -> History:
     )
 
 
-def completion(operation: Operation) -> int:
-    """The position at which a completed operation ended."""
-    assert operation.ends is not None, "only completed operations are compared"
-    return operation.ends
-
-
 def extended(verdict: Verdict, template: str, **values: object) -> Verdict:
     """`verdict` with a longer sentence, in which {sentence} stands for the present one."""
     return replace(verdict, template=template, values={"sentence": {"template": verdict.template, "values": verdict.values}, **values})

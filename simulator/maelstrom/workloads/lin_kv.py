@@ -6,14 +6,14 @@ from collections.abc import Sequence
 from simulator.engine.chance import Stream
 from simulator.judges.consistency import by_key
 from simulator.judges.consistency.evidence import Evidence
-from simulator.judges.consistency.history import History
+from simulator.judges.consistency.history import History, completion
 from simulator.judges.consistency.judging import STEPS
 from simulator.judges.consistency.verdict import NO, TITLES
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.adaptive_registers import AdaptiveRegisters
 from simulator.maelstrom.workloads.base import Call, Checked, Record, Workload
-from simulator.maelstrom.workloads.histories import call_notation, completion, history_of, with_operations
+from simulator.maelstrom.workloads.histories import call_notation, history_of, with_operations
 from simulator.maelstrom.workloads.lin_kv_errors import KEY_DOES_NOT_EXIST, wrong_errors
 from simulator.maelstrom.workloads.lin_kv_explanation import explained
 from simulator.maelstrom.workloads.replies import acknowledged, fetched

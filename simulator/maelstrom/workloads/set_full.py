@@ -10,9 +10,8 @@ from itertools import accumulate
 from typing import NamedTuple
 
 from simulator.engine.clock import MS
-from simulator.judges.consistency.history import Operation
+from simulator.judges.consistency.history import Operation, completion
 from simulator.maelstrom.values import Json, are_integers
-from simulator.maelstrom.workloads.histories import completion
 
 QUANTILES = {"0": 0.0, "0.5": 0.5, "0.95": 0.95, "0.99": 0.99, "1": 1.0}
 

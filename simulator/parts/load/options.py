@@ -3,11 +3,11 @@
 from itertools import pairwise
 from typing import Annotated, Any, Literal, Self
 
-from pydantic import Field, ValidationInfo, field_validator, model_validator
+from pydantic import Field, field_validator, model_validator
 
 from simulator.engine.words import N_
 from simulator.parts.load.rate_curve import cumulated
-from simulator.parts.options import CHOSEN, Option, quantity
+from simulator.parts.options import CHOSEN, Option, not_below, quantity
 
 POINTS_AT_MOST = 400
 LONGEST_S = 90 * 86_400
@@ -54,12 +54,7 @@ class Bursty(Option, title=N_("Bursty")):
     low_mean_s: float = quantity(4.0, N_("Mean quiet period"), "s", ge=0.000_1, le=86_400)
     high_mean_s: float = quantity(1.0, N_("Mean burst duration"), "s", ge=0.000_1, le=86_400)
 
-    @field_validator("high_rate_per_s")
-    @classmethod
-    def _check_high_rate(cls, high: float, info: ValidationInfo) -> float:
-        if high < info.data.get("low_rate_per_s", 0.0):
-            raise ValueError(N_("The high rate must not be below the low rate."))
-        return high
+    _check_high_rate = not_below("high_rate_per_s", "low_rate_per_s", N_("The high rate must not be below the low rate."))
 
 
 class RecordedArrivals(Option, title=N_("Recorded")):
@@ -226,12 +221,7 @@ class BoundedPareto(Option, title=N_("Bounded Pareto")):
         source="M. Harchol-Balter, Performance Modeling and Design of Computer Systems, 2013",
     )
 
-    @field_validator("maximum_ms")
-    @classmethod
-    def _check_maximum(cls, maximum: float, info: ValidationInfo) -> float:
-        if maximum <= info.data.get("minimum_ms", 0.0):
-            raise ValueError(N_("The maximum must be greater than the minimum."))
-        return maximum
+    _check_maximum = not_below("maximum_ms", "minimum_ms", N_("The maximum must be greater than the minimum."), may_equal=False)
 
 
 class RecordedService(Option, title=N_("Recorded")):
@@ -260,12 +250,7 @@ class UniformDelay(Option, title=N_("Uniform")):
     minimum_ms: float = quantity(0.5, N_("Minimum"), "ms", ge=0, le=3_600_000)
     maximum_ms: float = quantity(1.5, N_("Maximum"), "ms", ge=0, le=3_600_000)
 
-    @field_validator("maximum_ms")
-    @classmethod
-    def _check_maximum(cls, maximum: float, info: ValidationInfo) -> float:
-        if maximum < info.data.get("minimum_ms", 0.0):
-            raise ValueError(N_("The maximum delay must not be below the minimum."))
-        return maximum
+    _check_maximum = not_below("maximum_ms", "minimum_ms", N_("The maximum delay must not be below the minimum."))
 
 
 class ExponentialDelay(Option, title=N_("Exponential")):

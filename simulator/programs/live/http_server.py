@@ -59,16 +59,29 @@ class PageServer(ThreadingHTTPServer):
         self.page = html_file.served_page("Maelstrom", KEY, ENTRY, STYLE).encode()
 
 
-class _Handler(BaseHTTPRequestHandler):
-    server: PageServer
+class LocalHandler(BaseHTTPRequestHandler):
+    """The base of the handlers of this server and of the store's."""
+
     timeout = 30
 
     def handle(self) -> None:
-        with suppress(ConnectionError):  # the page has closed
+        """Serve a connection, which the page may close at any time."""
+        with suppress(ConnectionError):
             super().handle()
 
     def log_message(self, *_arguments: object) -> None:
-        pass
+        """Log nothing."""
+
+    def begin(self, status: int, headers: Mapping[str, str]) -> None:
+        """Send the status and the headers, with those that every response has."""
+        self.send_response(status)
+        for name, value in {**HEADERS, **headers}.items():
+            self.send_header(name, value)
+        self.end_headers()
+
+
+class _Handler(LocalHandler):
+    server: PageServer
 
     def do_GET(self) -> None:
         path, _mark, query = self.path.partition("?")
@@ -130,7 +143,7 @@ class _Handler(BaseHTTPRequestHandler):
     def _stream_events(self) -> None:
         """The connection stays open while its tab is in the background or frozen, so it shows whether the page is still open."""
         session, version = self.server.session, -1
-        self._begin(200, {"Content-Type": "text/event-stream"})
+        self.begin(200, {"Content-Type": "text/event-stream"})
         self.connection.settimeout(None)
         session.count_pages(1)
         try:
@@ -145,14 +158,8 @@ class _Handler(BaseHTTPRequestHandler):
         self._send(JSON, json.dumps(document).encode(), status)
 
     def _send(self, kind: str, body: bytes, status: int = 200) -> None:
-        self._begin(status, {"Content-Type": kind, "Content-Length": str(len(body))})
+        self.begin(status, {"Content-Type": kind, "Content-Length": str(len(body))})
         self.wfile.write(body)
-
-    def _begin(self, status: int, headers: Mapping[str, str]) -> None:
-        self.send_response(status)
-        for name, value in {**HEADERS, **headers}.items():
-            self.send_header(name, value)
-        self.end_headers()
 
 
 def _matched(pattern: re.Pattern[str], route: str) -> tuple[str, ...]:

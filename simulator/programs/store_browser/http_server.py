@@ -7,14 +7,14 @@ GET /static/NAME                 the list's styles
 
 import re
 from contextlib import suppress
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import ThreadingHTTPServer
 from pathlib import Path
 from shutil import copyfileobj
 from threading import Lock
 from urllib.parse import parse_qsl, unquote
 
 from simulator.programs.command import ProgramError
-from simulator.programs.live.http_server import HEADERS, HTML
+from simulator.programs.live.http_server import HTML, LocalHandler
 from simulator.programs.replay import replay
 from simulator.programs.store import HISTORY_TEXT, JEPSEN_LOG, LOGS, PAGE, RUN, load
 from simulator.programs.store_browser.listing import FILES, file_within
@@ -43,16 +43,8 @@ class StoreServer(ThreadingHTTPServer):
         self.store, self.replaying = store.resolve(), Lock()
 
 
-class _Handler(BaseHTTPRequestHandler):
+class _Handler(LocalHandler):
     server: StoreServer
-    timeout = 30
-
-    def handle(self) -> None:
-        with suppress(ConnectionError):  # the page has closed
-            super().handle()
-
-    def log_message(self, *_arguments: object) -> None:
-        pass
 
     def do_GET(self) -> None:
         path, _mark, query = self.path.partition("?")
@@ -107,7 +99,4 @@ class _Handler(BaseHTTPRequestHandler):
 
     def _begin(self, status: int, kind: str) -> None:
         """Without a length, because the log of a running test grows. The body ends with the connection."""
-        self.send_response(status)
-        for name, value in {**HEADERS, "Content-Type": kind, "Content-Security-Policy": POLICY}.items():
-            self.send_header(name, value)
-        self.end_headers()
+        self.begin(status, {"Content-Type": kind, "Content-Security-Policy": POLICY})

@@ -11,7 +11,7 @@ from simulator.runs.models import UNFINISHED, Challenge, Run, State, Try
 
 
 def open_attempt(link: Link, who: Who) -> Run:
-    """The run before the link's actions, which `service.branch` adds. An identical earlier one of `who` is reused.
+    """The run before the link's actions, which `guarded.branch` adds. An identical earlier one of `who` is reused.
 
     Only the options come from the link; the setup and the verdict are this server's.
     """

@@ -3,15 +3,15 @@
 from functools import lru_cache
 
 import orjson
-from django.db import IntegrityError, transaction
+from django.db import transaction
 from django.utils.text import slugify
 
 from simulator.engine.words import N_
-from simulator.runs import Forbidden, Mistake, Phrase
+from simulator.runs import Forbidden, Mistake
 from simulator.runs.access import Who, can_change, needs_change, needs_create
 from simulator.runs.challenges.evidence import evidence_of
 from simulator.runs.jobs import web_jobs
-from simulator.runs.keys import make_key, vacate_keys
+from simulator.runs.keys import insert, make_key, store_builtin
 from simulator.runs.models import Challenge, Run
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.revisions import lock, require_revision
@@ -36,15 +36,7 @@ def _parsed(text: bytes) -> ChallengeDocument:
 
 def load_builtin() -> int:
     """Synchronise the built-in challenges in the database with their files, and return their number."""
-    documents = challenges()
-    with transaction.atomic():
-        Challenge.objects.filter(builtin=True).exclude(key__in=documents).delete()
-        vacate_keys(Challenge, documents)
-        for key, document in documents.items():
-            Challenge.objects.update_or_create(
-                key=key, defaults={"document": document.document(), "builtin": True, "visibility": Visibility.PUBLIC}
-            )
-    return len(documents)
+    return store_builtin(Challenge, {key: document.document() for key, document in challenges().items()})
 
 
 def save_challenge(document: dict[str, object], who: Who, key: str | None = None, solved_by: Run | None = None) -> Challenge:
@@ -55,11 +47,7 @@ def save_challenge(document: dict[str, object], who: Who, key: str | None = None
     needs_create(who)
     checked = _validated(document, solved_by)
     challenge = Challenge(key=key or _key(checked), document=checked.document(), visibility=Visibility.UNLISTED, **who.marks())
-    try:
-        with transaction.atomic():
-            challenge.save(force_insert=True)
-    except IntegrityError:
-        raise Mistake("key", Phrase(N_("key must be unique: {key} is already in use."), key=challenge.key), status=409) from None
+    insert(challenge)
     return challenge
 
 

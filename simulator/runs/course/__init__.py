@@ -8,7 +8,7 @@ lesson_cache.py builds the steps of a lesson on demand, and lesson_prefetch.py t
 
 learners.py records answers and finished stories, and combines them with solved challenges into a learner's progress. class_progress.py
 gives the teacher the same for a whole class. Submitted runs of programs (program_submissions.py) are shown but not counted, because a
-recording can be forged. service.py is the interface for pages, REST and the admin.
+recording can be forged.
 
 Reading needs no account or worker: live.py computes the pages' pictures without storing a run, and sequence.py chooses the next step
 without a database. The static site is exported with the same code.

@@ -4,8 +4,6 @@ from collections.abc import Iterator
 
 
 from simulator.engine.system import find_system
-from simulator.engine.words import N_
-from simulator.runs import Mistake
 from simulator.stage import codec
 from simulator.exports import contents
 from simulator.exports.run_document import parts_of
@@ -25,7 +23,7 @@ from simulator.inputs.exported_fit import exported_fit
 from simulator.runs.recordings.storage import inputs_of, keep
 from simulator.runs.runs.creation import create_run
 from simulator.inputs.documents import check_document, recordings_in
-from simulator.runs.runs.presentation import operations, segment_payload
+from simulator.runs.runs.presentation import operations, stored_payloads
 from simulator.runs.runs.recompute import came_from
 from simulator.runs.runs.worker import prepare
 from simulator.scenarios.document import parse
@@ -103,10 +101,7 @@ def export_text(run: Run, form: str) -> Iterator[str]:
 
 def export_series(run: Run) -> Iterator[dict]:
     """The samples of all stored Segments in order, one dict a row: at_ns first, then what the system samples."""
-    for number in range(run.segment_count):
-        payload = segment_payload(run, number)
-        if payload is None:
-            raise Mistake("", N_("This run was deleted while it was being read."), status=404)
+    for payload in stored_payloads(run):
         yield from contents.series(codec.table(payload, "samples"))
 
 

@@ -1,11 +1,14 @@
 """A stored run as JSON for one viewer, and its segments."""
 
+from collections.abc import Iterator
 from uuid import UUID
 
-from simulator.runs.access import Who, can_change, can_see, may_create
+from simulator.engine.words import N_
+from simulator.runs.access import Who, can_change, can_see
 from simulator.runs.models import Comparison, Run, Segment
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.scheduling.workers import unattended
+from simulator.scenarios.mistake import Mistake
 from simulator.stage import codec
 from simulator.stage import run_json as plain
 from simulator.stage.data import JsonObject
@@ -28,7 +31,7 @@ def ownership(item: Run | Comparison, who: Who) -> JsonObject:
         "visibility": item.visibility,
         "kept": item.kept is not None,
         "mine": can_change(who, item),
-        "can_act": may_create(who) and can_see(who, item),
+        "can_act": who.may_create and can_see(who, item),
     }
 
 
@@ -37,6 +40,15 @@ def segment_payload(run: Run, number: int) -> bytes | None:
     if not 0 <= number < run.segment_count:
         return None
     return payload_of(run.holder(number), number)
+
+
+def stored_payloads(run: Run) -> Iterator[bytes]:
+    """The packed segments in order. Raises Mistake (404) if the run is deleted meanwhile."""
+    for number in range(run.segment_count):
+        payload = segment_payload(run, number)
+        if payload is None:
+            raise Mistake("", N_("This run was deleted while it was being read."), status=404)
+        yield payload
 
 
 def operations(run: Run) -> list[JsonObject]:

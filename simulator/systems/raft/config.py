@@ -2,10 +2,10 @@
 
 from typing import Annotated, Literal, Union
 
-from pydantic import Field, field_validator
+from pydantic import Field
 
 from simulator.engine.words import N_
-from simulator.parts.options import ActorConfig, Option, quantity
+from simulator.parts.options import ActorConfig, Option, not_below, quantity
 
 PAPER = "Ongaro and Ousterhout, USENIX ATC 2014"
 DISSERTATION = "Ongaro, Consensus: bridging theory and practice, 2014"
@@ -99,9 +99,5 @@ class Config(ActorConfig, title=N_("Raft")):
         "How often the admin client removes a server or adds one back. Empty: only on request."))
     faulty: Literal["none", *TWINS] = quantity("none", N_("Planted bug"), about=N_("Disables one of the protocol's rules."))
 
-    @field_validator("election_timeout_max_ms")
-    @classmethod
-    def _longest_is_not_shorter(cls, longest: float, info) -> float:
-        if longest < info.data.get("election_timeout_min_ms", 0.0):
-            raise ValueError(N_("The maximum election timeout must not be less than the minimum."))
-        return longest
+    _longest_is_not_shorter = not_below(
+        "election_timeout_max_ms", "election_timeout_min_ms", N_("The maximum election timeout must not be less than the minimum."))

@@ -1,9 +1,8 @@
 """The options of designs with an elected leader."""
 
-from pydantic import field_validator
 
 from simulator.engine.words import N_
-from simulator.parts.options import Option, quantity
+from simulator.parts.options import Option, not_below, quantity
 
 RAFT = "Ongaro and Ousterhout, USENIX ATC 2014, 9.3"
 
@@ -15,9 +14,5 @@ class Elected(Option, title=N_("Leader election")):
     election_timeout_max_ms: float = quantity(300.0, N_("Maximum election timeout"), "ms", ge=1, le=3_600_000, source=RAFT)
     heartbeat_ms: float = quantity(75.0, N_("Heartbeat interval"), "ms", ge=0.1, le=3_600_000, source=RAFT)
 
-    @field_validator("election_timeout_max_ms")
-    @classmethod
-    def _longest_is_not_shorter(cls, longest: float, info) -> float:
-        if longest < info.data.get("election_timeout_min_ms", 0.0):
-            raise ValueError(N_("The maximum election timeout must not be less than the minimum."))
-        return longest
+    _longest_is_not_shorter = not_below(
+        "election_timeout_max_ms", "election_timeout_min_ms", N_("The maximum election timeout must not be less than the minimum."))

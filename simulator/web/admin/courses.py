@@ -14,8 +14,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as __
 
 from simulator.runs import Mistake
-from simulator.runs.course import content, service
-from simulator.runs.course.service import ChapterEntry
+from simulator.runs.course import class_changes, content, courses, outlines
+from simulator.runs.course.classes import with_learner_count
+from simulator.runs.course.courses import ChapterEntry
 from simulator.runs.models import Course, CourseClass
 from simulator.web.admin.challenges import Listed
 from simulator.web.admin.revisions import RevisionAdmin
@@ -46,22 +47,22 @@ class CourseForm(forms.ModelForm):
     def __init__(self, *args: object, **more: object) -> None:
         """Start with the stored course, or with the built-in one."""
         super().__init__(*args, **more)
-        self.initial |= {"chapters": self.instance.chapters or service.builtin_chapters(), "site_default": self.instance.is_default}
+        self.initial |= {"chapters": self.instance.chapters or courses.builtin_chapters(), "site_default": self.instance.is_default}
 
     def clean_chapters(self) -> list[ChapterEntry]:
         """The chapters, if they are valid."""
         chapters: list[ChapterEntry] = self.cleaned_data["chapters"]
         try:
-            service.validate_chapters(chapters)
+            courses.validate_chapters(chapters)
         except Mistake as error:
             raise forms.ValidationError(error.say(_)) from error
         return chapters
 
     def rows(self) -> list[dict[str, object]]:
         """The editor's rows: the selected chapters in order, then the others."""
-        builtin = {entry["key"]: entry["concepts"] for entry in service.builtin_chapters()}
+        builtin = {entry["key"]: entry["concepts"] for entry in courses.builtin_chapters()}
         selected = {entry["key"]: entry["concepts"] for entry in self["chapters"].value() if entry["key"] in builtin}
-        classes = service.classes_by_chapter(self.instance) if self.instance.pk else {}
+        classes = class_changes.classes_by_chapter(self.instance) if self.instance.pk else {}
         return [
             {
                 "key": key,
@@ -75,7 +76,7 @@ class CourseForm(forms.ModelForm):
 
 
 def _concept_rows(chapter: str, selected: Sequence[str], builtin: Sequence[str]) -> list[dict[str, object]]:
-    available = service.available_concepts(chapter)
+    available = outlines.available_concepts(chapter)
     return [
         {"key": key, "title": content.listed(key).title, "selected": key in selected, "optional": key not in builtin}
         for key in dict.fromkeys((*selected, *available))
@@ -112,7 +113,7 @@ class CourseAdmin(RevisionAdmin):
         if not change:
             obj.author = request.user
         with _naming_changed_classes(request, obj):
-            service.save_course(obj, form.cleaned_data["site_default"])
+            courses.save_course(obj, form.cleaned_data["site_default"])
 
     def delete_model(self, request: HttpRequest, obj: Course) -> None:
         """Delete one course."""
@@ -127,9 +128,9 @@ class CourseAdmin(RevisionAdmin):
 @contextmanager
 def _naming_changed_classes(request: HttpRequest, course: Course | None) -> Iterator[None]:
     """Warn about each class of `course`, or of the site's course, whose table the block changes."""
-    before = service.assigned_now(course)
+    before = class_changes.assigned_now(course)
     yield
-    for title, chapters in service.changed_classes(course, before):
+    for title, chapters in class_changes.changed_classes(course, before):
         text = _("This changes the progress table of the class “{title}”: {chapters}. The learners' answers are kept.")
         messages.warning(request, text.format(title=title, chapters=" · ".join(content.chapter(key).title for key in chapters)))
 
@@ -145,7 +146,7 @@ class CourseClassAdmin(Listed):
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[CourseClass]:
         """Count the learners."""
-        return service.with_learner_count(super().get_queryset(request))
+        return with_learner_count(super().get_queryset(request))
 
     @admin.display(description=__("learners"))
     def learners(self, course_class: CourseClass) -> int:

@@ -25,6 +25,7 @@ from django.utils.translation import override
 
 from simulator.runs import Mistake, access
 from simulator.runs.gallery import catalogue
+from simulator.runs.keys import STEM_LENGTH
 from simulator.runs.models import Recording, Scenario
 from simulator.runs.shelf import parsed, parsed_scenario
 from simulator.scenarios.content import MAX_TITLE
@@ -34,7 +35,6 @@ from simulator.web.pages import data_of, proposed
 from simulator.web.who import who_of
 
 FIELDS = ("key", "visibility", "owner")
-KEY_LENGTH = 60
 EMPTY = {"format": "distviz-scenario/1", "config": {}}
 
 
@@ -94,7 +94,7 @@ def build_copy(origin: Scenario) -> dict[str, object]:
 
 def free_key(document: dict[str, object]) -> str:
     """An unused key derived from the English title, with a numeric suffix if needed."""
-    stem = slugify(parsed(document).told("en")["title"])[:KEY_LENGTH] or "scenario"
+    stem = slugify(parsed(document).told("en")["title"])[:STEM_LENGTH] or "scenario"
     taken = set(Scenario.objects.filter(key__startswith=stem).values_list("key", flat=True))
     return next(key for key in chain([stem], (f"{stem}-{number}" for number in count(2))) if key not in taken)
 

@@ -21,7 +21,7 @@ from simulator.runs.jobs import web_jobs
 from simulator.web.accounts.access import TokenAccess
 from simulator.web.api.errors import NO_CSRF_TOKEN, answer
 from simulator.web.api.parsers import StrictJSON
-from simulator.web.api.throttles import Reading, Writing
+from simulator.web.api.throttles import Heavy, Reading, Writing
 from simulator.web.my_work.origin import file_created
 from simulator.web.shown import readable
 from simulator.web.who import remembered, who_of
@@ -68,6 +68,7 @@ class Api(APIView):
     parser_classes = (StrictJSON,)
     renderer_classes = (JSONRenderer,)
     content_negotiation_class = OneFormat
+    is_heavy = False
 
     def perform_authentication(self, request):
         """Job processes are shared out by account where there is one: a whole class may have one address."""
@@ -86,8 +87,8 @@ class Api(APIView):
         return super().finalize_response(request, response, *arguments, **named)
 
     def get_throttles(self):
-        """Looking and changing are counted apart."""
-        return [Reading() if self.request.method in SAFE else Writing()]
+        """Looking and changing are counted apart, and a request that costs seconds counts as heavy too."""
+        return [Reading() if self.request.method in SAFE else Writing(), *([Heavy()] if self.is_heavy else [])]
 
     @property
     def who(self):

@@ -8,12 +8,12 @@ from drf_spectacular.types import OpenApiTypes
 from rest_framework import serializers as s
 from rest_framework.request import Request
 from rest_framework.response import Response
-from rest_framework.throttling import BaseThrottle
 
-from simulator.runs.course import service
+from simulator.runs.course import learners
+from simulator.runs.course.class_progress import class_progress
+from simulator.runs.course.program_submissions import program_submissions
 from simulator.web.api.base import Api, checked
 from simulator.web.api.schema import operation
-from simulator.web.api.throttles import Heavy
 from simulator.web.course import program_table
 from simulator.web.course.class_pages import find_class
 from simulator.web.course.class_table import csv_rows
@@ -52,7 +52,7 @@ class OwnProgress(Api):
 
     @operation(N_("Get your progress in the course."), CourseProgress)
     def get(self, request: Request) -> Response:
-        found = service.progress(self.who)
+        found = learners.progress(self.who)
         return Response(
             {"answers": found.answers, "scenarios": sorted(found.scenarios), "challenges": sorted(found.challenges)},
             headers={"Cache-Control": "no-store"},
@@ -60,7 +60,7 @@ class OwnProgress(Api):
 
     @operation(N_("Delete your answers and finished stories. Solved challenges are kept."), None, status=204)
     def delete(self, request: Request) -> Response:
-        service.reset_progress(self.who)
+        learners.reset_progress(self.who)
         return Response(status=204)
 
 
@@ -70,8 +70,8 @@ class Answers(Api):
     @operation(N_("Answer the question of a concept page. Only your first answer is kept."), CourseAnswer, 400, 415, body=NewCourseAnswer)
     def post(self, request: Request) -> Response:
         body = checked(NewCourseAnswer, request)
-        choice = service.record_answer(self.who, body["concept"], body["choice"])
-        return Response({"concept": body["concept"], "choice": choice, "right": service.verdict(body["concept"], choice)})
+        choice = learners.record_answer(self.who, body["concept"], body["choice"])
+        return Response({"concept": body["concept"], "choice": choice, "right": learners.verdict(body["concept"], choice)})
 
 
 class Stories(Api):
@@ -80,16 +80,14 @@ class Stories(Api):
     @operation(N_("Record that you have finished the story of a built-in scenario."), FinishedScenario, 400, 415, body=FinishedScenario)
     def post(self, request: Request) -> Response:
         body = checked(FinishedScenario, request)
-        service.record_story(self.who, body["scenario"])
+        learners.record_story(self.who, body["scenario"])
         return Response(body)
 
 
 class ClassExport(Api):
     """An export of a whole class."""
 
-    def get_throttles(self) -> list[BaseThrottle]:
-        """Add the heavy throttle, because the work of every learner is read."""
-        return [*super().get_throttles(), Heavy()]
+    is_heavy = True  # the work of every learner is read
 
 
 class ClassCSV(ClassExport):
@@ -97,7 +95,7 @@ class ClassCSV(ClassExport):
 
     @operation(N_("The progress of a class, with one row per learner. Teacher only."), OpenApiTypes.STR, media="text/csv")
     def get(self, request: Request, id: UUID) -> HttpResponse:
-        return csv_download(f"distviz-class-{id}.csv", csv_rows(service.class_progress(find_class(id, self.who), self.who)))
+        return csv_download(f"distviz-class-{id}.csv", csv_rows(class_progress(find_class(id, self.who), self.who)))
 
 
 class ProgramsCSV(ClassExport):
@@ -105,7 +103,7 @@ class ProgramsCSV(ClassExport):
 
     @operation(N_("The unverified program runs submitted to a class, with one row each. Teacher only."), OpenApiTypes.STR, media="text/csv")
     def get(self, request: Request, id: UUID) -> HttpResponse:
-        submitted = service.program_submissions(find_class(id, self.who), self.who)
+        submitted = program_submissions(find_class(id, self.who), self.who)
         return csv_download(
             f"distviz-class-{id}-programs.csv", program_table.csv_rows(submitted, request.build_absolute_uri("/").rstrip("/"))
         )

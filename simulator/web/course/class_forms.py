@@ -7,7 +7,7 @@ from django import forms
 from django.http import QueryDict
 from django.utils.translation import gettext as _
 
-from simulator.runs.course import content, service
+from simulator.runs.course import content, outlines
 from simulator.runs.course.lesson_steps import lesson_outlines
 
 
@@ -16,7 +16,7 @@ class ClassForm(forms.Form):
 
     title = forms.CharField(max_length=200)
 
-    def __init__(self, data: QueryDict | None, course: service.Outline, title: str, assigned: Mapping[str, str | None]) -> None:
+    def __init__(self, data: QueryDict | None, course: outlines.Outline, title: str, assigned: Mapping[str, str | None]) -> None:
         """`title` and `assigned`, as in CourseClass, are the initial values."""
         super().__init__(data, initial={"title": title})
         self.chapters = course.chapters

@@ -22,8 +22,20 @@ from django.views.decorators.cache import never_cache
 from simulator.course.library import unusable_files
 from simulator.runs import Mistake, access
 from simulator.runs.access import Who
-from simulator.runs.course import content, service
+from simulator.runs.course import content, learners, outlines
+from simulator.runs.course.class_progress import class_progress, is_past_due, tally
+from simulator.runs.course.classes import (
+    delete_class,
+    join_class,
+    leave_class,
+    memberships,
+    remove_learner,
+    require_teacher,
+    save_class,
+    with_learner_count,
+)
 from simulator.runs.course.lesson_steps import lesson_steps
+from simulator.runs.course.program_submissions import program_submissions, submit_program_run, withdraw_program_run
 from simulator.runs.models import Course, CourseClass
 from simulator.runs.revisions import read_fields
 from simulator.web import lookup
@@ -50,8 +62,8 @@ def find_class(key: UUID, who: Who) -> CourseClass:
 def classes(request: HttpRequest) -> HttpResponse:
     """The classes that the user teaches or has joined."""
     who = remembered(request)
-    taught = service.with_learner_count(access.mine(who, CourseClass.objects.select_related("course")))
-    joined = list(dict.fromkeys(membership.course_class for membership in service.memberships(who)))
+    taught = with_learner_count(access.mine(who, CourseClass.objects.select_related("course")))
+    joined = list(dict.fromkeys(membership.course_class for membership in memberships(who)))
     return render(request, "classes/list.html", {"taught": taught, "joined": joined, "page_data": data_of(request)})
 
 
@@ -63,11 +75,11 @@ def edit(request: HttpRequest, id: UUID | None = None) -> HttpResponse:
         return redirect_to_login(request.get_full_path())
     existing = find_class(id, who) if id else None
     if existing:
-        service.require_teacher(existing, who)
+        require_teacher(existing, who)
     course = _chosen_course(request, existing)
     form = ClassForm(
         request.POST if request.method == "POST" else None,
-        service.course_outline(course),
+        outlines.course_outline(course),
         existing.title if existing else "",
         existing.assigned if existing else {},
     )
@@ -75,7 +87,7 @@ def edit(request: HttpRequest, id: UUID | None = None) -> HttpResponse:
         form.initial = {name: request.GET.get(name, "") for name in form.fields}
     if form.is_valid():
         try:
-            saved = service.save_class(who, form.cleaned_data["title"], course, form.assigned(), existing, read_revision(request))
+            saved = save_class(who, form.cleaned_data["title"], course, form.assigned(), existing, read_revision(request))
             return redirect("class", id=saved.pk)
         except Mistake as error:
             form.add_error(None, error.say(_))
@@ -101,7 +113,7 @@ def course_class(request: HttpRequest, id: UUID) -> HttpResponse:
     """One class."""
     who = remembered(request)
     row = find_class(id, who)
-    joined = list(service.memberships(who))
+    joined = list(memberships(who))
     membership = next((found for found in joined if found.course_class_id == row.pk), None)
     teaches = who.may_create and who.made(row)
     if teaches:
@@ -116,8 +128,8 @@ def course_class(request: HttpRequest, id: UUID) -> HttpResponse:
             "membership": membership,
             "current": bool(joined) and membership is joined[0],
             "chapters": _assigned_chapters(row, who),
-            "table": class_table.table(service.class_progress(row, who)) if teaches else None,
-            "programs": program_table.for_teacher(service.program_submissions(row, who)) if teaches else None,
+            "table": class_table.table(class_progress(row, who)) if teaches else None,
+            "programs": program_table.for_teacher(program_submissions(row, who)) if teaches else None,
             "own_programs": program_table.for_learner(row, who) if membership else None,
             "address": request.build_absolute_uri(request.path),
             "loopback": on_loopback(request),
@@ -132,7 +144,7 @@ def join(request: HttpRequest, id: UUID) -> HttpResponse:
     who, form = remembered(request), JoinForm(request.POST)
     row = find_class(id, who)
     try:
-        service.join_class(row, who, form.cleaned_data["name"] if form.is_valid() else "")
+        join_class(row, who, form.cleaned_data["name"] if form.is_valid() else "")
     except Mistake as error:
         messages.error(request, error.say(_))
         return redirect("class", id=id)
@@ -144,7 +156,7 @@ def join(request: HttpRequest, id: UUID) -> HttpResponse:
 def leave(request: HttpRequest, id: UUID) -> HttpResponse:
     """Leave a class."""
     who = remembered(request)
-    service.leave_class(find_class(id, who), who)
+    leave_class(find_class(id, who), who)
     messages.success(request, _("You have left the class. Its teacher can no longer see your progress."))
     return redirect("class", id=id)
 
@@ -155,7 +167,7 @@ def remove(request: HttpRequest, id: UUID) -> HttpResponse:
     who, form = remembered(request), RemovalForm(request.POST)
     if not form.is_valid():
         raise Mistake("learner", _("Select a learner."))
-    service.remove_learner(find_class(id, who), who, form.cleaned_data["learner"])
+    remove_learner(find_class(id, who), who, form.cleaned_data["learner"])
     messages.success(request, _("The learner has been removed from the class."))
     return redirect("class", id=id)
 
@@ -166,7 +178,7 @@ def submit_run(request: HttpRequest, id: UUID) -> HttpResponse:
     who = remembered(request)
     row = find_class(id, who)
     try:
-        service.submit_program_run(row, _run_in(request), who)
+        submit_program_run(row, _run_in(request), who)
         messages.success(request, _("The run has been submitted."))
     except Mistake as error:
         messages.error(request, error.say(_))
@@ -177,7 +189,7 @@ def submit_run(request: HttpRequest, id: UUID) -> HttpResponse:
 def withdraw_run(request: HttpRequest, id: UUID) -> HttpResponse:
     """Withdraw a submitted run."""
     who = remembered(request)
-    service.withdraw_program_run(find_class(id, who), _run_in(request), who)
+    withdraw_program_run(find_class(id, who), _run_in(request), who)
     messages.success(request, _("The submission has been withdrawn."))
     return redirect("class", id=id)
 
@@ -186,7 +198,7 @@ def withdraw_run(request: HttpRequest, id: UUID) -> HttpResponse:
 def delete(request: HttpRequest, id: UUID) -> HttpResponse:
     """Delete a class."""
     who = remembered(request)
-    service.delete_class(find_class(id, who), who)
+    delete_class(find_class(id, who), who)
     messages.success(request, _("The class has been deleted."))
     return redirect("classes")
 
@@ -218,12 +230,12 @@ def _course_editor(request: HttpRequest, course: Course | None) -> str:
 
 def _assigned_chapters(row: CourseClass, who: Who) -> list[dict[str, object]]:
     """The assigned chapters with the progress of `who`."""
-    own = service.progress(who)
-    return [_assigned_chapter(chapter, own) for chapter in service.class_outline(row).chapters if chapter.assigned]
+    own = learners.progress(who)
+    return [_assigned_chapter(chapter, own) for chapter in outlines.class_outline(row).chapters if chapter.assigned]
 
 
-def _assigned_chapter(chapter: service.OutlineChapter, own: service.Progress) -> dict[str, object]:
+def _assigned_chapter(chapter: outlines.OutlineChapter, own: learners.Progress) -> dict[str, object]:
     steps = lesson_steps(chapter.key)
     url = ServerLinks().chapter(chapter, steps, own.answers)
-    cell = class_table.cell(service.tally(chapter, own.answers, own.challenges, steps), service.is_past_due(chapter))
+    cell = class_table.cell(tally(chapter, own.answers, own.challenges, steps), is_past_due(chapter))
     return {"title": content.chapter(chapter.key).title, "due": chapter.due, "url": url, "cell": cell}

@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from django.utils.translation import gettext as _
 
-from simulator.runs.course import content, service
-from simulator.runs.course.service import ClassProgress, Tally
+from simulator.runs.course import class_progress, content
+from simulator.runs.course.class_progress import ClassProgress, Tally
 
 LESSON_COLUMNS = ("steps_done", "predictions", "predictions_right")
 """Fields of a tally. In the CSV they come last, because spreadsheets refer to the other columns by position."""
@@ -43,10 +43,10 @@ def cell(tally: Tally, past_due: bool) -> Cell:
 
 def table(progress: ClassProgress) -> dict[str, object]:
     """The context of classes/_table.html."""
-    past_due = [service.is_past_due(chapter) for chapter in progress.chapters]
+    past_due = [class_progress.is_past_due(chapter) for chapter in progress.chapters]
     cached_cell = cache(cell)  # a large class has few distinct cells
     rows = [
-        {"learner": learner, "total": service.total(learner.chapters), "cells": list(map(cached_cell, learner.chapters, past_due))}
+        {"learner": learner, "total": class_progress.total(learner.chapters), "cells": list(map(cached_cell, learner.chapters, past_due))}
         for learner in progress.learners
     ]
     columns = [
@@ -57,7 +57,11 @@ def table(progress: ClassProgress) -> dict[str, object]:
         }
         for index, chapter in enumerate(progress.chapters)
     ]
-    return {"rows": rows, "columns": columns, "total": service.total(tally for learner in progress.learners for tally in learner.chapters)}
+    return {
+        "rows": rows,
+        "columns": columns,
+        "total": class_progress.total(tally for learner in progress.learners for tally in learner.chapters),
+    }
 
 
 def csv_rows(progress: ClassProgress) -> Iterator[list[str | int]]:
@@ -76,7 +80,7 @@ def csv_rows(progress: ClassProgress) -> Iterator[list[str | int]]:
         *(f"{chapter.key}_{name}" for chapter in progress.chapters for name in LESSON_COLUMNS),
     ]
     for learner in progress.learners:
-        total = service.total(learner.chapters)
+        total = class_progress.total(learner.chapters)
         yield [
             learner.name,
             learner.account,
@@ -92,7 +96,7 @@ def csv_rows(progress: ClassProgress) -> Iterator[list[str | int]]:
 
 
 def _summary(tallies: Sequence[Tally]) -> dict[str, object]:
-    total = service.total(tallies)
+    total = class_progress.total(tallies)
     right, questions = _share_right(total.right, total.answered), ""
     if total.steps:
         questions = right and _("Glossary: {right}").format(right=right)

@@ -6,9 +6,10 @@ from datetime import date
 from django.forms.utils import flatatt
 
 from simulator.runs.course import content, exercise_content, live
+from simulator.runs.course.class_progress import is_past_due
 from simulator.runs.course.content import Entry, Term
 from simulator.runs.course.lesson_steps import LessonOutline, has_lesson, lesson_outlines
-from simulator.runs.course.service import Outline, OutlineChapter, is_past_due
+from simulator.runs.course.outlines import Outline, OutlineChapter
 from simulator.stage.page_data import read_only_data
 from simulator.web import shown
 from simulator.web.course.links import ServerLinks

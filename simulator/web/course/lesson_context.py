@@ -11,7 +11,7 @@ from simulator.course.document import PLAYGROUND, Lesson
 from simulator.course.prose import with_links
 from simulator.runs.course import content
 from simulator.runs.course.lesson_steps import anchor_of
-from simulator.runs.course.service import Outline, builtin_outline
+from simulator.runs.course.outlines import Outline, builtin_outline
 from simulator.web.course import contexts
 from simulator.web.course.contexts import ChapterView, Context, Link
 from simulator.web.course.links import ServerLinks

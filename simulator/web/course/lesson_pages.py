@@ -21,8 +21,7 @@ from simulator.course.parser import LANGUAGES
 from simulator.course.playground import playground_scenario
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who
-from simulator.runs.course import lesson_cache, lesson_prefetch
-from simulator.runs.course import service as course
+from simulator.runs.course import lesson_cache, lesson_prefetch, outlines
 from simulator.runs.runs.creation import create_run
 from simulator.web import shown
 from simulator.web.course import lesson_context
@@ -39,7 +38,7 @@ def lesson(request: HttpRequest, chapter: str) -> HttpResponse:
     who = remembered(request)
     with _opened(chapter, shown.language()) as found:
         _throttle_build(request, who, found, found.steps[0])
-        outline = course.outline(who)
+        outline = outlines.outline(who)
         is_pending = _may_load_steps_later(request, found) and not lesson_cache.is_ready(found)
         lesson_prefetch.start(found, _following(chapter, outline), shown.language())
         if is_pending:
@@ -124,7 +123,7 @@ def _may_load_steps_later(request: HttpRequest, found: Lesson) -> bool:
     return library.is_builtin(found) and "text/html" in request.headers.get("Accept", "") and "wait" not in request.GET
 
 
-def _following(chapter: str, outline: course.Outline) -> str | None:
+def _following(chapter: str, outline: outlines.Outline) -> str | None:
     return dict(pairwise(known.key for known in outline.chapters)).get(chapter)
 
 

@@ -12,7 +12,7 @@ from django.urls import reverse
 
 from simulator.rendering import told
 from simulator.runs.access import Who
-from simulator.runs.course import content, service
+from simulator.runs.course import content, outlines
 from simulator.runs.course.lesson_steps import lesson_steps
 from simulator.runs.course.outlines import Outline
 from simulator.runs.course.sequence import Step, after_challenge, next_step, opens
@@ -25,7 +25,7 @@ def stage_data(request: HttpRequest, scenario: Scenario | None, who: Who) -> dic
     if scenario is None or not scenario.builtin:
         return {}
     concept = _concept(request, scenario)
-    step = next_step(scenario.key, service.outline(who), _same_system(scenario), concept)
+    step = next_step(scenario.key, outlines.outline(who), _same_system(scenario), concept)
     return {
         "story_of": scenario.key,
         "next": {"kind": step.kind, "post": step.kind == "scenario", **_link(step)},
@@ -35,7 +35,7 @@ def stage_data(request: HttpRequest, scenario: Scenario | None, who: Who) -> dic
 
 def after_solving(challenge: Challenge, who: Who) -> dict[str, str]:
     """Where a solved challenge leads: {"url", "chapter": the title of the next chapter, or "" for the course's overview}."""
-    return after_solving_in(service.outline(who), challenge.key)
+    return after_solving_in(outlines.outline(who), challenge.key)
 
 
 def after_solving_in(course: Outline, challenge: str) -> dict[str, str]:

@@ -9,8 +9,7 @@ from django.utils.cache import patch_cache_control
 
 from simulator.course.library import unusable_files
 from simulator.runs.access import Who
-from simulator.runs.course import content, live
-from simulator.runs.course import service as course
+from simulator.runs.course import content, learners, live, outlines
 from simulator.runs.course.sequence import opens
 from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.web import lookup, shown
@@ -30,7 +29,7 @@ YEAR_S = 365 * 24 * 3600
 def overview(request: HttpRequest) -> HttpResponse:
     """The chapters, with the learner's progress."""
     who = remembered(request)
-    context = contexts.overview(course.outline(who), LINKS) | {"unusable_files": unusable_files()}
+    context = contexts.overview(outlines.outline(who), LINKS) | {"unusable_files": unusable_files()}
     return render_with_progress(request, who, "course/overview.html", context)
 
 
@@ -38,7 +37,7 @@ def overview(request: HttpRequest) -> HttpResponse:
 def glossary(request: HttpRequest) -> HttpResponse:
     """Every concept with its definition."""
     who = remembered(request)
-    return render_with_progress(request, who, "course/glossary.html", contexts.glossary(course.outline(who), LINKS))
+    return render_with_progress(request, who, "course/glossary.html", contexts.glossary(outlines.outline(who), LINKS))
 
 
 @page("GET")
@@ -46,8 +45,8 @@ def concept(request: HttpRequest, key: str) -> HttpResponse:
     """The page of a concept or an exercise."""
     who = remembered(request)
     if key in content.exercise_keys():
-        return render_with_progress(request, who, "course/exercise.html", contexts.exercise(key, course.outline(who), LINKS))
-    return render_with_progress(request, who, "course/concept.html", contexts.concept(_known(key), course.outline(who), LINKS))
+        return render_with_progress(request, who, "course/exercise.html", contexts.exercise(key, outlines.outline(who), LINKS))
+    return render_with_progress(request, who, "course/concept.html", contexts.concept(_known(key), outlines.outline(who), LINKS))
 
 
 @limits_itself
@@ -96,7 +95,7 @@ def _known(key: str) -> str:
 
 def render_with_progress(request: HttpRequest, who: Who, template: str, context: Context) -> HttpResponse:
     """Add the learner's progress. A visitor who may store nothing here keeps it in the browser."""
-    done, data = course.progress(who), context["page_data"]
+    done, data = learners.progress(who), context["page_data"]
     assert isinstance(data, dict)
     progress = {"answers": done.answers, "scenarios": sorted(done.scenarios), "challenges": sorted(done.challenges)}
     return render(request, template, context | {"page_data": data | {"progress": progress if who.may_create else None}})

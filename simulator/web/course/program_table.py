@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from simulator.rendering.told import in_language
 from simulator.runs.access import Who
-from simulator.runs.course import service
+from simulator.runs.course.program_submissions import Submitted, own_program_submissions, submittable_runs
 from simulator.runs.models import CourseClass, ProgramSubmission
 from simulator.runs.program_runs.flags import option_flags, target_flags
 
@@ -16,7 +16,7 @@ MAX_ROWS = 500
 VERDICTS = {"yes": "valid", "no": "invalid", "unknown": "unknown"}
 
 
-def for_teacher(submitted: Sequence[service.Submitted]) -> dict[str, object]:
+def for_teacher(submitted: Sequence[Submitted]) -> dict[str, object]:
     """The context of classes/_programs.html."""
     rows = [{"name": row.name, "account": row.account, **_row(row.submission)} for row in submitted[:MAX_ROWS]]
     return {"rows": rows, "more": len(submitted) - len(rows)}
@@ -24,14 +24,14 @@ def for_teacher(submitted: Sequence[service.Submitted]) -> dict[str, object]:
 
 def for_learner(course_class: CourseClass, who: Who) -> dict[str, object]:
     """The context of classes/_own_programs.html."""
-    runs = service.submittable_runs(course_class, who)
+    runs = submittable_runs(course_class, who)
     return {
-        "rows": [*map(_row, service.own_program_submissions(course_class, who))],
+        "rows": [*map(_row, own_program_submissions(course_class, who))],
         "runs": [{"id": run.pk, "title": in_language(run.document["title"]), "created": run.created} for run in runs],
     }
 
 
-def csv_rows(submitted: Sequence[service.Submitted], origin: str) -> Iterator[list[str | int]]:
+def csv_rows(submitted: Sequence[Submitted], origin: str) -> Iterator[list[str | int]]:
     """The header, then one row for each submission. `origin` begins each URL. The text is not yet guarded against formulas."""
     yield [
         "name",

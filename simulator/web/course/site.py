@@ -27,7 +27,7 @@ from simulator.browser_engine.runtime.bundle import engine_files
 from simulator.browser_engine.stage_page import WHO
 from simulator.course import library
 from simulator.runs.course import content, lesson_cache, live
-from simulator.runs.course.service import builtin_outline
+from simulator.runs.course.outlines import builtin_outline
 from simulator.web.course import contexts, site_stage
 from simulator.web.course.contexts import Context
 from simulator.web.course.links import InteractiveLinks, SiteLinks

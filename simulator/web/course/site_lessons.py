@@ -9,7 +9,7 @@ from simulator.course.built import BuiltLesson
 from simulator.course.playground import playground_title
 from simulator.runs.course import lesson_cache, live
 from simulator.runs.course.nearest_scenario import find_nearest_builtin
-from simulator.runs.course.service import builtin_outline
+from simulator.runs.course.outlines import builtin_outline
 from simulator.web.course import lesson_context, site_stage
 from simulator.web.course.contexts import Context
 from simulator.web.course.links import SiteLinks

@@ -3,8 +3,8 @@
 from simulator.rendering.words import in_language
 from simulator.runs.course import content
 from simulator.runs.course.live import Recorded
+from simulator.runs.course.outlines import builtin_outline
 from simulator.runs.course.sequence import Step, next_step, opens
-from simulator.runs.course.service import builtin_outline
 from simulator.stage.explanation import in_words
 from simulator.stage.page_data import read_only_data
 from simulator.web import shown

@@ -27,10 +27,7 @@ class Judge(Api):
     """An uploaded history."""
 
     parser_classes = (SpooledJSON, MultiPartParser)
-
-    def get_throttles(self):
-        """It may take seconds."""
-        return [*super().get_throttles(), Heavy()]
+    is_heavy = True  # a check may take seconds
 
     @operation(
         N_("Checks which consistency models a history satisfies, and returns a valid order or a minimal counterexample for each. "

@@ -60,10 +60,7 @@ class Import(Api):
     """Imports an exported run."""
 
     parser_classes = (SpooledJSON,)
-
-    def get_throttles(self):
-        """Reading it may take seconds."""
-        return [*super().get_throttles(), Heavy()]
+    is_heavy = True  # reading it may take seconds
 
     @operation(
         N_("Start a run from the output of /api/runs/<id>/document.json. The new run has the same digest as the original."),

@@ -21,7 +21,6 @@ from simulator.web import lookup
 from simulator.web.api import shapes
 from simulator.web.api.base import Api
 from simulator.web.api.schema import operation
-from simulator.web.api.throttles import Heavy
 from simulator.web.runs import document_export
 
 WHOLE_BYTES = 4 * 1024 * 1024
@@ -32,10 +31,7 @@ class Export(Api):
 
     name = ""
     media = "text/csv"
-
-    def get_throttles(self):
-        """An export computes the run again."""
-        return [*super().get_throttles(), Heavy()]
+    is_heavy = True  # an export computes the run again
 
     def rows(self, run) -> Iterator[dict]:
         """The rows; dicts with the same keys in the same order."""

@@ -1,6 +1,5 @@
 """REST endpoints that export a run or a comparison as one HTML file."""
 
-from collections.abc import Sequence
 from uuid import UUID
 
 from django.http import HttpRequest, HttpResponse
@@ -9,7 +8,6 @@ from django.utils.text import slugify
 from django.utils.translation import gettext_noop as N_
 from drf_spectacular.types import OpenApiTypes
 from drf_spectacular.utils import OpenApiParameter
-from rest_framework.throttling import BaseThrottle
 
 from simulator.runs.models import Comparison, Run
 from simulator.runs.owners.owned import Visibility
@@ -17,7 +15,6 @@ from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
 from simulator.web import lookup
 from simulator.web.api.base import CONFIRM, Api, confirmed
 from simulator.web.api.schema import operation
-from simulator.web.api.throttles import Heavy
 from simulator.web.sharing import display, html_file
 from simulator.web.sharing.reach import on_loopback
 
@@ -31,9 +28,7 @@ INTERACTIVE = OpenApiParameter(
 class HTMLFile(Api):
     """Base class of both exports."""
 
-    def get_throttles(self) -> Sequence[BaseThrottle]:
-        """Add the heavy throttle, because the embedded explanations are recomputed."""
-        return [*super().get_throttles(), Heavy()]
+    is_heavy = True  # the embedded explanations are recomputed
 
     def file(self, item: Run | Comparison, address: str) -> HttpResponse:
         """The file as a download. `address` is the item's path on this server. Exporting counts as sharing, so it may need confirmation."""

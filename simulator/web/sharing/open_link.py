@@ -6,7 +6,6 @@ from django.urls import reverse
 from rest_framework import serializers
 from rest_framework.request import Request
 from rest_framework.response import Response
-from rest_framework.throttling import BaseThrottle
 
 from simulator.rendering.told import in_language, said
 from simulator.runs import access
@@ -14,7 +13,6 @@ from simulator.runs.models import Comparison
 from simulator.runs.my_work.names import action_name
 from simulator.runs.runs.from_link import CheckedLink, open_link
 from simulator.web.api.base import Api, checked
-from simulator.web.api.throttles import Heavy
 from simulator.web.page import page
 from simulator.web.who import remembered
 
@@ -36,10 +34,7 @@ class GivenLink(serializers.Serializer):
 
 class _LinkView(Api):
     schema = None
-
-    def get_throttles(self) -> list[BaseThrottle]:
-        """Like an import: a short link can unpack to several large documents."""
-        return [*super().get_throttles(), Heavy()]
+    is_heavy = True  # like an import: a short link can unpack to several large documents
 
 
 class LinkPreview(_LinkView):

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from simulator.browser_engine import site_files
 from simulator.challenges.presentation import builtin_challenges
-from simulator.runs.course.service import builtin_outline
+from simulator.runs.course.outlines import builtin_outline
 from simulator.web.challenges.presentation import LinkedChallenge, catalogue
 from simulator.web.course.next_step import after_solving_in
 from simulator.web.site.page import DataFile, Page

@@ -14,6 +14,7 @@ from simulator.judges.consistency.malformed import Malformed
 from simulator.judges.consistency.reading import read
 from simulator.judges.telling import jepsen
 from tests.judges.consistency import objects, stores
+from tests.judges.json_lines import json_lines
 
 SHARED = Path(__file__).parents[4] / "shared"
 CASES = Path(__file__).parents[2] / "cases"
@@ -58,7 +59,7 @@ FORMATS = {
     "a vector": lambda rows: f"[{edn(rows)}]",
     "a list": lambda rows: f"({edn(rows)})",
     "tagged": lambda rows: "".join(f"#jepsen.history.Op{line}" for line in jepsen.edn_lines(rows)),
-    "json lines": lambda rows: "".join(jepsen.json_lines(rows)),
+    "json lines": lambda rows: "".join(json_lines(rows)),
     "json": lambda rows: json.dumps(jepsen.entries(rows), indent=1),
     "history.txt": printed,
     "a console's log": lambda rows: "INFO  jepsen.core - Running test\n" + printed(rows, "INFO  jepsen.util - "),

@@ -10,6 +10,7 @@ from simulator.judges.consistency.malformed import Malformed
 from simulator.judges.consistency.reading import read
 from simulator.judges.telling import jepsen
 from tests.judges.consistency.stores import Stale, history, replicated
+from tests.judges.json_lines import json_lines
 
 pytestmark = pytest.mark.slow
 
@@ -63,7 +64,7 @@ def test_a_round_trip_through_jepsens_formats_changes_no_verdict(seed):
     made = replicated(seed, causal=False, sticky=False) if seed % 3 == 0 else history(seed, store=Stale if seed % 3 == 1 else history.__defaults__[3], keys=("x", "y"))
     rows = [one | ({"f": "cas", "outcome": "fail"} if one["f"] == "casfail" else {}) for one in rows_of(made)]
     known = judge(of_rows(rows))
-    for text in ("".join(jepsen.edn_lines(rows)), "".join(jepsen.json_lines(rows)), json.dumps(jepsen.entries(rows)), json.dumps(rows)):
+    for text in ("".join(jepsen.edn_lines(rows)), "".join(json_lines(rows)), json.dumps(jepsen.entries(rows)), json.dumps(rows)):
         again = judge(only(text))
         assert [(one.model, one.verdict, one.witness, one.conflict) for one in again] == [(one.model, one.verdict, one.witness, one.conflict) for one in known]
 

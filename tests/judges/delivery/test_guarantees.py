@@ -8,6 +8,7 @@ from simulator.judges.consistency.reading import read
 from simulator.judges.delivery.judging import GUARANTEES, judge, lost
 from simulator.judges.telling import jepsen
 from tests.judges.delivery import logs
+from tests.judges.json_lines import json_lines
 from tests.proof import fixed_soak_seeds, seeds
 
 BROKEN = {
@@ -87,7 +88,7 @@ def test_verdict_is_unknown_without_consumer():
     "write",
     [
         lambda rows: "".join(jepsen.edn_lines(rows)),
-        lambda rows: "".join(jepsen.json_lines(rows)),
+        lambda rows: "".join(json_lines(rows)),
         lambda rows: "\n".join(map(json.dumps, rows)),
     ],
 )

@@ -10,6 +10,7 @@ from simulator.judges.consistency.malformed import Malformed
 from simulator.judges.consistency.reading import read
 from simulator.judges.telling import jepsen
 from simulator.judges.transactions.judging import judge
+from tests.judges.json_lines import json_lines
 from tests.judges.transactions import stores
 
 
@@ -110,7 +111,7 @@ def test_a_round_trip_changes_no_verdict(seed):
     made = stores.history(seed, stores.ReadCommitted, seed % 2 == 0, transactions=12)
     rows = [operation.row() | {"outcome": None if operation.completed_ns is None else operation.outcome} for operation in made.operations]
     known = judge(made)
-    for text in ("".join(jepsen.edn_lines(rows)), "".join(jepsen.json_lines(rows)), "\n".join(map(json.dumps, rows))):
+    for text in ("".join(jepsen.edn_lines(rows)), "".join(json_lines(rows)), "\n".join(map(json.dumps, rows))):
         (again,) = read(text)
         found = judge(again.history)
         assert again.transactional and (verdicts(found), names(found)) == (verdicts(known), names(known))

@@ -4,6 +4,7 @@ from typing import Literal
 
 from simulator.engine.chance import below
 from simulator.engine.words import N_
+from simulator.parts.balancing.proxy_hashes import is_among
 from simulator.parts.balancing.strategies import strategy
 from simulator.parts.options import Option, quantity
 
@@ -16,18 +17,6 @@ class StickyCookie(Option):
         "round_robin", N_("Initial strategy"), source="HAProxy 3.0, balance: roundrobin",
         labels={"round_robin": N_("Round robin"), "random": N_("Random"), "least_connections": N_("Least connections")},
         about=N_("How a server is chosen for a client that has no cookie or whose server is unavailable."))
-
-
-def is_there(servers, count, wanted):
-    """Whether `wanted` is among the servers, which are ascending."""
-    low, high = 0, count
-    while low < high:
-        middle = (low + high) // 2
-        if servers[middle] < wanted:
-            low = middle + 1
-        else:
-            high = middle
-    return low < count and servers[low] == wanted
 
 
 def first_choice(k, servers, count, in_flight, shared, how, key):
@@ -61,7 +50,7 @@ def first_choice(k, servers, count, in_flight, shared, how, key):
     params=lambda config: (FIRST.index(config.first),),
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):
-    if source < len(table) and table[source] > 0 and is_there(servers, count, table[source] - 1):
+    if source < len(table) and table[source] > 0 and is_among(servers, count, table[source] - 1):
         return table[source] - 1
     server = first_choice(k, servers, count, in_flight, shared, params[0], key)
     if source < len(table):

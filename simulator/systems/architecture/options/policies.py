@@ -6,7 +6,7 @@ from typing import Literal
 from pydantic import ValidationInfo, field_validator
 
 from simulator.engine.words import N_
-from simulator.parts.options import Option, quantity
+from simulator.parts.options import Option, not_below, quantity
 
 HPA, DEPLOYMENT, RESILIENCE4J = "Kubernetes, HorizontalPodAutoscaler", "Kubernetes, Deployment", "Resilience4j, CircuitBreaker"
 DEFAULT_ROLLOUT_SHARE = 0.25
@@ -153,12 +153,7 @@ class Autoscaling(Option, title=N_("Autoscaling")):
     scale_up: ScalingRules | None = quantity(None, N_("Scale-up rules"), only_set=True, source=f"{HPA}, behavior.scaleUp")
     scale_down: ScalingRules | None = quantity(None, N_("Scale-down rules"), only_set=True, source=f"{HPA}, behavior.scaleDown")
 
-    @field_validator("max_instances")
-    @classmethod
-    def _check_range(cls, maximum: int, info: ValidationInfo) -> int:
-        if maximum < info.data.get("min_instances", 1):
-            raise ValueError(N_("The maximum must not be below the minimum."))
-        return maximum
+    _check_range = not_below("max_instances", "min_instances", N_("The maximum must not be below the minimum."))
 
     def reachable(self, instances: int) -> tuple[int, int]:
         """The fewest and the most instances that the autoscaler can arrive at from this many."""

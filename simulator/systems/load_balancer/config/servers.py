@@ -2,10 +2,10 @@
 
 from typing import Annotated, Literal, Union
 
-from pydantic import Field, field_validator
+from pydantic import Field
 
 from simulator.engine.words import N_
-from simulator.parts.options import Option, quantity
+from simulator.parts.options import Option, not_below, quantity
 
 TAIL_AT_SCALE = "J. Dean, L. A. Barroso, The tail at scale, Comm. ACM 56(2), 2013"
 DISCIPLINES = {"fifo": N_("First come, first served"), "sharing": N_("Processor sharing"),
@@ -34,12 +34,7 @@ class ParetoLength(Option, title=N_("Bounded Pareto")):
     maximum_ms: float = quantity(2000.0, N_("Maximum"), "ms", ge=0.001, le=3_600_000)
     shape: float = quantity(1.5, N_("Shape"), ge=0.05, le=20, about=N_("Smaller values give a heavier tail."))
 
-    @field_validator("maximum_ms")
-    @classmethod
-    def _longest_is_longer(cls, longest: float, info) -> float:
-        if longest <= info.data.get("minimum_ms", 0.0):
-            raise ValueError(N_("The maximum must be greater than the minimum."))
-        return longest
+    _longest_is_longer = not_below("maximum_ms", "minimum_ms", N_("The maximum must be greater than the minimum."), may_equal=False)
 
 
 Length = Annotated[Union[ConstantLength, ExponentialLength, ParetoLength], Field(discriminator="law")]

@@ -4,10 +4,10 @@ LowRedundancyBlocks of HDFS: (0) one replica left, (1) less than a third of thos
 (3) enough, but in one rack, (4) none left.
 """
 
+from simulator.parts.replicas import Topology, surplus
 from simulator.systems.sharded_files.files import number as number_of
 from simulator.systems.sharded_files.hdfs.messages import Replica, Transfer
 from simulator.systems.sharded_files.hdfs.namespace import Block, Namespace
-from simulator.systems.sharded_files.hdfs.policy import Topology, surplus
 
 ONE_LEFT, VERY_FEW, FEW, ONE_RACK, NONE_LEFT = range(5)
 """Why a block is in a queue; repairs begin with the first."""

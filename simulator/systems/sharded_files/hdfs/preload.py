@@ -1,9 +1,9 @@
 """The files that are in place when a run begins: their blocks, and where these are, as the policy would have put them."""
 
 from simulator.engine.chance import dice
+from simulator.parts.replicas import Topology
 from simulator.systems.sharded_files.files import SEEN_AT_MOST, first_sizes, pieces, rack_of
 from simulator.systems.sharded_files.hdfs.messages import Replica
-from simulator.systems.sharded_files.hdfs.policy import Topology
 from simulator.systems.sharded_files.hdfs.spread import chooser
 
 FIRST_GEN = 1000

@@ -9,8 +9,8 @@ from functools import lru_cache
 
 from simulator.engine.chance import Stream, bits
 from simulator.parts.copysets import permutation_phase, replication_phase
+from simulator.parts.replicas import Topology, choose
 from simulator.systems.sharded_files.files import rack_of
-from simulator.systems.sharded_files.hdfs.policy import Topology, choose
 
 _ON_SURVIVORS = 0xC0B5
 
