@@ -1,4 +1,4 @@
-"""The page "Which strategy when" has the numbers of today's stress test, and its sentences follow from them."""
+"""The manual's typical pools have the numbers of today's stress test, and their sentences follow from them."""
 
 import pytest
 
@@ -9,7 +9,7 @@ from simulator.studies.stress.verdict.measures import FAILED_OR_LATE
 from tests.tools import doc_tables
 from tests.tools.which_strategy import (
     DIGITS,
-    PAGE,
+    PAGES,
     POOLS,
     SEEDS,
     Row,
@@ -45,8 +45,9 @@ def test_the_stored_numbers_are_up_to_date(index):
         assert (cell.state == "pass") == expected["passes"][test], STALE
 
 
-def test_the_page_has_the_stored_numbers():
-    page = PAGE.read_text(encoding="utf-8")
+@pytest.mark.parametrize("file", PAGES, ids=[file.stem for file in PAGES])
+def test_the_page_has_the_stored_numbers(file):
+    page = file.read_text(encoding="utf-8")
     assert doc_tables.generated(page) == page, "run make docs"
 
 

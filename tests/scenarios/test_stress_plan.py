@@ -11,7 +11,8 @@ from simulator.studies.stress.balancer.faults import SUITE
 from simulator.studies.stress.balancer.rows import OFFERS
 from tests.importers.proxies import failure_samples
 from tests.importers.proxies.reading import applied, scenario
-from tests.own_folder import MANUAL, example, opened
+from tests.manual_pages import page
+from tests.own_folder import example, opened
 from tests.scenarios.stress_tables import plan_details, pool
 
 STANDARD = ["none", "crash", "unreachable", "hang", "slow", "errors", "deploy", "spike"]
@@ -114,7 +115,7 @@ def test_a_protocol_is_sent_to_hunts():
         subjects.plan_stress(parse({"format": FORMAT, "system": "raft"}), {}, {})
 
 
-def test_the_guide_has_every_test_with_its_reason():
-    guide = (MANUAL / "stress-test.md").read_text(encoding="utf-8")
+def test_the_reference_has_every_test_with_its_reason():
+    reference = page("reference/stress-test.md")
     for test in SUITE:
-        assert f"`{test.key}`" in guide and test.reason in guide
+        assert f"`{test.key}`" in reference and test.reason in reference

@@ -1,6 +1,6 @@
-"""The page "Which strategy when". `python -m tests.tools.which_strategy` runs its stress tests, stores their numbers and rewrites it.
+"""The manual's typical pools. `python -m tests.tools.which_strategy` runs their stress tests, stores the numbers and rewrites PAGES.
 
-`make docs` only writes the page from the stored numbers. tests/test_which_strategy.py reports when those are stale.
+`make docs` only writes the pages from the stored numbers. tests/test_which_strategy.py reports when those are stale.
 """
 
 import json
@@ -15,7 +15,7 @@ from simulator.studies.stress.verdict.measures import FAILED_OR_LATE, format_sha
 from simulator.studies.stress.verdict.model import StressResult, StressRow
 
 NUMBERS = Path(__file__).with_suffix(".json")
-PAGE = Path(__file__).parents[2] / "docs/guides/which-strategy-when.md"
+PAGES = [Path(__file__).parents[2] / "docs" / page for page in ("guides/which-strategy.md", "reference/typical-pools.md")]
 SEEDS, DIGITS = 10, 5
 BASELINE = "own"
 """The row of round robin, with which every pool is set up."""
@@ -129,12 +129,12 @@ def list_unsolved(numbers: Numbers) -> list[str]:
 
 
 def write_answers(_argument: str) -> str:
-    """The table at the top of the page."""
+    """The guide's table, which links to each pool's section."""
     stored, lines = load_numbers(), []
     for pool in POOLS:
         rows = stored[pool.title]["rows"]
         best = choose_best(_list_offered(rows))
-        link = f"[{pool.title}](#{pool.title.lower().replace(' ', '-')})"
+        link = f"[{pool.title}](../reference/typical-pools.md#{pool.title.lower().replace(' ', '-')})"
         lines.append([link, _list_titles(best, "or"), _count_passes(best[0]), _count_passes(rows[BASELINE])])
     table = _write_table(["Pool", "Use", "Tests passed", "With round robin"], lines)
     first, *others = map(list_unsolved, stored.values())
@@ -201,12 +201,13 @@ def _write_table(head: Sequence[str], lines: Iterable[Sequence[str]]) -> str:
 
 
 def main() -> None:
-    """Measure all pools, with one line of the file for each, and rewrite the page."""
+    """Measure all pools, with one line of the file for each, and rewrite the pages."""
     from tests.tools.doc_tables import generated  # it imports this module
 
     lines = [f"{json.dumps(pool.title)}: {json.dumps(measure_pool(pool))}" for pool in POOLS]
     NUMBERS.write_text("{\n" + ",\n".join(lines) + "\n}\n", encoding="utf-8")
-    PAGE.write_text(generated(PAGE.read_text(encoding="utf-8")), encoding="utf-8")
+    for page in PAGES:
+        page.write_text(generated(page.read_text(encoding="utf-8")), encoding="utf-8")
 
 
 TABLES = {"strategy-answers": write_answers, "strategy-pools": write_pools}
