@@ -31,7 +31,8 @@ def test_every_case_has_a_row():
 
 
 def test_the_headline_counts_the_rows():
-    results = [cells[2].partition(" (")[0] for cells in ROWS[1:5]]
+    start = next(index for index, cells in enumerate(ROWS) if cells[0] == "Against the real proxy") + 1
+    results = [cells[2].partition(" (")[0] for cells in ROWS[start : start + 4]]
     covered = sum("**(" not in cells[2] + cells[3] for cells in PREDICTED)
     trust = [cells[4] for cells in CASES.values() if cells not in REPLAYED]
     assert results == [
@@ -57,7 +58,17 @@ def test_the_product_shows_what_the_page_says(proxy):
 
 def test_the_first_result_of_the_held_out_faults_stays_published():
     assert list(first_results.load()) == [setup.name for setup in SERIES["held_out_faults"]]
-    assert "Their first result is kept: 7 of 8 (87 %) matched, all but h-traefik-unreachable-checks (failed 81 / 98)." in PAGE
+    assert "| 7 of 8 (87 %) match, all but h-traefik-unreachable-checks (failed 81 / 98) |" in PAGE
+
+
+def test_the_held_out_results_are_those_of_their_sections():
+    held_out = PAGE.partition("\n## Held-out results\n")[2].partition("\n## ")[0]
+    (patches,) = re.findall(r"(\d+ of \d+) meet both", PAGE.partition("### Held-out setups")[2].partition("###")[0])
+    agreeing = sum(int(cells[1].split()[0]) for cells in ROWS if re.fullmatch(r"(NGINX|HAProxy) [\d.]+", cells[0]))
+    first = {cells[0]: [cell.strip("*") for cell in cells] for cells in reversed(ROWS)}
+    ranges = [first[f"`{name}`, held out"][2] for name in ("datasette", "verdaccio")]
+    hits = first["`helpdesk`, held out"][1].partition(" (")[0]
+    assert [figure for figure in (patches, f"{agreeing} of 80", *ranges, hits) if f"| {figure} " not in held_out] == []
 
 
 def test_raft_and_edge_show_what_the_page_says():

@@ -64,7 +64,7 @@ def _list_rows(results: Results, load: str) -> list[Sequence[str]]:
         now = results[name, load]
         first = _load_first_result(name, load) if application.held_out else now
         rows.append(format_result(f"`{name}`{', held out' * application.held_out}", application, first))
-        rows += [format_result(f"`{name}`, now", application, now)] * (now != first)
+        rows += [format_result(f"`{name}`, tuned", application, now)] * (now != first)
     return rows
 
 

@@ -1,6 +1,6 @@
 """Shows the recorded results, and writes their section of docs/validation.md. No search and no proxy runs here."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from statistics import median
 from string import Template
 
@@ -37,8 +37,8 @@ def write_section() -> str:
     runs = [run for found in series if found for run in found.runs.values()]
     lags_ms = [run["lag_ms"] for run in runs] or [0]
     return Template(cut_section(TEMPLATE.read_text(encoding="utf-8"))).substitute(
-        patch_known=_format_results({setup.name: store.load_latest(setup) for setup in setups if not setup.held_out}),
-        patch_held_out=_format_held_out([setup for setup in setups if setup.held_out]),
+        patch_held_out=_format_results({setup.name: store.load_first(setup) for setup in setups if setup.held_out}),
+        patch_tuned=_format_results({setup.name: store.load_latest(setup) for setup in setups}),
         patch_harmful="\n".join(
             _format_row(name, _format_changes(result), _format_harms(result)) for name, result in load_harmful().items()
         ),
@@ -80,16 +80,7 @@ def _format_cell(change: Change, is_measured: bool) -> str:
     return f"{change.before:4.1f} → {after} ({change.spread:.1f}){' HARM' * change.is_harm}"
 
 
-def _format_held_out(setups: Sequence[Setup]) -> str:
-    first = {setup.name: store.load_first(setup) for setup in setups}
-    latest = {setup.name: store.load_latest(setup) for setup in setups}
-    parts = [_format_results(first, "**First result:** ")]
-    if latest != first and any(latest.values()):
-        parts.append(_format_results(latest, "**Latest result,** after the search had seen these setups: "))
-    return "\n\n".join(parts)
-
-
-def _format_results(results: Mapping[str, Result | None], lead: str = "") -> str:
+def _format_results(results: Mapping[str, Result | None]) -> str:
     if not any(results.values()):
         return NO_RESULT
     met = sum(is_met(result) for result in results.values() if result)
@@ -100,7 +91,7 @@ def _format_results(results: Mapping[str, Result | None], lead: str = "") -> str
             rows.append(_format_row(name, _format_changes(result), _format_faults(result), _format_harms(result), verdict))
         else:
             rows.append(_format_row(name, "Not measured", "–", "–", "–"))
-    return "\n".join([f"{lead}{met} of {len(results)} meet both criteria.", "", *rows])
+    return "\n".join([f"{met} of {len(results)} meet both criteria.", "", *rows])
 
 
 def _format_changes(result: Result) -> str:

@@ -73,9 +73,8 @@ def test_the_first_patch_is_measured_and_stays_published(rig):
     steps.predict([HELD_OUT])
     rig.diff = "good"
     rig.validate()
-    assert "Latest result" not in report.write_section()
     rig.validate()
-    first, latest = report.write_section().split("**Latest result")
+    first, latest = report.write_section().split("### Tuned setups")
     assert "0 of 1 meet" in first and "| node | harmful | 10.0 → 0.0 | `streams` 0.0 → 10.0 % of all requests | **no** |" in first
     assert "1 of 1 meet" in latest and "| node | good | 10.0 → 0.0 | none | yes |" in latest
 

@@ -76,10 +76,10 @@ def system_section(result: Result) -> str:
 
 
 def _held_out(result: Result, folder: Path) -> str:
-    file, rows = first_result_file(result.system, folder), [_score_cells(f"`{result.system.name}`, now", result.score)]
+    file, rows = first_result_file(result.system, folder), [_score_cells(f"`{result.system.name}`, tuned", result.score)]
     if file.exists():
-        rows.insert(0, _score_cells(f"`{result.system.name}`, first result", Score(**json.loads(file.read_text(encoding="utf-8")))))
-    introduction = f"`{result.system.name}` was held out: it was measured only after the importer was finished. Its first result is kept."
+        rows.insert(0, _score_cells(f"`{result.system.name}`, held out", Score(**json.loads(file.read_text(encoding="utf-8")))))
+    introduction = f"`{result.system.name}` has two rows: from an importer that had not seen it, and from today's."
     return f"{introduction}\n\n{format_table(SCORE_COLUMNS, rows)}"
 
 

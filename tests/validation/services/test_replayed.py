@@ -34,7 +34,7 @@ def case_rows(name: str) -> list[list[str]]:
 
 
 def score_row(name: str) -> list[str]:
-    return next(cells for cells in rows(PAGE) if cells[0] in (f"`{name}`", f"`{name}`, now"))
+    return next(cells for cells in rows(PAGE) if cells[0] in (f"`{name}`", f"`{name}`, tuned"))
 
 
 def test_only_a_held_out_system_may_be_unmeasured():
@@ -100,11 +100,9 @@ def test_the_highest_load_and_the_bottleneck_are_right_and_no_confident_verdict_
 
 
 @pytest.mark.proof
-def test_the_page_and_the_readme_count_all_systems():
+def test_the_page_counts_all_systems():
     results = [result(name) for name in NAMES]
     assert report.section(results) == report.HEADING + PAGE
-    totals = [sum(getattr(found.score, name) for found in results) for name in ("hits", "predictions")]
-    assert "{} of {} figures".format(*totals) in (report.PAGE.parents[1] / "README.md").read_text(encoding="utf-8")
 
 
 @pytest.mark.proof

@@ -104,5 +104,5 @@ def test_a_first_result_is_kept_beside_the_current_one(tmp_path):
     with pytest.raises(FileExistsError):
         report.keep_first_result(improved, tmp_path)
     section = report.section([result(), improved], tmp_path)
-    assert "| `helpdesk`, first result | 4 of 7 (57 %) |" in section and "| `helpdesk`, now | 7 of 7 (100 %) |" in section
+    assert "| `helpdesk`, held out | 4 of 7 (57 %) |" in section and "| `helpdesk`, tuned | 7 of 7 (100 %) |" in section
     assert "Of their predictions, 4 of 7 (57 %)" in section
