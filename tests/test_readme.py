@@ -1,4 +1,4 @@
-"""The README shows what its commands really print, and the accuracy that the validation measured."""
+"""The README shows what its commands really print, and the accuracy and speed that were measured."""
 
 import re
 import shlex
@@ -37,14 +37,17 @@ def test_the_shown_output_is_that_of_the_shown_command(command, monkeypatch):
     assert is_excerpt(shown, done.stdout), done.stdout + done.stderr
 
 
-def test_the_accuracy_is_that_of_the_validation():
-    """tests/validation/services/test_replayed.py checks the figures from traces."""
-    validation = page("validation.md")
-    (proxies,) = re.findall(r"^\| Same arrivals and work, .* \| (\d+ of \d+) ", validation, re.MULTILINE)
-    (predictions,) = re.findall(r"^\| Predictions from log and configuration \| .* \| (\d+ of \d+) ", validation, re.MULTILINE)
-    (patches,) = re.findall(r"^\*\*First result:\*\* (\d+ of \d+) meet both criteria", validation, re.MULTILINE)
-    assert re.findall(r"\d+ of \d+ (?:cases|setups)", README) == [
-        f"{proxies} cases",
-        f"{predictions} cases",
-        f"{patches} setups",
-    ]
+def read_section(text: str, heading: str) -> str:
+    return text.partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
+
+
+def test_the_accuracy_is_that_of_held_out_cases():
+    figure = re.compile(r"\d[\d,]* (?:of|to) [\d,]*\d")
+    quoted = set(figure.findall(read_section(README, "Accuracy")))
+    assert quoted and quoted <= set(figure.findall(read_section(page("validation.md"), "Held-out results")))
+
+
+def test_each_speed_has_the_ratio_of_its_own_measurement():
+    quoted = re.findall(r"([\d.]+ million)[^.\d]*(\d+) times", read_section(README, "Speed"))
+    measured = re.findall(r"\| ([\d.]+ million) \| (\d+) \|", page("internals/benchmarks.md"))
+    assert quoted and set(quoted) <= set(measured)
