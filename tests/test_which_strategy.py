@@ -3,9 +3,10 @@
 import pytest
 
 from simulator.scenarios.document import parse
-from simulator.studies.stress.study import describe_stress, list_next_tasks, perform_task, plan_stress
+from simulator.studies.stress.study import StressStudy
 from simulator.studies.stress.tasks import SETUP
 from simulator.studies.stress.verdict.measures import FAILED_OR_LATE
+from tests.studies.computing import compute_stage, perform, plan_study
 from tests.tools import doc_tables
 from tests.tools.which_strategy import (
     DIGITS,
@@ -30,12 +31,10 @@ def test_the_stored_numbers_are_up_to_date(index):
     """Each pool recomputes one cell of every row, on a diagonal of its own."""
     pool, stored = POOLS[index], load_numbers()[POOLS[index].title]
     document = parse(build_scenario(pool))
-    plan = plan_stress(document, {"strategies": list(pool.strategies), "seeds": SEEDS}, {})
-    results = {SETUP: perform_task(document, plan, SETUP, None, {}).result}
-    for task in list_next_tasks(document, plan, results):
-        if task.test == (task.row + index) % len(stored["conditions"]["tests"]):
-            results[task] = perform_task(document, plan, task, results[SETUP], {}).result
-    result = describe_stress(document, plan, results)
+    study = plan_study(StressStudy, document, {"strategies": list(pool.strategies), "seeds": SEEDS})
+    results, tests = {SETUP: perform(study, SETUP)}, len(stored["conditions"]["tests"])
+    compute_stage(study, results, [task for task in study.list_tasks(results).tasks if task.test == (task.row + index) % tests])
+    result = study.conclude(results)
     assert read_conditions(result) == stored["conditions"], STALE
     assert {row.key: row.title for row in result.rows} == {key: row["title"] for key, row in stored["rows"].items()}, STALE
     for row in result.rows:

@@ -19,11 +19,11 @@ from simulator.judges.objective import Objective
 from simulator.judges.ordering import Verdict
 from simulator.judges.shares import relate_shares
 from simulator.scenarios.document import ScenarioDocument, bare, parse, with_config
-from simulator.studies.fix.study import describe_fix, find_next_stage, perform_task, plan_fix
-from simulator.studies.fix.tasks import SETUP
+from simulator.studies.fix.study import FixStudy
 from simulator.studies.fix.verdict.model import FixResult
 from simulator.systems.architecture.replicate import replicate
 from tests.bench._meter import Yardstick
+from tests.studies.computing import compute_all, plan_study
 
 FOLDER = Path(simulator.scenarios.__file__).with_name("builtin") / "architecture"
 FRESH_SEEDS = range(5001, 5011)
@@ -101,10 +101,8 @@ def measure_diagrams(names: Sequence[str] = ()) -> Iterator[Outcome]:
 
 def search_fix(document: ScenarioDocument, request: Mapping[str, object]) -> FixResult:
     """The whole search, in this process."""
-    plan, results = plan_fix(document, request, {}), {}
-    while tasks := find_next_stage(results).tasks:
-        results |= {task: perform_task(document, plan, task, results.get(SETUP), {}).result for task in tasks}
-    return describe_fix(document, plan, results)
+    study = plan_study(FixStudy, document, request)
+    return study.conclude(compute_all(study))
 
 
 def main(names: Sequence[str] = ()) -> None:

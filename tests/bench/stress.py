@@ -15,10 +15,11 @@ from typing import NamedTuple
 
 from simulator.scenarios.document import parse
 from simulator.studies.stress.balancer.pool import describe_pool
-from simulator.studies.stress.study import list_next_tasks, perform_task, plan_stress
+from simulator.studies.stress.study import StressStudy
 from simulator.studies.stress.tasks import SETUP
 from tests.bench._meter import REFERENCE_PER_S, Yardstick, cpu_s
 from tests.stack import COMPILE_S, Stack, Visitor, wait_until
+from tests.studies.computing import perform, plan_study
 
 SMALL = {"servers": 10, "rate_per_s": 140, "service_ms": 50}
 LARGE = {"servers": 100, "rate_per_s": 10_000, "service_ms": 7}
@@ -74,15 +75,15 @@ def main() -> None:
 def profile_strategies() -> None:
     """Print the CPU time of each row, slowest first. The tasks run in this process."""
     document = parse(describe_pool(SMALL))
-    plan, spent_s = plan_stress(document, {"all_strategies": True}, {}), Counter[str]()
-    setup, rows = perform_task(document, plan, SETUP, None, {}).result, plan["details"]["rows"]
-    for task in list_next_tasks(document, plan, {SETUP: setup}):
+    study, spent_s = plan_study(StressStudy, document, {"all_strategies": True}), Counter[str]()
+    setup, rows = perform(study, SETUP), study.plan["details"]["rows"]
+    for task in study.list_tasks({SETUP: setup}).tasks:
         began = time.process_time()
-        perform_task(document, plan, task, setup, {})
+        perform(study, task, setup)
         spent_s[rows[task.row]["kind"]] += time.process_time() - began
     for name, seconds in spent_s.most_common():
         print(f"{name:<36}{seconds:6.2f} CPU-s")
-    print(f"{'all':<36}{spent_s.total():6.2f} CPU-s; SimPy: {plan['requests'] / (Yardstick().speed() * REFERENCE_PER_S):,.0f}")
+    print(f"{'all':<36}{spent_s.total():6.2f} CPU-s; SimPy: {study.plan['requests'] / (Yardstick().speed() * REFERENCE_PER_S):,.0f}")
 
 
 def _measure(visitor: Visitor, case: Case) -> Measured:
@@ -102,7 +103,7 @@ def _measure(visitor: Visitor, case: Case) -> Measured:
 def _print_case(case: Case, measured: Measured, speed: float) -> None:
     """speed: of this host, relative to the reference machine."""
     table = measured.job["stress"]
-    requests = round(plan_stress(parse(measured.job["document"]), table["request"], {})["requests"])
+    requests = round(plan_study(StressStudy, parse(measured.job["document"]), table["request"]).plan["requests"])
     size = f"{len(table['rows'])} rows, {len(table['tests'])} tests, {table['seeds']} seeds, faults of {table['fault_s']:g} s"
     first = f"first cells after {measured.first_s * speed:.1f} s" + (f" (target: {case.first_s})" if case.first_s else "")
     print(f"{case.title} ({size}): {first}, verdict after {measured.elapsed_s * speed:.1f} s (target: {case.target_s}), scaled")

@@ -70,7 +70,7 @@ def test_ctrl_c_before_any_result_is_reported_too(monkeypatch):
     def interrupt(*_arguments):
         raise KeyboardInterrupt
 
-    monkeypatch.setattr("simulator.studies.fix.study.perform_task", interrupt)
+    monkeypatch.setattr("simulator.studies.fix.study.FixStudy.perform", interrupt)
     stopped = distviz.fix(POOL, TESTS, **SMALL, jobs=1)
     assert stopped.fixes == () and "stopped" in repr(stopped) and "no fix is confirmed" in stopped.html()
 

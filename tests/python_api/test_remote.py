@@ -10,7 +10,8 @@ from urllib.parse import urlencode
 import pytest
 
 import distviz
-from simulator.python_api import remote
+from simulator.python_api import remote_runner
+from simulator.python_api.remote_client import Client
 from tests.own_folder import opened
 from tests.python_api import fix_cases, stress_cases
 from tests.python_api.experiment_cases import CASES, RING, STRATEGIES, arguments, queued_log
@@ -91,9 +92,9 @@ def test_a_server_gives_the_local_results(name, there, owner, ring, tmp_path):
 
 
 def test_a_log_is_uploaded_once_and_stays_private(there, owner, tmp_path, monkeypatch):
-    log, posted, request = queued_log(tmp_path, seed=2), [], remote.Client.request
+    log, posted, request = queued_log(tmp_path, seed=2), [], Client.request
     monkeypatch.setattr(
-        remote.Client,
+        Client,
         "request",
         lambda client, method, path, *more, **named: (posted.append(path), request(client, method, path, *more, **named))[1],
     )
@@ -170,7 +171,7 @@ def test_ctrl_c_cancels_the_job(call, kind, there, owner):
 
 
 def test_ctrl_c_during_the_creation_cancels_the_experiment(there, owner, monkeypatch):
-    request, before = remote.Client.request, owner.json("/api/experiments/")["count"]
+    request, before = Client.request, owner.json("/api/experiments/")["count"]
 
     def interrupted(client, method, *more):
         response = request(client, method, *more)
@@ -179,7 +180,7 @@ def test_ctrl_c_during_the_creation_cancels_the_experiment(there, owner, monkeyp
             raise KeyboardInterrupt
         return response
 
-    monkeypatch.setattr(remote.Client, "request", interrupted)
+    monkeypatch.setattr(Client, "request", interrupted)
     with pytest.raises(KeyboardInterrupt):
         distviz.experiment(**LONG, **there)
     assert (owner.json("/api/experiments/")["count"], latest(owner, "experiments")["state"]) == (before + 1, "cancelled")
@@ -209,7 +210,7 @@ def test_custom_code_that_the_server_lacks_or_has_in_another_version_is_refused(
 
 
 def test_another_engine_version_is_refused(there, owner, monkeypatch):
-    monkeypatch.setattr(remote, "ENGINE_VERSION", "99")
+    monkeypatch.setattr(remote_runner, "ENGINE_VERSION", "99")
     with pytest.raises(distviz.DistvizError, match=r"has engine version \d+ and this installation has 99"):
         distviz.experiment(**LONG, **there)
     assert latest(owner, "experiments")["state"] == "cancelled"

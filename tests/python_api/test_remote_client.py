@@ -12,19 +12,20 @@ from urllib3.util import retry
 
 import distviz
 from simulator.engine import ENGINE_VERSION
-from simulator.python_api import remote, remote_client
+from simulator.python_api import remote_client, remote_runner
 
 pytestmark = pytest.mark.slow
 
 TOKEN = "distviz_" + "5ec7e7" * 10
+MISMATCH = "install the same version on both."
 SYSTEM = (200, {"key": "paxos"})
 JOB = {
     "id": "0" * 32,
     "state": "queued",
     "engine_version": ENGINE_VERSION,
-    "config": {},
+    "stored_as": "hunt",
     "done": 0,
-    "seeds": 3,
+    "total": 3,
     "unattended": False,
     "error": None,
 }
@@ -66,7 +67,7 @@ def pauses(monkeypatch):
     """The client's pauses, which take no time."""
     taken = []
     clock = type("Clock", (), {"sleep": staticmethod(taken.append)})
-    for module in (remote, retry):
+    for module in (remote_runner, retry):
         monkeypatch.setattr(module, "time", clock)
     return taken
 
@@ -96,7 +97,9 @@ def test_an_unreachable_server():
         ([(502, "")], "responded with 502 Bad Gateway."),
         ([(401, {"error": f"Bad\n{TOKEN}", "field": ""})], "rejected the token: Bad [token]"),
         ([SYSTEM, (201, JOB | {"state": "budget", "error": "Limit reached: 5 events."})], "did not finish: Limit reached: 5 events."),
-        ([SYSTEM, (201, JOB | {"state": "done"}), (200, JOB | {"state": "done"})], "upgrade it."),
+        ([SYSTEM, (201, JOB | {"state": "done"}), (200, JOB | {"state": "done"})], MISMATCH),
+        ([SYSTEM, (201, {"id": JOB["id"]})], MISMATCH),
+        ([SYSTEM, (404, {"error": "Not found.", "field": ""})], MISMATCH),
         ([SYSTEM, (201, JOB), *[(404, {"error": "Not found.", "field": ""})] * 2], "was deleted from the server"),
     ],
 )
@@ -118,8 +121,10 @@ def test_a_redirect_is_not_followed(scripted):
 
 def test_waiting_survives_a_rate_limit_and_a_restart(scripted, pauses):
     local = distviz.hunt("paxos-duel", seeds=3, jobs=1)
-    done = JOB | {"state": "done", "done": 3, "raw": {"tally": local.summary, "shrinking": None}}
-    server = scripted(SYSTEM, (201, JOB), (429, "", {"Retry-After": "7"}), (503, ""), (200, done), (200, done))
+    done = JOB | {"state": "done", "done": 3}
+    plan = {"seeds": 3, "first_seed": 1, "model": "", "stop_at_first": False}
+    results = {"plan": plan, "results": {"tally": local.summary, "shrinking": None}}
+    server = scripted(SYSTEM, (201, JOB), (429, "", {"Retry-After": "7"}), (503, ""), (200, done), (200, results))
     assert distviz.hunt("paxos-duel", seeds=3, server=server.url, token=TOKEN).summary == local.summary
     assert pauses[1:] == [7, 2] and [method for method, _path, _authorization in server.seen].count("POST") == 1
 
@@ -137,7 +142,7 @@ def test_waiting_gives_up_after_a_minute_and_a_long_retry_after_is_capped(script
 
 
 def test_a_job_without_workers_causes_one_warning(scripted):
-    waiting = [(200, JOB | {"unattended": True})] * (remote.UNATTENDED_POLLS + 2)
+    waiting = [(200, JOB | {"unattended": True})] * (remote_runner.UNATTENDED_POLLS + 2)
     server = scripted(SYSTEM, *waiting, (200, JOB | {"state": "cancelled"}))
     with pytest.warns(RuntimeWarning, match="no worker") as caught:
         assert "was cancelled" in error_of(server.url)

@@ -6,9 +6,10 @@ from dataclasses import dataclass
 
 from simulator.importers import proxies
 from simulator.scenarios.document import parse
-from simulator.studies.fix import study as steps
+from simulator.studies.fix.study import FixStudy
 from simulator.studies.fix.tasks import SETUP
 from simulator.studies.fix.verdict.model import FixResult
+from tests.studies.computing import compute_stage, perform, plan_study
 
 SERVERS = [f"192.0.2.{number}:80" for number in range(1, 7)]
 TEMPLATES = {
@@ -35,24 +36,23 @@ class Search:
     result: FixResult
 
     def fixed(self, key="settings"):
-        return parse(steps.apply_fix(self.document, self.plan, self.results, key))
+        return parse(FixStudy(self.document, self.plan).apply(self.results, key))
 
     def shares(self, row):
         return [cell.values["failed_or_late"].value for cell in next(one for one in self.result.rows if one.key == row).cells]
 
 
 def find(document, *tests, inputs=None, **request):
-    plan, results = steps.plan_fix(document, {"tests": list(tests) or None, "seeds": 3} | request, inputs or {}), {}
-    while tasks := steps.find_next_stage(results).tasks:
-        for task in tasks:
-            results[task] = json.loads(json.dumps(steps.perform_task(document, plan, task, results.get(SETUP), inputs or {}).result))
-        json.dumps(steps.describe_fix(document, plan, results).document())  # it can be stopped at any stage
-    return Search(document, plan, results, steps.describe_fix(document, plan, results))
+    study, results = plan_study(FixStudy, document, {"tests": list(tests) or None, "seeds": 3} | request, inputs), {}
+    while tasks := study.list_tasks(results).tasks:
+        compute_stage(study, results, tasks)
+        json.dumps(study.conclude(results).document())  # it can be stopped at any stage
+    return Search(document, study.plan, results, study.conclude(results))
 
 
 def set_up(document, inputs=None, **request):
-    plan = steps.plan_fix(document, request, inputs or {})
-    return plan, steps.perform_task(document, plan, SETUP, None, inputs or {}).result
+    study = plan_study(FixStudy, document, request, inputs)
+    return study.plan, perform(study, SETUP)
 
 
 def imported(product, base=None):

@@ -5,10 +5,11 @@ from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.studies.question import plan
 from simulator.studies.question import request as questions
 from simulator.studies.question import tasks as question_tasks
-from simulator.studies.question.request import RECOVERY
-from simulator.studies.question.study import run_stages
+from simulator.studies.question.results import restore_results
+from simulator.studies.question.study import QuestionStudy
 from simulator.studies.question.trials import Lab
 from simulator.studies.question.verdict.report import question_report
+from tests.studies.computing import compute_stage, plan_study
 
 S = 10**9
 FORMER_CALIBRATION = {"diagram": "", "requests": 1, "entries": [{"name": "GET /", "requests": 1, "measured": {}, "simulated": {}}]}
@@ -93,16 +94,12 @@ def finished(raw: dict, key: str, component: str = "", **setup) -> tuple[Scenari
 
     Of a recovery map, only the diagram's own load is computed, with one seed. `setup` replaces fields of its setup.
     """
-    document = parse(raw)
-    question = questions.checked(document, key, component)
-
-    def perform(tasks: list[plan.Task], known: dict | None) -> list:
-        results = [question_tasks.perform(Lab(document, {}), question, task, known) for task in tasks]
-        if key == RECOVERY and known is None:
-            return [results[0] | {"seeds": 1, "loads": [results[0]["load"]]} | setup]
-        return results
-
-    return document, question, run_stages(document, question, perform)
+    study, results = plan_study(QuestionStudy, parse(raw), {"key": key, "component": component}), {}
+    compute_stage(study, results, study.list_tasks(results).tasks)
+    if study.setup_task is not None:
+        results[study.setup_task] |= {"seeds": 1, "loads": [results[study.setup_task]["load"]]} | setup
+        compute_stage(study, results, study.list_tasks(results).tasks)
+    return study.document, study.plan, restore_results(results)
 
 
 def report(raw: dict, key: str, component: str = "", **setup) -> Report:

@@ -3,9 +3,9 @@
 from dataclasses import dataclass
 
 from simulator.scenarios.document import FORMAT, ScenarioDocument, parse
-from simulator.studies.stress import study as subjects
-from simulator.studies.stress.tasks import SETUP
+from simulator.studies.stress.study import StressStudy
 from simulator.studies.stress.verdict.model import StressResult
+from tests.studies.computing import compute_all, plan_study
 
 
 @dataclass
@@ -25,7 +25,7 @@ class Table:
         return self.cell(row, test).values["failed_or_late"].value
 
     def watch(self, row, test):
-        return subjects.watch_cell(self.document, self.plan, self.results, row, test)
+        return StressStudy(self.document, self.plan).watch(self.results, row, test)
 
     @property
     def recommended(self):
@@ -44,12 +44,10 @@ def pool(rate=140, servers=10, fields=None, **options):
 
 
 def plan_details(document, **request):
-    return subjects.plan_stress(document, request, {})["details"]
+    return plan_study(StressStudy, document, request).plan["details"]
 
 
 def compute(document, *tests, inputs=None, **request):
-    inputs = inputs or {}
-    plan, results = subjects.plan_stress(document, {"tests": list(tests) or None, "seeds": 3} | request, inputs), {}
-    while tasks := subjects.list_next_tasks(document, plan, results):
-        results |= {task: subjects.perform_task(document, plan, task, results.get(SETUP), inputs).result for task in tasks}
-    return Table(document, plan, results, subjects.describe_stress(document, plan, results))
+    study = plan_study(StressStudy, document, {"tests": list(tests) or None, "seeds": 3} | request, inputs)
+    results = compute_all(study)
+    return Table(document, study.plan, results, study.conclude(results))

@@ -1,13 +1,13 @@
 """Runs the stress test of a diagram in this process."""
 
-import json
 from typing import NamedTuple
 
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.studies.stress.plan import Plan
-from simulator.studies.stress.study import describe_stress, list_next_tasks, perform_task, plan_stress, watch_cell
-from simulator.studies.stress.tasks import SETUP, Results
+from simulator.studies.stress.study import StressStudy
+from simulator.studies.stress.tasks import Results
 from simulator.studies.stress.verdict.model import StressCell, StressResult
+from tests.studies.computing import compute_all, plan_study
 
 
 class Stressed(NamedTuple):
@@ -28,13 +28,11 @@ class Stressed(NamedTuple):
         return cells[[other.key for other in self.result.tests].index(test)]
 
     def watch(self, row: str, test: str) -> ScenarioDocument:
-        return parse(watch_cell(self.document, self.plan, self.results, row, test).document)
+        return parse(StressStudy(self.document, self.plan).watch(self.results, row, test).document)
 
 
 def stress(raw: dict, *tests: str | dict, **request: object) -> Stressed:
     """With two seeds. The plan and the results pass through JSON, as they do on a server."""
-    document, results = parse(raw), {}
-    plan = json.loads(json.dumps(plan_stress(document, {"seeds": 2, "tests": list(tests) or None, **request}, {})))
-    while tasks := list_next_tasks(document, plan, results):
-        results |= {task: json.loads(json.dumps(perform_task(document, plan, task, results.get(SETUP), {}).result)) for task in tasks}
-    return Stressed(document, plan, results, describe_stress(document, plan, results))
+    study = plan_study(StressStudy, parse(raw), {"seeds": 2, "tests": list(tests) or None, **request})
+    results = compute_all(study)
+    return Stressed(study.document, study.plan, results, study.conclude(results))

@@ -8,11 +8,11 @@ from simulator.importers.proxies.read_back import read_back
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.recording import Recording
-from simulator.studies.fix import study as steps
 from simulator.studies.fix.balancer import subject as balancer
 from simulator.studies.fix.balancer.runs import read_scale
+from simulator.studies.fix.study import FixStudy
 from simulator.studies.fix.tasks import SETUP, Task
-from simulator.studies.stress.study import plan_stress
+from simulator.studies.stress.study import StressStudy
 from simulator.studies.study import Limits
 from simulator.systems.load_balancer.remedies import list_remedies
 from simulator.systems.load_balancer.remedies.base import Scale
@@ -20,6 +20,7 @@ from simulator.systems.load_balancer.remedies.retries import repeats_more
 from simulator.systems.load_balancer.suspects import list_suspects
 from tests.scenarios.fix_searches import FILES, find, imported, set_up
 from tests.scenarios.stress_tables import compute, pool
+from tests.studies.computing import perform, plan_study
 
 pytestmark = pytest.mark.slow
 
@@ -47,10 +48,10 @@ def test_the_rows_are_the_stress_tests_of_the_scenario_and_of_the_fixed_ones(ref
 
 def test_the_tests_get_all_seeds_of_the_stress_test_and_only_the_checks_fewer():
     document, limits = pool(70, 5), Limits(seeds=5, cell_requests=50_000)
-    stress, plan = plan_stress(document, {}, {}, limits), steps.plan_fix(document, {}, {}, limits)
-    assert plan["details"]["stress"] == stress["details"]
-    setup = steps.perform_task(document, plan, SETUP, None, {}).result
-    test, check = steps.perform_task(document, plan, Task("confirm", (), (0, len(setup["tests"]) - 1)), setup, {}).result
+    stress, study = plan_study(StressStudy, document, limits=limits).plan, plan_study(FixStudy, document, limits=limits)
+    assert study.plan["details"]["stress"] == stress["details"]
+    setup = perform(study, SETUP)
+    test, check = perform(study, Task("confirm", (), (0, len(setup["tests"]) - 1)), setup)
     assert len(test["counted"]) == stress["details"]["seeds"] > len(check["counted"])
 
 
@@ -80,15 +81,15 @@ def test_a_locked_option_stays(reference):
     assert all(fix.config["strategy"] == {"name": "round_robin"} for fix in reference.result.fixes)
     assert "Locked: strategy.name." in reference.result.caveat
     with pytest.raises(Mistake, match="no setting “timeout”"):
-        steps.plan_fix(pool(), {"locks": ["timeout"]}, {})
+        plan_study(FixStudy, pool(), {"locks": ["timeout"]})
 
 
 def test_a_cell_opens_its_own_run_beside_the_setup(reference):
-    watched = steps.watch_cell(reference.document, reference.plan, reference.results, "settings", "hang")
+    watched = FixStudy(reference.document, reference.plan).watch(reference.results, "settings", "hang")
     before, after = (with_config(parse(watched.document), lane["config"]).options for lane in watched.lanes)
     assert (before, after) == (reference.document.options, reference.fixed().options) and watched.document["seed"] in (1, 2, 3)
     with pytest.raises(Mistake):
-        steps.watch_cell(reference.document, reference.plan, reference.results, "settings", "nothing")
+        FixStudy(reference.document, reference.plan).watch(reference.results, "settings", "nothing")
 
 
 def test_a_custom_test_can_be_fixed():

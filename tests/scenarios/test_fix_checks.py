@@ -3,12 +3,13 @@
 import pytest
 
 from simulator.scenarios.document import with_config
-from simulator.studies.fix import study as steps
 from simulator.studies.fix.search.evidence import Evidence
 from simulator.studies.fix.search.harm import find_harm
+from simulator.studies.fix.study import FixStudy
 from simulator.studies.fix.tasks import SETUP, Task
 from tests.scenarios.fix_searches import imported, set_up
 from tests.scenarios.stress_tables import pool
+from tests.studies.computing import perform
 
 pytestmark = pytest.mark.slow
 
@@ -26,7 +27,7 @@ def judge(check, change, options=None):
     test = [planned["key"] for planned in setup["tests"]].index(check)
     results = {SETUP: setup}
     for candidate, scenario in (((), document), (("change",), with_config(document, change))):
-        results[Task("confirm", candidate, (test,))] = steps.perform_task(scenario, plan, Task("confirm", (), (test,)), setup, {}).result
+        results[Task("confirm", candidate, (test,))] = perform(FixStudy(scenario, plan), Task("confirm", (), (test,)), setup)
     harm = find_harm(Evidence(results), "confirm", ("change",), test)
     return harm and harm.kind
 

@@ -11,16 +11,16 @@ from simulator.scenarios import library
 from simulator.scenarios.document import ScenarioDocument, bare, parse
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.recording import Recording
-from simulator.studies.fix import study as steps
 from simulator.studies.fix.diagram import subject as diagram
 from simulator.studies.fix.plan import Plan
 from simulator.studies.fix.request import read_request
-from simulator.studies.fix.tasks import SETUP, Setup, Task
-from simulator.studies.stress import study as subjects
-from simulator.studies.stress.tasks import SETUP as STRESS_SETUP
+from simulator.studies.fix.study import FixStudy
+from simulator.studies.fix.tasks import Setup, Task
+from simulator.studies.stress.study import StressStudy
 from simulator.studies.study import Limits
 from tests.bench.fix_diagrams import search_fix
 from tests.quick import outcome
+from tests.studies.computing import compute_all, compute_stage, plan_study
 from tests.systems.architecture.diagrams import at_rate, clients, constant, link, service
 
 
@@ -87,23 +87,20 @@ CRASH = {"at_ns": 5 * 10**9, "kind": "crash", "target": "shop-0"}
 )
 def test_the_table_has_every_cell_of_the_stress_test_with_its_numbers(raw, choices):
     document, limits = parse(raw), Limits(seeds=4)
-    plan = subjects.plan_stress(document, choices, {}, limits)
-    results = {}
-    while tasks := subjects.list_next_tasks(document, plan, results):
-        results |= {task: subjects.perform_task(document, plan, task, results.get(STRESS_SETUP), {}).as_stored() for task in tasks}
-    shown = subjects.describe_stress(document, plan, results)
+    stress_test = plan_study(StressStudy, document, choices, limits=limits)
+    shown = stress_test.conclude(compute_all(stress_test))
     cells = {(test.key, row.key): cell for row in shown.rows for test, cell in zip(shown.tests, row.cells, strict=True) if cell.values}
 
-    plan = steps.plan_fix(document, choices, {}, limits)
-    found = {SETUP: steps.perform_task(document, plan, SETUP, None, {}).as_stored()}
-    found |= {task: steps.perform_task(document, plan, task, found[SETUP], {}).as_stored() for task in steps.find_next_stage(found).tasks}
-    result = steps.describe_fix(document, plan, found)
+    search, found = plan_study(FixStudy, document, choices, limits=limits), {}
+    for _stage in ("setup", "the user's setup in all tests"):
+        compute_stage(search, found, search.list_tasks(found).tasks)
+    result = search.conclude(found)
     own = {test.key: cell for test, cell in zip(result.tests, result.rows[0].cells, strict=True)}
     for (test, row), cell in cells.items():
         same = own[{"none": "none", "own": "own:steady"}.get(test, f"{test}:{row}")]
         share, expected = same.values["failed_or_late"], cell.values["failed_or_late"]
         assert (share.value, share.text, same.state == "pass") == (expected.value, expected.text, cell.state == "pass")
-    assert result.seeds == shown.seeds and not set(plan["seeds"]["search"]) & set(plan["seeds"]["confirm"])
+    assert result.seeds == shown.seeds and not set(search.plan["seeds"]["search"]) & set(search.plan["seeds"]["confirm"])
 
 
 def test_the_own_test_keeps_a_varying_load_and_the_nemesis():

@@ -10,8 +10,8 @@ import pytest
 
 import distviz
 from simulator.scenarios.document import bare, parse
-from simulator.studies.fix import study as steps
 from simulator.studies.fix.search import conclusion
+from simulator.studies.fix.study import FixStudy
 from simulator.studies.fix.tasks import CONCLUSION, read_task
 from tests.scenarios.fix_searches import find, imported
 from tests.scenarios.stress_tables import pool
@@ -26,7 +26,7 @@ def summarise(result):
 def test_a_conclusion_gives_the_same_result_as_the_search():
     search = find(imported("nginx", pool(85, 6)), "hang", "errors", "spike", seeds=2)
     stored = json.loads(json.dumps(conclusion.conclude(search.results), sort_keys=True))
-    result = steps.describe_fix(search.document, search.plan, search.results | {CONCLUSION: stored})
+    result = FixStudy(search.document, search.plan).conclude(search.results | {CONCLUSION: stored})
     assert result.fixes and result.document() == search.result.document()
 
 
@@ -35,7 +35,7 @@ def test_a_stored_search_opens_with_its_fixes_without_searching_again(name, monk
     monkeypatch.delattr(conclusion, "search")
     stored = json.loads(SAMPLES.read_bytes())[name]
     results = {read_task(task): result for task, result in stored["results"]}
-    result = steps.describe_fix(parse(stored["document"]), stored["plan"], results)
+    result = FixStudy(parse(stored["document"]), stored["plan"]).conclude(results)
     assert result.report and result.fixes and summarise(result) == stored["summary"]
 
 

@@ -8,11 +8,11 @@ from simulator.scenarios import library
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import simulate
-from simulator.studies.stress.study import describe_stress, list_next_tasks, plan_stress, watch_cell
+from simulator.studies.stress.study import StressStudy
 from simulator.studies.stress.tasks import SETUP
-from simulator.studies.study import Limits
 from tests.scenarios.questions import S, exponential, pooled, scenario, service, single, storm, users
 from tests.scenarios.stressed_diagrams import stress
+from tests.studies.computing import plan_study
 
 pytestmark = pytest.mark.slow
 
@@ -182,16 +182,17 @@ def test_an_unknown_limit_is_also_tried_at_its_lower_bound(bound, passed):
 def test_there_is_no_verdict_until_the_variants_are_done():
     found = stress(two_tiers(2, guessed=["instances"]), "one_down", fault_s=8)
     drawn = {task: result for task, result in found.results.items() if not task.variant}
+    study = StressStudy(found.document, found.plan)
     for results in ({}, {SETUP: found.results[SETUP]}, drawn):
-        partial = describe_stress(found.document, found.plan, results)
-        assert (partial.report, partial.passed) == (None, None) and list_next_tasks(found.document, found.plan, results)
+        partial = study.conclude(results)
+        assert (partial.report, partial.passed) == (None, None) and study.list_tasks(results).tasks
     with pytest.raises(Mistake):
-        watch_cell(found.document, found.plan, {SETUP: found.results[SETUP]}, "back", "one_down")
+        study.watch({SETUP: found.results[SETUP]}, "back", "one_down")
 
 
 def test_a_busy_diagram_gets_fewer_runs_and_says_so():
     light, busy = (parse(single(rate, options={"cores": 1000})) for rate in (50, 50_000))
-    usual, reduced = (describe_stress(document, plan_stress(document, {}, {}, Limits()), {}) for document in (light, busy))
+    usual, reduced = (plan_study(StressStudy, document).conclude({}) for document in (light, busy))
     assert (usual.seeds, usual.fault_s) == (10, 40)
     assert reduced.seeds < 10 and reduced.fault_s < 40
     assert "fewer or shorter" in reduced.basis and "fewer or shorter" not in usual.basis
@@ -210,5 +211,5 @@ def test_a_busy_diagram_gets_fewer_runs_and_says_so():
 )
 def test_a_request_that_does_not_suit_the_diagram_names_its_field(given, field):
     with pytest.raises(Mistake) as raised:
-        plan_stress(parse(single(40)), given, {})
+        plan_study(StressStudy, parse(single(40)), given)
     assert raised.value.field == field

@@ -6,14 +6,15 @@ from simulator.importers.proxies import PRODUCTS
 from simulator.parts.balancing.strategies import strategies
 from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.mistake import Mistake
-from simulator.studies.stress import study as subjects
 from simulator.studies.stress.balancer.faults import SUITE
 from simulator.studies.stress.balancer.rows import OFFERS
+from simulator.studies.stress.study import StressStudy
 from tests.importers.proxies import failure_samples
 from tests.importers.proxies.reading import applied, scenario
 from tests.manual_pages import page
 from tests.own_folder import example, opened
 from tests.scenarios.stress_tables import plan_details, pool
+from tests.studies.computing import plan_study
 
 STANDARD = ["none", "crash", "unreachable", "hang", "slow", "errors", "deploy", "spike"]
 
@@ -112,7 +113,7 @@ def test_a_wrong_request_names_its_field(request_, field):
 
 def test_a_protocol_is_sent_to_hunts():
     with pytest.raises(Mistake, match="hunt"):
-        subjects.plan_stress(parse({"format": FORMAT, "system": "raft"}), {}, {})
+        plan_study(StressStudy, parse({"format": FORMAT, "system": "raft"}))
 
 
 def test_the_reference_has_every_test_with_its_reason():

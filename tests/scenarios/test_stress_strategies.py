@@ -11,7 +11,7 @@ from simulator.importers import proxies
 from simulator.judges.ordering import Verdict
 from simulator.judges.shares import relate_shares
 from simulator.scenarios.document import configured, parse
-from simulator.studies.stress import study as subjects
+from simulator.studies.stress.study import StressStudy
 from simulator.studies.stress.tasks import SETUP, Task
 from tests.importers.proxies import failure_samples
 from tests.importers.proxies.reading import applied, import_without_cookie, read
@@ -71,9 +71,9 @@ def test_the_black_hole_is_explained(reference):
 def test_a_partial_result_has_no_verdict_and_survives_json(reference):
     stored = {task: json.loads(json.dumps(result)) for task, result in reference.results.items()}
     plan = json.loads(json.dumps(reference.plan))
-    assert subjects.describe_stress(reference.document, plan, stored).document() == reference.result.document()
+    assert StressStudy(reference.document, plan).conclude(stored).document() == reference.result.document()
     for done in ([], [SETUP], [SETUP, Task(1, 1)]):
-        partial = subjects.describe_stress(reference.document, plan, {task: stored[task] for task in done})
+        partial = StressStudy(reference.document, plan).conclude({task: stored[task] for task in done})
         assert (partial.report, partial.passed) == (None, None)
         assert sum(cell.state != "pending" for row in partial.rows for cell in row.cells) == len(done[1:])
 

@@ -39,7 +39,7 @@ def proxy(tmp_path):
 
 @pytest.fixture
 def no_search(monkeypatch):
-    monkeypatch.setattr("simulator.python_api.fixes.search_locally", lambda *_arguments: pytest.fail("the search has started"))
+    monkeypatch.setattr("simulator.python_api.fixes.run_job", lambda *_arguments: pytest.fail("the search has started"))
 
 
 def read_folder(folder) -> dict[str, bytes]:

@@ -14,10 +14,11 @@ from simulator.runs.experiments.stress import get_plan, read_results
 from simulator.runs.models import Comparison, Experiment, ExperimentCell, Run
 from simulator.runs.scheduling import task_queue
 from simulator.scenarios.document import parse
-from simulator.studies.stress import study as subjects
 from simulator.studies.stress.balancer.pool import describe_pool
-from simulator.studies.stress.tasks import SETUP, Task
+from simulator.studies.stress.study import StressStudy
+from simulator.studies.stress.tasks import Task
 from tests.scenarios.questions import single
+from tests.studies.computing import compute_all, plan_study
 from tests.web.conftest import DOCUMENT
 from tests.web.every_route import addresses, read
 from tests.web.my_work import expanded, rows
@@ -45,11 +46,9 @@ def limit_visitors(monkeypatch, **limits: int) -> None:
 @pytest.mark.parametrize("body", [{"document": describe_pool(POOL)}, DIAGRAM], ids=["strategies", "components"])
 def test_rest_gives_the_result_of_the_tasks_run_directly(visitor, body):
     request = SMALL | body
-    document, results = parse(request.pop("document")), {}
-    plan = subjects.plan_stress(document, request, {})
-    while tasks := subjects.list_next_tasks(document, plan, results):
-        results |= {task: subjects.perform_task(document, plan, task, results.get(SETUP), {}).result for task in tasks}
-    expected = json.loads(json.dumps(subjects.describe_stress(document, plan, results).document()))
+    document = parse(request.pop("document"))
+    study = plan_study(StressStudy, document, request)
+    expected = json.loads(json.dumps(study.conclude(compute_all(study)).document()))
 
     test = compute(visitor, body)
     assert expected["report"]["headline"] and test["stress"] == expected

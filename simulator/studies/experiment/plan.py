@@ -7,14 +7,11 @@ has the seed after the last.
 """
 
 from collections.abc import Iterator
-from typing import Annotated, Any, Literal
-
-from pydantic import Field
 
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
 from simulator.scenarios.checked import checked, loaded
-from simulator.scenarios.document import MAX_SEED, Line, Part, ScenarioDocument, bare, parse, with_config
+from simulator.scenarios.document import MAX_SEED, ScenarioDocument, bare, parse, with_config
 from simulator.studies.experiment.action_axes import find_action_field
 from simulator.studies.experiment.axes import cells, check_axes, is_choice, value_at, with_cell
 from simulator.studies.experiment.design import design_of
@@ -22,6 +19,7 @@ from simulator.scenarios.replication import LEAST_SHARE_OF_LOSS, least_warm_up
 from simulator.studies.experiment.verdict.pairs import compares_all
 from simulator.studies.experiment.proposal import fewest_servers
 from simulator.studies.experiment.server_groups import default_sized
+from simulator.studies.experiment.request import SizingWanted, Wanted
 from simulator.studies.experiment.results import Plan
 from simulator.scenarios.late_limit import late_limit_ms
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -29,43 +27,9 @@ from simulator.scenarios.replayed import resampled
 from simulator.scenarios.size import expected_work
 
 SEEDS = {"grid": 10, "sizing": 30}
-AXES_AT_MOST = 4
 FIRST_LOOK = 2
 SIZED_AT_MOST = 50
 """Values, all axes together, whose number of servers one Experiment looks for."""
-
-
-class AxisWanted(Part):
-    """One axis as it is asked for."""
-
-    path: Line
-    values: list[Any] = Field(min_length=1, max_length=1000)
-
-
-class SizingWanted(Part):
-    """The smallest number at path `servers`, from low to high, with which a share `percentile` of all requests is answered
-    within `below_ms` and at most `failure_share` not at all, `lost` servers being down all the time. What is not said of this is
-    as in the Scenario's objective. Where the path is that of a load, the largest one is looked for, and `largest` says so."""
-
-    servers: Line = "servers.0.count"
-    low: int = Field(1, ge=1, le=100_000)
-    high: int = Field(64, ge=1, le=100_000)
-    percentile: Annotated[float, Field(gt=0, lt=1)] | None = None
-    below_ms: Annotated[float, Field(gt=0, le=86_400_000)] | None = None
-    failure_share: Annotated[float, Field(ge=0, lt=1)] | None = None
-    lost: int = Field(0, ge=0, le=1000)
-    largest: bool | None = None
-
-
-class Wanted(Part):
-    """An Experiment as it is asked for."""
-
-    kind: Literal["grid", "sizing"] = "grid"
-    axes: list[AxisWanted] = Field(default_factory=list, max_length=AXES_AT_MOST)
-    seeds: Annotated[int, Field(ge=2, le=1000)] | None = None
-    first_seed: int = Field(1, ge=0, le=MAX_SEED)
-    warm_up_s: Annotated[float, Field(ge=0)] | None = None
-    sizing: SizingWanted | None = None
 
 
 def changed(document: dict, wanted: dict) -> ScenarioDocument:

@@ -8,7 +8,6 @@ from simulator.studies.experiment.axes import cells as cells
 from simulator.studies.experiment.results import Plan, SizingTarget
 
 SEEDS: dict[str, int]
-AXES_AT_MOST: int
 FIRST_LOOK: int
 SIZED_AT_MOST: int
 

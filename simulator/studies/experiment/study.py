@@ -37,7 +37,7 @@ class ExperimentStudy(Study[Plan, Slot, Results, LocalExperiment]):
 
     @classmethod
     def make_plan(cls, document: ScenarioDocument, request: Request, inputs: Inputs, limits: Limits) -> Plan:
-        """request: a `plan.Wanted`."""
+        """request: a Wanted."""
         plan = planning.planned(document, dict(request))
         prepare_plan(document, plan, lambda _cell: inputs)
         return plan

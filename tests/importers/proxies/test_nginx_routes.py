@@ -7,9 +7,10 @@ import pytest
 from simulator.importers import logs, proxies
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
-from simulator.studies.fix.study import plan_fix
+from simulator.studies.fix.study import FixStudy
 from tests.importers.proxies.patching import fix_config, patch_file
 from tests.importers.proxies.reading import applied, read
+from tests.studies.computing import plan_study
 
 POOL = "upstream shop {\n  server 10.0.0.1:80;\n  server 10.0.0.2:80;\n}\n"
 LOCATIONS = ["= /healthz", "/ping", "/api/", "^~ /static/", r"~* \.PHP$", r"~ ^/users/(?<id>\d+)$", "/api/v2/", "=/api/login", "~ ^/(a+)+$"]
@@ -112,7 +113,7 @@ def test_a_pool_that_was_not_read_gets_no_verdict(text, is_refused):
     assert document.proxy.reports("pool_not_read") == is_refused
     if is_refused:
         with pytest.raises(Mistake, match="nginx -T"):
-            plan_fix(document, {}, {})
+            plan_study(FixStudy, document)
 
 
 def test_an_empty_folder_hides_nothing(tmp_path):

@@ -13,11 +13,11 @@ from simulator.importers import proxies
 from simulator.importers.proxies.listing import list_lines
 from simulator.scenarios.document import parse
 from simulator.scenarios.withheld import Withheld
-from simulator.studies.fix.study import describe_fix, find_next_stage, perform_task, plan_fix
-from simulator.studies.fix.tasks import SETUP
+from simulator.studies.fix.study import FixStudy
 from tests.importers.proxies.local_proxies import Ports, check_syntax, point_at_loopback
 from tests.importers.proxies.patching import REMEDIES, assert_reads_back, fix_config, import_file, patch_file
 from tests.importers.proxies.reading import read
+from tests.studies.computing import compute_all, plan_study
 
 FOLDER = Path(__file__).resolve().parents[4] / "shared" / "samples" / "fix-configs"
 ABSENT = pytest.param(None, marks=pytest.mark.skip(reason="shared/samples/fix-configs is not here"))
@@ -89,8 +89,6 @@ def test_the_fixes_that_the_search_finds_are_patched(path, tmp_path, ports):
     content = point_at_loopback(path.read_bytes(), ports)
     setup = read(content, find_largest_upstream(content))
     document = parse(proxies.apply(setup, None))
-    plan, results = plan_fix(document, {"seeds": 3}, {}), {}
-    while tasks := find_next_stage(results).tasks:
-        results |= {task: perform_task(document, plan, task, results.get(SETUP), {}).result for task in tasks}
-    configs = {fix.key: fix.config for fix in describe_fix(document, plan, results).fixes if fix.lines}
+    study = plan_study(FixStudy, document, {"seeds": 3})
+    configs = {fix.key: fix.config for fix in study.conclude(compute_all(study)).fixes if fix.lines}
     assert check_patches(document, setup, configs, tmp_path, ports) == {}

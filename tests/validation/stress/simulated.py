@@ -10,9 +10,9 @@ from pydantic import JsonValue
 
 from simulator.inputs.simulation_inputs import Options, read_inputs
 from simulator.scenarios.document import FORMAT, ScenarioDocument
-from simulator.studies.stress import study as subjects
-from simulator.studies.stress.plan import Plan
+from simulator.studies.stress.study import StressStudy
 from simulator.studies.stress.tasks import SETUP, Results, Task
+from tests.studies.computing import compute_all, plan_study
 from tests.validation.stress.cases import MEAN_WORK_S, OWN, RATE_PER_S, SERVERS, SLO, TESTS, WORKERS, Table
 from tests.validation.stress.trial import Action, Trial
 
@@ -55,25 +55,23 @@ def import_file(table: Table, row: str = OWN, pairs: Sequence[str] = ()) -> Scen
 def simulate_table(table: Table, pairs: Sequence[str] = ()) -> SimulatedTable:
     """With the product's defaults for tests, times and seeds. Rows that the proxy does not offer are left out."""
     document = import_file(table, pairs=pairs)
-    plan = subjects.plan_stress(document, {}, {})
-    planned_rows = [row["key"] for row in plan["details"]["rows"]]
+    study = plan_study(StressStudy, document)
+    planned_rows = [row["key"] for row in study.plan["details"]["rows"]]
     wanted = {SETUP.row, *map(planned_rows.index, table.directives)}
-    results: dict[Task, JsonValue] = {}
-    while tasks := [task for task in subjects.list_next_tasks(document, plan, results) if task.row in wanted]:
-        results |= {task: subjects.perform_task(document, plan, task, results.get(SETUP), {}).result for task in tasks}
-    shown = subjects.describe_stress(document, plan, results)
+    results = compute_all(study, lambda task: task.row in wanted)
+    shown = study.conclude(results)
     cells = {}
     for row in (row for row in shown.rows if row.key in table.directives):
         for column, (test, cell) in enumerate(zip(shown.tests, row.cells, strict=True)):
             result = results[Task(planned_rows.index(row.key), column)]
             shares = tuple(harmed / counted for harmed, counted in zip(result["harmed"], result["counted"], strict=True))
             cells[row.key, test.key] = Cell(cell.values[shown.measures[0].key].value, cell.state == "pass", shares)
-    return SimulatedTable(cells, {test: _read_trial(document, plan, results, test) for test in TESTS})
+    return SimulatedTable(cells, {test: _read_trial(study, results, test) for test in TESTS})
 
 
-def _read_trial(document: ScenarioDocument, plan: Plan, results: Results, test: str) -> Trial:
+def _read_trial(study: StressStudy, results: Results, test: str) -> Trial:
     """From the scenario that the cell opens on the stage."""
-    return read_trial(subjects.watch_cell(document, plan, results, OWN, test).document)
+    return read_trial(study.watch(results, OWN, test).document)
 
 
 def read_trial(scenario: Mapping[str, JsonValue]) -> Trial:

@@ -29,7 +29,7 @@ from simulator.systems.architecture.options.unknown_limits import unknown_limits
 
 
 def plan(document: ScenarioDocument, request: StressRequest, inputs: Inputs, limits: Limits) -> ComponentsPlan:
-    """See subjects.plan_stress."""
+    """See subjects.Subject."""
     return plan_components(document, request, inputs, limits)
 
 
@@ -39,7 +39,7 @@ def list_tasks(document: ScenarioDocument, plan: ComponentsPlan, results: Result
 
 
 def perform(document: ScenarioDocument, plan: ComponentsPlan, task: Task, setup: Setup | None, inputs: Inputs, beat: Beat) -> Performed:
-    """See subjects.perform_task."""
+    """See subjects.Subject."""
     lab = Lab(document, inputs, beat)
     runner = runs.Runner(lab, read_request(plan["request"]), plan["details"], beat)
     result = runner.set_up() if setup is None else runner.run_cell(setup, task)
@@ -47,7 +47,7 @@ def perform(document: ScenarioDocument, plan: ComponentsPlan, task: Task, setup:
 
 
 def describe(document: ScenarioDocument, plan: ComponentsPlan, results: Results) -> StressResult:
-    """See subjects.describe_stress."""
+    """See subjects.Subject."""
     config = get_diagram(document)
     left_out = Phrase(N_("the nemesis left out")) if config.nemesis.rate_per_s else None
     assumed = [text for text in (inferred_assumption(config), left_out) if text]
@@ -55,7 +55,7 @@ def describe(document: ScenarioDocument, plan: ComponentsPlan, results: Results)
 
 
 def watch(document: ScenarioDocument, plan: ComponentsPlan, results: Results, row: str, test: str) -> Watched:
-    """See subjects.watch_cell."""
+    """See subjects.Subject."""
     details = plan["details"]
     cells = judge_cells(details, results).items()
     found = next(((task, cell) for task, cell in cells if (cell.row["name"], cell.test["key"]) == (row, test)), None)

@@ -1,0 +1,1 @@
+"""Stress tests, fixes, questions, experiments and hunts, and their protocol."""
