@@ -1,6 +1,6 @@
 """The routes that an interactive site answers, and the server's view for each. Paths are below /api/."""
 
-from importlib import import_module
+from pkgutil import resolve_name
 from typing import NamedTuple
 
 from simulator.routes.request import Request
@@ -17,7 +17,7 @@ class Route(NamedTuple):
     server: str | None = None
     """A view below simulator.web."""
     request: str | None = None
-    """A Request below simulator.routes: the query of a GET, and otherwise the body."""
+    """A Request below simulator.routes, or by its full name: the query of a GET, and otherwise the body."""
     status: int = 200
     """Of a success."""
     why_no_server: str = ""
@@ -26,10 +26,12 @@ class Route(NamedTuple):
         """The class that `request` names."""
         if self.request is None:
             return None
-        module, _dot, name = self.request.rpartition(".")
-        declared: type[Request] = getattr(import_module(f"{__package__}.{module}"), name)
+        declared: type[Request] = resolve_name(self.request if self.request.startswith("simulator.") else f"{__package__}.{self.request}")
         return declared
 
+
+_SOURCE = "simulator.studies.stress.api_requests.StressSource"
+_POSITION = "simulator.studies.stress.api_requests.StressPosition"
 
 SHARED = (
     Route("POST", "scenarios/check/", "run_routes.check", "api.scenarios.Check", "runs.DocumentOnly"),
@@ -62,9 +64,9 @@ SHARED = (
     Route("GET", "comparisons/{id}/causes/", "cause_routes.causes", "runs.causes_api.ComparisonCauses"),
     Route("POST", "challenges/{key}/runs/", "challenge_routes.start", "challenges.api.Beginning", "challenges.Begin", 201),
     Route("POST", "challenges/{key}/judge/", "challenge_routes.judge", "challenges.api.Judge", "challenges.Judging"),
-    Route("POST", "stress-tests/", "stress.routes.create", "experiments.stress_api.StressTests", "stress.StressSource", 201),
+    Route("POST", "stress-tests/", "stress.routes.create", "experiments.stress_api.StressTests", _SOURCE, 201),
     Route("GET", "stress-tests/{id}/", "stress.routes.show", "experiments.stress_api.OneStressTest"),
-    Route("POST", "stress-tests/{id}/watch/", "stress.routes.watch", "experiments.stress_api.Watch", "stress.StressPosition", 201),
+    Route("POST", "stress-tests/{id}/watch/", "stress.routes.watch", "experiments.stress_api.Watch", _POSITION, 201),
     Route("GET", "stress-tests/{id}/results.json", "stress.routes.export_json", "experiments.stress_api.ResultsJSON"),
     Route("GET", "stress-tests/{id}/results.csv", "stress.routes.export_csv", "experiments.stress_api.ResultsCSV"),
     Route("GET", "stress-tests/{id}/report.html", "stress.routes.export_html", "experiments.stress_api.Report"),

@@ -10,12 +10,12 @@ from django.core.cache import cache
 from django.test import Client
 
 from simulator.routes.runs import NewRun
-from simulator.routes.stress import StressSource
 from simulator.routes.table import Route
 from simulator.runs.models import UNFINISHED, Challenge, Experiment, Run, Scenario, State
 from simulator.runs.runs.worker import execute
 from simulator.scenarios.challenges.library import builtin_challenge
 from simulator.scenarios.library import builtin_scenario
+from simulator.studies.stress.api_requests import StressSource
 from tests.in_browser.native import Worker
 from tests.in_browser.request_cases import UNKNOWN_ID
 from tests.web.stress import take_step

@@ -11,9 +11,10 @@ from importlib import import_module
 import pytest
 
 from simulator.browser_engine import routes as browser_routes
-from simulator.routes import challenges, results, runs, stress, workbench
+from simulator.routes import challenges, results, runs, workbench
 from simulator.routes.table import SHARED, SITE_ONLY, Route
 from simulator.runs import Mistake
+from simulator.studies.stress.api_requests import StressPosition, StressSource
 from simulator.studies.study import Limits
 from simulator.web.api.docs import document
 from simulator.web.api.errors import first
@@ -72,7 +73,7 @@ FURTHER_CASES = {
         *(Case(f"the option {value}", {"options": {"retry_ms": value}}) for value in (300, -1, "300", [], None)),
     ],
     challenges.Judging: [Case("another run", {"run": "{run}"}), Case("an unknown run", {"run": UNKNOWN_ID})],
-    stress.StressSource: [
+    StressSource: [
         Case("a key and a document", {"scenario": SCENARIO, "document": BALANCER}, "scenario"),
         Case("a protocol", {"scenario": SCENARIO}, "system"),
         Case("an unknown key", {"scenario": "no-such-key"}),
@@ -197,7 +198,7 @@ def test_the_openapi_document_has_the_declared_fields_and_status(route):
 
 ONCE_SERIALIZERS = [
     *(runs.DocumentOnly, runs.NewRun, runs.Branching, runs.NewComparison, runs.NewLanes, workbench.LayoutChange),
-    *(results.ChosenAlternative, challenges.Begin, challenges.Judging, stress.StressSource, stress.StressPosition),
+    *(results.ChosenAlternative, challenges.Begin, challenges.Judging, StressSource, StressPosition),
 ]
 """Django REST framework validated these bodies before, and clients may rely on its conversions. A new request need not be listed."""
 
@@ -209,7 +210,7 @@ def test_a_declaration_accepts_and_converts_what_rest_frameworks_fields_do(decla
         if isinstance(body, dict) and str(body.get("run")).startswith("{"):
             body = body | {"run": UNKNOWN_ID}
         serializer = serializer_of(declared)(data=body)
-        if declared is stress.StressPosition:
+        if declared is StressPosition:
             serializer.fields["row"].trim_whitespace = False  # a JSON Schema cannot say so
         try:
             expected = as_json(serializer.validated_data) if serializer.is_valid() else first(serializer.errors)[0]
@@ -235,6 +236,6 @@ def is_part_of(given: object, with_defaults: object) -> bool:
 
 
 def test_a_server_refuses_a_link_as_an_id(sides):
-    (route,) = (route for route in SHARED if route.load_request() is stress.StressSource)
+    (route,) = (route for route in SHARED if route.load_request() is StressSource)
     reply = sides[0].send(route, "", {"run": "raft.eNo1"}, "en")
     assert (reply.status, reply.content) == (400, {"error": "run must be a UUID.", "field": "run"})

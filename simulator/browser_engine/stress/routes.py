@@ -13,9 +13,9 @@ from simulator.browser_engine.stress.links import encode_id, locate_page
 from simulator.browser_engine.stress.sources import read_body
 from simulator.engine.clock import S
 from simulator.rendering.told import said
-from simulator.routes.stress import StressPosition, StressSource
 from simulator.scenarios.document import with_config
 from simulator.stage.data import JsonObject
+from simulator.studies.stress.api_requests import StressPosition, StressSource
 from simulator.studies.stress.exports import files as exports
 from simulator.studies.stress.exports.colours import choose_colours
 from simulator.studies.stress.study import describe_stress, watch_cell

@@ -9,12 +9,12 @@ from simulator.browser_engine.links import Link, builtin, link_to, parsed, with_
 from simulator.browser_engine.stress.links import decode_id
 from simulator.browser_engine.stress.proxy_defaults import OPTIONS
 from simulator.rendering.series_colours import strategy_of
-from simulator.routes.stress import StressSource
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.content import in_language
 from simulator.scenarios.mistake import Mistake
 from simulator.stage.data import JsonObject
 from simulator.studies.causes.tasks import IN_CHALLENGE
+from simulator.studies.stress.api_requests import StressSource
 from simulator.studies.stress.balancer.pool import PRODUCT_NAMES, Pool, describe_pool
 
 

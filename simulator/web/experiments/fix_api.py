@@ -8,7 +8,6 @@ from drf_spectacular.types import OpenApiTypes
 from rest_framework.request import Request
 from rest_framework.response import Response
 
-from simulator.routes.stress import StressPosition, StressSource
 from simulator.runs import access
 from simulator.runs.access import Who
 from simulator.runs.deduplication.idempotency import attempt
@@ -20,6 +19,7 @@ from simulator.runs.models import Experiment
 from simulator.runs.recordings.proxy_config import proxy_file
 from simulator.runs.shelf import save_scenario
 from simulator.studies.fix.exports import page as exports
+from simulator.studies.stress.api_requests import StressPosition, StressSource
 from simulator.web import shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, Api, checked, whole

@@ -10,7 +10,6 @@ from rest_framework.request import Request
 from rest_framework.response import Response
 from rest_framework.throttling import BaseThrottle
 
-from simulator.routes.stress import StressSource
 from simulator.runs.access import Who
 from simulator.runs.experiments import fix, stress
 from simulator.runs.experiments.counterparts import find_counterpart
@@ -22,6 +21,7 @@ from simulator.runs.experiments.stress_results import Opened
 from simulator.runs.models import Comparison, Experiment
 from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
+from simulator.studies.stress.api_requests import StressSource
 from simulator.web import lookup
 from simulator.web.api.base import Api, confirmed
 from simulator.web.api.throttles import Heavy

@@ -8,13 +8,13 @@ from drf_spectacular.types import OpenApiTypes
 from rest_framework.request import Request
 from rest_framework.response import Response
 
-from simulator.routes.stress import StressPosition, StressSource
 from simulator.runs import access
 from simulator.runs.access import Who
 from simulator.runs.deduplication.idempotency import attempt
 from simulator.runs.experiments import stress, stress_results
 from simulator.runs.experiments.stress_creation import create_stress_test
 from simulator.runs.models import Experiment
+from simulator.studies.stress.api_requests import StressPosition, StressSource
 from simulator.studies.stress.exports import files as exports
 from simulator.web.api.base import CONFIRM, Api, whole
 from simulator.web.api.schema import operation

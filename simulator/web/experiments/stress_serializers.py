@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
-from simulator.routes.stress import StressSource
+from simulator.studies.stress.api_requests import StressSource
 from simulator.studies.stress.balancer.pool import Pool
 from simulator.studies.stress.verdict.model import StressResult
 from simulator.web.api import shapes

@@ -1,4 +1,4 @@
-"""The requests about stress tests. A server's search for a fix takes them too."""
+"""The REST requests about stress tests, on a server and on an interactive site. A server's search for a fix takes them too."""
 
 from collections.abc import Collection
 
@@ -9,6 +9,7 @@ from simulator.routes.fields import ExactText, Id, JsonObject, Key, Omittable, T
 from simulator.routes.request import Request
 from simulator.routes.runs import SCENARIO_DOCUMENT
 from simulator.scenarios.mistake import Mistake
+from simulator.studies.stress.request import StressRequest
 
 
 class StressSource(Request):
@@ -34,8 +35,6 @@ class StressSource(Request):
     @classmethod
     def load_other_fields(cls) -> type[BaseModel]:
         """The choices of a stress test."""
-        from simulator.studies.stress.request import StressRequest  # a browser downloads it only for its first stress test
-
         return StressRequest
 
 
