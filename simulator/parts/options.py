@@ -136,6 +136,10 @@ class ClockOptions(Option, title=N_("Clocks")):
     drift_ppm: float = quantity(0.0, N_("Maximum drift"), "ppm", ge=0, le=500_000)
 
 
+VARIED = {"rate": "rate_per_s", "duration": "mean_duration_ms"}
+"""The values of the nemesis option `vary`, and the option that each one stands for."""
+
+
 class NemesisOptions(Option, title=N_("Nemesis")):
     __doc__ = N_("Injects random faults while the system runs and repairs each one after a while.")
 

@@ -10,9 +10,9 @@ from simulator.engine.cost import NODES_AT_MOST
 from simulator.engine.custom.hot_reload import derived
 from simulator.engine.system import System, find_system, registered, system_named
 from simulator.engine.words import N_
+from simulator.parts.options import VARIED
 from simulator.rendering.told import said
 from simulator.scenarios import validation
-from simulator.studies.hunt.strategy import SETTINGS
 from simulator.scenarios.wants import schema_of
 
 NO_BUG = N_("None (correct implementation)")
@@ -121,7 +121,7 @@ def _schema(system: System) -> dict:
         titles = {spec.kind: spec.title for spec in system.actions}
         faults = nemesis["properties"]["faults"]["items"]
         faults["labels"] = {kind: titles[kind] for kind in faults["enum"] if kind in titles}
-        nemesis["properties"]["vary"]["items"]["labels"] = {name: nemesis["properties"][option]["title"] for name, option in SETTINGS.items()}
+        nemesis["properties"]["vary"]["items"]["labels"] = {name: nemesis["properties"][option]["title"] for name, option in VARIED.items()}
     return schema
 
 

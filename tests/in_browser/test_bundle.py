@@ -28,12 +28,12 @@ for name in {names}:
     except Exception as error:
         print(name, repr(error))
 """
-TRANSLATE_STRESS_TEXT = """
+TRANSLATE_STUDY_TEXT = """
 from simulator.reports.language import translator
 from simulator.studies.question.verdict.doubts import SETTLE_LOAD
 print(translator("zh-hans")(SETTLE_LOAD))
 """
-"""This text is only in the catalogue that comes with the stress test."""
+"""This text is only in the catalogue that comes with the studies."""
 COUNTER = """
 import json
 steps = 0
@@ -71,7 +71,7 @@ def test_the_shipped_files_can_be_imported_name_no_local_path_and_have_their_lic
     assert {"argparse", "numpy.random", "simulator.browser_engine.entry", "simulator.systems.raft.server"} <= set(names)
     with Python() as python:
         assert python.run(IMPORT_ALL.format(names=sorted(names))) == ""
-        assert re.search("[一-鿿]", python.run(TRANSLATE_STRESS_TEXT))
+        assert re.search("[一-鿿]", python.run(TRANSLATE_STUDY_TEXT))
     for local in (contents.ROOT, cache.folder()):
         assert [path for path, content in shipped.items() if str(local).encode() in content] == []
     index = bundle()["licences/README.txt"].decode()
@@ -83,7 +83,7 @@ def test_the_shipped_files_can_be_imported_name_no_local_path_and_have_their_lic
 def test_the_reduced_catalogue_translates_every_text_of_a_shipped_file(shipped):
     path = "web/locale/zh_Hans/LC_MESSAGES/django"
     reduced = gettext.GNUTranslations(io.BytesIO(shipped[f"{SITE_PACKAGES}/simulator/{path}.mo"]))
-    reduced.add_fallback(gettext.GNUTranslations(io.BytesIO(shipped[f"{SITE_PACKAGES}/simulator/{path.replace('django', 'stress')}.mo"])))
+    reduced.add_fallback(gettext.GNUTranslations(io.BytesIO(shipped[f"{SITE_PACKAGES}/simulator/{path.replace('django', 'studies')}.mo"])))
     files = {f"simulator/{file}" for file in contents.own_files()} | {f"simulator/systems/{key}" for key in system_keys()}
     entries = [entry for entry in polib.pofile(contents.ROOT / f"{path}.po") if files & {file for file, _line in entry.occurrences}]
     assert len(entries) > 3000

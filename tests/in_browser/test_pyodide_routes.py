@@ -3,6 +3,7 @@
 import pytest
 
 from simulator.scenarios.challenges.library import builtin_challenge
+from simulator.studies.stress.api_requests import StressSource
 from tests.in_browser import native, pyodide
 from tests.in_browser.attempts import FILES, attempted, verdict
 from tests.in_browser.exports import JOURNALS, list_paths, run_on
@@ -41,3 +42,14 @@ def test_every_reply_about_a_run_has_the_native_bytes(worker, system):
     for path in list_paths(run):
         (head, content), (native_head, expected) = (side.request("GET", path) for side in (worker, here))
         assert (head, content.split(b"\n")) == (native_head, expected.split(b"\n")), path
+
+
+def test_a_stress_test_gets_the_packages_that_it_imports():
+    with pyodide.Worker() as engine:
+        worker = Requests(engine)
+        test = worker.ask("POST", "stress-tests/", StressSource.example)
+        while test["state"] == "running":
+            test = worker.ask("POST", f"stress-tests/{test['id']}/advance/")
+        assert (test["state"], test["error"]) == ("done", None)
+        assert b"<svg" in worker.ask("GET", f"stress-tests/{test['id']}/report.html")
+        assert "study-stress" in engine.systems and not {"study-fix", "study-hunt"} & set(engine.systems)

@@ -24,7 +24,7 @@ from simulator.rendering import static_files
 
 MANIFEST = "manifest.json"
 _FOLDER = f"{interpreter.SITE_PACKAGES}/simulator"
-_SHARED = {"numpy", contents.STRESS}
+_SHARED = {"numpy", *contents.STUDY_FOLDERS.values()}
 """The optional packages that are not systems."""
 
 
@@ -48,7 +48,7 @@ def cached_engine_files() -> dict[str, bytes] | None:
 
 
 def _key(sources: Mapping[str, bytes]) -> str:
-    static = map(static_files.read, (interpreter.WORKER, *contents.STRESS_STYLES))
+    static = map(static_files.read, (interpreter.WORKER, *contents.STUDY_STYLES))
     return cache.key_of(_builder_key(), *static, *sources, *sources.values())
 
 
@@ -117,8 +117,8 @@ def _own_archives(files: Mapping[str, bytes]) -> tuple[dict[str, bytes], dict[st
             archive |= {target: content, _cached_path(target): code[target]}
         else:
             archive[f"{target}c"] = code[target]
-    for name in contents.STRESS_STYLES:
-        optional[contents.STRESS][f"{interpreter.SITE_PACKAGES}/static/{name}"] = static_files.read(name).encode()
+    for name in contents.STUDY_STYLES:
+        optional[contents.STUDIES][f"{interpreter.SITE_PACKAGES}/static/{name}"] = static_files.read(name).encode()
     layers["systems"] |= {f"{_FOLDER}/{path}": source for path, source in contents.placeholders(optional.keys() - _SHARED).items()}
     return {f"distviz-{name}": archives.pack(layers[name]) for name in layers}, {name: archives.pack(optional[name]) for name in optional}
 

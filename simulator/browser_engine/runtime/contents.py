@@ -5,15 +5,16 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from simulator.browser_engine.runtime.patterns import matcher
+from simulator.studies import registry
 
 ROOT = Path(__file__).resolve().parents[2]
 
 NUMPY_SYSTEMS = ("architecture", "federated_learning", "load_balancer")
 
 _is_included = matcher("""
-    __init__ moved engine parts judges systems maelstrom scenarios reports programs web/locale/*/django.mo
+    __init__ engine parts judges systems maelstrom scenarios reports programs web/locale/*/django.mo
     rendering custom_systems inputs advice studies histories stage exports challenges routes browser_engine
-    importers/__init__ importers/report python_api/__init__ python_api/cores python_api/forked_workers
+    importers/__init__ importers/deferred importers/report python_api/__init__ python_api/cores python_api/forked_workers
 """)
 _is_excluded = matcher("""
     *.pyi *.pyc *.md */.* *~ *.go *.mod *.rs *.mjs histories/files
@@ -21,9 +22,7 @@ _is_excluded = matcher("""
     parts/backends/numba_kernel parts/backends/wasm_kernel parts/jit/wasm/cache parts/jit/wasm/wasmtime_host
     programs/hunt programs/jepsen_files programs/live programs/replay programs/search programs/store programs/store_browser programs/wasi
     browser_engine/runtime inputs/architectures inputs/import_inputs inputs/proxy_terms
-    studies/experiment studies/fix studies/repeats studies/single_flight studies/stress/balancer/default_proxies
-    studies/question/exports studies/question/offered studies/question/study
-    studies/question/verdict/answer_range studies/question/verdict/doubts studies/question/verdict/re*
+    studies/repeats studies/stress/balancer/default_proxies
 """)
 
 WITH_NUMPY = (
@@ -32,26 +31,22 @@ WITH_NUMPY = (
     "parts/jit",
     "parts/load",
     "scenarios/recordings",
-    "studies/question",
 )
 """Packages that no protocol uses. They are downloaded together with NumPy."""
 
-STRESS = "stress"
-STRESS_PACKAGES = ("studies/stress", "browser_engine/stress")
-"""No run needs these. They are downloaded for the first stress test, with a catalogue of their own texts."""
-STRESS_STYLES = ("distviz/style/tokens.css", "distviz/style/tokens_dark.css")
-"""The static files from which the rows and the HTML report take their colours."""
-_is_borrowed_by_stress = matcher("""
-    studies/experiment/__init__ studies/experiment/exports/__init__ studies/experiment/exports/page/__init__
-    studies/experiment/exports/page/plots studies/question/verdict/doubts
-""")
-"""Modules of packages that are otherwise left out."""
-_is_in_stress = matcher(f"{' '.join(STRESS_PACKAGES)} web/locale/*/{STRESS}.mo")
+STUDIES = "studies"
+"""The package that all studies need, and no run. It has the catalogue of their texts."""
+STUDY_STYLES = ("distviz/style/tokens.css", "distviz/style/tokens_dark.css")
+"""The static files from which their rows and HTML reports take their colours."""
+_is_for_studies = matcher(f"studies/registry studies/single_flight studies/study web/locale/*/{STUDIES}.mo")
 
-_stays_source = matcher("importers custom_systems scenarios/exercises/kit studies/question")
+STUDY_FOLDERS = {"browser_engine/stress": STUDIES} | {f"studies/{key}": f"study-{key}" for key in registry.STUDIES}
+"""The package of each folder. It is downloaded when the folder is first imported, also by another study."""
+
+_stays_source = matcher("importers custom_systems scenarios/exercises/kit studies/experiment studies/question")
 keeps_source = matcher("""
     parts/balancing parts/jit parts/load systems/architecture systems/load_balancer
-    parts/*/__init__ systems/*/__init__ scenarios/*/__init__ studies/*/__init__ */stress/__init__
+    parts/*/__init__ systems/*/__init__ scenarios/*/__init__ studies/*/__init__ browser_engine/*/__init__
 """)
 """The interpreted kernels read their own source, and an `__init__.py` has to replace its placeholder."""
 
@@ -62,21 +57,22 @@ def is_compiled(path: str) -> bool:
 
 
 def package_of(path: str) -> str | None:
-    """The optional package that holds a file: a system's key, "numpy" or "stress". None if every start needs the file."""
-    if _is_in_stress(path) or _is_borrowed_by_stress(path):
-        return STRESS
+    """The optional package that holds a file: a system's key, "numpy", or one for studies. None if every start needs the file."""
     parts = path.split("/")
     if parts[0] == "systems" and len(parts) > 2:
         return parts[1]
-    return "numpy" if "/".join(parts[:2]) in WITH_NUMPY else None
+    folder = "/".join(parts[:2])
+    if folder in WITH_NUMPY:
+        return "numpy"
+    return STUDIES if _is_for_studies(path) else STUDY_FOLDERS.get(folder)
 
 
 def placeholders(systems: Iterable[str]) -> dict[str, bytes]:
     """The modules that stand in for optional packages. Importing one makes the worker get the package."""
     source = "from worker_adapter import PackageMissing\n\nraise PackageMissing({!r})\n"
-    for_systems = {f"systems/{key}/__init__.py": source.format(key).encode() for key in systems}
-    for_stress = {f"{package}/__init__.py": source.format(STRESS).encode() for package in STRESS_PACKAGES}
-    return for_systems | for_stress | {f"{package}/__init__.py": b"import numpy\n" for package in WITH_NUMPY}
+    packages = {f"systems/{key}": key for key in systems} | STUDY_FOLDERS
+    missing = {f"{folder}/__init__.py": source.format(package).encode() for folder, package in packages.items()}
+    return missing | {f"{folder}/__init__.py": b"import numpy\n" for folder in WITH_NUMPY}
 
 
 def own_files() -> dict[str, bytes]:
@@ -86,5 +82,5 @@ def own_files() -> dict[str, bytes]:
         subfolders[:] = [name for name in subfolders if name != "__pycache__"]
         relative = Path(folder).relative_to(ROOT)
         paths += [(relative / name).as_posix() for name in names]
-    selected = [path for path in paths if _is_borrowed_by_stress(path) or (_is_included(path) and not _is_excluded(path))]
+    selected = [path for path in paths if _is_included(path) and not _is_excluded(path)]
     return {path: (ROOT / path).read_bytes() for path in sorted(selected)}

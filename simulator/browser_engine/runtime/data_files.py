@@ -15,15 +15,15 @@ _SPAN = struct.Struct("<2I")
 
 
 def reduced(files: Mapping[str, bytes]) -> dict[str, bytes]:
-    """Replacements for those of `files` that can be smaller, and beside each catalogue one for the stress test's package."""
+    """Replacements for those of `files` that can be smaller, and beside each catalogue one for the studies."""
     documents = {path: json.loads(files[path]) for path in files if path.endswith(".json")}
     smaller = {path: json.dumps(documents[path], ensure_ascii=False, separators=(",", ":")).encode() for path in documents}
-    used = _list_texts({path: files[path] for path in files if contents.package_of(path) != contents.STRESS})
-    only_for_stress = _list_texts(files) - used
+    used = _list_texts({path: files[path] for path in files if contents.package_of(path) not in contents.STUDY_FOLDERS.values()})
+    only_for_studies = _list_texts(files) - used
     for path in files:
         if path.endswith(".mo"):
             smaller[path] = _catalogue_of(used, files[path])
-            smaller[path.replace("django.mo", f"{contents.STRESS}.mo")] = _catalogue_of(only_for_stress, files[path])
+            smaller[path.replace("django.mo", f"{contents.STUDIES}.mo")] = _catalogue_of(only_for_studies, files[path])
     return smaller
 
 

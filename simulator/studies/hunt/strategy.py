@@ -3,14 +3,12 @@
 import json
 from collections.abc import Collection, Iterable, Iterator
 
-from simulator.parts.options import NemesisOptions
+from simulator.parts.options import VARIED, NemesisOptions
 from simulator.scenarios.document import ScenarioDocument
 
 MORE_FAULTS = ("crash_at", "slow_disk")
 """Added to the default fault types. A protocol that tolerates crashes and pauses must tolerate these too, which is not true of
 duplicated messages, clock jumps or wiped disks."""
-SETTINGS = {"rate": "rate_per_s", "duration": "mean_duration_ms"}
-"""The values of the option `vary`, and the option that each one stands for."""
 
 
 def guided_options(scenario: ScenarioDocument, hunted: ScenarioDocument, chosen: Collection[str]) -> dict[str, object]:
@@ -24,10 +22,10 @@ def guided_options(scenario: ScenarioDocument, hunted: ScenarioDocument, chosen:
         return {}
     defaults = NemesisOptions.model_validate({}).model_dump(mode="json")
     hunted_before = before.get("strategy") == "guided" and before["rate_per_s"] > 0
-    unset = [name for name, option in SETTINGS.items() if before[option] == defaults[option] and not hunted_before]
+    unset = [name for name, option in VARIED.items() if before[option] == defaults[option] and not hunted_before]
     changes: dict[str, object] = {"strategy": "guided"}
     if "vary" not in chosen:
-        changes["vary"] = [name for name in before.get("vary", unset) if SETTINGS[name] not in chosen]
+        changes["vary"] = [name for name in before.get("vary", unset) if VARIED[name] not in chosen]
     if "faults" not in chosen and before["faults"] == defaults["faults"] and not before["rate_per_s"]:
         kinds = {spec.kind for spec in hunted.facts.actions} - set(hunted.facts.refuses)
         changes["faults"] = [*before["faults"], *(kind for kind in MORE_FAULTS if kind in kinds)]

@@ -9,7 +9,7 @@ FORM: {"seeds", "first_seed" (as typed), "models": [{"key", "title", "chosen"}],
 from django.utils.translation import gettext as _
 
 from simulator.scenarios.typed_numbers import read_field
-from simulator.stage.systems import SETTINGS
+from simulator.stage.systems import VARIED
 from simulator.web.sheet import bounds, resolved
 from simulator.rendering.words import after_number
 
@@ -26,7 +26,7 @@ def form_of(system: dict, proposal: dict, values: dict | None) -> dict:
     bugs = [{"key": "none", "sentence": _("None (correct implementation)"), "chosen": chosen == "none"}]
     bugs += [{**twin, "chosen": twin["key"] == chosen} for twin in system["twins"]]
     spare, strategy = options["spare"], options["strategy"]
-    varied = [SETTINGS[name] for name in proposal["config"]["nemesis"].get("vary", ())]
+    varied = [VARIED[name] for name in proposal["config"]["nemesis"].get("vary", ())]
     return {
         "seeds": now["seeds"], "first_seed": now["first_seed"], "bugs": bugs,
         "models": [{"key": key, "title": title, "chosen": key == now["model"]} for key, title in proposal["models"].items()],
@@ -43,7 +43,7 @@ def asked(post, system: dict, proposal: dict | None = None) -> dict:
     numbers = {name: read_field(post[name]) for name in NUMBERS if name in post}
     choices = {name: post[name] for name in ("spare", "strategy") if name in post}
     proposed = proposal["config"]["nemesis"] if proposal else {}
-    unchanged = [name for name, option in SETTINGS.items() if option not in numbers or numbers[option] == proposed.get(option)]
+    unchanged = [name for name, option in VARIED.items() if option not in numbers or numbers[option] == proposed.get(option)]
     vary = [name for name in proposed.get("vary", ()) if name in unchanged and post.get("strategy") != "uniform"]
     config = {"nemesis": {**numbers, **choices, "vary": vary, "faults": post.getlist("faults")}}
     if system["twins"] and "faulty" in post:
