@@ -38,8 +38,8 @@ def test_a_system_has_a_page_with_its_tables(key):
     system = registered()[key]
     names = [
         *(set(system.config.model_fields) - {"network", "disk", "clocks", "stagger_ms", "nemesis", "faulty"}),
-        *system.planted_bugs,
-        *(prop.key for prop in system.properties),
+        *system.actors.twins,
+        *(prop.key for prop in system.actors.properties),
         *(name for name, document in builtin.builtin().items() if document.system == key),
     ]
     assert [name for name in names if f"| `{name}` |" not in reference] == []
@@ -67,4 +67,4 @@ def test_an_outdated_table_is_replaced():
     page = "Before\n<!-- generated: planted-bugs paxos -->\n| outdated |\n<!-- end generated -->\nAfter\n"
     new = doc_tables.generated(page)
     assert "outdated" not in new and new.startswith("Before\n") and new.endswith("After\n")
-    assert all(f"| `{bug}` | {sentence} |" in new for bug, sentence in registered()["paxos"].planted_bugs.items())
+    assert all(f"| `{bug}` | {sentence} |" in new for bug, sentence in registered()["paxos"].actors.twins.items())

@@ -24,7 +24,6 @@ from simulator.engine import ENGINE_VERSION
 from simulator.engine import system as engine_systems
 from simulator.engine.actor import Node
 from simulator.engine.faults import FAULTS
-from simulator.engine.keyword_aliases import ALIASES
 from simulator.engine.world import World
 from simulator.importers.logs.mapping import parse_mapping
 from simulator.judges.consistency.verdict import MODELS
@@ -335,7 +334,9 @@ def test_the_node_api_is_in_the_manual():
     set_by_actors = {"key", "build", "kernel", "cast", "cache"}
     only_for_programs = {"named_nodes", "replays_program"}
     only_under_load = {"is_baseline", "role_targets", "service_time_ms"}
-    keywords = {field.name for field in fields(engine_systems.System)} - set_by_actors - only_for_programs - only_under_load | set(ALIASES)
+    own = {field.name for field in fields(engine_systems.System)} - set(engine_systems.PARTS)
+    every = own.union(engine_systems.ALIASES, *(part._fields for part in engine_systems.PARTS.values()))
+    keywords = every - set_by_actors - only_for_programs - only_under_load
     assert set(first_column(section(text, "`@actors`"))) == keywords
 
 

@@ -104,14 +104,15 @@ def test_registry_is_complete_although_systems_load_on_demand():
     keys = sorted(path.parent.name for path in (ROOT / "simulator/systems").glob("*/__init__.py"))
     output = python("""
 import sys, simulator.systems
-from simulator.engine.system import registered, system, system_keys
+from simulator.engine.system import define_system, enlist, registered, system_keys
 assert not [name for name in sys.modules if name.startswith("simulator.systems.")]
 print(*system_keys())
 
 def build(): pass
 build.__module__ = "raft"
 try:
-    system(title="", summary="", config=None, actions=(), estimate=None, roles={}, sources=(), modelled=(), left_out=())(build)
+    enlist(define_system(key="raft", build=build, title="", summary="", config=None, actions=(), roles={}, sources=(), modelled=(),
+                         left_out=()))
 except AssertionError as error:
     print(error)
 print(*registered())

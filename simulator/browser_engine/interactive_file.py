@@ -68,7 +68,8 @@ def assemble_lane(lane: Lane, engine: Mapping[str, bytes], at_ns: int = 0) -> st
 def needed_files(manifest_json: str | bytes, document: ScenarioDocument) -> list[str]:
     """The engine's archives that any branch or comparison of this scenario can need."""
     manifest = json.loads(manifest_json)
-    packages = [*manifest["systems"].get(document.system, ()), *(["numpy"] if document.facts.quorums else [])]  # for the staleness plot
+    for_staleness_plot = ["numpy"] if document.facts.reporting.quorums else []
+    packages = [*manifest["systems"].get(document.system, ()), *for_staleness_plot]
     optional = [name for package in dict.fromkeys(packages) for name in manifest["packages"][package]]
     return [manifest["worker"], manifest["wasm"], *manifest["archives"], *optional]
 

@@ -105,5 +105,5 @@ def _scenario_pages(run: LinkedRun) -> JsonObject:
         "builtin": True,
         "url": site_files.setup(key, str(run.data.id) if run.link.changes or run.link.seed != run.inputs.document.seed else ""),
         "compare_url": None if run.link.changes else site_files.comparison(key),
-        "hunt_url": site_files.INSTALLATION if run.inputs.document.facts.properties else None,
+        "hunt_url": site_files.INSTALLATION if run.inputs.document.facts.actors.properties else None,
     }

@@ -83,4 +83,4 @@ def _answers(document: ChallengeDocument) -> list[AnswerJson]:
     """The rules to choose from, if the player has to name the missing one."""
     if not any(goal.kind == "bug" for goal in document.goals):
         return []
-    return [{"key": key, "sentence": gettext(sentence)} for key, sentence in sorted(document.facts.twins.items())]
+    return [{"key": key, "sentence": gettext(sentence)} for key, sentence in sorted(document.facts.actors.twins.items())]

@@ -76,7 +76,7 @@ def call_arguments(subject: Subject) -> Iterator[Finding]:
                 yield from_node_error(error, method.file.at(call))
             elif name == "lacks" and isinstance(rule := method.file.value_of(argument(call, 0, "rule")), str):
                 option = subject.config.model_fields.get("faulty")
-                choices = [*subject.system.twins, *get_args(option and option.annotation)]
+                choices = [*subject.system.actors.twins, *get_args(option and option.annotation)]
                 if rule not in choices:
                     yield failure(
                         f"lacks({rule!r}) names no planted bug, so it is never true.",
@@ -124,16 +124,16 @@ def _call_error(subject: Subject, method: Method, name: str, call: ast.Call) -> 
         kind = value_of(sent.func if isinstance(sent, ast.Call) else sent)
         if isinstance(kind, type) and not isinstance(sent, ast.Call):
             return NodeError(checked_calls.NOT_A_MESSAGE, name=kind.__name__)
-        if isinstance(kind, type) and kind not in system.messages:
+        if isinstance(kind, type) and kind not in system.actors.messages:
             return NodeError(checked_calls.UNDECLARED_MESSAGE, name=kind.__name__)
     elif name in ("set_timer", "cancel_timer") and isinstance(timer := value_of(argument(call, 0, "name")), str):
-        if timer not in system.timers:
+        if timer not in system.actors.timers:
             return NodeError(checked_calls.UNDECLARED_TIMER, name=repr(timer))
         if name == "set_timer" and not method.has(handler := f"on_{timer}_timeout"):
             return NodeError(checked_calls.UNHANDLED_TIMER, role=method.role, name=repr(timer), handler=handler)
     elif name == "persist" and isinstance(then := value_of(argument(call, -1, "then")), str) and then and not method.has(f"on_{then}"):
         return NodeError(checked_calls.UNHANDLED_WRITE, role=method.role, name=repr(then), handler=f"on_{then}")
-    elif name == "reach" and isinstance(point := value_of(argument(call, 0, "point")), str) and point not in system.points:
+    elif name == "reach" and isinstance(point := value_of(argument(call, 0, "point")), str) and point not in system.actors.points:
         return NodeError(checked_calls.UNDECLARED_POINT, name=repr(point))
     return None
 

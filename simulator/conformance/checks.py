@@ -142,7 +142,7 @@ def _reason_to_skip(subject: Subject, check: Check, results: list[CheckResult]) 
         return "a built-in system needs the setups in distviz's tests"
     if blocking := [name for name in failed if name in check.needs or (subject.is_stuck and check.needs)]:
         return f"fix {blocking[0]} first"
-    if check.name == "planted-bugs" and not subject.system.twins:
+    if check.name == "planted-bugs" and not subject.system.actors.twins:
         return "there are none"
     return ""
 

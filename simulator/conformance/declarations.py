@@ -47,9 +47,9 @@ def collections_are_tuples(subject: Subject) -> Iterator[Finding]:
     """A tuple of one item has its trailing comma."""
     source, advice = subject.source, "A tuple of one item needs a trailing comma."
     for keyword in ("messages", "timers"):
-        if isinstance(getattr(subject.system, keyword), (str, type)):
+        if isinstance(getattr(subject.system.actors, keyword), (str, type)):
             yield failure(f"{keyword}= is not a tuple.", advice, source.keyword(keyword))
-    for declared in (declared for declared in subject.properties if isinstance(declared.watch, str)):
+    for declared in (declared for declared in subject.system.actors.properties if isinstance(declared.watch, str)):
         yield failure(f"watch= of {declared.key} is not a tuple.", advice, source.function(declared.check))
     for role in (role for role in subject.roles if isinstance(vars(role).get("durable"), str)):
         yield failure(f"{role.__name__}.durable is not a tuple.", advice, source.definition("durable", role.__name__))
@@ -57,7 +57,7 @@ def collections_are_tuples(subject: Subject) -> Iterator[Finding]:
 
 def reserved_names(subject: Subject) -> Iterator[Finding]:
     """No node assigns an attribute of the engine, or initialises its fields in `__init__`."""
-    names = (*RESERVED, "role", *([] if subject.system.check_nodes else ["state"]))
+    names = (*RESERVED, "role", *([] if subject.system.actors.check_nodes else ["state"]))
     for role in () if subject.is_built_in else subject.roles:
         first = {name: (code, line) for name, code, line in reversed([*reserved_assignments(role, names)])}
         for name, (code, line) in reversed(first.items()):
@@ -94,7 +94,7 @@ def roles_and_ids(subject: Subject) -> Iterator[Finding]:
 
 def messages_have_handlers(subject: Subject) -> Iterator[Finding]:
     """Some node handles each message, with the right parameters."""
-    for message in subject.system.messages:
+    for message in subject.system.actors.messages:
         name, handler = message.__name__, f"on_{snake(message.__name__)}"
         receivers = [role for role in subject.roles if hasattr(role, handler)]
         if not receivers:
@@ -110,7 +110,7 @@ def messages_have_handlers(subject: Subject) -> Iterator[Finding]:
 
 def timers_have_handlers(subject: Subject) -> Iterator[Finding]:
     """Some node handles each timer."""
-    for timer in subject.system.timers:
+    for timer in subject.system.actors.timers:
         if not any(hasattr(role, f"on_{timer}_timeout") for role in subject.roles):
             yield failure(
                 f"No node handles the timer {timer!r}.",
@@ -123,8 +123,8 @@ def handlers_are_called(subject: Subject) -> Iterator[Finding]:
     """Each method that is named like a handler has a message, timer or write to handle."""
     system, text = subject.system, subject.source.text
     known = [
-        *(f"on_{snake(message.__name__)}" for message in system.messages),
-        *(f"on_{name}_timeout" for name in system.timers),
+        *(f"on_{snake(message.__name__)}" for message in system.actors.messages),
+        *(f"on_{name}_timeout" for name in system.actors.timers),
         "begin",
         "on_start",
         "on_restart",
@@ -145,7 +145,7 @@ def handlers_are_called(subject: Subject) -> Iterator[Finding]:
 
 def planted_bugs_match(subject: Subject) -> Iterator[Finding]:
     """The option `faulty` offers "none", which is its default, and exactly the planted bugs."""
-    bugs, option, source = subject.system.twins, subject.config.model_fields.get("faulty"), subject.source
+    bugs, option, source = subject.system.actors.twins, subject.config.model_fields.get("faulty"), subject.source
     wanted = f"faulty: Literal[{', '.join(map(repr, ['none', *bugs]))}]"
     if option is None:
         if bugs:
@@ -170,7 +170,7 @@ def planted_bugs_match(subject: Subject) -> Iterator[Finding]:
 
 def points_are_reached(subject: Subject) -> Iterator[Finding]:
     """The code marks each crash point."""
-    for point in subject.system.points:
+    for point in subject.system.actors.points:
         mentions = len(re.findall(rf"""["']{re.escape(point)}["']""", subject.source.text))
         if not re.search(rf"""\(["']{re.escape(point)}["']""", subject.source.text) and (subject.is_built_in or mentions < 2):
             yield warning(
@@ -193,7 +193,7 @@ def watched_fields_exist(subject: Subject) -> Iterator[Finding]:
     """Every property watches something, and only fields that exist."""
     fields = [*EVENTS, *dict.fromkeys(name for _role, names in _initial_fields(subject) for name in names)]
     knows_all_nodes = subject.is_built_in and subject.scenarios  # otherwise a handler may assign it first, or another config's node
-    for declared in subject.properties:
+    for declared in subject.system.actors.properties:
         if not declared.watch:
             yield failure(
                 f"{declared.key} watches nothing, so it is never checked.",

@@ -58,7 +58,7 @@ def model_description(subject: Subject) -> Iterator[Finding]:
 
 def message_docstrings(subject: Subject) -> Iterator[Finding]:
     """Every message says what it is."""
-    for message in subject.system.messages if isinstance(subject.system.messages, (tuple, list)) else ():
+    for message in subject.system.actors.messages if isinstance(subject.system.actors.messages, (tuple, list)) else ():
         name = getattr(message, "__name__", "")
         if isinstance(message, type) and (message.__doc__ or "") in ("", _generated_docstring(message)):
             yield warning(f"The message {name} has no docstring.", "Say in one sentence what it means.", subject.source.definition(name))
@@ -66,7 +66,7 @@ def message_docstrings(subject: Subject) -> Iterator[Finding]:
 
 def property_sentences(subject: Subject) -> Iterator[Finding]:
     """Every property is described by a sentence."""
-    for declared in subject.properties:
+    for declared in subject.system.actors.properties:
         if not declared.sentence.endswith(SENTENCE_ENDS):
             yield warning(
                 f"The description of {declared.key} is not a sentence.", "End it with a full stop.", subject.source.function(declared.check)
@@ -75,7 +75,7 @@ def property_sentences(subject: Subject) -> Iterator[Finding]:
 
 def both_kinds_of_property(subject: Subject) -> Iterator[Finding]:
     """A protocol has an invariant and a coverage check."""
-    kinds = {declared.always for declared in subject.properties}
+    kinds = {declared.always for declared in subject.system.actors.properties}
     if subject.is_protocol and True not in kinds:
         yield warning(
             "The system has no invariant, so a hunt can find nothing.",
@@ -92,7 +92,7 @@ def both_kinds_of_property(subject: Subject) -> Iterator[Finding]:
 
 def bug_sentences(subject: Subject) -> Iterator[Finding]:
     """Every planted bug names the missing rule."""
-    for bug, sentence in subject.system.twins.items():
+    for bug, sentence in subject.system.actors.twins.items():
         if not sentence.endswith(SENTENCE_ENDS):
             yield warning(
                 f"The description of the planted bug {bug} is not a sentence.",
@@ -103,7 +103,7 @@ def bug_sentences(subject: Subject) -> Iterator[Finding]:
 
 def action_titles(subject: Subject) -> Iterator[Finding]:
     """Menus and the log have a text for every action and crash point."""
-    for point in (point for point, title in subject.system.points.items() if not title):
+    for point in (point for point, title in subject.system.actors.points.items() if not title):
         yield warning(f"The crash point {point} has no title.", "Add one in points=.", subject.source.keyword("points"))
     for spec in subject.system.actions if subject.is_protocol else ():
         missing = [name for name in ("title", "done", *(["otherwise"] if spec.states else [])) if not getattr(spec, name)]
@@ -117,8 +117,8 @@ def action_titles(subject: Subject) -> Iterator[Finding]:
 
 def hue_fields(subject: Subject) -> Iterator[Finding]:
     """`hue` names a field of some message."""
-    system = subject.system
-    if system.hue and not any(name in system.hue for message in system.messages for name in getattr(message, "_fields", ())):
+    hue, messages = subject.system.display.hue, subject.system.actors.messages
+    if hue and not any(name in hue for message in messages for name in getattr(message, "_fields", ())):
         yield warning(
             "No message has a field that hue= names.", "Name the field that holds the term or ballot.", subject.source.keyword("hue")
         )

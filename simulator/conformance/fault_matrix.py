@@ -31,7 +31,7 @@ FIRST = {"restart": "crash", "restart_wiped": "crash", "resume": "pause", "mend"
 def check_faults(subject: Subject) -> Iterator[Finding]:
     """All checks of this module."""
     system = subject.system
-    specs = [spec for spec in system.actions if spec.kind not in system.refuses]
+    specs = [spec for spec in system.actions if spec.kind not in system.actors.refuses]
     kinds = [spec.kind for spec in specs]
     faults = [name for name, fault in PALETTE.items() if fault.does in kinds and fault.undo in kinds]
     subject.detail = f"{counted(len(specs), 'action')}, {counted(len(faults), 'kind')} of random fault"

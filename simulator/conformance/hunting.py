@@ -35,7 +35,7 @@ def check_invariants(subject: Subject) -> Iterator[Finding]:
 def check_planted_bugs(subject: Subject) -> Iterator[Finding]:
     """A hunt finds each planted bug, and the code asks `lacks` about it. Raises Failed."""
     found = 0
-    for bug in subject.system.twins:
+    for bug in subject.system.actors.twins:
         cases = sorted((case for case in subject.cases if case.key not in subject.violating), key=lambda case: case.faulty != bug)
         if any(violations for _case, _seed, _run, violations in _hunt(subject, _variants(subject, cases, bug), BUG_FACTOR)):
             found += 1
@@ -52,14 +52,14 @@ def check_planted_bugs(subject: Subject) -> Iterator[Finding]:
                 f'Write self.lacks("{bug}") where the rule would prevent a step.',
                 _comparison(subject, bug),
             )
-    subject.detail = f"{found} of {len(subject.system.twins)} found"
+    subject.detail = f"{found} of {len(subject.system.actors.twins)} found"
 
 
 def check_coverage(subject: Subject) -> Iterator[Finding]:
     """Some run of the earlier checks has reached each coverage check, and each property applies to some scenario."""
-    wanted = [declared for declared in subject.properties if not declared.always]
+    wanted = [declared for declared in subject.system.actors.properties if not declared.always]
     subject.detail = f"{sum(declared.key in subject.reached for declared in wanted)} of {len(wanted)} reached"
-    for declared in subject.properties:
+    for declared in subject.system.actors.properties:
         location = subject.source.function(declared.check)
         if not any(declared.applies(case.options) for case in subject.cases):
             yield warning(

@@ -35,7 +35,7 @@ def watched(subject: Subject) -> Iterator[None]:
     """Raise RuleBroken for what the engine's own field checks do not cover, or for all of it if they are off."""
     system = subject.system
     with ExitStack() as stack:
-        if not system.check_nodes:
+        if not system.actors.check_nodes:
             stack.enter_context(strictly(system, subject.roles, private=subject.is_built_in))
         stack.enter_context(isolated(system, subject.roles, subject.shared, other_nodes=not may_see_other_nodes(subject)))
         yield
@@ -43,7 +43,7 @@ def watched(subject: Subject) -> Iterator[None]:
 
 def record(run: Run) -> None:
     """Build what the stage and the results show at this moment. Raises an exception if any of it is not JSON."""
-    for _title, _unit, measure in run.protocol.facts.gauges.values():
+    for _title, _unit, measure in run.protocol.facts.reporting.gauges.values():
         float(measure(run.cluster) or 0)
     json.dumps([run.protocol.keyframe(), plain(tuple(run.cluster.telling.breaches.values())), run.protocol.summary()], allow_nan=False)
     run.protocol.tables()
@@ -51,7 +51,7 @@ def record(run: Run) -> None:
 
 def location_of(subject: Subject, key: str) -> Location | None:
     """The function of a property."""
-    return next((subject.source.function(declared.check) for declared in subject.properties if declared.key == key), None)
+    return next((subject.source.function(declared.check) for declared in subject.system.actors.properties if declared.key == key), None)
 
 
 def _run(subject: Subject, case: Case, max_events: int) -> Iterator[Finding]:

@@ -114,7 +114,7 @@ def check_isolation(subject: Subject) -> Iterator[Finding]:
 
 def may_see_other_nodes(subject: Subject) -> bool:
     """A system that skips heartbeats, and says so with `disturbed`, has to wake the nodes at the other end."""
-    return subject.system.disturbed is not None
+    return subject.system.actors.disturbed is not None
 
 
 def _impurity(file: SourceFile, line: int, what: str) -> Finding:

@@ -12,7 +12,6 @@ from simulator.conformance.sources import Source
 from simulator.engine.actor import Node
 from simulator.engine.custom import script_systems
 from simulator.engine.faults import joined
-from simulator.engine.properties import Property
 from simulator.engine.system import System
 from simulator.parts.options import ActorConfig
 from simulator.scenarios.default_scenario import default_scenario
@@ -95,17 +94,13 @@ class Subject:
     @property
     def is_built_in(self) -> bool:
         """Whether distviz ships it. A system that was only generated into the package still has the field checks on."""
-        return self.system.build.__module__.startswith(script_systems.BUILT_IN) and not (self.is_protocol and self.system.check_nodes)
+        is_checked = self.is_protocol and self.system.actors.check_nodes
+        return self.system.build.__module__.startswith(script_systems.BUILT_IN) and not is_checked
 
     @property
     def config(self) -> type[BaseModel]:
         """The config class."""
         return cast("type[BaseModel]", self.system.config)
-
-    @property
-    def properties(self) -> tuple[Property, ...]:
-        """The invariants and coverage checks."""
-        return self.system.properties
 
     @cached_property
     def is_inline(self) -> bool:
@@ -115,10 +110,11 @@ class Subject:
     @cached_property
     def source(self) -> Source:
         """Its code."""
-        entry = self.system.cast or self.system.build
+        entry = self.system.actors.cast or self.system.build
         if self.is_inline:
-            checks = [declared.check for declared in self.properties]
-            return Source.of_objects(entry, [*self._cast_roles, *checks, *self.system.messages, self.config, self.system.metrics])
+            checks = [declared.check for declared in self.system.actors.properties]
+            declared = [*self._cast_roles, *checks, *self.system.actors.messages, self.config, self.system.reporting.metrics]
+            return Source.of_objects(entry, declared)
         prefix = script_systems.BUILT_IN if entry.__module__.startswith(script_systems.BUILT_IN) else ""
         return Source.of_module(entry, prefix + self.system.key)
 
@@ -166,9 +162,9 @@ class Subject:
 
     def nodes_of(self, case: Case) -> dict[str, type[Node]]:
         """The classes of the nodes that a run starts with, by id."""
-        return self.system.cast(case.options) if self.system.cast else {}
+        return self.system.actors.cast(case.options) if self.system.actors.cast else {}
 
     @cached_property
     def _cast_roles(self) -> list[type[Node]]:
         roles = [role for case in self.distinct_configs for role in self.nodes_of(case).values()]
-        return list(dict.fromkeys(roles + [joined(self.system, self.cases[0].options, role) for role in self.system.joins]))
+        return list(dict.fromkeys(roles + [joined(self.system, self.cases[0].options, role) for role in self.system.actors.joins]))

@@ -115,7 +115,7 @@ class RunData:
     def messages(self) -> list[Message]:
         """Every message, in the order of sending."""
         self._require_complete("messages")
-        kinds = self.document.facts.messages
+        kinds = self.document.facts.actors.messages
         nodes = dict(enumerate(self.nodes)) | {OUTSIDE: ""}
         found: dict[int, Message] = {}  # a message that spans segments is in each, and the last has its fate
         for segment in self._segments:

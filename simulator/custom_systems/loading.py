@@ -150,11 +150,11 @@ def _instantiate(entry: System | Strategy) -> None:
     config: type[BaseModel] = entry.config
     config.model_json_schema()
     options = checked(config, config().model_dump(mode="json"), "config")
-    if isinstance(entry, System) and entry.cast is not None:
-        nodes = entry.cast(options)
+    if isinstance(entry, System) and entry.actors.cast is not None:
+        nodes = entry.actors.cast(options)
         kinds = list(nodes.values()) if isinstance(nodes, dict) else []
         if not kinds or not all(isinstance(kind, type) and issubclass(kind, Node) for kind in kinds):
-            raise Mistake(f"config.{entry.cast.__name__}", Phrase(MESSAGES["cast"], example='{"node-0": Server}'))
+            raise Mistake(f"config.{entry.actors.cast.__name__}", Phrase(MESSAGES["cast"], example='{"node-0": Server}'))
 
 
 def _guarded(folder: Path, name: str, sources: dict[str, list[str]], work: Callable[[], object]) -> LoadError | None:

@@ -62,9 +62,9 @@ class Chronicle:
 
     def __init__(self, system):
         """system: the facts of a registered System of the actor kernel."""
-        self._classes = system.messages  # a program's grow as it runs
+        self._classes = system.actors.messages  # a program's grow as it runs
         self.has_disks = not system.replays_program  # otherwise a `write` is a step of the test's schedule
-        self._timers = list(system.timers)
+        self._timers = list(system.actors.timers)
         self.nodes: dict[str, str] = {}
         self._ids: list[str] = []
         self._index: dict[str, int] = {}

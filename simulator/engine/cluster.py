@@ -42,7 +42,8 @@ class Cluster(Ledger):
         if trace is not None:
             self.ends, self.came = {}, {}
         self.facts, self.options, self.seed, self.network, self.setup = facts, options, seed, network, setup
-        self.telling = self.telling_class(trace, tuple(one for one in facts.properties if one.applies(options)), facts.cache, facts.timed)
+        properties = tuple(one for one in facts.actors.properties if one.applies(options))
+        self.telling = self.telling_class(trace, properties, facts.cache, facts.reporting.timed)
         self.events = self.unborn = 0
         self.heap: list[tuple] = []
         self.nodes: dict[str, Node] = {}
@@ -56,10 +57,10 @@ class Cluster(Ledger):
         self.node = self.operation = None
         self.let_go = None  # while nobody wants the tables, the Recording's function that settles and forgets them
         self.ghost, self.slips = {}, []
-        self.message_kinds = {kind: number for number, kind in enumerate(facts.messages)}
-        self.timer_kinds = {name: number for number, name in enumerate(facts.timers)}
+        self.message_kinds = {kind: number for number, kind in enumerate(facts.actors.messages)}
+        self.timer_kinds = {name: number for number, name in enumerate(facts.actors.timers)}
         self.kinds_of: dict[type, Kinds] = facts.cache.setdefault("kinds", {})
-        cast = facts.cast(options)
+        cast = facts.actors.cast(options)
         self.roster: dict[str, tuple[str, ...]] = {}
         for id, role in cast.items():
             self.roster[role.role] = (*self.roster.get(role.role, ()), id)
@@ -303,7 +304,7 @@ class Cluster(Ledger):
 
     def reach(self, node: Node, point: str, chance: float, restart_after_ns: int | None) -> None:
         """See Node.reach."""
-        assert point in self.facts.points, f"{point} is not one of the system's points"
+        assert point in self.facts.actors.points, f"{point} is not one of the system's points"
         by_chance = chance and dice(self.seed, f"reach/{node.id}/{point}/{self.event}").random() < chance
         if not by_chance and not (self.armed and self.armed.pop((node.id, point), False)):
             return

@@ -93,15 +93,15 @@ def specs(points, joins, own: tuple[ActionSpec, ...]) -> tuple[ActionSpec, ...]:
 
 def perform(cluster, spec: ActionSpec, action: Action, by: str = "") -> None:
     """Do `action` now and write it into the Trace; ActionRefused where it makes no sense or would change nothing."""
-    if action.kind in cluster.facts.refuses:
-        raise ActionRefused("kind", cluster.facts.refuses[action.kind])
+    if action.kind in cluster.facts.actors.refuses:
+        raise ActionRefused("kind", cluster.facts.actors.refuses[action.kind])
     params = check_params(spec, action.params)
     target = _target(cluster, spec, action.target)
     state = _state(cluster, spec.role, target)
     if spec.states and state not in spec.states:
         raise ActionRefused("target", spec.otherwise, target=action.target, state=state)
-    if cluster.facts.disturbed is not None:
-        cluster.facts.disturbed(cluster)
+    if cluster.facts.actors.disturbed is not None:
+        cluster.facts.actors.disturbed(cluster)
     cluster.action_row()
     values = {"target": action.target, **params} | (_doing(cluster, spec)(cluster, target, **params) or {})
     if cluster.telling.trace is None:
@@ -158,19 +158,19 @@ def mend_between(cluster, one: str, other: str) -> None:
 
 def _doing(cluster, spec: ActionSpec):
     """The function (cluster, target, **params) that does it."""
-    if spec.kind in _DOING and spec.kind not in cluster.facts.performs:
+    if spec.kind in _DOING and spec.kind not in cluster.facts.actors.performs:
         return _DOING[spec.kind]
-    if spec.kind in cluster.facts.performs:
-        done = cluster.facts.performs[spec.kind]
+    if spec.kind in cluster.facts.actors.performs:
+        done = cluster.facts.actors.performs[spec.kind]
         return (lambda cluster, node, **params: done(cluster, node, **params)) if spec.role else (lambda cluster, _target, **params: done(cluster, **params))
-    if spec.kind.startswith("add_") and spec.kind[4:] in cluster.facts.joins:
+    if spec.kind.startswith("add_") and spec.kind[4:] in cluster.facts.actors.joins:
         return lambda cluster, _target: _join(cluster, spec.kind[4:])
     return lambda cluster, node, **params: cluster.own_action(node, spec.kind, params)
 
 
 def joined(facts, options, role: str) -> type:
     """The class of the nodes that `add_<role>` makes."""
-    made = facts.joins[role]
+    made = facts.actors.joins[role]
     return made if isinstance(made, type) else made(options)
 
 

@@ -15,7 +15,7 @@ from simulator.engine.fault_search.guided_nemesis import nemesis_for
 from simulator.engine.recording import Recording
 from simulator.engine.custom import script_systems
 from simulator.engine.metrics import span
-from simulator.engine.system import System, system_named
+from simulator.engine.system import define_system, system_named
 from simulator.engine.telling import picture, wiring
 from simulator.engine.trace import Trace, lines
 from simulator.engine.totals import MEASURES, summary, totals
@@ -39,17 +39,12 @@ def actors(*, key=None, **keywords):
         name_fields(facts.get("messages", ()))
         every = specs(facts.get("points", {}), facts.get("joins", {}), own)
         measures = {measure.at: measure for measure in (*MEASURES, *facts.get("measures", ()))}  # a system may retitle a common one
-        facts = {"estimate": _unknown, **facts, "measures": tuple(measures.values())}
-        system = System(key=name, build=build, **facts, kernel="actors", cast=cast, actions=every)
+        facts["measures"] = tuple(measures.values())
+        system = define_system(key=name, build=build, **facts, kernel="actors", cast=cast, actions=every)
         script_systems.register(system, script_systems.Definition(name, cast, keywords), named=key is not None)
         return cast
 
     return register
-
-
-def _unknown(_config, _duration_ns: int, _inputs: dict) -> float:
-    """How many events a protocol will have is known only by running it: its budget stops it."""
-    return 0.0
 
 
 class Protocol:
@@ -61,26 +56,26 @@ class Protocol:
     def __init__(self, facts, config, seed: int, cut, header: dict, keep: bool = True):
         """facts: the System. cut: the Plan."""
         self.facts, self.config, self.cut, self.keep = facts, config, cut, keep
-        self.trace = Trace(header, fast_lines if facts.plain_values else tolerant_lines if facts.check_nodes else lines)
+        self.trace = Trace(header, fast_lines if facts.actors.plain_values else tolerant_lines if facts.actors.check_nodes else lines)
         self.warm_ns = header.get("warm_up_ns", 0)
         self._specs = {spec.kind: spec for spec in facts.actions}
-        if not facts.check_nodes:
+        if not facts.actors.check_nodes:
             check_unchecked_nodes(facts, config)
-        kernel = CheckedCluster if facts.check_nodes else Cluster
+        kernel = CheckedCluster if facts.actors.check_nodes else Cluster
         self.cluster = kernel(facts, config, seed, config.network.law(), config.setup(), self.trace if keep else None)
-        self.cluster.telling.may_reorder = facts.check_nodes or not facts.plain_values
-        if facts.check_nodes:
+        self.cluster.telling.may_reorder = facts.actors.check_nodes or not facts.actors.plain_values
+        if facts.actors.check_nodes:
             check_messages(self.cluster, self.cluster.findings)
             check_watches(self.cluster, self.cluster.findings)
         self.nemesis = self._nemesis(seed)
         self.recording = Recording(self.cluster, cut)
-        self.recording.at_most = facts.sample or self.recording.at_most
+        self.recording.at_most = facts.display.sample or self.recording.at_most
         self.trace.settle = self.cluster.settle
         self.now_ns = 0
 
     def _nemesis(self, seed: int):
-        kinds = [kind for kind in self._specs if kind not in self.facts.refuses]
-        return nemesis_for(self.config.nemesis, seed, self.cut.duration_ns, kinds, tuple(self.facts.points), self.cluster)
+        kinds = [kind for kind in self._specs if kind not in self.facts.actors.refuses]
+        return nemesis_for(self.config.nemesis, seed, self.cut.duration_ns, kinds, tuple(self.facts.actors.points), self.cluster)
 
     @property
     def events(self) -> int:
@@ -132,7 +127,7 @@ class Protocol:
         """(kind, target, reason) of all that can be asked of nodes and of the whole system now; reason "" where it would do something."""
         found = []
         for spec in self.facts.actions:
-            reason = self.facts.refuses.get(spec.kind, "")
+            reason = self.facts.actors.refuses.get(spec.kind, "")
             if spec.role == "":
                 found.append((spec.kind, "", reason))
             for node in self.cluster.ordered:
@@ -149,7 +144,7 @@ class Protocol:
 
     def pass_over(self, to_the_end: bool) -> bool:
         """Keep no tables until the next keyframe, however far off that is. False for a custom system: a sample tests its gauges."""
-        if self.facts.check_nodes or not self.keep:
+        if self.facts.actors.check_nodes or not self.keep:
             return False
         self.recording.pass_over()
         if to_the_end:
@@ -201,5 +196,5 @@ class Protocol:
 
     def close(self) -> None:
         """See Playing.close. A system with `check_nodes` is left whole: custom code may have kept the cluster or a node."""
-        if not self.facts.check_nodes:
+        if not self.facts.actors.check_nodes:
             break_cycles(self.cluster, self.nemesis, self.cluster.telling)

@@ -51,7 +51,7 @@ class Recording:
         self._before = self._counts()
         self._latencies = 0
         self._passing = False
-        self._measures = [measure for _title, _unit, measure in cluster.facts.gauges.values()]
+        self._measures = [measure for _title, _unit, measure in cluster.facts.reporting.gauges.values()]
         self.gauges = GaugeLog(cluster)
 
     def wake(self, now_ns: int) -> None:
@@ -165,10 +165,10 @@ class Recording:
         every, base = self._cluster.bodies, self._cluster.base
         bodies = [every[entry[0] - base] for entry in entries]
         columns = _columns(("id", "sent_ns", "arrive_ns", "cause", "src", "dst", "kind", "fate"), "dddd" + "HHHB", entries)
-        columns["hue"] = array("i", map(self.hue, bodies) if self._cluster.facts.hue else [-1] * len(bodies))
+        columns["hue"] = array("i", map(self.hue, bodies) if self._cluster.facts.display.hue else [-1] * len(bodies))
         columns |= self._moments(entries)
         known = self.known
-        if self._cluster.facts.check_nodes:  # earlier releases simulated messages of any class
+        if self._cluster.facts.actors.check_nodes:  # earlier releases simulated messages of any class
             bodies = [m if isinstance(m, tuple) else [getattr(m, name, None) for name in getattr(m, "_fields", ())] for m in bodies]
         values = [[*m] if SCALARS.issuperset(map(type, m)) else [value if type(value) in SCALARS else plain(value, known) for value in m]
                   for m in bodies]
@@ -234,7 +234,7 @@ class Recording:
 
     def hue(self, m) -> int:
         """The owner of the ballot, or the term, that message `m` carries; -1 where it carries none."""
-        for name in self._cluster.facts.hue:
+        for name in self._cluster.facts.display.hue:
             value = getattr(m, name, None)
             if value is not None:
                 return hue_of(self._cluster, value)
@@ -243,7 +243,7 @@ class Recording:
     def _sampled(self) -> dict:
         names = ("t_ns", "sent", "delivered", "lost", "in_flight", "ok", "failed", "unknown", "mean_ms", "p99_ms")
         types = "d" + "I" * 7 + "ff"
-        gauges = tuple(self._cluster.facts.gauges)
+        gauges = tuple(self._cluster.facts.reporting.gauges)
         names = tuple(f"engine.{name}" if name in gauges else name for name in names)  # a gauge keeps its name, such as HDFS's "lost"
         columns = _columns(names + gauges, types + "f" * len(gauges), self._samples)
         self._samples = []
@@ -257,7 +257,7 @@ class Recording:
     def columns(self, rows) -> dict[str, list]:
         """Packed rows as columns of JSON values: of messages only."""
         cluster = self._cluster
-        ids, messages = [node.id for node in cluster.ordered], [kind.__name__ for kind in cluster.facts.messages]
+        ids, messages = [node.id for node in cluster.ordered], [kind.__name__ for kind in cluster.facts.actors.messages]
         found = [row for row in ROW.iter_unpack(rows) if row[7] == MESSAGE]
         return {
             "sent_ns": [row[0] for row in found], "at_ns": [row[1] for row in found],

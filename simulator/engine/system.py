@@ -1,4 +1,4 @@
-"""The registry of systems: one module, one decorator, and nothing else to edit."""
+"""The registry of systems: a system's module registers it, and there is nothing else to edit."""
 
 from collections.abc import Callable, Container, Iterable, Mapping
 from dataclasses import dataclass, field
@@ -9,7 +9,6 @@ from simulator.engine.action import ActionSpec
 from simulator.engine.client_measure import ClientMeasure
 from simulator.engine.cost import NODES_AT_MOST
 from simulator.engine.findings import Findings
-from simulator.engine.keyword_aliases import with_aliases
 from simulator.engine.measure import Measure
 from simulator.engine.custom.hot_reload import target_registry
 from simulator.engine.preset import Preset
@@ -21,6 +20,8 @@ _modules: dict[str, str] = {}
 _unlisted: dict[str, "System"] = {}
 UNLISTED_MODULES = {"maelstrom": "simulator.maelstrom.system"}
 """Systems that are found by their key but not offered, because they have no scenarios of their own."""
+ALIASES = dict(studied="experiment_metrics", usual="default_axes", wrong="error_metrics", losing="lose_servers", planted_bugs="twins")
+"""Documented keywords whose fields have another name."""
 
 
 class LogFields(NamedTuple):
@@ -36,41 +37,130 @@ class LogFields(NamedTuple):
     accepted: str = ""
 
 
-@with_aliases
-@dataclass(frozen=True, slots=True)
-class System:
-    """A kind of distributed system that can be simulated.
+class Admission(NamedTuple):
+    """What a run will need, for the limits on its size.
 
-    config:   a pydantic model; its JSON Schema drives forms, REST and the fidelity sheet.
-    build:    build(config, seed, cut, inputs, header) -> Simulation.
-    estimate: estimate(config, duration_ns, inputs) -> requests or events to expect, for budgets.
+    estimate: estimate(config, duration_ns, inputs) -> requests or events to expect, for budgets. 0: only running it shows that.
     parse_estimate: the estimate of an earlier release, where `estimate` has grown since. Stored documents are parsed again, so `parse`
               refuses only what both find too large. None: the same as `estimate`.
     costs:    costs(config, duration_ns, inputs) -> Costs (engine/cost.py): memory and time that a run needs at least.
-    ignored_settings: ignored_settings(config) -> (sentence, values) for each setting that has no effect; users see them as warnings.
     node_count: node_count(config) -> about how many nodes there are, where that may be too many to list; None: there are few.
-    left_out: what the model leaves out, a sentence each.
-    presets:  options of the Config under a name, such as a product's defaults.
+    """
+
+    estimate: Callable = lambda _config, _duration_ns, _inputs: 0.0
+    parse_estimate: Callable | None = None
+    costs: Callable | None = None
+    node_count: Callable | None = None
+
+    def too_many_nodes(self, config) -> bool:
+        """Whether `config` has more nodes than can be simulated."""
+        return self.node_count is not None and self.node_count(config) > NODES_AT_MOST
+
+
+class Experiments(NamedTuple):
+    """How a system is run over many seeds and option values.
+
     replicate: replicate(config, seed, order) -> Replication (engine/replication.py), for Experiments of latencies under load.
     lose_servers: lose_servers(config, path, count) -> Actions as documents that take `count` of the servers counted at `path` from the very
               beginning; None where `path` is no number of servers.
-    settles:  settles(config) -> whether the system comes to a steady state if nothing is done to it; None: it always does.
+    settles:  settles(config) -> whether the system comes to a steady state if nothing is done to it.
     loads:    dotted paths of the Config's options that say how much load there is, the more the larger; * stands for any place of a list.
+    service_time_ms: service_time_ms(config, inputs) -> the mean time of a request in the idle system, for systems under load.
+    experiment_metrics: keys of those metrics that an Experiment estimates over many seeds, the most telling first; (): it has no such Experiments.
+    default_axes: an option with many choices -> the names of those that are tried first, where to try all takes long. With
+              `experiment_metrics`: an option's path -> the values that the form of an Experiment begins with.
+    """
+
+    replicate: Callable | None = None
+    lose_servers: Callable | None = None
+    settles: Callable = lambda _config: True
+    loads: tuple[str, ...] = ()
+    service_time_ms: Callable | None = None
+    experiment_metrics: tuple[str, ...] = ()
+    default_axes: Mapping[str, tuple[Any, ...]] = {}
+
+    def is_load(self, path: str) -> bool:
+        """Whether the option at `path` says how much load there is."""
+        steps = path.split(".")
+        return any(len(wanted) == len(steps) and all(one in ("*", step) for one, step in zip(wanted, steps, strict=True))
+                   for wanted in (load.split(".") for load in self.loads))
+
+
+class Reporting(NamedTuple):
+    """What a run measures, and how runs are checked and compared.
+
     measures: what of the summary tells two runs apart, the most telling first (engine/measure.py).
     client_measures: the few that decide which setup is better, the most telling first (engine/client_measure.py); (): those of any protocol.
-    service_time_ms: service_time_ms(config, inputs) -> the mean time of a request in the idle system, for systems under load.
     is_baseline: is_baseline(config) -> whether the setup is an ideal that nobody can deploy. It is shown as a bound, and never wins.
     findings: what the report of a run says about this system in particular (engine/findings.py).
     suspects: suspects(config) -> the mechanisms that may cause a problem, each with the change to try (engine/suspect.py).
-    default_axes: an option with many choices -> the names of those that are tried first, where to try all takes long. With
-              `experiment_metrics`: an option's path -> the values that the form of an Experiment begins with.
+    gauges:     name -> (title, unit, function of the cluster): read after every change, so without side effects; None: unknown.
+    metrics:    metrics(cluster) -> [(key, title, value, unit)]: what the summary tells beside the usual.
+    output:     output(cluster) -> what the run has computed, as JSON of a bounded size: `output` of the summary.
+    error_metrics: keys of those metrics that count what clients were answered wrongly; they lead where runs are compared.
+    timed:      the operations whose latency counts, where clients do others that take as long as they want; (): all.
+    unjudged:   why the judges of consistency have nothing to say of its clients' operations, a sentence; "": they have.
+    quorums:    quorums(config) -> parts.legs.Quorums by which keys are written and read where that alone decides how stale reads
+                are; None elsewhere.
+    """
 
-    The rest belongs to systems of the actor kernel ("actors"; the other kernel is "traffic"):
+    measures: tuple[Measure, ...] = ()
+    client_measures: tuple[ClientMeasure, ...] = ()
+    is_baseline: Callable | None = None
+    findings: Findings = Findings()
+    suspects: Callable[..., Iterable[Suspect]] = lambda _config: ()
+    gauges: Mapping[str, tuple] = {}
+    metrics: Callable | None = None
+    output: Callable | None = None
+    error_metrics: tuple[str, ...] = ()
+    timed: tuple[str, ...] = ()
+    unjudged: str = ""
+    quorums: Callable | None = None
+
+
+class Actors(NamedTuple):
+    """The nodes of a system whose kernel is "actors" rather than "traffic": their rules, and how Actions apply to them.
+
     cast:       cast(config) -> {node's id: its Node class}, in order.
-    compiled:   whether its nodes are rows of a kernel of its own, and no Node classes.
     messages:   the classes of its messages; timers: the names of its timers.
     properties: what must always and must sometimes be so (engine/properties.py).
     twins:      what Config.faulty can be beside "none": its key and a sentence that says which rule is missing.
+    check_nodes: whether the fields of a node are checked after every event (engine/custom/checked_cluster.py). Built-in systems turn it
+                off for speed and leave that to their tests; their nodes cannot have a field called `state`.
+    plain_values: whether no field or note ever holds an Enum, NaN or infinity, and no handler deletes a field. The trace is then
+                recorded and hashed faster (engine/tracing/fast_json.py).
+    named_nodes: whether the ids of its nodes are free names instead of <role>-<n>. It cannot have `joins` then.
+    points:     named points at which an Action can crash a node, with a title each.
+    joins:      role -> Node class, or joins(config) -> Node class, for roles that may be joined while it runs; the class says what
+                the node is called.
+    renamed:    renamed(config) -> what a role was called in earlier versions -> what it is called now: Actions may use either.
+    performs:   kind -> function(cluster, **params) -> values, for Actions of its own done to the whole system, or
+                function(cluster, node, **params) where the Action has a role, for what others do about a node that may be down.
+    refuses:    kinds of faults that make no sense here, each with the reason.
+    disturbed:  disturbed(cluster), called before an Action is done: what the system reckons instead of sending is brought up to date.
+    role_targets: the kinds of Action whose target may name a role in place of a node, or of an end of a link.
+    """
+
+    cast: Callable | None = None
+    messages: tuple[type, ...] = ()
+    timers: tuple[str, ...] = ()
+    properties: tuple = ()
+    twins: Mapping[str, str] = {}
+    check_nodes: bool = True
+    plain_values: bool = False
+    named_nodes: bool = False
+    points: Mapping[str, str] = {}
+    joins: Mapping[str, type | Callable] = {}
+    renamed: Callable[[Any], Mapping[str, str]] = lambda _config: {}
+    performs: Mapping[str, Callable] = {}
+    refuses: Mapping[str, str] = {}
+    disturbed: Callable | None = None
+    role_targets: tuple[str, ...] = ()
+
+
+class Display(NamedTuple):
+    """How the stage shows the nodes and messages of the actor kernel.
+
     story:      in which words "Why?" tells of its messages, timers and Actions (engine/tracing/narration.py); {}: which fields changed.
     times:      the fields, of messages, nodes and what they hold, that hold times in ns though no _ns ends their names.
     hue:        the fields, of messages and nodes, that hold a ballot or a term.
@@ -81,30 +171,29 @@ class System:
                 inspector all others. A role that is not named shows as many of its fields as there is room for.
     logs:       role -> LogFields: the picture shows the logs of its nodes side by side. How far one is committed, `committed` says;
                 where that is (), all that a log holds is.
-    points:     named points at which an Action can crash a node, with a title each.
-    gauges:     name -> (title, unit, function of the cluster): read after every change, so without side effects; None: unknown.
-    metrics:    metrics(cluster) -> [(key, title, value, unit)]: what the summary tells beside the usual.
-    output:     output(cluster) -> what the run has computed, as JSON of a bounded size: `output` of the summary.
-    error_metrics: keys of those metrics that count what clients were answered wrongly; they lead where runs are compared.
-    experiment_metrics: keys of those metrics that an Experiment estimates over many seeds, the most telling first; (): it has no such Experiments.
-    quorums:    quorums(config) -> parts.legs.Quorums by which keys are written and read where that alone decides how stale reads
-                are; None elsewhere.
-    joins:      role -> Node class, or joins(config) -> Node class, for roles that may be joined while it runs; the class says what
-                the node is called.
-    renamed:    renamed(config) -> what a role was called in earlier versions -> what it is called now: Actions may use either.
-    performs:   kind -> function(cluster, **params) -> values, for Actions of its own done to the whole system, or
-                function(cluster, node, **params) where the Action has a role, for what others do about a node that may be down.
-    unjudged:   why the judges of consistency have nothing to say of its clients' operations, a sentence; "": they have.
-    refuses:    kinds of faults that make no sense here, each with the reason.
-    disturbed:  disturbed(cluster), called before an Action is done: what the system reckons instead of sending is brought up to date.
-    timed:      the operations whose latency counts, where clients do others that take as long as they want; (): all.
     sample:     how many messages and timers a Segment holds at most, where fewer than usual will do (engine/recording.py); 0: as usual.
-    check_nodes: whether the fields of a node are checked after every event (engine/custom/checked_cluster.py). Built-in systems turn it
-                off for speed and leave that to their tests; their nodes cannot have a field called `state`.
-    plain_values: whether no field or note ever holds an Enum, NaN or infinity, and no handler deletes a field. The trace is then
-                recorded and hashed faster (engine/tracing/fast_json.py).
-    named_nodes: whether the ids of its nodes are free names instead of <role>-<n>. It cannot have `joins` then.
-    role_targets: the kinds of Action whose target may name a role in place of a node, or of an end of a link.
+    """
+
+    story: Mapping[str, tuple] = {}
+    times: tuple[str, ...] = ()
+    hue: tuple[str, ...] = ()
+    status: tuple[str, ...] | None = None
+    committed: tuple[str, ...] | None = None
+    cards: Mapping[str, tuple[str, ...]] = {}
+    logs: Mapping[str, LogFields] = {}
+    sample: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class System:
+    """A kind of distributed system that can be simulated. `define_system` makes one.
+
+    config:   a pydantic model; its JSON Schema drives forms, REST and the fidelity sheet.
+    build:    build(config, seed, cut, inputs, header) -> Simulation.
+    left_out: what the model leaves out, a sentence each.
+    presets:  options of the Config under a name, such as a product's defaults.
+    compiled:   whether its nodes are rows of a kernel of its own, and no Node classes.
+    ignored_settings: ignored_settings(config) -> (sentence, values) for each setting that has no effect; users see them as warnings.
     replays_program: whether a run replays the recording of a user's program, which fixes its options, seed and actions.
     cache:      what the kernel works out once for all runs.
     """
@@ -115,61 +204,20 @@ class System:
     config: Any
     actions: tuple[ActionSpec, ...]
     build: Callable
-    estimate: Callable
     roles: Mapping[str, str]
     sources: tuple[str, ...]
     modelled: tuple[str, ...]
     left_out: tuple[str, ...]
+    admission: Admission
+    experiments: Experiments
+    reporting: Reporting
+    actors: Actors
+    display: Display
     presets: tuple[Preset, ...] = ()
     kernel: str = "traffic"
     compiled: bool = False
-    replicate: Callable | None = None
-    lose_servers: Callable | None = None
-    settles: Callable | None = None
-    loads: tuple[str, ...] = ()
-    measures: tuple[Measure, ...] = ()
-    default_axes: Mapping[str, tuple[Any, ...]] = field(default_factory=dict)
-    cast: Callable | None = None
-    messages: tuple[type, ...] = ()
-    timers: tuple[str, ...] = ()
-    properties: tuple = ()
-    twins: Mapping[str, str] = field(default_factory=dict)
-    story: Mapping[str, tuple] = field(default_factory=dict)
-    times: tuple[str, ...] = ()
-    hue: tuple[str, ...] = ()
-    status: tuple[str, ...] | None = None
-    committed: tuple[str, ...] | None = None
-    cards: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
-    logs: Mapping[str, LogFields] = field(default_factory=dict)
-    points: Mapping[str, str] = field(default_factory=dict)
-    gauges: Mapping[str, tuple] = field(default_factory=dict)
-    metrics: Callable | None = None
-    error_metrics: tuple[str, ...] = ()
-    experiment_metrics: tuple[str, ...] = ()
-    quorums: Callable | None = None
-    joins: Mapping[str, type | Callable] = field(default_factory=dict)
-    renamed: Callable[[Any], Mapping[str, str]] | None = None
-    performs: Mapping[str, Callable] = field(default_factory=dict)
-    unjudged: str = ""
-    refuses: Mapping[str, str] = field(default_factory=dict)
-    disturbed: Callable | None = None
-    timed: tuple[str, ...] = ()
-    sample: int = 0
-    check_nodes: bool = True
-    plain_values: bool = False
-    parse_estimate: Callable | None = None
-    costs: Callable | None = None
-    node_count: Callable | None = None
-    ignored_settings: Callable | None = None
-    output: Callable | None = None
-    named_nodes: bool = False
+    ignored_settings: Callable = lambda _config: ()
     replays_program: bool = False
-    findings: Findings = field(default_factory=Findings)
-    client_measures: tuple[ClientMeasure, ...] = ()
-    service_time_ms: Callable | None = None
-    is_baseline: Callable | None = None
-    suspects: Callable[..., Iterable[Suspect]] | None = None
-    role_targets: tuple[str, ...] = ()
     cache: dict = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __repr__(self) -> str:
@@ -178,28 +226,17 @@ class System:
     @property
     def has_experiments(self) -> bool:
         """Whether Experiments can be made of it: of latencies under load, or of its `experiment_metrics`."""
-        return self.replicate is not None or bool(self.experiment_metrics)
-
-    def too_many_nodes(self, config) -> bool:
-        """Whether `config` has more nodes than can be simulated."""
-        return self.node_count is not None and self.node_count(config) > NODES_AT_MOST
-
-    def is_load(self, path: str) -> bool:
-        """Whether the option at `path` says how much load there is."""
-        steps = path.split(".")
-        return any(len(wanted) == len(steps) and all(one in ("*", step) for one, step in zip(wanted, steps, strict=True))
-                   for wanted in (load.split(".") for load in self.loads))
+        return self.experiments.replicate is not None or bool(self.experiments.experiment_metrics)
 
 
-def system(**facts) -> Callable:
-    """Register the decorated `build` function as the System named after its module or package."""
+PARTS = {"admission": Admission, "experiments": Experiments, "reporting": Reporting, "actors": Actors, "display": Display}
 
-    def register(build: Callable) -> Callable:
-        key = build.__module__.removeprefix("simulator.systems.").split(".")[0]
-        enlist(System(key=key, build=build, **facts))
-        return build
 
-    return register
+def define_system(**keywords) -> System:
+    """A System from keywords that name its own fields or those of its parts."""
+    values = {ALIASES.get(name, name): value for name, value in keywords.items()}
+    parts = {name: part(**{key: values.pop(key) for key in part._fields if key in values}) for name, part in PARTS.items()}
+    return System(**values, **parts)
 
 
 def enlist(one: System) -> None:

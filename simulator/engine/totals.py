@@ -30,7 +30,7 @@ def totals(cluster) -> dict:
 def summary(run) -> dict:
     """The summary of a Protocol as it stands, as JSON. Latencies are of operations that ended ok, from their invocation."""
     cluster, telling = run.cluster, run.cluster.telling
-    metrics = run.facts.metrics(cluster) if run.facts.metrics else []
+    metrics = run.facts.reporting.metrics(cluster) if run.facts.reporting.metrics else []
     span_s = run.now_ns / S
     ok = telling.outcomes["ok"]
     return {
@@ -41,7 +41,7 @@ def summary(run) -> dict:
         "reached": {one.key: telling.reached.get(one.key) for one in telling.properties if not one.always},
         "metrics": [{"key": key, "title": title, "value": value, "unit": unit} for key, title, value, unit in metrics],
         "span_s": span_s, "engine_version": ENGINE_VERSION, "digest": run.trace.digest() if run.keep else None,
-        **({"output": run.facts.output(cluster)} if run.facts.output else {}),
+        **({"output": run.facts.reporting.output(cluster)} if run.facts.reporting.output else {}),
     }
 
 

@@ -89,8 +89,8 @@ def _row(verdict: Verdict, titles: dict[str, str]) -> dict:
 def require_history(run: "RunData") -> None:
     """Raise Mistake if `run` is unfinished or has no history."""
     facts = system_named(run.document["system"])
-    if facts.unjudged:
-        raise Mistake("run", facts.unjudged, status=409)
+    if facts.reporting.unjudged:
+        raise Mistake("run", facts.reporting.unjudged, status=409)
     if facts.kernel != "actors":
         raise Mistake("run", N_("This run has no client history: it records requests, not read and write operations."), status=409)
     if run.state != "done":

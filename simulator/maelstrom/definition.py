@@ -7,7 +7,7 @@ from simulator.engine.clock import S
 from simulator.engine.measure import Measure
 from simulator.engine.properties import Breach, Property
 from simulator.engine.simulation import Plan
-from simulator.engine.system import System
+from simulator.engine.system import System, define_system
 from simulator.engine.totals import MEASURES
 from simulator.engine.words import N_
 from simulator.engine.world import World
@@ -53,7 +53,7 @@ def maelstrom_system(key: str, title: str, launch: Callable[[Config], Programs] 
             programs = launch(options)
         return MaelstromRun(system, options, seed, cut, header, keep, programs)
 
-    system = System(
+    system = define_system(
         key=key,
         title=title,
         summary=N_("Your own program under one of Maelstrom's workloads."),

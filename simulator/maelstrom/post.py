@@ -17,7 +17,7 @@ class Post:
 
     def __init__(self, cluster: Cluster[Config], keep: bool) -> None:
         self.cluster, self._keep = cluster, keep
-        self.kinds = cast(list[type[Message]], cluster.facts.messages)
+        self.kinds = cast(list[type[Message]], cluster.facts.actors.messages)
         self.client_messages = self.server_messages = self.peer_messages = 0
         self.received = {"clients": 0, "servers": 0}
         self._classes: dict[tuple[str, tuple[str, ...]], tuple[type[Message], tuple[str, ...]]] = {}

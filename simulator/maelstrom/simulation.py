@@ -52,7 +52,7 @@ class MaelstromRun(Protocol):
         programs: Programs,
         check: bool = True,
     ) -> None:
-        own = replace(facts, messages=cast(tuple[type, ...], []))  # Post adds the kinds as they appear
+        own = replace(facts, actors=facts.actors._replace(messages=cast(tuple[type, ...], [])))  # Post adds the kinds as they appear
         super().__init__(own, config, seed, cut, dict(header), keep)
         self._programs, self._check = programs, check
         self.post = Post(self.cluster, keep)

@@ -123,9 +123,9 @@ def _of_run(run: Run) -> UploadedHistory:
 
 
 def _operations(run: Run) -> list[Row]:
-    facts = run.scenario.document.facts
-    if facts.unjudged or "operations" not in run.table_names:
-        raise DistvizError(facts.unjudged or "This run has no client history: it records requests, not read and write operations.")
+    reason = run.scenario.document.facts.reporting.unjudged
+    if reason or "operations" not in run.table_names:
+        raise DistvizError(reason or "This run has no client history: it records requests, not read and write operations.")
     return run.operations.rows
 
 

@@ -88,7 +88,7 @@ class Hunt(Outcome):
                 "seeds": (violated if prop.always else reached).get(prop.key, 0),
                 "statement": prop.sentence,
             }
-            for prop in document.facts.properties
+            for prop in document.facts.actors.properties
             if prop.applies(document.options) and not (prop.always and self._model)
         ]
         return Table.from_rows(rows, ("key", "kind", "seeds", "statement"))

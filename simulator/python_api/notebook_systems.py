@@ -30,7 +30,7 @@ def system_key(source: object) -> str | None:
         return None
     elif (definition := vars(source).get("definition")) is None:
         found = find_system(source.__module__.removeprefix(BUILT_IN).split(".")[0])
-        return found.key if found and found.cast is source else None
+        return found.key if found and found.actors.cast is source else None
     if not isinstance(definition, Definition):
         return None
     if definitions().get(definition.key) is not definition:
@@ -90,10 +90,10 @@ def _define(definition: Definition) -> None:
 def _check_cast(system: System | None) -> None:
     from simulator.engine.actor import Node
 
-    assert system is not None and system.cast is not None
-    nodes = system.cast(system.config())
+    assert system is not None and system.actors.cast is not None
+    nodes = system.actors.cast(system.config())
     if not (isinstance(nodes, dict) and nodes and all(isinstance(kind, type) and issubclass(kind, Node) for kind in nodes.values())):
-        raise DistvizError(f'{system.cast.__name__} must return a mapping from node names to classes, such as {{"node-0": Server}}.')
+        raise DistvizError(f'{system.actors.cast.__name__} must return a mapping from node names to classes, such as {{"node-0": Server}}.')
 
 
 def _pickled(definition: Definition) -> bytes:

@@ -36,7 +36,7 @@ def explanation(playing: Playing, facts: System, invariant: str) -> Table:
 
     story = playing.story(check_length)
     breach = next(row for row in story.breaches if row["property"] == invariant)
-    watched = next(prop.watch for prop in facts.properties if prop.key == invariant)
+    watched = next(prop.watch for prop in facts.actors.properties if prop.key == invariant)
     reasons = causality_of(story, facts, playing.summary() if facts.replays_program else None).why_broken(breach, watched)
     return Table.from_rows(
         {
@@ -70,7 +70,7 @@ def _with_latency(playing: Playing, table: str) -> Table:
 def _messages(playing: Playing, facts: System) -> Table:
     if facts.replays_program:
         return Table.from_blocks(playing.messages())
-    fields = {kind.__name__: getattr(kind, "_fields", ()) for kind in facts.messages}
+    fields = {kind.__name__: getattr(kind, "_fields", ()) for kind in facts.actors.messages}
 
     def blocks() -> Iterator[dict[str, Sequence[object]]]:
         for block in playing.messages():

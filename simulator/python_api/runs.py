@@ -115,7 +115,7 @@ class Run(Outcome):
         from simulator.studies.causes.verdict import has_problem
 
         facts = self.scenario.document.facts
-        if facts.kernel == "actors" and facts.check_nodes and not facts.compiled and has_problem(self.result):
+        if facts.kernel == "actors" and facts.actors.check_nodes and not facts.compiled and has_problem(self.result):
             self._again(lambda playing: Table.from_rows([play.finish(playing)]))  # a custom system's code may have changed since
         with user_errors():
             return find_causes(self.result, self.seed, self.scenario.inputs.replayed)
@@ -248,7 +248,7 @@ def simulate(
 
 def measures_of(run: Run) -> list[MeasureChange]:
     """The rows of `run.metrics`, with each value as "before"."""
-    return compared(run.scenario.document.facts.measures, run.result.raw, None)
+    return compared(run.scenario.document.facts.reporting.measures, run.result.raw, None)
 
 
 def _prepare(scenario: Scenario) -> play.Playing:

@@ -34,7 +34,7 @@ def declared_warnings(result: Result) -> list[Phrase]:
 def unpromised(system: str, config: Mapping[str, object], summary: Summary) -> set[str]:
     """`unchecked_invariants` for a stored config, which has to be validated first."""
     facts = find_system(system)
-    if facts is None or facts.findings.unchecked is None:
+    if facts is None or facts.reporting.findings.unchecked is None:
         return set()
     try:
         options = facts.config.model_validate_json(json.dumps(config))
@@ -45,10 +45,10 @@ def unpromised(system: str, config: Mapping[str, object], summary: Summary) -> s
 
 def unchecked_invariants(facts: System, options: BaseModel, summary: Summary) -> set[str]:
     """The keys of the invariants that were not checked, because these options do not guarantee them. The summary may be empty."""
-    if facts.findings.unchecked is None:
+    if facts.reporting.findings.unchecked is None:
         return set()
     metrics = {row["key"]: row["value"] for row in summary.get("metrics", ())}
-    return facts.findings.unchecked(options, metrics) - {row["property"] for row in summary.get("breaches", ())}
+    return facts.reporting.findings.unchecked(options, metrics) - {row["property"] for row in summary.get("breaches", ())}
 
 
 def _format(value: float | str | Duration | Share | Text) -> str:

@@ -75,8 +75,8 @@ class Lanes:
 
     def _describe(self, lane: int) -> Setup:
         document, until_ns = self.results[lane].document, self.period[1] if self.period else 0
-        is_baseline = bool(document.facts.is_baseline and document.facts.is_baseline(document.options))
-        statements = {check.key: check.sentence for check in document.facts.properties}
+        is_baseline = bool(document.facts.reporting.is_baseline and document.facts.reporting.is_baseline(document.options))
+        statements = {check.key: check.sentence for check in document.facts.actors.properties}
         violations = sorted(self.results[lane].summary.get("breaches", ()), key=lambda row: row["at_ns"])
         violated = [statements.get(row["property"], row["property"]) for row in violations if row["at_ns"] <= until_ns]
         return Setup(self.names[lane], self._find_trouble(lane), is_baseline, invariant_name(violated[0]) if violated else "")

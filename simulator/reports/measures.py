@@ -71,14 +71,14 @@ class _Reading(NamedTuple):
 
 def measures_of(system: System) -> tuple[ClientMeasure, ...]:
     """Those that it declares. Otherwise its counts of wrong results, those of any protocol, and then its metrics that have a direction."""
-    if system.client_measures:
-        return system.client_measures
-    wrong = [ClientMeasure(OF_SYSTEM + key, "", noise="defect") for key in system.error_metrics]
-    directed = {measure.at.removeprefix(OF_SYSTEM): measure for measure in system.measures if measure.at.startswith(OF_SYSTEM)}
+    if system.reporting.client_measures:
+        return system.reporting.client_measures
+    wrong = [ClientMeasure(OF_SYSTEM + key, "", noise="defect") for key in system.reporting.error_metrics]
+    directed = {measure.at.removeprefix(OF_SYSTEM): measure for measure in system.reporting.measures if measure.at.startswith(OF_SYSTEM)}
     others = [
-        ClientMeasure(measure.at, "", measure.better, tier=1 if key in system.experiment_metrics else 2)
+        ClientMeasure(measure.at, "", measure.better, tier=1 if key in system.experiments.experiment_metrics else 2)
         for key, measure in directed.items()
-        if measure.better and key not in system.error_metrics
+        if measure.better and key not in system.reporting.error_metrics
     ]
     return (*wrong, *common.OF_PROTOCOLS, *others)
 

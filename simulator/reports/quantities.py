@@ -104,7 +104,7 @@ def successes(is_load: bool) -> Quantity:
 
 def metric(column: Column, gauge: str, result: Result) -> Quantity:
     """A metric of the system, with the gauge that shows how it came about, if there is one."""
-    title, unit, _read = result.document.facts.gauges.get(gauge, ("", "", None))
+    title, unit, _read = result.document.facts.reporting.gauges.get(gauge, ("", "", None))
 
     def points(lane: Result) -> Points | None:
         return (lane.gauge(gauge) or [(0, 0), (lane.end_ns, 0)]) if lane.timeline and title else None

@@ -90,7 +90,7 @@ class Result:
     @property
     def declared(self) -> Findings[BaseModel]:
         """What the system declares for its reports."""
-        return self.document.facts.findings
+        return self.document.facts.reporting.findings
 
     @property
     def options(self) -> BaseModel:

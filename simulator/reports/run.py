@@ -213,7 +213,7 @@ def _lasting_outage(facts: Sequence[Fact]) -> str:
 
 
 def _violations(result: Result) -> Iterator[Fact]:
-    statements = {check.key: check.sentence for check in result.document.facts.properties}
+    statements = {check.key: check.sentence for check in result.document.facts.actors.properties}
 
     def times_ns(lane: Result) -> list[int]:
         return sorted(row["at_ns"] for row in lane.summary.get("breaches", ()))

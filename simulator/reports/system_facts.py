@@ -28,8 +28,8 @@ def system_facts(result: Result) -> Iterator[Fact]:
 def metric_column(result: Result, key: str) -> Column:
     """The column of a metric, as the system declares it."""
     row = next((row for row in result.summary.get("metrics", ()) if row["key"] == key), None)
-    better = next((measure.better for measure in result.document.facts.measures if measure.at == f"metrics.{key}"), 0)
-    better = -1 if key in result.document.facts.error_metrics else better
+    better = next((measure.better for measure in result.document.facts.reporting.measures if measure.at == f"metrics.{key}"), 0)
+    better = -1 if key in result.document.facts.reporting.error_metrics else better
     return Column(key, Phrase(row["title"] or key) if row else key, row["unit"] if row else "", better)
 
 
@@ -43,7 +43,7 @@ def _observe(result: Result) -> list[Fact]:
     try:
         return [_observed(result, observation) for observation in observe(result)] if observe else []
     except Exception as error:
-        if not result.document.facts.check_nodes:
+        if not result.document.facts.actors.check_nodes:
             raise
         claim, detail = Phrase(N_("the system's own findings could not be computed")), f"{type(error).__name__}: {error}"
         return [Fact("undecided", Severity.UNDECIDED, claim, quantities.successes(False), detail=detail)]

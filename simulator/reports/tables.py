@@ -34,9 +34,10 @@ def invariants(result: Result) -> list[Property]:
     """The invariants that the run was checked against."""
     facts, applicable = result.document.facts, result.summary.get("promises")
     if applicable is not None:
-        return [check for check in facts.properties if check.key in applicable]
+        return [check for check in facts.actors.properties if check.key in applicable]
     skipped = unchecked_invariants(facts, result.options, result.summary)
-    return [check for check in facts.properties if check.always and check.applies(result.document.options) and check.key not in skipped]
+    applying = [check for check in facts.actors.properties if check.always and check.applies(result.document.options)]
+    return [check for check in applying if check.key not in skipped]
 
 
 def run_tables(result: Result) -> list[Table]:
@@ -99,7 +100,7 @@ def _figures(results: Sequence[Result]) -> tuple[list[Figure], list[Figure]]:
     owners = {row["key"]: result for result in reversed(results) for row in result.summary.get("metrics", ())}
     metrics = {key: _metric(metric_column(owner, key)) for key, owner in owners.items()}
     wrong = used(metrics[count.metric] for count in first.declared.counts if count.metric in metrics)
-    own = used((metrics[key] for key in first.document.facts.experiment_metrics if key in metrics), (None,))[:MAX_MAIN_METRICS]
+    own = used((metrics[key] for key in first.document.facts.experiments.experiment_metrics if key in metrics), (None,))[:MAX_MAIN_METRICS]
     clients = [*_outcomes(results), Figure(columns.THROUGHPUT, throughput), latency(P99)] if any(r.totals.sent for r in results) else []
     violated = used([Figure(columns.VIOLATED, lambda result: len(result.summary.get("breaches", ())))])
     main = list({figure.column: figure for figure in (*violated, *wrong, *(own or clients))}.values())
@@ -182,7 +183,7 @@ def _checks(result: Result) -> Iterator[Table]:
         row(check, None, N_("not reached"), Severity.NOTE)
         if reached[check.key] is None
         else row(check, reached[check.key], N_("reached at {time}"), Severity.OK)
-        for check in result.document.facts.properties
+        for check in result.document.facts.actors.properties
         if check.key in reached
     ]
     yield Table("coverage", Phrase(N_("Coverage checks")), (OUTCOME,), tuple(rows))

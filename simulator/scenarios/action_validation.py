@@ -28,7 +28,7 @@ def check_actions(facts: System, options, raw: Iterable[dict], duration_ns: int)
 def same_cast(facts: System, options, others) -> bool:
     """Whether Actions that suit one Config suit another: the same nodes are there, under the same names."""
     def cast(one) -> tuple:
-        return cast_counts(facts, one), facts.renamed(one) if facts.renamed else {}
+        return cast_counts(facts, one), facts.actors.renamed(one)
 
     return facts.kernel == "traffic" and cast(options) == cast(others)
 
@@ -51,7 +51,7 @@ def check_action(facts: System, options, raw: dict, duration_ns: int, others: It
         name, known = refused.field.removeprefix("params."), [param.name for param in spec.params]
         said = suggesting(Phrase(refused.template, **refused.values), [] if name in known else similar(name, known))
         raise Mistake(f"{field}.{refused.field}", Phrase("{field}: {said}", field=field, said=said)) from None
-    if facts.named_nodes:
+    if facts.actors.named_nodes:
         check_named_targets(facts, options, spec, raw.get("target", ""), params, field)
     else:
         _check_groups(facts, options, raw, params, others, f"{field}.params.groups")
@@ -60,7 +60,7 @@ def check_action(facts: System, options, raw: dict, duration_ns: int, others: It
 
 def _renamed(facts: System, options, raw: dict) -> dict:
     """`raw` with the names that nodes have today, where it uses those of an earlier version."""
-    names = facts.renamed(options) if facts.renamed else {}
+    names = facts.actors.renamed(options)
     if not names:
         return raw
     old = re.compile(rf"\b({'|'.join(names)})-(?=\d)", re.ASCII)
@@ -74,9 +74,9 @@ def _renamed(facts: System, options, raw: dict) -> dict:
 
 def _spec(facts: System, kind: str, field: str) -> ActionSpec:
     kinds = {spec.kind: spec for spec in facts.actions}
-    if kind in facts.refuses:
+    if kind in facts.actors.refuses:
         sentence = N_("{field}: {kind} is not supported here: {reason}")
-        raise Mistake(f"{field}.kind", Phrase(sentence, field=f"{field}.kind", kind=kind, reason=Phrase(facts.refuses[kind])))
+        raise Mistake(f"{field}.kind", Phrase(sentence, field=f"{field}.kind", kind=kind, reason=Phrase(facts.actors.refuses[kind])))
     if kind not in kinds:
         raise Mistake(f"{field}.kind", wrong_choice(f"{field}.kind", kind, kinds))
     return kinds[kind]
@@ -92,9 +92,9 @@ def _check_target(facts: System, spec: ActionSpec, options, raw: dict, others, f
     elif spec.role == "message":
         if not MESSAGE.fullmatch(target):
             raise Mistake(field, Phrase(N_("{field} must be a message number, such as 1041."), field=field))
-    elif not facts.named_nodes:
+    elif not facts.actors.named_nodes:
         counts = _counts(facts, options, raw, others)
-        roles = counts if spec.kind in facts.role_targets else {}
+        roles = counts if spec.kind in facts.actors.role_targets else {}
         if spec.role == "link":
             _check_link(counts, target, field, roles)
         elif target not in roles:
@@ -157,7 +157,7 @@ def _counts(facts: System, options, raw: dict, others) -> dict[str, int | None]:
         if not kind.startswith("add_"):
             continue
         role = kind.removeprefix("add_")
-        role = joined(facts, options, role).role if role in facts.joins else role
+        role = joined(facts, options, role).role if role in facts.actors.joins else role
         if counts.get(role) is not None:
             counts[role] += added
     return counts
@@ -180,7 +180,7 @@ def cast_counts(facts: System, options) -> dict[str, int | None]:
 
 def _counted(facts: System, options) -> dict[str, int]:
     """Nodes that are too many to run are not listed: any number up to their total passes."""
-    roles = [*facts.roles, *(joined(facts, options, role).role for role in facts.joins)]
-    if facts.too_many_nodes(options):
-        return dict.fromkeys(roles, facts.node_count(options))
-    return dict.fromkeys(roles, 0) | Counter(kind.role for kind in facts.cast(options).values())
+    roles = [*facts.roles, *(joined(facts, options, role).role for role in facts.actors.joins)]
+    if facts.admission.too_many_nodes(options):
+        return dict.fromkeys(roles, facts.admission.node_count(options))
+    return dict.fromkeys(roles, 0) | Counter(kind.role for kind in facts.actors.cast(options).values())

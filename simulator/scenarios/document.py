@@ -146,7 +146,7 @@ def parse(raw: dict | str | bytes) -> ScenarioDocument:
                       "Shorten the warm-up, for example with warm_up_s={shorter}.")
         raise Mistake("warm_up_s", Phrase(sentence, warm_up=f"{document.warm_up_s:.12g}", duration=f"{document.duration_s:.12g}",
                                           shorter=f"{document.duration_s / 5:.6g}"))
-    if document.objective is not None and document.facts.kernel != "traffic" and document.facts.replicate is None:
+    if document.objective is not None and document.facts.kernel != "traffic" and document.facts.experiments.replicate is None:
         raise Mistake("objective", Phrase(N_("objective must be omitted: {system} has no request load to measure against an SLO."), system=document.system))
     made = _configured(document, document.config)
     if made.config != document.config:  # validators skip defaults, which may contradict what was given: a minimum above the default maximum

@@ -8,8 +8,8 @@ from simulator.scenarios.document import ScenarioDocument
 
 def late_limit_ms(document: ScenarioDocument, inputs: Mapping[str, object]) -> float | None:
     """That of its SLO, or else the default for its service times. None for a protocol. inputs: its recordings by key."""
-    if document.facts.service_time_ms is None:
+    if document.facts.experiments.service_time_ms is None:
         return None
     if document.objective and document.objective.below_ms:
         return document.objective.below_ms
-    return default_limit_ms(document.facts.service_time_ms(document.options, inputs))
+    return default_limit_ms(document.facts.experiments.service_time_ms(document.options, inputs))

@@ -36,11 +36,10 @@ def check_limits(document: ScenarioDocument, inputs: Mapping[str, object], limit
     `varied`: a journal or an experiment will change the servers or the load, so an overload in `document` itself does not count.
     """
     system = document.facts
-    if system.node_count and system.too_many_nodes(document.options):
-        count = system.node_count(document.options)
+    if system.admission.node_count and (count := system.admission.node_count(document.options)) > NODES_AT_MOST:
         raise Mistake("config", Phrase(TOO_MANY_NODES, count=count, most=NODES_AT_MOST, advice=Phrase(FEWER_NODES)), status=413)
     with naming_fields():
-        costs = list(system.costs(document.options, document.duration_ns, inputs)) if system.costs else []
+        costs = list(system.admission.costs(document.options, document.duration_ns, inputs)) if system.admission.costs else []
     costs = [cost for cost in costs if not (cost.of_overload and (varied or document.actions))]
     if not costs:
         return

@@ -12,8 +12,8 @@ MAX_LISTED = 8
 
 def check_named_targets(system: System, options: object, spec: ActionSpec, target: str, params: Mapping[str, object], field: str) -> None:
     """Raise Mistake unless the node, link or groups of an action exist. `field` names the action."""
-    assert system.cast is not None
-    roles = {name: str(kind.role) for name, kind in system.cast(options).items()}
+    assert system.actors.cast is not None
+    roles = {name: str(kind.role) for name, kind in system.actors.cast(options).items()}
     if spec.role == "link":
         _check_link(target, roles, f"{field}.target")
     elif spec.role not in ("", "message"):

@@ -84,7 +84,7 @@ class Playing:
     def quorums(self):
         """The Quorums by which theory says how stale reads are; None where it says nothing of this system and Config."""
         facts = self._simulation.facts
-        return facts.quorums and facts.quorums(self._simulation.config)
+        return facts.reporting.quorums and facts.reporting.quorums(self._simulation.config)
 
     def segments(self, first: int = 0, lived: Callable[[], None] | None = None) -> Iterator[Segment]:
         """Run to the end and yield Segments from number `first` on; once only. lived() is called after each sample.
@@ -186,8 +186,8 @@ class Playing:
             tables = segment.tables
             if facts.replays_program:  # its kinds appear as it runs, and one type may have several sets of fields
                 pairs = zip(tables["messages"]["kind"], tables["bodies"], strict=True)
-                tables = tables | {"bodies": [dict(zip(facts.messages[kind]._fields, body, strict=True)) for kind, body in pairs]}
-            yield _settled(tables, [kind.__name__ for kind in facts.messages], nodes, last)
+                tables = tables | {"bodies": [dict(zip(facts.actors.messages[kind]._fields, body, strict=True)) for kind, body in pairs]}
+            yield _settled(tables, [kind.__name__ for kind in facts.actors.messages], nodes, last)
 
     def operations(self) -> list[dict]:
         """Run to the end and return every operation of the clients, in the order of invocation; once only."""
@@ -231,7 +231,7 @@ class Playing:
     def timeline(self) -> Timeline | None:
         """What a report needs besides the summary, of what `segments` has run so far; None if the system has no probe."""
         skipped = [index for index, action in enumerate(self.actions) if any(action is one for one, _reason in self.skipped)]
-        return self._probing.timeline(skipped, lambda: [] if self._simulation.facts.unjudged else self.told)
+        return self._probing.timeline(skipped, lambda: [] if self._simulation.facts.reporting.unjudged else self.told)
 
     def skip_refused(self) -> None:
         """Before anything is computed: the Actions were chosen for another seed, so any of them may be meaningless."""

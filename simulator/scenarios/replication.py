@@ -101,6 +101,6 @@ def replicated(document: ScenarioDocument, seed: int, warm_ns: int, samples: int
     order = Order(document.duration_ns, warm_ns, samples, actions, replayed(document, inputs, seed, actions), beat, objective, levels_only,
                   late_ns)
     try:
-        return document.facts.replicate(document.options, seed, order)
+        return document.facts.experiments.replicate(document.options, seed, order)
     except ActionRefused as refused:
         raise Mistake("actions", Phrase("{field}: {said}", field="actions", said=Phrase(refused.template, **refused.values))) from None

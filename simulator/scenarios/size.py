@@ -21,7 +21,7 @@ def check_size(document, actions: Iterable[Action], inputs: Mapping) -> None:
     """Mistake, status 413, where more than MAX_REQUESTS (MAX_EVENTS) are expected. What an earlier release accepted passes."""
     kernel, actions = document.facts.kernel, list(actions)
     most = MAX_EVENTS if kernel == "actors" else MAX_REQUESTS
-    if document.facts.parse_estimate and _work(document.facts.parse_estimate, document, actions, inputs) <= most:
+    if document.facts.admission.parse_estimate and _work(document.facts.admission.parse_estimate, document, actions, inputs) <= most:
         return
     expected = expected_work(document, actions, inputs)
     if expected > most:
@@ -34,7 +34,7 @@ def expected_work(document, actions: Iterable[Action], inputs: Mapping) -> float
     document: a ScenarioDocument. inputs: the Recordings that its Config names, by key; Mistake where
     the Config does not suit them.
     """
-    return _work(document.facts.estimate, document, actions, inputs)
+    return _work(document.facts.admission.estimate, document, actions, inputs)
 
 
 def _work(estimate: Callable, document, actions: Iterable[Action], inputs: Mapping) -> float:

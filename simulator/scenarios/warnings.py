@@ -25,9 +25,8 @@ def setup_warnings(document: ScenarioDocument, used: Collection[str] = ()) -> li
 
     used: the options that other configurations of its experiment use. They are reported only if another option applies instead.
     """
-    find = document.facts.ignored_settings
     warnings, covered = [], [*EXEMPT]
-    for sentence, values, *options in find(document.options) if find else ():
+    for sentence, values, *options in document.facts.ignored_settings(document.options):
         warnings.append(Phrase(sentence, **{name: Phrase(text) for name, text in values.items()}))
         covered += options
     settings = settings_of(document.options)

@@ -67,11 +67,11 @@ def explanation(run: RunData, causality: Causality, event: int) -> dict:
     number = event if story.knows(event) or not 0 <= event < len(story) else story.cause(event)
     if not story.knows(number):
         raise Mistake("event", Phrase(N_("event must be an event number in this run; there is no event {event}."), event=event), status=404)
-    watched = {one.key: one.watch for one in facts.properties}
+    watched = {one.key: one.watch for one in facts.actors.properties}
     breach = next((row for row in story.breaches if row["event"] == number), None)
     reasons = causality.why_broken(breach, watched[breach["property"]]) if breach else causality.why(number)
     faulty = run.document["config"].get("faulty", "none")
-    rule = causality.broken_rule(breach, watched[breach["property"]], facts.twins, faulty) if breach else None
+    rule = causality.broken_rule(breach, watched[breach["property"]], facts.actors.twins, faulty) if breach else None
     return {"event": number, "at_ns": story.at_ns(number), "node": story.where(number), "lamport": causality.lamport(number),
             "vector": causality.vector(number), "slice": reasons, "broken_rule": rule, "engine_version": engine_of(run.document)}
 

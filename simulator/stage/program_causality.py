@@ -34,7 +34,8 @@ LOGGED = N_("It logged: {line}")
 
 def causality_of(story: Chronicle, facts: System, summary: Mapping[str, object] | None) -> Causality:
     """The causality of a run of any system."""
-    return ProgramCausality(story, checks_of(summary)) if facts.replays_program else Causality(story, facts.times, facts.story)
+    display = facts.display
+    return ProgramCausality(story, checks_of(summary)) if facts.replays_program else Causality(story, display.times, display.story)
 
 
 class ProgramCausality(Causality):

@@ -31,7 +31,7 @@ def _first_choice(document: ScenarioDocument, system: dict) -> list[dict]:
     for name, raw in schema.get("properties", {}).items():
         node = resolved(raw, schema)
         if node.get("discriminator", {}).get("propertyName") == "name":
-            return _varied(name, config.get(name, {}), node, schema, document.facts.default_axes.get(name, ()))
+            return _varied(name, config.get(name, {}), node, schema, document.facts.experiments.default_axes.get(name, ()))
     for name, raw in schema.get("properties", {}).items():
         node = resolved(raw, schema)
         if len(node.get("enum", ())) > 1:

@@ -96,7 +96,7 @@ def change(run: RunData) -> dict | None:
 def _effect_rows(run: RunData, before: dict, after: dict) -> list[dict]:
     """Of a system's own metrics, only the counters are measured from the action on. An architecture measures all from then on."""
     facts = None if run.document["system"] == "architecture" else find_system(run.document["system"])
-    whole = {measure.at for measure in facts.measures if measure.at.startswith(OF_SYSTEM) and not measure.grows} if facts else set()
+    whole = {measure.at for measure in facts.reporting.measures if measure.at.startswith(OF_SYSTEM) and not measure.grows} if facts else set()
     return [row | {"title": gettext("{title} (final value)").format(title=row["title"])} if row["key"] in whole else row
             for row in _rows(run, before, after)]
 
@@ -109,7 +109,7 @@ def _kinds(before: dict, after: dict) -> list[dict]:
 
 def _rows(run: RunData, before: dict | None, after: dict | None) -> list[dict]:
     facts = find_system(run.document["system"])
-    return [row | {"title": gettext(row["title"])} for row in compared(facts.measures, before, after)] if facts else []
+    return [row | {"title": gettext(row["title"])} for row in compared(facts.reporting.measures, before, after)] if facts else []
 
 
 def summary(run: RunData) -> dict | None:

@@ -25,7 +25,7 @@ def partial_summary(inputs: Inputs, playing: Playing, summary: JsonObject) -> St
 
 def has_history(document: ScenarioDocument) -> bool:
     """Whether a checker applies to the operations of this scenario's clients."""
-    return document.facts.kernel == "actors" and not document.facts.unjudged
+    return document.facts.kernel == "actors" and not document.facts.reporting.unjudged
 
 
 def _flagged(document: ScenarioDocument, playing: Playing, summary: JsonObject) -> JsonObject:

@@ -52,7 +52,7 @@ def _described(system: System) -> dict:
         "roles": dict(system.roles), "sources": list(system.sources),
         "modelled": list(system.modelled), "left_out": list(system.left_out),
         "presets": [_preset(preset) for preset in system.presets], "experiments": system.has_experiments,
-        "objective": system.replicate is not None,
+        "objective": system.experiments.replicate is not None,
         **_protocol(system),
     }
 
@@ -81,18 +81,18 @@ def _preset(preset) -> dict:
 def _protocol(system: System) -> dict:
     """What only a system of actors has; empty for others."""
     return {
-        "kernel": system.kernel, "timers": list(system.timers), "hue": list(system.hue), "times": list(system.times), "joins": list(system.joins),
-        "status": _declared(system.status), "committed": _declared(system.committed),
-        "cards": {role: list(fields) for role, fields in system.cards.items()},
-        "logs": {role: fields._asdict() for role, fields in system.logs.items()},
+        "kernel": system.kernel, "timers": list(system.actors.timers), "hue": list(system.display.hue), "times": list(system.display.times), "joins": list(system.actors.joins),
+        "status": _declared(system.display.status), "committed": _declared(system.display.committed),
+        "cards": {role: list(fields) for role, fields in system.display.cards.items()},
+        "logs": {role: fields._asdict() for role, fields in system.display.logs.items()},
         "messages": [{"kind": snake(kind.__name__), "title": kind.__name__, "fields": list(kind._fields),
-                      "about": " ".join((kind.__doc__ or "").split())} for kind in system.messages],
-        "properties": [{"key": one.key, "always": one.always, "sentence": one.sentence, "when": one.when} for one in system.properties],
-        "twins": [{"key": key, "sentence": sentence} for key, sentence in system.twins.items()],
-        "points": [{"key": key, "title": title} for key, title in system.points.items()],
-        "gauges": [{"name": name, "title": title, "unit": unit} for name, (title, unit, _measure) in system.gauges.items()],
-        "studied": list(system.experiment_metrics),
-        "wrong": list(system.error_metrics), "unjudged": system.unjudged, "refuses": dict(system.refuses), "nodes": None,
+                      "about": " ".join((kind.__doc__ or "").split())} for kind in system.actors.messages],
+        "properties": [{"key": one.key, "always": one.always, "sentence": one.sentence, "when": one.when} for one in system.actors.properties],
+        "twins": [{"key": key, "sentence": sentence} for key, sentence in system.actors.twins.items()],
+        "points": [{"key": key, "title": title} for key, title in system.actors.points.items()],
+        "gauges": [{"name": name, "title": title, "unit": unit} for name, (title, unit, _measure) in system.reporting.gauges.items()],
+        "studied": list(system.experiments.experiment_metrics),
+        "wrong": list(system.reporting.error_metrics), "unjudged": system.reporting.unjudged, "refuses": dict(system.actors.refuses), "nodes": None,
     }
 
 
@@ -115,7 +115,7 @@ def _schema(system: System) -> dict:
         if preset.option:
             schema["$defs"][preset.option].setdefault("presets", []).append(_preset(preset))
     if "faulty" in schema["properties"]:
-        schema["properties"]["faulty"]["labels"] = {"none": NO_BUG, **system.twins}
+        schema["properties"]["faulty"]["labels"] = {"none": NO_BUG, **system.actors.twins}
     nemesis = schema.get("$defs", {}).get("NemesisOptions")
     if nemesis:
         titles = {spec.kind: spec.title for spec in system.actions}
@@ -163,7 +163,7 @@ def _cast(system: str, config: str) -> list[dict] | None:
         options = facts.config.model_validate_json(config, strict=True)
     except ValueError:  # a custom system whose options have changed since
         return None
-    return None if facts.too_many_nodes(options) else [_node(id, kind.role) for id, kind in facts.cast(options).items()]
+    return None if facts.admission.too_many_nodes(options) else [_node(id, kind.role) for id, kind in facts.actors.cast(options).items()]
 
 
 _remembered_cast = derived(lru_cache(maxsize=64)(_cast))

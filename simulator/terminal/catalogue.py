@@ -45,8 +45,8 @@ def systems() -> list[Row]:
     """Every system."""
     used = [row["system"] for row in scenarios()]
     return [
-        {"key": key, "title": system.title, "summary": system.summary, "scenarios": used.count(key), "planted_bugs": len(system.twins)}
-        for key, system in _all_systems().items()
+        {"key": key, "title": one.title, "summary": one.summary, "scenarios": used.count(key), "planted_bugs": len(one.actors.twins)}
+        for key, one in _all_systems().items()
     ]
 
 
@@ -76,7 +76,7 @@ def bugs(of: Sequence[System]) -> list[Row]:
     return [
         {"key": key, "system": system.key, "description": str(sentence)}
         for system in of or _all_systems().values()
-        for key, sentence in system.twins.items()
+        for key, sentence in system.actors.twins.items()
     ]
 
 
@@ -85,7 +85,7 @@ def invariants(of: Sequence[System]) -> list[Row]:
     return [
         {"key": check.key, "system": system.key, "kind": "invariant" if check.always else "coverage check", "description": check.sentence}
         for system in of or _all_systems().values()
-        for check in sorted(system.properties, key=lambda check: not check.always)
+        for check in sorted(system.actors.properties, key=lambda check: not check.always)
     ]
 
 

@@ -17,7 +17,7 @@ def lines(found: dict, search: Search):
     yield f"events: {found['events']:,}"
     if found["model"]:
         yield f"histories that violate {found['model']}: {found['violations']:,}"
-    for one in document.facts.properties:
+    for one in document.facts.actors.properties:
         if one.always and found["model"]:
             continue  # it was not looked at
         count = found["properties" if one.always else "reached"].get(one.key, 0)

@@ -93,7 +93,7 @@ def _next(options: Mapping[str, object], inputs: "Inputs", violated: bool) -> It
         yield "Run your program with the same options and faults:", command_line(again)
     if inputs.log or inputs.setup or inputs.journal or inputs.programs or not scenario:
         return
-    if facts.kernel == "actors" and not facts.compiled and any(check.always for check in facts.properties):
+    if facts.kernel == "actors" and not facts.compiled and any(check.always for check in facts.actors.properties):
         hunt = ["hunt", *scenario, *flags(options, "pairs", "systems")]
         yield "Search many seeds under random faults, and shrink a failing one:", command_line(hunt)
     elif inputs.document.compare or (inputs.overridden and facts.kernel == "traffic"):

@@ -64,7 +64,7 @@ def card(scenario: Scenario, who) -> dict:
         "recordings": document.recordings(), "config": document.config, "actions": [action.model_dump() for action in document.actions],
         "url": reverse("scenario", args=[scenario.key]),
         "compare_url": f"{reverse('compare-new')}?scenario={scenario.key}",
-        "hunt_url": f"{reverse('hunt-new')}?scenario={scenario.key}" if document.facts.properties else None,
+        "hunt_url": f"{reverse('hunt-new')}?scenario={scenario.key}" if document.facts.actors.properties else None,
         "experiment_url": f"{reverse('experiment-new')}?scenario={scenario.key}" if document.facts.has_experiments else None,
     }, scenario, who)
 

@@ -20,7 +20,7 @@ from simulator.engine.clock import MS, S
 from simulator.engine.faults import specs
 from simulator.engine.protocol import Protocol
 from simulator.engine.simulation import Plan
-from simulator.engine.system import System
+from simulator.engine.system import define_system
 from simulator.parts.options import ActorConfig
 
 NODES = 5
@@ -53,7 +53,7 @@ class Hopper(Node):
 
 
 HOP = Hop()
-HOPPERS = System(
+HOPPERS = define_system(
     key="hoppers", title="", summary="", config=ActorConfig, build=None, estimate=None, roles={}, sources=(), modelled=(), left_out=(),
     kernel="actors", cast=lambda _config: {f"hopper-{n}": Hopper for n in range(NODES)}, messages=(Hop,), actions=specs({}, {}, ()),
     check_nodes=False)

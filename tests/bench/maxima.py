@@ -33,7 +33,7 @@ def _measure(maximum: Maximum) -> None:
     for _segment in run.segments():
         pass
     run.summary()
-    costs = list(document.facts.costs(document.options, document.duration_ns, {})) if document.facts.costs else []
+    costs = list(document.facts.admission.costs(document.options, document.duration_ns, {})) if document.facts.admission.costs else []
     print(
         f"{maximum.system:19}{maximum.label:48}{maximum.duration_s:5g} s: {time.process_time():5.1f} CPU-s "
         f"{resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024:6,.0f} MB {run.events:10,} events; estimated minimum "

@@ -15,6 +15,7 @@ from simulator.engine.log import Log
 from simulator.engine.properties import always
 from simulator.engine.protocol import Protocol
 from tests.tools import toys
+from tests.tools.changed_system import changed_system
 
 both_modes = pytest.mark.parametrize("keep", [True, False], ids=["simulate", "hunt"])
 FAULTS = (("skew", {"ms": 0.25}), ("drift", {"ppm": 5000.0}), ("pause", {}), ("resume", {}), ("crash", {}), ("restart", {}))
@@ -66,9 +67,9 @@ def start(
         f"def on_data(self, m, src):\n {receive}\n"
     )
     methods = {}
-    exec(source, globals() | {"defaultdict": defaultdict, "deque": deque, "Log": Log}, methods)
+    exec(source, globals() | {"defaultdict": defaultdict, "deque": deque, "Log": Log, "replace": replace}, methods)
     role = type("Mine", bases, {"role": "peer", "on_restart": methods["on_start"]} | methods | attributes)
-    facts = replace(
+    facts = changed_system(
         toys.TOY,
         cast=lambda _config: {"peer-0": role, "peer-1": role},
         messages=(Data,),

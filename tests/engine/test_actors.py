@@ -3,7 +3,6 @@
 import random
 import subprocess
 import sys
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -14,6 +13,7 @@ from simulator.engine.protocol import Protocol
 from simulator.engine.simulation import Plan, plan
 from simulator.conformance.strict import strictly
 from tests.tools.toys import TOY, Peer, act, after, do, gather, heard_by, start, told
+from tests.tools.changed_system import changed_system
 
 ROOT = Path(__file__).resolve().parent.parent.parent
 ROUGH = {"chats": 50, "peers": 4, "stagger_ms": 5, "network": {
@@ -168,7 +168,7 @@ class Sloppy(Peer):
 
 
 def test_the_strict_mode_of_the_conformance_suite_sees_a_change_in_place():
-    facts = replace(TOY, cast=lambda _config: {"peer-0": Peer, "peer-1": Sloppy})
+    facts = changed_system(TOY, cast=lambda _config: {"peer-0": Peer, "peer-1": Sloppy})
     with strictly(facts, [Peer, Sloppy]):
         run = Protocol(facts, TOY.config(stagger_ms=0.0), 1, SHORT, {})
         after(run, 1)

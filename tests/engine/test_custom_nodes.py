@@ -2,7 +2,6 @@
 
 import logging
 import random
-from dataclasses import replace
 from itertools import count
 
 import pytest
@@ -13,6 +12,7 @@ from simulator.engine.properties import Breach
 from simulator.engine.protocol import Protocol
 from tests.engine.custom_nodes import again, both_modes, refusal, start, survive
 from tests.tools import toys
+from tests.tools.changed_system import changed_system
 
 pytestmark = pytest.mark.slow
 
@@ -178,7 +178,7 @@ def test_sender_and_receivers_do_not_share_a_dict_in_a_message():
 def test_the_checks_do_not_change_a_run():
     def digest(checked):
         options = toys.Config.model_validate({"chats": 200, "nemesis": {"rate_per_s": 50.0, "mean_duration_ms": 20.0}})
-        run = Protocol(replace(toys.TOY, check_nodes=checked), options, 3, toys.WHOLE, {})
+        run = Protocol(changed_system(toys.TOY, check_nodes=checked), options, 3, toys.WHOLE, {})
         run.advance(500 * MS)
         return run.summary()["digest"]
 

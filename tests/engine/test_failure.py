@@ -2,7 +2,6 @@
 
 import json
 import re
-from dataclasses import replace
 
 import pytest
 
@@ -11,6 +10,7 @@ from simulator.engine.properties import always, sometimes
 from simulator.engine.protocol import Protocol
 from simulator.engine.runtime.failure import place_of
 from tests.tools import toys
+from tests.tools.changed_system import changed_system
 
 LATE = {"stagger_ms": 100}
 
@@ -18,7 +18,7 @@ LATE = {"stagger_ms": 100}
 def toy(*properties, seed=7, **config):
     """A run of the toy system that checks `properties` instead of its default ones."""
     options = toys.Config.model_validate_json(json.dumps(config))
-    return Protocol(replace(toys.TOY, properties=properties), options, seed, toys.WHOLE, {})
+    return Protocol(changed_system(toys.TOY, properties=properties), options, seed, toys.WHOLE, {})
 
 
 def test_handler_error_reports_handler_seed_and_time():

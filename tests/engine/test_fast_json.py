@@ -2,7 +2,7 @@
 
 import random
 import struct
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from math import isfinite
 from typing import NamedTuple
 
@@ -14,6 +14,7 @@ from simulator.engine.simulation import plan
 from simulator.engine.trace import lines
 from simulator.engine.tracing.fast_json import fast_lines
 from simulator.scenarios.library import builtin
+from tests.tools.changed_system import changed_system
 
 
 class Pair(NamedTuple):
@@ -110,7 +111,7 @@ def test_a_run_has_the_same_digest_with_either_encoder(name):
     document = builtin()[name]
     digests = []
     for fast in (True, False):
-        run = Protocol(replace(document.facts, plain_values=fast), document.options, 1, plan(document.duration_ns), {})
+        run = Protocol(changed_system(document.facts, plain_values=fast), document.options, 1, plan(document.duration_ns), {})
         run.advance(document.duration_ns // 2)
         digests.append(run.trace.digest())
-    assert document.facts.plain_values and run.trace.rows_total > 10 and digests[0] == digests[1]
+    assert document.facts.actors.plain_values and run.trace.rows_total > 10 and digests[0] == digests[1]

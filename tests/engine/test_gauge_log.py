@@ -1,7 +1,6 @@
 """At any time, the gauge table matches the gauge values of a second run stopped at that time."""
 
 import random
-from dataclasses import replace
 from math import nan
 
 import pytest
@@ -14,6 +13,7 @@ from simulator.engine.tracing import gauge_log
 from simulator.scenarios import library, play
 from simulator.stage.codec import pack
 from tests.engine.test_actors import ROUGH
+from tests.tools.changed_system import changed_system
 from tests.tools.toys import TOY, start
 
 pytestmark = pytest.mark.slow
@@ -31,7 +31,7 @@ UNTRACED = ("readings_queued",)
 
 
 def toy(seed=1):
-    return Protocol(replace(TOY, gauges=GAUGES), start(seed, PLAN, **ROUGH).config, seed, PLAN, {"toy": True})
+    return Protocol(changed_system(TOY, gauges=GAUGES), start(seed, PLAN, **ROUGH).config, seed, PLAN, {"toy": True})
 
 
 def logged(segments, t_ns):
@@ -43,7 +43,7 @@ def logged(segments, t_ns):
 
 
 def measured(run, **instead):
-    values = {name: gauge(run.cluster) for name, (_title, _unit, gauge) in run.facts.gauges.items()} | instead
+    values = {name: gauge(run.cluster) for name, (_title, _unit, gauge) in run.facts.reporting.gauges.items()} | instead
     return pytest.approx({name: nan if value is None else value for name, value in values.items()}, nan_ok=True, abs=1e-6)
 
 
@@ -60,7 +60,7 @@ def test_logged_gauges_match_live_values_under_faults(seed):
 
 @pytest.mark.parametrize("name", ["sent", "lost", "in_flight", "failed", "p99_ms"])
 def test_gauge_does_not_overwrite_engine_column_of_same_name(name):
-    namesake = Protocol(replace(TOY, gauges={name: ("Seven", "", lambda world: 7)}), toy().config, 1, PLAN, {"toy": True})
+    namesake = Protocol(changed_system(TOY, gauges={name: ("Seven", "", lambda world: 7)}), toy().config, 1, PLAN, {"toy": True})
     for plain, named in zip(record(toy(), [], PLAN), record(namesake, [], PLAN), strict=True):
         samples = named.tables["samples"]
         assert set(samples[name]) == {7}

@@ -6,7 +6,7 @@ import simulator.systems  # noqa: F401 - registers them
 from simulator.engine.action import Action, ActionRefused, ActionSpec, Param, check_params
 from simulator.engine.clock import MAX_NS, MS, S, ns_from_ms, ns_from_s, text_s
 from simulator.engine.simulation import Plan, plan, record
-from simulator.engine.system import registered, system
+from simulator.engine.system import enlist, registered
 from simulator.engine.words import N_
 
 
@@ -95,10 +95,7 @@ def test_times_are_whole_nanoseconds():
     assert MAX_NS < 2**53
 
 
-def test_a_system_is_known_by_its_module_and_only_once():
+def test_a_system_is_registered_only_once():
     assert "load_balancer" in registered() and N_("text") == "text"
     with pytest.raises(AssertionError, match="two systems"):
-        def build():
-            """Not a system of its own."""
-        build.__module__ = "simulator.systems.load_balancer"
-        system(title="", summary="", config=None, actions=(), estimate=None, roles={}, sources=(), modelled=(), left_out=())(build)
+        enlist(registered()["load_balancer"])

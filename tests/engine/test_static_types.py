@@ -8,7 +8,7 @@ import pytest
 
 from simulator.engine.actor import Node
 from simulator.engine.cluster import Cluster
-from simulator.engine.system import registered
+from simulator.engine.system import Experiments, define_system
 from simulator.engine.world import World
 from simulator.scenarios import library  # noqa: F401  registers the systems
 
@@ -61,9 +61,12 @@ def test_subscripted_node_is_plain_node_at_runtime():
 
 
 def test_released_keywords_are_aliases_of_current_ones():
-    system = registered()["map_reduce"]
-    assert system.studied == system.experiment_metrics != () and system.usual is system.default_axes
-    assert system.planted_bugs is system.twins and registered()["load_balancer"].losing is not None
+    required = dict.fromkeys(
+        ("key", "title", "summary", "config", "actions", "build", "estimate", "roles", "sources", "modelled", "left_out")
+    )
+    system = define_system(**required, studied=("a",), usual={"b": (1,)}, wrong=("c",), losing=print, planted_bugs={"d": "e"})
+    assert system.experiments == Experiments(lose_servers=print, experiment_metrics=("a",), default_axes={"b": (1,)})
+    assert (system.reporting.error_metrics, system.actors.twins) == (("c",), {"d": "e"})
 
 
 @pytest.mark.proof

@@ -143,7 +143,7 @@ def test_lanes_of_the_stage_have_their_strategies_colours(page, site):
 def test_kinds_of_one_protocol_have_different_shapes(page, site):
     keys = ["paxos", "multi_paxos", "raft", "two_phase_commit", "replicated_store", "map_reduce", "federated_learning", "sharded_files"]
     *whole, files = call(page, site, "marks/message_shapes", "shapesOf", [system(key) for key in keys])
-    kinds = find_system("sharded_files").messages
+    kinds = find_system("sharded_files").actors.messages
     designs = [[files[kinds.index(kind)] for kind in design.MESSAGES] for design in (hdfs, hashed, gfs)]
     for shapes in (*whole, *designs):
         assert len(set(shapes)) == len(shapes)

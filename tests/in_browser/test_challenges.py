@@ -66,7 +66,7 @@ def test_nothing_names_a_hidden_bug(key):
     why = worker.ask("GET", f"runs/{run}/why/?event={ended['summary']['breaches'][0]['event']}")
     seen = [ended, stage, why, decoded(run).model_dump(), worker.ask("GET", f"runs/{run}/report/"), verdict(worker, key, run)]
     text = json.dumps(seen, ensure_ascii=False).encode() + b"".join(map(zlib.decompress, segments.values()))
-    assert [name for name in (bug, challenge.facts.twins[bug]) if name.encode() in text] == []
+    assert [name for name in (bug, challenge.facts.actors.twins[bug]) if name.encode() in text] == []
     assert why["broken_rule"] is None or why["broken_rule"]["sentence"] == "The missing rule would have prevented this step."
     assert "Solve the challenge first" in worker.ask("GET", f"runs/{run}/document.json", status=409)["error"]
     assert worker.ask("GET", f"runs/{run}/document.json?solved=yes")["scenario"]["config"]["faulty"] == bug
@@ -107,7 +107,7 @@ def test_meeting_the_goal_against_the_rules_is_no_solution():
 def test_a_wrong_answer_is_no_solution():
     worker, challenge = Worker(), builtin_challenge("commit-bug")
     run = attempted(worker, "commit-bug", challenge.solution)
-    assert [bug for bug in challenge.facts.twins if verdict(worker, "commit-bug", run, bug)["met"]] == [challenge.solution.answer]
+    assert [bug for bug in challenge.facts.actors.twins if verdict(worker, "commit-bug", run, bug)["met"]] == [challenge.solution.answer]
     assert verdict(worker, "commit-bug", run, "unlisted", status=400)["field"] == "answer"
 
 

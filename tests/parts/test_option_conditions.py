@@ -82,7 +82,7 @@ def with_value(document: dict, path: tuple, value: object) -> dict:
 def shortened(document: dict) -> dict:
     """The scenario with its actions, compressed in time so that it is cheap."""
     parsed = parse(document)
-    share = min(1.0, MAX_EVENTS / max(1.0, parsed.facts.estimate(parsed.options, parsed.duration_ns, {})))
+    share = min(1.0, MAX_EVENTS / max(1.0, parsed.facts.admission.estimate(parsed.options, parsed.duration_ns, {})))
     duration_s = max(1.0, round(document["duration_s"] * share))
     actions = [action | {"at_ns": round(action["at_ns"] * duration_s / document["duration_s"])} for action in document.get("actions", ())]
     kept = {key: document[key] for key in ("format", "system", "title") if key in document}

@@ -81,7 +81,7 @@ def test_running_the_cell_again_replaces_the_system(cell):
 def test_bad_key_is_refused(cell, key, message):
     with pytest.raises(ValueError, match=message):
         cell(with_key(key))
-    assert system_named("raft").cast.__module__.startswith("simulator.systems.raft")
+    assert system_named("raft").actors.cast.__module__.startswith("simulator.systems.raft")
 
 
 def test_errors_in_a_cell_are_explained(cell):

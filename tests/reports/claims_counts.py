@@ -77,7 +77,7 @@ def levels_of(trace: Trace, noun: str) -> Levels:
     for pattern, figure in (("duplicate side effects?", "duplicates"), ("dead letters?", "dead_letters")):
         if re.fullmatch(pattern, noun):
             return trace.sampled(trace.figure(figure).sum(axis=1))
-    require(_lookup(GAUGES, noun) in trace.document.facts.gauges, f"no checker can count “{noun}”")
+    require(_lookup(GAUGES, noun) in trace.document.facts.reporting.gauges, f"no checker can count “{noun}”")
     return trace.gauge(_lookup(GAUGES, noun))
 
 
@@ -177,7 +177,7 @@ def counted(reading: Reading, count: int, noun: str) -> None:
     reading.subject = noun
     least, most = recount(reading.trace, noun)
     require(least <= count <= most, f"there were {least} to {most}")
-    if noun.startswith("stale read") and "stale" in reading.trace.document.facts.gauges:
+    if noun.startswith("stale read") and "stale" in reading.trace.document.facts.reporting.gauges:
         require(count == reading.trace.gauge("stale").final, f"the stage counts {reading.trace.gauge('stale').final}")
 
 

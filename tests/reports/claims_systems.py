@@ -12,14 +12,14 @@ from tests.reports.claims_trace import Reading, Span, Trace
 
 def violated(trace: Trace, sentence: str) -> list[dict]:
     """The violations of the invariant with that text, or with that name before its colon."""
-    rules = trace.document.facts.properties
+    rules = trace.document.facts.actors.properties
     keys = [rule.key for rule in rules if sentence in (rule.sentence.removesuffix("."), rule.sentence.partition(": ")[0])]
     return [row for row in trace.rows("breaches") if row["property"] in keys]
 
 
 def properties(trace: Trace, always: bool) -> list[str]:
     """The keys of the invariants, or of the coverage checks, that apply to the run."""
-    rules = [rule for rule in trace.document.facts.properties if rule.always == always and rule.applies(trace.document.options)]
+    rules = [rule for rule in trace.document.facts.actors.properties if rule.always == always and rule.applies(trace.document.options)]
     return [rule.key for rule in rules if _is_checked(trace, rule.sentence)]
 
 

@@ -210,7 +210,7 @@ class Trace:
 
     def gauge(self, name: str) -> Levels:
         """A gauge of a protocol, with every change."""
-        index = list(self.document.facts.gauges).index(name)
+        index = list(self.document.facts.reporting.gauges).index(name)
         tables = [segment.tables["gauges"] for segment in self.segments]
         t, gauge, value, per_s = (np.concatenate([table[key] for table in tables]) for key in ("at_ns", "gauge", "value", "per_s"))
         t, value, per_s = (column[gauge == index] for column in (t, value, per_s))

@@ -220,7 +220,7 @@ def test_the_command_prints_them_after_the_report_or_when_asked(tmp_path):
 def test_every_suspect_of_a_built_in_scenario_is_a_valid_change():
     for key in builtin_files():
         document = builtin_scenario(key)
-        suspects = [*document.facts.suspects(document.options)] if document.facts.suspects else []
+        suspects = [*document.facts.reporting.suspects(document.options)]
         assert len({suspect.key for suspect in suspects}) == len(suspects), key
         for suspect in suspects:
             assert with_config(document, suspect.config).config != document.config, (key, suspect.key)

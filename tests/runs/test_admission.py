@@ -1,7 +1,5 @@
 """Runs that exceed the limits are rejected at creation; stored documents, built-in scenarios and advertised maxima are still accepted."""
 
-from dataclasses import replace
-
 import pytest
 
 from simulator.engine.system import registered
@@ -19,6 +17,7 @@ from tests.extremes import SYSTEMS, drawn, one_at_a_time
 from tests.extremes.diagrams import call, chain, clients, fan_out
 from tests.extremes.diagrams import service as component
 from tests.extremes.maxima import MAXIMA
+from tests.tools.changed_system import changed_system
 
 MONTH_S = 30 * 86_400
 NO_DELAY = {"law": "constant", "delay_ms": 0}
@@ -129,7 +128,7 @@ def test_forms_and_messages_name_the_corrected_maximum():
 
 
 def test_a_million_nodes_are_never_listed():
-    facts = replace(registered()["sharded_files"], cast=lambda _config: pytest.fail("the nodes were listed"))
+    facts = changed_system(registered()["sharded_files"], cast=lambda _config: pytest.fail("the nodes were listed"))
     options = facts.config.model_validate(REFUSED["nodes"][1])
     assert cast_counts(facts, options)["data_node"] >= 1_000_000
     assert nodes_of({"system": "sharded_files", "config": options.model_dump(mode="json")}) is None
@@ -137,7 +136,7 @@ def test_a_million_nodes_are_never_listed():
 
 def test_action_validation_counts_nodes_once():
     casts = []
-    facts = replace(registered()["raft"], cast=lambda config: casts.append(config) or registered()["raft"].cast(config))
+    facts = changed_system(registered()["raft"], cast=lambda config: casts.append(config) or registered()["raft"].actors.cast(config))
     check_actions(facts, facts.config(), [{"at_ns": at_ns, "kind": "crash", "target": "server-1"} for at_ns in range(10)], 10)
     assert len(casts) == 1
 

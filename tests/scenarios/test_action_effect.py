@@ -37,7 +37,9 @@ PROTOCOL = parse({"format": "distviz-scenario/1", "system": "multi_paxos", "dura
 def rows(document, journal) -> dict[str, tuple]:
     """{measure: (value without the last action, value with it)}."""
     found = measure_effect(document, document.seed, journal, {})
-    return {row["key"]: (row["before"], row["after"]) for row in compared(document.facts.measures, found["before"], found["after"])}
+    return {
+        row["key"]: (row["before"], row["after"]) for row in compared(document.facts.reporting.measures, found["before"], found["after"])
+    }
 
 
 @pytest.mark.proof
@@ -81,8 +83,8 @@ def test_every_system_reports_its_measures(key):
         if document.system == key and facts.kernel == "actors":
             short = parse(document.document() | {"duration_s": 0.01, "warm_up_s": 0, "actions": []})
             told |= {OF_SYSTEM + row["key"] for row in simulate(short)["metrics"]}
-    assert len(facts.measures) >= 8
-    assert {measure.at for measure in facts.measures if measure.at.startswith(OF_SYSTEM)} <= told
+    assert len(facts.reporting.measures) >= 8
+    assert {measure.at for measure in facts.reporting.measures if measure.at.startswith(OF_SYSTEM)} <= told
     assert facts.kernel == "traffic" or told, "each has numbers of its own"
 
 

@@ -168,7 +168,7 @@ def test_a_scenario_s_own_actions_are_part_of_the_schedule():
 
 
 def test_no_promise_has_the_name_of_a_consistency_model():
-    assert not {one.key for facts in registered().values() for one in facts.properties} & set(MODELS)
+    assert not {one.key for facts in registered().values() for one in facts.actors.properties} & set(MODELS)
 
 
 def test_a_system_without_promises_cannot_be_hunted():

@@ -1,7 +1,5 @@
 """Metric experiments without a database: the record of a seed, the ranking, and the default axes."""
 
-from dataclasses import replace
-
 import pytest
 
 from simulator.engine import system
@@ -17,11 +15,12 @@ from simulator.studies.experiment.proposal import proposed_axes
 from simulator.studies.experiment.verdict import ranking
 from tests.scenarios.experiments import report_of
 from tests.scenarios.metric_samples import JOB, around, cell
+from tests.tools.changed_system import changed_system
 
 JOBS = {"path": "job", "values": ["word_count", "sort", "grep"]}
 SLOW = {"path": "slow_workers", "values": [0, 1, 2]}
 
-STUDIED = [key for key, system in registered().items() if system.experiment_metrics]
+STUDIED = [key for key, system in registered().items() if system.experiments.experiment_metrics]
 
 
 def answered(cells: list[dict], *axes: dict) -> tuple[dict, str]:
@@ -41,10 +40,10 @@ def test_replication_metrics_match_run_with_same_seed(key):
     document = parse(JOB | {"system": key})
     summary, record = simulate(document, 5), metric_replication.record(document, 5)
     told = {metric["key"]: metric["value"] for metric in summary["metrics"]}
-    deciding = [measure.at.removeprefix("metrics.") for measure in document.facts.client_measures]
-    expected = {key: told[key] for key in (*document.facts.experiment_metrics, *deciding) if key in told}
+    deciding = [measure.at.removeprefix("metrics.") for measure in document.facts.reporting.client_measures]
+    expected = {key: told[key] for key in (*document.facts.experiments.experiment_metrics, *deciding) if key in told}
     assert metric_replication.values(record) == pytest.approx(expected, rel=1e-11)
-    assert record["metrics"][0]["key"] == document.facts.experiment_metrics[0] and record["metrics"][0]["better"] != 0
+    assert record["metrics"][0]["key"] == document.facts.experiments.experiment_metrics[0] and record["metrics"][0]["better"] != 0
     assert record["events"] == summary["events"]
 
 
@@ -59,7 +58,7 @@ def test_replication_records_invariant_violations_and_time():
 
 def test_non_numeric_metrics_are_none_and_floats_are_rounded(monkeypatch):
     told = [("a", "A", float("nan"), ""), ("b", "B", "text", ""), ("c", "C", True, "yes"), ("d", "D", 0.1 + 0.2, "")]
-    changed = replace(registered()["map_reduce"], metrics=lambda _cluster: told, experiment_metrics=("d", "absent", "c", "b", "a"))
+    changed = changed_system(registered()["map_reduce"], metrics=lambda _cluster: told, experiment_metrics=("d", "absent", "c", "b", "a"))
     monkeypatch.setitem(system._systems, "map_reduce", changed)
     assert list(metric_replication.values(metric_replication.record(parse(JOB), 1)).items()) == [
         ("d", 0.3),
@@ -106,7 +105,7 @@ def test_paired_seeds_separate_overlapping_intervals():
 
 @pytest.mark.parametrize(("better", "start"), [(1, "Search is best"), (0, "“Time” is 11 % to 93 %"), (-1, "Word count is best")])
 def test_without_client_measures_the_ranking_follows_the_direction_of_the_metrics(monkeypatch, better, start):
-    monkeypatch.setitem(system._systems, "map_reduce", replace(registered()["map_reduce"], client_measures=()))
+    monkeypatch.setitem(system._systems, "map_reduce", changed_system(registered()["map_reduce"], client_measures=()))
     rows = [(0.1, 0.12, 0.1, 0.12), (0.5, 0.52, 0.5, 0.52), (0.92, 0.94, 0.92, 0.94)]
     assert answered([cell(*row, better=better, unit="share") for row in rows], JOBS)[1].startswith(start)
 

@@ -58,7 +58,7 @@ def test_sizing_defaults_to_scenario_slo():
 def test_slo_attainment_falls_back_to_latencies_without_counters(monkeypatch):
     base = promising(config(4.0, [{"count": 10}]), percentile=0.9, below_ms=1500)
     known, _tail = record(base, 1, 0, {})
-    counting = base.facts.replicate
+    counting = base.facts.experiments.replicate
     silent = replace(base.facts, replicate=lambda *order: _without(counting(*order), "timely", "asked", "unanswered"))
     monkeypatch.setattr(type(base), "facts", property(lambda self: silent))
     found, _tail = record(base, 1, 0, {})

@@ -30,7 +30,7 @@ def pool(**config) -> dict:
 )
 def test_a_sizing_loses_the_worst_servers_of_any_group(config, count, lost):
     document = distviz.load_scenario(pool(**config)).document
-    actions = document.facts.lose_servers(document.options, "servers.0.count", count)
+    actions = document.facts.experiments.lose_servers(document.options, "servers.0.count", count)
     assert [action["target"] for action in actions] == [f"server-{server}" for server in lost]
 
 

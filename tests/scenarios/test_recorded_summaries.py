@@ -43,11 +43,11 @@ def test_summary(pytestconfig, key):
 def estimates(document, is_brief):
     facts = document.facts
     found = {"work": float(expected_work(document, document.deeds(), {})), "warnings": setup_warnings(document)}
-    if facts.costs:
-        costs = list(facts.costs(document.options, document.duration_ns, {}))
+    if facts.admission.costs:
+        costs = list(facts.admission.costs(document.options, document.duration_ns, {}))
         found["costs"] = f"{len(costs)}, checksum {checksum(costs)}" if is_brief else costs
-    if facts.parse_estimate:
-        found["released estimate"] = facts.parse_estimate(document.options, document.duration_ns, {})
+    if facts.admission.parse_estimate:
+        found["released estimate"] = facts.admission.parse_estimate(document.options, document.duration_ns, {})
     if facts.kernel == "actors":
         found |= {"events": float(expected_events(document)), "faults per s": usual_rate(document)}
     return found

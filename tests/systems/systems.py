@@ -34,7 +34,7 @@ def configs(key: str) -> list[dict]:
 
 
 def _is_large(document) -> bool:
-    return document.facts.kernel == "actors" and len(document.facts.cast(document.options)) > FEW
+    return document.facts.kernel == "actors" and len(document.facts.actors.cast(document.options)) > FEW
 
 
 def start(facts: System, seed: int = 1, cut=SPAN, keep: bool = True, **config):

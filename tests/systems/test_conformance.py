@@ -88,7 +88,7 @@ def test_every_timer_has_a_handler(key):
 def rough_for(key, config):
     """No partitions among many nodes: healing one records all cut links again for each link, which takes 15 s for 100 nodes."""
     options = ACTORS[key].config.model_validate_json(json.dumps(config))
-    if len(ACTORS[key].cast(options)) <= 50:
+    if len(ACTORS[key].actors.cast(options)) <= 50:
         return ROUGH
     return ROUGH | {"faults": ["crash", "pause", "cut", "delay_link", "lose"]}
 
@@ -145,7 +145,7 @@ def test_a_built_in_protocol_says_what_must_always_and_what_must_sometimes_be_so
 
 @every_protocol
 def test_every_property_has_a_sentence_and_watches_something_that_exists(key):
-    properties = ACTORS[key].properties
+    properties = ACTORS[key].actors.properties
     assert len({one.key for one in properties}) == len(properties), f"two properties of {key} have the same name"
     assert found(key, documentation.property_sentences, declarations.watched_fields_exist) == []
 
@@ -157,7 +157,7 @@ def test_every_bad_twin_can_be_chosen_and_says_what_is_missing(key):
 
 @every_builtin_protocol
 def test_a_built_in_protocol_has_three_bugs_to_find(key):
-    count = len(ACTORS[key].twins)
+    count = len(ACTORS[key].actors.twins)
     assert count >= 3, f"{key} has {count} of the 3 bugs to find that a built-in protocol has: add to `faulty` in its Config and to twins="
 
 
@@ -172,7 +172,7 @@ def test_gauges_and_metrics_can_be_read_at_any_time(key):
     run = start(facts, nemesis=ROUGH)
     for part in range(4):
         run.advance(part * S // 4)
-        for title, _unit, measure in facts.gauges.values():
+        for title, _unit, measure in facts.reporting.gauges.values():
             assert title and isinstance(float(measure(run.cluster)), float)
         json.dumps(run.summary(), allow_nan=False)
 

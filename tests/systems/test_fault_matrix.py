@@ -28,7 +28,7 @@ def ready(key, spec, place):
 @pytest.mark.parametrize(("key", "kind"), CELLS, ids=map("-".join, CELLS))
 def test_an_action_runs_or_is_refused_with_a_reason_that_is_shown(key, kind):
     facts = ACTORS[key]
-    if kind in facts.refuses:
+    if kind in facts.actors.refuses:
         return refused_everywhere(key, kind)
     spec = next(spec for spec in facts.actions if spec.kind == kind)
     driven, found = ready(key, spec, 0)
@@ -58,7 +58,7 @@ def test_an_action_runs_or_is_refused_with_a_reason_that_is_shown(key, kind):
 def refused_everywhere(key, kind):
     """By the kernel, by the check of scenarios and clicks, and in the menu, each time with the system's own reason."""
     facts = ACTORS[key]
-    reason = facts.refuses[kind]
+    reason = facts.actors.refuses[kind]
     run = start(facts, 1, CUT)
     run.advance(WHEN_NS)
     node = list(run.cluster.nodes)[0]
@@ -80,7 +80,7 @@ def test_what_would_change_nothing_is_refused_with_the_menus_reason(key):
     node = list(run.cluster.nodes)[0]
     run.apply(Action(run.now_ns, "crash", node))
     for kind, target, reason in run.actions():
-        if target == node and reason and kind not in ACTORS[key].refuses:
+        if target == node and reason and kind not in ACTORS[key].actors.refuses:
             with pytest.raises(ActionRefused) as refused:
                 run.apply(Action(run.now_ns, kind, target))
             assert str(refused.value) == reason

@@ -81,8 +81,8 @@ def apply(run, action):
 
 def placebo(run, _action):
     """Only the engine's part of an action, which by itself renumbers later events and resumes suspended heartbeats."""
-    if run.facts.disturbed is not None:
-        run.facts.disturbed(run.cluster)
+    if run.facts.actors.disturbed is not None:
+        run.facts.actors.disturbed(run.cluster)
     run.cluster.action_row()
     run.tables()
 

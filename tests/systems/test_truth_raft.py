@@ -44,6 +44,6 @@ def test_nobody_else_fires_before_hearing_the_first_as_often_as_theory_says(time
     for seed in range(1, many + 1):
         protocol = built(config(timers, delay_ms), seed, 301_000_000)
         protocol.advance(301_000_000)
-        metrics = {key: value for key, _title, value, _unit in protocol.facts.metrics(protocol.cluster)}
+        metrics = {key: value for key, _title, value, _unit in protocol.facts.reporting.metrics(protocol.cluster)}
         undisputed += metrics["contested"] == 0
     assert agrees(undisputed, many, (1 - delay_ms / 150) ** timers)

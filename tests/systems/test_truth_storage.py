@@ -28,7 +28,7 @@ def hold(name: str, estimates, value: float, tolerance: float) -> None:
 
 def metrics(protocol) -> dict:
     """The system's own numbers, by key."""
-    return {key: value for key, _title, value, _unit in protocol.facts.metrics(protocol.cluster)}
+    return {key: value for key, _title, value, _unit in protocol.facts.reporting.metrics(protocol.cluster)}
 
 
 # Waiting for a quorum

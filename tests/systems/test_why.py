@@ -23,13 +23,13 @@ def test_causal_chain_contains_event_where_bug_took_effect(system, setup):
     twin, seed = setup.bug, stored()[setup.name]["seed"]
     asked = setup.scenario(twin, seed)
     story = prepare(asked, seed).story(lambda story: bool(story.breaches))
-    causality = Causality(story, asked.facts.times, asked.facts.story)
-    watched = {check.key: check.watch for check in asked.facts.properties}
+    causality = Causality(story, asked.facts.display.times, asked.facts.display.story)
+    watched = {check.key: check.watch for check in asked.facts.actors.properties}
     breach = story.breaches[0]
     reasons = causality.why_broken(breach, watched[breach["property"]])
-    rule = causality.broken_rule(breach, watched[breach["property"]], asked.facts.twins, twin)
+    rule = causality.broken_rule(breach, watched[breach["property"]], asked.facts.actors.twins, twin)
     assert rule.event in story.slips and rule.event in [reason.event for reason in reasons]
-    assert rule.said[-1] == (asked.facts.twins[twin], {})
+    assert rule.said[-1] == (asked.facts.actors.twins[twin], {})
     assert reasons[-1].event == breach["event"] and len(reasons) <= MOST
     dry = {template for templates in SENTENCES.values() for template in templates}
     said = {template for reason in reasons for template, _values in reason.said}
@@ -39,17 +39,17 @@ def test_causal_chain_contains_event_where_bug_took_effect(system, setup):
 @pytest.mark.parametrize("system", TOLD)
 def test_every_message_timer_and_action_has_narration(system):
     facts = TOLD[system]
-    kinds = {*(message.__name__ for message in facts.messages), *facts.timers}
+    kinds = {*(message.__name__ for message in facts.actors.messages), *facts.actors.timers}
     actions = {spec.kind for spec in facts.actions}
-    assert (kinds - set(facts.story), actions - set(facts.story) - set(DEFAULT_LINES)) == (set(), set())
-    assert set(facts.story) - kinds - actions - {STARTS, STORED} == set(), "and for nothing else"
+    assert (kinds - set(facts.display.story), actions - set(facts.display.story) - set(DEFAULT_LINES)) == (set(), set())
+    assert set(facts.display.story) - kinds - actions - {STARTS, STORED} == set(), "and for nothing else"
 
 
 def test_figure_8_violation_is_explained_by_write_replication_and_commit():
     asked = builtin()["raft-figure-8-broken"]
     story = prepare(asked).story()
-    causality = Causality(story, asked.facts.times, asked.facts.story)
-    reasons = causality.explain(story.breaches[0]["event"], asked.facts.properties)
+    causality = Causality(story, asked.facts.display.times, asked.facts.display.story)
+    reasons = causality.explain(story.breaches[0]["event"], asked.facts.actors.properties)
     told = [template.format(**values) for reason in reasons for template, values in reason.said]
     steps = [
         "server-0 appends x = 2 from client-0 to its log as entry 2 in term 2.",
@@ -65,7 +65,7 @@ def test_duplicate_payment_is_explained_by_its_call_chain():
     asked = builtin()["architecture-bug-to-find"]
     story = prepare(asked).story(lambda story: bool(story.breaches))
     breach = story.breaches[0]
-    reasons = Causality(story, asked.facts.times, asked.facts.story).why_broken(breach, ("health",))
+    reasons = Causality(story, asked.facts.display.times, asked.facts.display.story).why_broken(breach, ("health",))
     told = [template.format(**values) for reason in reasons for template, values in reason.said]
     assert told[-1] == "The side effect payment happened twice for request 202."
     assert [line.split(" ", 1)[1] for line in told[:-1] if " calls " in line or " retries " in line] == [

@@ -22,7 +22,9 @@ SAMPLE = setups()["paxos-ignores_accepted"]
 @pytest.mark.parametrize("system", systems())
 def test_every_planted_bug_has_a_setup_and_every_setup_a_planted_bug(system):
     listed = {setup.bug for setup in setups().values() if setup.system == system and not setup.variant}
-    assert listed == set(registered()[system].twins), "list each planted bug in tests/systems/planted_bugs.py, then run `make witnesses`"
+    assert listed == set(registered()[system].actors.twins), (
+        "list each planted bug in tests/systems/planted_bugs.py, then run `make witnesses`"
+    )
 
 
 def test_stored_witnesses_match_setups():

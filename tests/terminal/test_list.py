@@ -19,8 +19,8 @@ def keys(*words) -> list[str]:
 def test_the_lists_are_complete():
     assert {entry["key"]: entry["system"] for entry in as_json("list")} == {key: one.system for key, one in builtin().items()}
     assert keys("systems") == list(registered()) and sorted(keys("strategies")) == sorted(strategies())
-    assert keys("bugs", "raft") == keys("bugs", "raft-split-vote") == list(registered()["raft"].twins)
-    assert set(keys("invariants", "paxos")) == {one.key for one in registered()["paxos"].properties}
+    assert keys("bugs", "raft") == keys("bugs", "raft-split-vote") == list(registered()["raft"].actors.twins)
+    assert set(keys("invariants", "paxos")) == {one.key for one in registered()["paxos"].actors.properties}
 
 
 @pytest.mark.proof

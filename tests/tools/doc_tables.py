@@ -131,7 +131,7 @@ def _default(option: dict) -> str:
 
 def invariants(key: str) -> str:
     """Invariants, then coverage checks; with a column for the condition if any of them has one."""
-    properties = sorted(registered()[key].properties, key=lambda prop: not prop.always)
+    properties = sorted(registered()[key].actors.properties, key=lambda prop: not prop.always)
     rows = [[code(prop.key), "invariant" if prop.always else "coverage check", prop.sentence] for prop in properties]
     if not any(prop.when for prop in properties):
         return table("key, kind, property", rows)
@@ -145,7 +145,7 @@ def planted_bugs(key: str) -> str:
         "`faulty`, bug, violates",
         [
             [code(bug), sentence, code(*filter(None, [witnesses.get(f"{key}-{bug}", {}).get("invariant")]))]
-            for bug, sentence in registered()[key].planted_bugs.items()
+            for bug, sentence in registered()[key].actors.twins.items()
         ],
     )
 
@@ -166,7 +166,7 @@ def actions(key: str) -> str:
                 code(*(param.name for param in spec.params)),
             ]
             for spec in specs
-            if spec.kind not in system.refuses
+            if spec.kind not in system.actors.refuses
         ],
     )
 

@@ -14,7 +14,7 @@ from simulator.engine.action import Action
 from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.protocol import Protocol
 from simulator.engine.simulation import Plan
-from simulator.engine.system import System
+from simulator.engine.system import define_system
 from simulator.engine.words import N_
 from simulator.parts.options import ActorConfig, quantity
 
@@ -122,7 +122,7 @@ def heard(world):
     return bool(world.node.heard)
 
 
-TOY = System(
+TOY = define_system(
     key="toy", title="Toy", summary="", config=Config, build=None, estimate=None, roles={"peer": N_("Peer")}, sources=(), modelled=(),
     left_out=(), kernel="actors", cast=lambda config: {f"peer-{n}": Peer for n in range(config.peers)}, messages=(Word, Chat),
     timers=("ring", "again"), properties=(no_swearing, heard), points={POINT: N_("Told one")}, joins={"peer": Peer},

@@ -19,7 +19,9 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 ABLE = {
     "/compare/new/": lambda system: True,
     "/hunts/new/": lambda system: system != "load_balancer",
-    "/experiments/new/": lambda system: system in ("load_balancer", "architecture") or bool(registered()[system].studied),
+    "/experiments/new/": lambda system: (
+        system in ("load_balancer", "architecture") or bool(registered()[system].experiments.experiment_metrics)
+    ),
 }
 GRID = {"axes": [{"path": "strategy", "values": [{"name": "random"}]}], "seeds": 2}
 

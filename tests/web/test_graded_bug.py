@@ -53,7 +53,7 @@ def test_no_route_reveals_the_bug(visitor, key):
     objects = {name: [] for name in ("scenarios", "comparisons", "hunts", "experiments", "questions", "repeats", "recordings", "classes")}
     objects |= {"stress-tests": [], "fixes": [], "runs": [str(run.pk)], "challenges": [key], "assignments": [str(assignment.pk)]}
     breaches = tuple(row["event"] for row in prepare(run).story().breaches[:1])
-    bug, twins = document.solution.answer, document.facts.twins
+    bug, twins = document.solution.answer, document.facts.actors.twins
     answers = {address: read(visitor, address) for address in addresses(objects, breaches)}
     for address, (_status, text) in answers.items():
         assert text.count(bug) <= min(map(text.count, twins)), address
@@ -115,6 +115,6 @@ def test_websocket_hides_bug(visitor):
 def test_run_without_violation_confirms_no_guess(visitor):
     run = start_attempt(stored(), who_of(visitor))
     worker.execute(run.pk, "here")
-    wrong = next(bug for bug in challenges()[KEY].facts.twins if bug != BUG)
+    wrong = next(bug for bug in challenges()[KEY].facts.actors.twins if bug != BUG)
     right, other = (post(visitor, f"/api/challenges/{KEY}/judge/", {"run": str(run.pk), "answer": bug}).json() for bug in (BUG, wrong))
     assert right["findings"] == other["findings"] and "checked once" in str(right["findings"]) and not right["met"]

@@ -54,14 +54,14 @@ def check_then(node: Node, then: str, force: bool = True) -> None:
 
 def check_point(node: Node, point: str) -> None:
     """The crash point must be declared."""
-    if point not in node.cluster.facts.points:
+    if point not in node.cluster.facts.actors.points:
         raise NodeError(UNDECLARED_POINT, name=repr(point))
 
 
 def check_rule(node: Node, rule: str) -> None:
     """A misspelling of the selected bug would leave it switched off, and a hunt would report nothing."""
     faulty = getattr(node.options, "faulty", "none")
-    if faulty in ("none", rule) or rule in node.cluster.facts.twins:
+    if faulty in ("none", rule) or rule in node.cluster.facts.actors.twins:
         return
     option = getattr(node.options.__class__, "model_fields", {}).get("faulty")
     choices = [choice for choice in get_args(option and option.annotation) if isinstance(choice, str)]

@@ -35,7 +35,7 @@ class CheckedCluster(Cluster):
     telling: CheckedTelling
 
     def __init__(self, facts: System, options: object, seed: int, network: Network, setup: Setup, trace: Trace | None) -> None:
-        self.findings = Findings(facts.cache.setdefault("shown warnings", set()), facts.cast)
+        self.findings = Findings(facts.cache.setdefault("shown warnings", set()), facts.actors.cast)
         self._classes: dict[type[Node], _NodeClass] = {}
         self._fields: dict[int, Fields] = {}
         super().__init__(facts, options, seed, network, setup, trace)

@@ -90,10 +90,10 @@ def check_watches(cluster: Cluster, findings: Findings) -> None:
 
 def check_unchecked_nodes(system: System, config: object) -> None:
     """NodeError if a custom node with `check_nodes=False` assigns a name of the engine. Faults would silently have no effect."""
-    if system.cast is None or system.cast.__module__.startswith("simulator.systems."):
+    if system.actors.cast is None or system.actors.cast.__module__.startswith("simulator.systems."):
         return
     passed = system.cache.setdefault("no reserved names", set())
-    for role in dict.fromkeys(system.cast(config).values()):
+    for role in dict.fromkeys(system.actors.cast(config).values()):
         if role not in passed and not role.__module__.startswith("simulator.systems."):
             for name, _code, _line in reserved_assignments(role, tuple(name for name in (*RESERVED, "state") if name not in SETTINGS)):
                 raise NodeError(RESERVED_NAME, name=f"{role.__name__}.{name}")

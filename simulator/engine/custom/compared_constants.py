@@ -18,7 +18,7 @@ def compared_constants(role: type[Node], system: System) -> list[object]:
 
     Fields do not count: `self.table is not self._sent` is the usual test for a change, and the table must still be copied.
     """
-    declared = [*(prop.check for prop in system.properties), *system.gauges.values(), system.metrics]
+    declared = [*(prop.check for prop in system.actors.properties), *system.reporting.gauges.values(), system.reporting.metrics]
     names = sorted({name for code in own_code(role, declared) for name in _operands(code)})
     owners: list[Mapping[str, object]] = [*own_modules(role)]
     owners += [vars(value) for value in own_values(role) if isinstance(value, (type, ModuleType))]

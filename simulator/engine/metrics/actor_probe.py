@@ -21,9 +21,9 @@ class ActorProbe:
 
     def __init__(self, cluster: Cluster, trace: Trace, window_ns: int) -> None:
         self._cluster, self._trace, self.step_ns = cluster, trace, window_ns
-        facts = cluster.facts
-        is_unused = facts.check_nodes and facts.findings == Findings()
-        self._readers = {} if is_unused else {name: gauge[2] for name, gauge in facts.gauges.items()} | dict(facts.findings.gauges)
+        reporting = cluster.facts.reporting
+        is_unused = cluster.facts.actors.check_nodes and reporting.findings == Findings()
+        self._readers = {} if is_unused else {name: gauge[2] for name, gauge in reporting.gauges.items()} | dict(reporting.findings.gauges)
         self._gauges: dict[str, list[float | None]] = {name: [] for name in self._readers}
 
     def read(self) -> None:

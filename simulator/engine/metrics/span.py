@@ -38,8 +38,8 @@ def mark(cluster: Cluster) -> Mark:
 def since(cluster: Cluster, before: Mark) -> dict[str, object]:
     """A summary of the time since `before`. Of the system's own metrics it has those that its measures name."""
     cluster.settle()
-    telling, metrics = cluster.telling, _metrics(cluster)
-    named = [(measure, measure.at.removeprefix(OF_SYSTEM)) for measure in cluster.facts.measures if measure.at.startswith(OF_SYSTEM)]
+    telling, metrics, measures = cluster.telling, _metrics(cluster), cluster.facts.reporting.measures
+    named = [(measure, measure.at.removeprefix(OF_SYSTEM)) for measure in measures if measure.at.startswith(OF_SYSTEM)]
     return {
         "breaches": [row for key, row in telling.breaches.items() if key not in before.breaches],
         "latency_ms": latency_ms(telling.latencies_ns[before.succeeded :]),
@@ -60,7 +60,7 @@ def since(cluster: Cluster, before: Mark) -> dict[str, object]:
 
 
 def _metrics(cluster: Cluster) -> dict[str, tuple[str, float | None, str]]:
-    found = cluster.facts.metrics(cluster) if cluster.facts.metrics else ()
+    found = cluster.facts.reporting.metrics(cluster) if cluster.facts.reporting.metrics else ()
     return {key: (title, value, unit) for key, title, value, unit in found}
 
 

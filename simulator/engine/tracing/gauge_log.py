@@ -33,7 +33,7 @@ class GaugeLog:
     def __init__(self, cluster: Cluster) -> None:
         self._cluster = cluster
         self._gauges: list[tuple[Gauge, float]] = [
-            (gauge, UNITS_PER_SECOND.get(unit, 0.0)) for _title, unit, gauge in cluster.facts.gauges.values()
+            (gauge, UNITS_PER_SECOND.get(unit, 0.0)) for _title, unit, gauge in cluster.facts.reporting.gauges.values()
         ]
         self._ages = [index for index, (_gauge, units_per_second) in enumerate(self._gauges) if units_per_second]
         self._values: list[float] = []  # those of the latest reading in this window
@@ -108,7 +108,7 @@ class GaugeLog:
             for place, (name, kind) in enumerate((("at_ns", "d"), ("gauge", "H"), ("value", "d"), ("per_s", "d")))
         }
         meta: dict[str, object] = {
-            "names": list(self._cluster.facts.gauges),
+            "names": list(self._cluster.facts.reporting.gauges),
             "exact_until_ns": None if self._exact_until_ns == NEVER else self._exact_until_ns,
         }
         self.close()

@@ -47,7 +47,7 @@ def measured_ms(graph: CallGraph, key: EndpointKey) -> dict[str, float]:
 
 
 def _prepare(document: ScenarioDocument, seconds: float | None = None, keep: bool = False) -> Playing:
-    events = max(1.0, document.facts.estimate(document.options, document.duration_ns, {}))
+    events = max(1.0, document.facts.admission.estimate(document.options, document.duration_ns, {}))
     duration_s = seconds or max(1e-6, document.duration_s * min(1.0, MAX_EVENTS / events))
     return prepare(document.model_copy(update={"duration_s": duration_s}), keep=keep)
 

@@ -38,7 +38,7 @@ def draft(run: Run, who: Who) -> Draft:
     base, free = _base(run, document, who)
     goals: list[Goal] = [*bug_goal(document.config), *web_jobs.call(propose_goals, document, evidence.journal, base)][:MAX_GOALS]
     applied = {action.kind for action in evidence.journal}
-    bugs = sorted(facts.twins.items()) if bug_goal(document.config) else []
+    bugs = sorted(facts.actors.twins.items()) if bug_goal(document.config) else []
     return {
         "goals": [
             {"value": _text(goal.model_dump(exclude_none=True)), "sentence": describe_goal(goal, facts).say(gettext)} for goal in goals

@@ -181,9 +181,9 @@ def run_cell(cell: ExperimentCell, who: Who, seed: int | None = None) -> tuple[R
 
 def _usual_sizing(document: ScenarioDocument, found: list[dict], who: Who) -> dict | None:
     """Looks among up to four times the servers there are, or a few more, so that few requests are late."""
-    if document.facts.lose_servers is None:
+    if document.facts.experiments.lose_servers is None:
         return None
-    counts = [option for option in found if document.facts.lose_servers(document.options, option["path"], 0) is not None]
+    counts = [option for option in found if document.facts.experiments.lose_servers(document.options, option["path"], 0) is not None]
     servers = next((option for option in counts if option["path"] == default_sized(document)), next(iter(counts), None))
     if servers is None:
         return None

@@ -58,11 +58,11 @@ def _list_problems(original: Lanes) -> list[Fact]:
 
 def _list_rankable(results: Sequence[Result]) -> Iterator[Quantity]:
     system = results[0].document.facts
-    if not system.experiment_metrics:
+    if not system.experiments.experiment_metrics:
         yield from (Quantity(of, partial(latency_of, of=of)) for of in (P99, LATENCIES["mean"]))
-    declared = [measure.at.removeprefix(OF_SYSTEM) for measure in system.measures if measure.at.startswith(OF_SYSTEM)]
-    problems = [count.metric for count in system.findings.counts]
-    for key in system.experiment_metrics or (["cost_per_h"] if results[0].is_load else declared):
+    declared = [measure.at.removeprefix(OF_SYSTEM) for measure in system.reporting.measures if measure.at.startswith(OF_SYSTEM)]
+    problems = [count.metric for count in system.reporting.findings.counts]
+    for key in system.experiments.experiment_metrics or (["cost_per_h"] if results[0].is_load else declared):
         owner = next((result for result in results if result.metric(key) is not None), None)
         if owner and key not in problems and (of := metric_column(owner, key)).better:
             yield Quantity(of, partial(Result.metric, key=key))

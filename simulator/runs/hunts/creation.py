@@ -63,7 +63,7 @@ def proposed_hunt(document: dict, before: Hunt | None = None, faulty: str | None
     if before is not None and not before.document["config"]["nemesis"]["rate_per_s"]:
         overrides["nemesis"] = {"rate_per_s": 0}
     whole = hunting.hunted(parse(document), overrides)
-    config, models = whole.config, {model: wanted(model) for model in ("", *(() if whole.facts.unjudged else TITLES))}
+    config, models = whole.config, {model: wanted(model) for model in ("", *(() if whole.facts.reporting.unjudged else TITLES))}
     if before is None:
         return {"seeds": SEEDS, "first_seed": 1, "config": config, "model": "", "models": models}
     return {"seeds": before.seeds, "first_seed": before.first_seed + before.seeds, "config": config, "model": before.model, "models": models}

@@ -176,21 +176,21 @@ def _check_rules(document: ChallengeDocument) -> None:
 def _check_goal(goal: Goal, scenario: ScenarioDocument, field: str) -> None:
     """Check that the property, gauge, metric or feature that a goal refers to exists in the scenario."""
     system, traffic = scenario.facts, scenario.facts.kernel == "traffic"
-    applicable = [prop for prop in system.properties if prop.applies(scenario.options)]
+    applicable = [prop for prop in system.actors.properties if prop.applies(scenario.options)]
     keys = {always: [prop.key for prop in applicable if prop.always == always] for always in (True, False)}
     if isinstance(goal, InvariantGoal) and (goal.property or not keys[True]):
         _require_one_of(f"{field}.property", goal.property, keys[True])
     elif isinstance(goal, EventGoal):
         _require_one_of(f"{field}.property", goal.property, keys[False])
     elif isinstance(goal, GaugeGoal):
-        _require_one_of(f"{field}.gauge", goal.gauge, list(system.gauges))
+        _require_one_of(f"{field}.gauge", goal.gauge, list(system.reporting.gauges))
     elif isinstance(goal, MeasureGoal):
-        _require_one_of(f"{field}.measure", goal.measure, [measure.at for measure in system.measures])
+        _require_one_of(f"{field}.measure", goal.measure, [measure.at for measure in system.reporting.measures])
     elif isinstance(goal, BugGoal) and scenario.config.get("faulty", "none") == "none":
         raise Mistake(field, Phrase(N_("{field}: the scenario has no planted bug."), field=field))
     elif isinstance(goal, ObjectiveGoal) and scenario.objective is None:
         raise Mistake(field, Phrase(N_("{field}: the scenario has no SLO."), field=field))
-    elif (isinstance(goal, ServersGoal) and not traffic) or (isinstance(goal, ConsistencyGoal) and (traffic or system.unjudged)):
+    elif (isinstance(goal, ServersGoal) and not traffic) or (isinstance(goal, ConsistencyGoal) and (traffic or system.reporting.unjudged)):
         raise Mistake(field, Phrase(N_("{field}: not available in this system."), field=field))
     if isinstance(goal, GaugeGoal | MeasureGoal) and goal.at_least is None and goal.at_most is None:
         raise Mistake(field, Phrase(N_("{field} must have at_least or at_most."), field=field))

@@ -49,7 +49,7 @@ def _check(goal: Goal, evidence: Evidence) -> tuple[bool, Phrase]:
 
 def _find_property(system: System, key: str) -> Property | None:
     """The system's property with this key, or None."""
-    return next((prop for prop in system.properties if prop.key == key), None)
+    return next((prop for prop in system.actors.properties if prop.key == key), None)
 
 
 def _property_text(system: System, key: str) -> Phrase:
@@ -100,7 +100,7 @@ def _check_event(goal: EventGoal, evidence: Evidence) -> tuple[bool, Phrase]:
 
 @describe_goal.register
 def _describe_gauge(goal: GaugeGoal, system: System) -> Phrase:
-    title = Phrase(system.gauges[goal.gauge][0])
+    title = Phrase(system.reporting.gauges[goal.gauge][0])
     if goal.at_least is not None:
         return Phrase(N_("{title}: at least {least} at the same time"), title=title, least=figure(goal.at_least))
     return Phrase(N_("{title}: never more than {most}"), title=title, most=figure(goal.at_most or 0))
@@ -109,7 +109,7 @@ def _describe_gauge(goal: GaugeGoal, system: System) -> Phrase:
 @_check.register
 def _check_gauge(goal: GaugeGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     samples = [sample for sample in evidence.samples(goal.gauge) if not isnan(sample[1])]
-    title = Phrase(evidence.document.facts.gauges[goal.gauge][0])
+    title = Phrase(evidence.document.facts.reporting.gauges[goal.gauge][0])
     if not samples:
         return False, Phrase(N_("{title}: no data in this run"), title=title)
     at_ns, peak = max(samples, key=lambda sample: (sample[1], -sample[0]))
@@ -145,12 +145,12 @@ def _check_consistency(goal: ConsistencyGoal, evidence: Evidence) -> tuple[bool,
 
 def metrics_of(system: System, summary: RunSummary) -> dict[str, MetricRow]:
     """The comparable metrics of a summary, by key."""
-    return {row["key"]: row for row in compared(system.measures, None, summary)}
+    return {row["key"]: row for row in compared(system.reporting.measures, None, summary)}
 
 
 @describe_goal.register
 def _describe_metric(goal: MeasureGoal, system: System) -> Phrase:
-    metric = next((measure for measure in system.measures if measure.at == goal.measure), None)
+    metric = next((measure for measure in system.reporting.measures if measure.at == goal.measure), None)
     title, unit = Phrase(goal.title or (metric and metric.title) or goal.measure), metric.unit if metric else ""
     if goal.at_most is not None:
         return Phrase(N_("{title}: at most {most}"), title=title, most=figure(goal.at_most, unit))
@@ -218,4 +218,4 @@ def _check_bug(_goal: BugGoal, evidence: Evidence) -> tuple[bool, Phrase]:
         return False, Phrase(N_("You have not identified the missing rule yet."))
     if evidence.answer != evidence.document.config.get("faulty"):
         return False, Phrase(N_("That is not the missing rule. Click “Why?” next to the invariant violation."))
-    return True, Phrase(N_("You found it: {rule}"), rule=Phrase(evidence.document.facts.twins[evidence.answer]))
+    return True, Phrase(N_("You found it: {rule}"), rule=Phrase(evidence.document.facts.actors.twins[evidence.answer]))

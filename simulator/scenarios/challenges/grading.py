@@ -59,7 +59,7 @@ def validate_solution(challenge: ChallengeDocument, solution: bool = True) -> No
 
 def require_listed_answer(challenge: ChallengeDocument, answer: str) -> None:
     """Raise Mistake unless `answer` is empty or a planted bug of the system."""
-    if answer and answer not in challenge.facts.twins:
+    if answer and answer not in challenge.facts.actors.twins:
         raise Mistake("answer", N_("answer must be the key of one of the listed rules."))
 
 

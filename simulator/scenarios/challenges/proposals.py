@@ -47,12 +47,12 @@ def proposals(evidence: Evidence, untouched: Evidence) -> list[Goal]:
 def _candidates(evidence: Evidence, untouched: Evidence) -> Iterator[Goal]:
     system, options = evidence.document.facts, evidence.document.options
     if system.kernel == "actors":
-        applicable = [prop for prop in system.properties if prop.applies(options)]
+        applicable = [prop for prop in system.actors.properties if prop.applies(options)]
         yield from (InvariantGoal(kind="promise", property=prop.key) for prop in applicable if prop.always)
         events = [prop.key for prop in applicable if not prop.always]
         yield from (EventGoal(kind="event", property=key, happens=happens) for key in events for happens in (True, False))
-        yield from (GaugeGoal(kind="gauge", gauge=name, at_least=2) for name in system.gauges)
-        if not system.unjudged:
+        yield from (GaugeGoal(kind="gauge", gauge=name, at_least=2) for name in system.reporting.gauges)
+        if not system.reporting.unjudged:
             yield from (ConsistencyGoal(kind="consistency", model="linearizable", broken=broken) for broken in (True, False))
     else:
         yield ObjectiveGoal(kind="objective")

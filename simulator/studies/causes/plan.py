@@ -65,8 +65,8 @@ def list_other_changes(result: Result) -> Iterator[Alternative]:
         title = Phrase(N_("Without any of the {count} faults") if harmful[2:] else N_("Without either fault"), count=number(len(harmful)))
         yield Alternative(ALL_FAULTS, "fault", title, _remove(harmful, faults, result))
     # Any change shifts the timing that a bug needs, and would pass for the cause of its violation.
-    if system.suspects and not (has_bug and result.summary.get("breaches")):
-        for suspect in system.suspects(result.document.options):
+    if not (has_bug and result.summary.get("breaches")):
+        for suspect in system.reporting.suspects(result.document.options):
             brief = Phrase(suspect.lane) if suspect.lane else None
             yield Alternative(suspect.key, "mechanism", Phrase(suspect.phrase, **suspect.values), actions, suspect.config, brief)
 

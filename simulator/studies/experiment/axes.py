@@ -330,7 +330,7 @@ def _option(document: ScenarioDocument, path: tuple, schema: dict, value, root: 
         "path": dotted, "title": title_of(document, dotted), "unit": schema.get("unit", ""), "value": value, "input": _input(schema),
         "choices": _choices(document, dotted, schema, root), "minimum": plain.get("minimum"),
         "maximum": plain.get("advertised", plain.get("maximum")),
-        "load": document.facts.is_load(dotted), "nullable": any(one.get("type") == "null" for one in schema.get("anyOf", ())),
+        "load": document.facts.experiments.is_load(dotted), "nullable": any(one.get("type") == "null" for one in schema.get("anyOf", ())),
     }
 
 

@@ -46,7 +46,7 @@ class LatencyDesign:
         """The first axis that has several loads in ascending order."""
         for number, axis in enumerate(axes):
             loads = [value for value in axis["values"] if isinstance(value, int | float)]
-            if document.facts.is_load(axis["path"]) and len(loads) > 1 and sorted(loads) == axis["values"]:
+            if document.facts.experiments.is_load(axis["path"]) and len(loads) > 1 and sorted(loads) == axis["values"]:
                 return number
         return None
 
@@ -86,4 +86,4 @@ METRICS: Design = MetricDesign()
 
 def design_of(document: ScenarioDocument) -> Design:
     """The planning rules for experiments on the system of `document`."""
-    return METRICS if document.facts.experiment_metrics else LATENCY
+    return METRICS if document.facts.experiments.experiment_metrics else LATENCY

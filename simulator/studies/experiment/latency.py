@@ -105,7 +105,7 @@ class LatencyExperiment:
 
     def value_fields(self, document: ScenarioDocument, path: str, value: JsonValue) -> dict[str, object]:
         """Marks the strategy of a proxy configuration and the load of its scenario."""
-        is_current_load = document.proxy is not None and document.facts.is_load(path) and value == value_at(document, path)
+        is_current_load = document.proxy is not None and document.facts.experiments.is_load(path) and value == value_at(document, path)
         return {"current": True} if is_current_load or is_current_strategy(document, path, value) else {}
 
     def cell_fields(self, row: ExperimentData, document: ScenarioDocument, cell: CellData) -> dict[str, object]:

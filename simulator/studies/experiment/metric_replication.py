@@ -25,8 +25,8 @@ def record(document: ScenarioDocument, seed: int, beat: Callable[[], None] = lam
     summary = run.summary()
     run.close()
     reported = {metric["key"]: metric for metric in summary["metrics"]}
-    better = {measure.at: measure.better for measure in document.facts.measures}
-    deciding = {measure.at: measure.better for measure in document.facts.client_measures}
+    better = {measure.at: measure.better for measure in document.facts.reporting.measures}
+    deciding = {measure.at: measure.better for measure in document.facts.reporting.client_measures}
     return {
         "seed": seed,
         "events": summary["events"],
@@ -48,8 +48,9 @@ def record(document: ScenarioDocument, seed: int, beat: Callable[[], None] = lam
 
 def recorded_keys(document: ScenarioDocument) -> list[str]:
     """The system's `experiment_metrics`, and any other metrics that decide which setup is better."""
-    deciding = (measure.at.removeprefix(OF_SYSTEM) for measure in document.facts.client_measures if measure.at.startswith(OF_SYSTEM))
-    return list(dict.fromkeys([*document.facts.experiment_metrics, *deciding]))
+    measures = document.facts.reporting.client_measures
+    deciding = (measure.at.removeprefix(OF_SYSTEM) for measure in measures if measure.at.startswith(OF_SYSTEM))
+    return list(dict.fromkeys([*document.facts.experiments.experiment_metrics, *deciding]))
 
 
 def facts(document: ScenarioDocument, records: Sequence[MetricRecord]) -> MetricFacts:
@@ -90,7 +91,7 @@ def column(records: Iterable[MetricRecord], key: str) -> dict[int, float]:
 def _reported_metrics(document: ScenarioDocument, sources: Iterable[MetricRecord | MetricFacts]) -> list[Metric]:
     """Every metric that appears in these records or cells, in the system's order. A config need not report all of them."""
     by_key: dict[str, Metric] = {metric["key"]: metric for source in sources for metric in source["metrics"]}
-    ordered = [by_key[key] for key in dict.fromkeys([*document.facts.experiment_metrics, *by_key]) if key in by_key]
+    ordered = [by_key[key] for key in dict.fromkeys([*document.facts.experiments.experiment_metrics, *by_key]) if key in by_key]
     return [Metric(key=metric["key"], title=metric["title"], unit=metric["unit"], better=metric["better"]) for metric in ordered]
 
 

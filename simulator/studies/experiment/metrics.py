@@ -87,7 +87,7 @@ class MetricExperiment:
     def cell_fields(self, row: ExperimentData, document: ScenarioDocument, cell: CellData) -> dict[str, object]:
         """The estimates, the violated invariants and the worst seed."""
         facts = _facts(cell)
-        invariants = {prop.key: gettext(prop.sentence) for prop in document.facts.properties if prop.key in facts["breaches"]}
+        invariants = {prop.key: gettext(prop.sentence) for prop in document.facts.actors.properties if prop.key in facts["breaches"]}
         return {
             "metrics": metric_replication.estimates(facts),
             "broken": facts["broken"],

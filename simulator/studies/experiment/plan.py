@@ -71,7 +71,7 @@ def cell_document(document: ScenarioDocument, plan: dict, at: tuple[int, ...], s
     sizing = plan["sizing"]
     axes = [*plan["axes"], {"path": sizing["servers"], "values": [servers]}]
     sized = with_cell(document, axes, (*at, 0), "sizing.servers")
-    lost = sized.facts.lose_servers(sized.options, sizing["servers"], sizing["lost"]) if sizing["lost"] else None
+    lost = sized.facts.experiments.lose_servers(sized.options, sizing["servers"], sizing["lost"]) if sizing["lost"] else None
     return with_cell(document, axes, (*at, 0), "sizing.lost", lost) if lost else sized
 
 
@@ -109,7 +109,7 @@ def needs_pilot(plan: dict) -> bool:
 
 def settles(document: ScenarioDocument) -> bool:
     """Whether it comes to a steady state: nothing is done to it at set times, and its load stays what it is."""
-    return not document.actions and (document.facts.settles is None or document.facts.settles(document.options))
+    return not document.actions and document.facts.experiments.settles(document.options)
 
 
 def slot(plan: dict, count: int, number: int) -> tuple[int, int]:
@@ -166,7 +166,7 @@ def _promised(document: ScenarioDocument, sizing: SizingWanted | None) -> dict |
     asked = (sizing or SizingWanted()).model_dump(exclude={"largest"})
     if "servers" not in document.config and not (sizing and "servers" in sizing.model_fields_set):
         asked["servers"] = default_sized(document) or asked["servers"]
-    if document.facts.is_load(asked["servers"]):
+    if document.facts.experiments.is_load(asked["servers"]):
         asked["largest"] = True
     elif document.actions and isinstance(count := value_at(document, asked["servers"]), int):
         asked["low"] = max(asked["low"], fewest_servers(document, {"path": asked["servers"], "value": count}))
@@ -202,6 +202,6 @@ def _check_kind(document: ScenarioDocument, plan: dict) -> None:
     if sizing.get("largest"):
         if sizing["lost"]:
             raise Mistake("sizing.lost", N_("sizing.lost must be 0 when searching for the maximum load."))
-    elif document.facts.lose_servers is None or document.facts.lose_servers(document.options, sizing["servers"], 0) is None:
+    elif document.facts.experiments.lose_servers is None or document.facts.experiments.lose_servers(document.options, sizing["servers"], 0) is None:
         raise Mistake("sizing.servers", N_("sizing.servers must be the path of a server count, such as servers.0.count."))
     cell_document(document, plan, next(cells(plan["axes"])), sizing["high"])

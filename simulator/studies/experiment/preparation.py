@@ -21,7 +21,7 @@ def prepare_plan(document: ScenarioDocument, plan: Plan, inputs_for: Callable[[S
     cells = list(documents(document, plan))
     if replay := next((cell for cell in cells if cell.recordings()), None):
         plan["log"] = examine_log(replay, inputs_for(replay))
-    if not plan["sizing"] and document.facts.service_time_ms is not None:
+    if not plan["sizing"] and document.facts.experiments.service_time_ms is not None:
         plan["late_ms"] = max(late_limit_ms(cell, inputs_for(cell)) or 0 for cell in cells)
 
 

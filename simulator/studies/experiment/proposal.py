@@ -28,7 +28,7 @@ def shortlisted(document: ScenarioDocument, axes: Sequence[Axis]) -> list[Axis]:
     shortlist: list[Axis] = []
     for axis in axes:
         current = value_at(document, axis["path"])
-        defaults = document.facts.default_axes.get(axis["path"].rpartition(".")[2], ())
+        defaults = document.facts.experiments.default_axes.get(axis["path"].rpartition(".")[2], ())
         others = [value for value in axis["values"] if _name(value) in defaults and _name(value) != _name(current)]
         shortlist.append({"path": axis["path"], "values": [current, *others] if defaults else axis["values"]})
     return shortlist
@@ -87,7 +87,7 @@ def _lane_axes(document: ScenarioDocument, options: Sequence[AxisOption]) -> Ite
 def _system_axes(document: ScenarioDocument, options: Sequence[AxisOption]) -> Iterator[Axis]:
     """The system's `default_axes`, in which the alternatives of a union are given by name."""
     by_path = {option["path"]: option for option in options}
-    for path, values in document.facts.default_axes.items():
+    for path, values in document.facts.experiments.default_axes.items():
         if path in by_path and by_path[path]["input"] == "options":
             offered = [value for value in _all_choices(by_path[path])["values"] if isinstance(value, dict)]
             yield {"path": path, "values": [value for value in offered if any(name in values for name in value.values())]}

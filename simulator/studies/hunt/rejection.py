@@ -36,7 +36,7 @@ def checked(rows: Iterable[dict], model: str) -> tuple[bool, dict | None]:
 
 def check_model(model: str, facts: System) -> None:
     """Mistake where `model` is neither "" nor the name of a consistency model, or the system has no history that could be judged."""
-    if model and facts.unjudged:
-        raise Mistake("model", Phrase(facts.unjudged))
+    if model and facts.reporting.unjudged:
+        raise Mistake("model", Phrase(facts.reporting.unjudged))
     if model and model not in MODELS:
         raise Mistake("model", Phrase(N_("model must be one of: {choices}."), choices=", ".join(MODELS)))

@@ -27,7 +27,7 @@ def guided_options(scenario: ScenarioDocument, hunted: ScenarioDocument, chosen:
     if "vary" not in chosen:
         changes["vary"] = [name for name in before.get("vary", unset) if VARIED[name] not in chosen]
     if "faults" not in chosen and before["faults"] == defaults["faults"] and not before["rate_per_s"]:
-        kinds = {spec.kind for spec in hunted.facts.actions} - set(hunted.facts.refuses)
+        kinds = {spec.kind for spec in hunted.facts.actions} - set(hunted.facts.actors.refuses)
         changes["faults"] = [*before["faults"], *(kind for kind in MORE_FAULTS if kind in kinds)]
     return changes
 

@@ -7,7 +7,7 @@ from simulator.scenarios.document import ScenarioDocument
 
 def has_invariants(document: ScenarioDocument) -> bool:
     """Whether any invariant applies to the options of `document`."""
-    return any(prop.always and prop.applies(document.options) for prop in document.facts.properties)
+    return any(prop.always and prop.applies(document.options) for prop in document.facts.actors.properties)
 
 
 def unchecked_seeds(tally: Mapping[str, object]) -> int:

@@ -57,7 +57,7 @@ class Search:
 
     def statements(self, always: bool) -> dict[str, str]:
         """The invariants or else the coverage checks that apply, by key."""
-        checks = (check for check in self.document.facts.properties if check.applies(self.document.options))
+        checks = (check for check in self.document.facts.actors.properties if check.applies(self.document.options))
         skipped = unchecked_invariants(self.document.facts, self.document.options, {})
         return {check.key: Phrase(check.sentence) for check in checks if check.always == always and check.key not in skipped}
 
@@ -115,7 +115,7 @@ def unchecked_reason(model: str) -> Phrase:
 def action_words(system: System | None, action: Step) -> str:
     """Such as "Crash server-3" or "Slow down server-2 (5 ms)". system: None if it is no longer loaded."""
     spec = next((spec for spec in system.actions if spec.kind == action["kind"]), None) if system else None
-    units, points = {param.name: param.unit for param in spec.params} if spec else {}, system.points if system else {}
+    units, points = {param.name: param.unit for param in spec.params} if spec else {}, system.actors.points if system else {}
     values = ""
     for name, value in action["params"].items():
         if isinstance(value, str):

@@ -131,7 +131,7 @@ class Lab:
     def events_per_s(self, config: Config) -> float:
         """An estimate of the events in one simulated second."""
         duration_ns = 60 * S if is_steady(config) else self.document.duration_ns
-        return max(1e-9, float(self.document.facts.estimate(config, duration_ns, self._inputs)) / duration_ns * S)
+        return max(1e-9, float(self.document.facts.admission.estimate(config, duration_ns, self._inputs)) / duration_ns * S)
 
     def timed(self, trial: Trial, requests: int = REQUESTS) -> Trial:
         """`trial` with a duration and a warm-up. A load that varies keeps the duration of the scenario."""

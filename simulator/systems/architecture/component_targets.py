@@ -33,7 +33,7 @@ def perform_on_target(world: World, spec: ActionSpec, action: Action, by: str = 
     else:
         world.action_row()
         for node in ends[0][:1] if spec.kind in ONCE_FOR_A_COMPONENT else ends[0]:
-            values |= world.facts.performs[spec.kind](world, node, **params) or {}
+            values |= world.facts.actors.performs[spec.kind](world, node, **params) or {}
     world.report_action(action.document() | {"params": params, "said": sentence(spec.done, values), "values": values})
 
 

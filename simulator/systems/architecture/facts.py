@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from simulator.engine.measure import Measure
 from simulator.engine.replication import Order, Replication
 from simulator.engine.simulation import Plan
-from simulator.engine.system import System
+from simulator.engine.system import define_system
 from simulator.engine.totals import MEASURES
 from simulator.engine.words import N_
 from simulator.systems.architecture import measures
@@ -67,7 +67,7 @@ def has_steady_state(config: Config) -> bool:
     return not config.nemesis.rate_per_s and not {"curve", "recorded"} & arrivals
 
 
-ARCHITECTURE = System(
+ARCHITECTURE = define_system(
     key="architecture",
     build=build,
     replicate=replicate,

@@ -66,14 +66,15 @@ class Architecture:
         self.optional = optional_components(self.program)
         state = new_state(self.program, seed, self.warm_ns, keep, recorded(config, inputs))
         state.cells["collect_every"] = 0 if keep else cut.sample_ns  # without a trace, `advance` skips most samples
-        expected_events = facts.estimate(config, cut.duration_ns, inputs)
+        expected_events = facts.admission.estimate(config, cut.duration_ns, inputs)
         self.backend, self.state, self._kernel = connect_kernel(state, self.program.strategies, expected_events)
         self._standstill = StandstillDetector(int(self.state.clients["closed_users"].sum()))
         self.interpreted = self.backend == Backend.PYTHON
         self.step_ns = cut.sample_ns if self.interpreted else cut.step_ns(expected_events)
         self.cluster: World = World(self)
         self._specs = {spec.kind: spec for spec in facts.actions}
-        self.nemesis = nemesis_for(config.nemesis, seed, cut.duration_ns, [kind for kind in self._specs if kind not in facts.refuses])
+        kinds = [kind for kind in self._specs if kind not in facts.actors.refuses]
+        self.nemesis = nemesis_for(config.nemesis, seed, cut.duration_ns, kinds)
         self.recording: SegmentWriter = SegmentWriter(self, cut)
         self.trace.settle = self.recording.drain
         self._callbacks: list[tuple[int, int, Callable[[], None]]] = []  # a heap of (time, order, callback)
@@ -251,7 +252,7 @@ class Architecture:
         """(kind, target, reason) of every action on an instance or on the whole system. The reason is empty if it would have an effect."""
         actions = []
         for spec in self.facts.actions:
-            reason = self.facts.refuses.get(spec.kind, "")
+            reason = self.facts.actors.refuses.get(spec.kind, "")
             if spec.role == "":
                 actions.append((spec.kind, "", reason))
             for node in self.cluster.ordered:

@@ -13,7 +13,7 @@ Modeling and Design of Computer Systems, 2013; M. Mitzenmacher, IEEE TPDS 12(10)
 """
 
 from simulator.engine.client_measure import UNDER_LOAD
-from simulator.engine.system import system
+from simulator.engine.system import define_system, enlist
 from simulator.engine.words import N_
 from simulator.systems.load_balancer.actions import ACTIONS
 from simulator.systems.load_balancer.comparison import is_baseline, service_time_ms
@@ -59,7 +59,21 @@ def settles(config: Config) -> bool:
     return config.arrivals.law not in ("curve", "recorded") and not config.attacks
 
 
-@system(
+def build(config: Config, seed: int, cut, inputs: dict, header: dict, keep: bool = True):
+    """A Simulation of `config`; Numba is imported and the kernel compiled (or found in its cache) only here.
+
+    cut: the Plan. inputs: recordings by key. header: hashed into the Trace; its "warm_up_ns"
+    (default 0) is when the statistics begin. keep: False for experiments that need no single
+    request: no rows, no tables, memory that does not grow with the number of requests.
+    """
+    from simulator.systems.load_balancer.simulation import LoadBalancer
+
+    return LoadBalancer(config, seed, cut, inputs, header, keep)
+
+
+enlist(define_system(
+    key="load_balancer",
+    build=build,
     title=N_("Load balancer"),
     summary=N_("A load balancer distributes incoming requests across servers, each with its own queue."),
     config=Config,
@@ -127,14 +141,4 @@ def settles(config: Config) -> bool:
         N_("The work of a queued health check, which holds no slot; the expiry of entries in a server's cache."),
         N_("Context-switching overhead under processor sharing."),
     ),
-)
-def build(config: Config, seed: int, cut, inputs: dict, header: dict, keep: bool = True):
-    """A Simulation of `config`; Numba is imported and the kernel compiled (or found in its cache) only here.
-
-    cut: the Plan. inputs: recordings by key. header: hashed into the Trace; its "warm_up_ns"
-    (default 0) is when the statistics begin. keep: False for experiments that need no single
-    request: no rows, no tables, memory that does not grow with the number of requests.
-    """
-    from simulator.systems.load_balancer.simulation import LoadBalancer
-
-    return LoadBalancer(config, seed, cut, inputs, header, keep)
+))

@@ -102,7 +102,7 @@ def test_cost_and_utilisation_count_only_instances_that_exist():
 def test_an_experiment_counts_existing_instances_and_skips_faults_of_absent_ones():
     config = built(web(90, startup_s=20)).config
     actions = (Action(S, "crash", "web-9"), Action(2 * S, "restart", "web-9"))
-    scalars = ARCHITECTURE.replicate(config, 1, Order(100 * S, 10 * S, 50, actions)).scalars
+    scalars = ARCHITECTURE.experiments.replicate(config, 1, Order(100 * S, 10 * S, 50, actions)).scalars
     assert scalars["server_hours"] * 3600 == pytest.approx(2 * 90 + 2 * 85)
     assert scalars["utilisation"] == pytest.approx(scalars["ok"] * 0.02 / (2 * 90 + 2 * 65), rel=0.005)
 

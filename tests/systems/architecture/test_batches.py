@@ -72,9 +72,9 @@ def test_gauge_columns_equal_the_gauges_at_each_sample(config):
     run, rows = built(config, seconds=100), []
     for number in range(1, 101):
         run.advance(number * run.cut.sample_ns)
-        rows.append([measure(run.cluster) for _title, _unit, measure in run.facts.gauges.values()])
+        rows.append([measure(run.cluster) for _title, _unit, measure in run.facts.reporting.gauges.values()])
     samples = run.tables()["samples"]
-    np.testing.assert_array_equal([samples[name] for name in run.facts.gauges], np.array(rows, "f4").T)
+    np.testing.assert_array_equal([samples[name] for name in run.facts.reporting.gauges], np.array(rows, "f4").T)
 
 
 def paying_twice(rate_per_s):

@@ -54,7 +54,9 @@ def test_cache_flush_raises_latency_until_it_refills():
     (page, _order), (page_without, _same) = found["after"]["requests"], found["before"]["requests"]
     assert page["ok"] == page_without["ok"]
     assert page["latency_ms"]["mean"] > 1.5 * page_without["latency_ms"]["mean"]
-    rows = {row["key"]: (row["before"], row["after"]) for row in compared(lookup().facts.measures, found["before"], found["after"])}
+    rows = {
+        row["key"]: (row["before"], row["after"]) for row in compared(lookup().facts.reporting.measures, found["before"], found["after"])
+    }
     assert rows["metrics.hits"][1] < rows["metrics.hits"][0] == 1
     assert rows["latency_ms.p99"][1] >= rows["latency_ms.p99"][0]
 

@@ -89,7 +89,7 @@ def test_routes_with_exponentially_many_paths_run():
     layers = [[f"left {depth}", f"right {depth}"] for depth in range(40)] + [["store"]]
     balancers = [routed(*[{"target": target} for target in layers[depth + 1]], name=name) for depth in range(40) for name in layers[depth]]
     run = go(built({"parts": [CLIENTS, CACHE | {"target": "left 0"}, *balancers, STORE]}), 0.2)
-    assert run.summary()["operations"]["ok"] > 5 and ARCHITECTURE.estimate(run.config, 10**9, {}) > 100 * 40
+    assert run.summary()["operations"]["ok"] > 5 and ARCHITECTURE.admission.estimate(run.config, 10**9, {}) > 100 * 40
 
 
 def test_routes_to_too_many_endpoints_are_rejected():
@@ -106,4 +106,4 @@ def test_unconnected_components_run(with_clients):
     run = go(built({"parts": parts}), 2, (1, "crash", "queue-0"))
     summary = run.summary()
     assert [part["name"] for part in summary["parts"] if part["answered"]] == ["clients", "store"] * with_clients
-    assert run.keyframe() and run.tables() and list(ARCHITECTURE.costs(run.config, 10**9, {}))
+    assert run.keyframe() and run.tables() and list(ARCHITECTURE.admission.costs(run.config, 10**9, {}))

@@ -18,8 +18,10 @@ class State:
         return self.world.of(role)
 
     def __getitem__(self, key):
-        gauges = self.world.facts.gauges
-        return gauges[key][2](self.world) if key in gauges else {row[0]: row[2] for row in self.world.facts.metrics(self.world)}[key]
+        gauges = self.world.facts.reporting.gauges
+        return (
+            gauges[key][2](self.world) if key in gauges else {row[0]: row[2] for row in self.world.facts.reporting.metrics(self.world)}[key]
+        )
 
     def leaders(self) -> list[int]:
         """The indices of the running servers or replicas that consider themselves leader."""

@@ -52,7 +52,7 @@ def played(config: dict, duration_s: float, actions=(), seed: int = 1) -> dict:
 def packets(config: dict, duration_s: float, actions=(), seed: int = 1) -> list[dict]:
     """Every message of a run in send order: its kind, src, dst, fate, send time at_s, and fields."""
     asked = document(config, duration_s, actions, seed)
-    fields = {kind.__name__: kind._fields for kind in asked.facts.messages}
+    fields = {kind.__name__: kind._fields for kind in asked.facts.actors.messages}
     rows = [dict(zip(columns, row, strict=True)) for columns in prepare(asked).messages() for row in zip(*columns.values(), strict=True)]
     return [
         row | {"at_s": row["sent_ns"] / S} | dict(zip(fields[row["kind"]], row["values"], strict=True))

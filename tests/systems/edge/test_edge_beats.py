@@ -11,7 +11,7 @@ class Moment(dict):
     """The gauges of a run at a beat, and its nodes by attribute: `site_0` is site-0."""
 
     def __init__(self, world):
-        super().__init__({name: gauge(world) for name, (_title, _unit, gauge) in world.facts.gauges.items()})
+        super().__init__({name: gauge(world) for name, (_title, _unit, gauge) in world.facts.reporting.gauges.items()})
         self.world, self.devices = world, world.of("device")
 
     def __getattr__(self, name):

@@ -52,7 +52,7 @@ def facts(world):
         "doing": Counter(client.doing if client.state == "up" else client.state for client in clients),
         "poisoning": [client.id for client in clients if client.lied_from],
         "undelivered": world.counts.down,
-        "megabytes": round(world.facts.gauges["traffic"][2](world) / 1000, 1),
+        "megabytes": round(world.facts.reporting.gauges["traffic"][2](world) / 1000, 1),
         "violated": [*world.telling.breaches],
     }
 

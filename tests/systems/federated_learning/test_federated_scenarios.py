@@ -21,7 +21,7 @@ class Played:
         playing.live(until_ns or document.duration_ns)
         self.world, self.breaches = playing._simulation.cluster, set(playing.breaches)
         self.server, self.clients = self.world.nodes["server-0"], self.world.of("client")
-        self.metrics = {key: value for key, _title, value, _unit in document.facts.metrics(self.world)}
+        self.metrics = {key: value for key, _title, value, _unit in document.facts.reporting.metrics(self.world)}
         self.curve = [round(100 * score.accuracy) for score in self.server.curve]
 
     def rounds_by(self, at_ns: int) -> int:

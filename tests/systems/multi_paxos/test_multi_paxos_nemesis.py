@@ -19,7 +19,7 @@ def test_every_promise_is_kept_and_everything_comes_about(tried):
     broken, reached = hunt("multi_paxos", tried, 1, network=NEAR, disk={"fsync_ms": 1}, nemesis=NEMESIS, **config)
     assert broken == {}
     assert reached["a_command_is_executed"] > 0.98 * len(tried)
-    assert set(reached) == {one.key for one in registered()["multi_paxos"].properties if not one.always}
+    assert set(reached) == {one.key for one in registered()["multi_paxos"].actors.properties if not one.always}
 
 
 @pytest.mark.quick_rows("shape2-5 seeds", "shape3-5 seeds")

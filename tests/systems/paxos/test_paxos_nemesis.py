@@ -18,7 +18,7 @@ def test_every_promise_is_kept_and_everything_comes_about(tried):
     broken, reached = hunt("paxos", tried, 3, network=NETWORK, disk={"fsync_ms": 2}, nemesis=NEMESIS, **RESTLESS)
     assert broken == {}
     assert reached["a_value_is_chosen"] == len(tried) and reached["all_have_learned"] > 0.98 * len(tried), "a long back-off may outlast the run"
-    assert set(reached) == {one.key for one in registered()["paxos"].properties if not one.always}
+    assert set(reached) == {one.key for one in registered()["paxos"].actors.properties if not one.always}
 
 
 @pytest.mark.proof

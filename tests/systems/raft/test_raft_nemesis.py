@@ -27,7 +27,7 @@ def test_nothing_is_broken_and_everything_comes_about(place, tried):
         telling = run(RIGHT[place], seed, SPAN_NS)
         assert not telling.breaches, (seed, telling.breaches)
         reached |= set(telling.reached)
-    everything = {one.key for one in registered()["raft"].properties if not one.always}
+    everything = {one.key for one in registered()["raft"].actors.properties if not one.always}
     if "change_every_s" not in RIGHT[place]:
         everything -= {"membership_changed", "snapshot_installed"}
     assert len(everything - reached) <= (len(tried) < 50), "one may be too rare for a few seeds"

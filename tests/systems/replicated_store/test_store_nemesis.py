@@ -124,5 +124,5 @@ def test_everything_that_should_come_about_does_in_some_design():
         for seed in range(1, 5):
             reached |= set(ran(rough("read_committed", seed, think_ms=5, replication=DESIGNS["read_committed"] | {"workload": workload}), seed,
                                SPAN_NS).cluster.telling.reached)
-    everything = {one.key for one in FACTS.properties if not one.always}
+    everything = {one.key for one in FACTS.actors.properties if not one.always}
     assert reached >= everything - {"each_misses_the_other"}, "that one needs a story of its own"

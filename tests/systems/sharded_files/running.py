@@ -32,7 +32,7 @@ def played(config: dict, seed: int, duration_s: float, actions=()):
 
 def metrics(run) -> dict:
     """The summary's numbers of the design, by key."""
-    return {key: value for key, _title, value, _unit in FACTS.metrics(run.cluster)}
+    return {key: value for key, _title, value, _unit in FACTS.reporting.metrics(run.cluster)}
 
 
 def breaches(run) -> list[str]:

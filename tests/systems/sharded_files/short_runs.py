@@ -57,4 +57,4 @@ def hunt(config, seeds, duration_ms: int = SHORT_MS, actions=()) -> tuple[dict[i
 
 def metrics(made) -> dict:
     """The summary's metrics by key."""
-    return {key: value for key, _title, value, _unit in FACTS.metrics(made.cluster)}
+    return {key: value for key, _title, value, _unit in FACTS.reporting.metrics(made.cluster)}

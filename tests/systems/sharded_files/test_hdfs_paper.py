@@ -56,7 +56,7 @@ def test_a_file_is_split_into_blocks_and_read_back_whole():
 
 def test_data_never_passes_through_the_name_node():
     made, tables = play({}, 30, [(1, "create", "client-0", {"file": "a", "mb": 300.0}), (15, "read", "client-1", {"file": "a"})])
-    kinds, ids = [message.__name__ for message in FACTS.messages], list(made.cluster.nodes)
+    kinds, ids = [message.__name__ for message in FACTS.actors.messages], list(made.cluster.nodes)
     carried = [(kinds[kind], ids[src], ids[dst]) for kind, src, dst in zip(*(tables["messages"][name] for name in ("kind", "src", "dst")), strict=True)]
     data = [one for one in carried if one[0] in ("Packet", "BlockData", "CopyBlock")]
     assert len(data) > 10 and all("name_node-0" not in one for one in data)

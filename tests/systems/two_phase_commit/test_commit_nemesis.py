@@ -10,7 +10,7 @@ from tests.systems.two_phase_commit.single import Told, document
 pytestmark = pytest.mark.slow
 
 FACTS = registered()["two_phase_commit"]
-SOMETIMES = {one.key for one in FACTS.properties if not one.always}
+SOMETIMES = {one.key for one in FACTS.actors.properties if not one.always}
 many_seeds = pytest.mark.parametrize("tried", seeds(20, 150, soak=1000))
 
 
@@ -72,4 +72,4 @@ def test_every_shape_keeps_every_promise(protocol, locking, tried):
 
 
 def test_all_faults_are_among_those_that_break_everything():
-    assert set(EVERYTHING) | set(FACTS.refuses) >= {"crash", "pause", "partition", "lose", "restart_wiped"}
+    assert set(EVERYTHING) | set(FACTS.actors.refuses) >= {"crash", "pause", "partition", "lose", "restart_wiped"}

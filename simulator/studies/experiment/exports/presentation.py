@@ -138,7 +138,7 @@ def _list_best_first(grid: Grid) -> list[int]:
 def _sizes(row: ExperimentData, document: ScenarioDocument) -> list[Size]:
     cells = {(tuple(cell.at), cell.servers): cell for cell in row.read_cells("records")}
     sizes = sizing.sizes(row.plan, probes_among(cells.values()))
-    is_baseline = document.facts.is_baseline
+    is_baseline = document.facts.reporting.is_baseline
     for size in sizes:
         at = tuple(size["at"])
         if pool := pool_size(document, row.plan, at, size["servers"]):

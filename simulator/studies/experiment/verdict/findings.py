@@ -21,7 +21,7 @@ STABLE = {(True, True): "both", (True, False): "a", (False, True): "b", (False, 
 def answer(document: ScenarioDocument, plan: dict, cells: Iterable[dict]) -> dict:
     """The LatencyAnswer of all Cells in order, each {"facts", "records"} with two seeds or more. It keeps the records of one at a time."""
     measures = [*MEASURES, *(["failed_or_late"] if "late_ms" in plan else [])]
-    extras = [measure.at.removeprefix(OF_SYSTEM) for measure in document.facts.client_measures]
+    extras = [measure.at.removeprefix(OF_SYSTEM) for measure in document.facts.reporting.client_measures]
     cells, every = [_packed(cell, measures, extras) for cell in cells], all_pairs(document, plan)
     compared, loads = compared_axis(document, plan), load_axis(document, plan)
     objective = verdicts.objective_of(document, plan)
@@ -43,7 +43,7 @@ def ranked(facts: Sequence[LatencyFacts], served: Iterable[int], name: str) -> d
 
 def _baselines(document: ScenarioDocument, plan: dict, compared: int) -> list[int]:
     """The values that make an ideal baseline, tried with the first value of each other axis."""
-    is_baseline = document.facts.is_baseline
+    is_baseline = document.facts.reporting.is_baseline
     if is_baseline is None:
         return []
     at, _numbers = next(lines(plan, compared))

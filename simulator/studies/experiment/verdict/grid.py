@@ -100,7 +100,7 @@ class Grid:
     @property
     def of_metrics(self) -> bool:
         """Whether it measures the system's own metrics, rather than latency under load."""
-        return bool(self.document.facts.experiment_metrics)
+        return bool(self.document.facts.experiments.experiment_metrics)
 
     @property
     def is_withheld(self) -> bool:

@@ -36,7 +36,7 @@ def describe_mean(grid: Grid, metric: Criterion) -> Phrase:
 
 def _wrong_results(grid: Grid) -> Iterator[Claim]:
     """The counts that should stay at 0, as in the report of a run."""
-    for count in grid.document.facts.findings.counts:
+    for count in grid.document.facts.reporting.findings.counts:
         means = [(cell, found["mean"]) for cell in grid.cells if (found := _estimate(cell, count.metric)) and found["mean"] > 0]
         if means:
             most, where = max(mean for _cell, mean in means), grid.where([cell for cell, _mean in means])

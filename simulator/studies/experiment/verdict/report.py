@@ -93,7 +93,7 @@ def _invariants(grid: Grid, lines: Sequence[Line]) -> Iterator[Claim]:
     """A violation is the headline. Where it tells the compared values apart, the ranking says so."""
     cells = [cell for cell in grid.cells if cell.broken]
     if cells:
-        statements = {check.key: check.sentence for check in grid.document.facts.properties}
+        statements = {check.key: check.sentence for check in grid.document.facts.actors.properties}
         keys = sum((Counter(cell.breaches) for cell in cells), Counter[str]())
         broken, total = sum(cell.broken for cell in cells), sum(cell.done for cell in cells)
         detail = Phrase(

@@ -106,7 +106,7 @@ def list_criteria(grid: Grid) -> list[Criterion]:
     if not grid.of_metrics:
         return list(_list_load_criteria(grid))
     recorded = {criterion.column.key: criterion for criterion in list_metrics(grid)}
-    declared = [measure for measure in grid.document.facts.client_measures if measure.at in recorded]
+    declared = [measure for measure in grid.document.facts.reporting.client_measures if measure.at in recorded]
     criteria = [recorded[measure.at]._replace(measure=measure) for measure in declared]
     return criteria or [criterion for criterion in recorded.values() if criterion.measure.better]
 
@@ -122,7 +122,7 @@ def list_metrics(grid: Grid) -> Iterator[Criterion]:
 def _list_load_criteria(grid: Grid) -> Iterator[Criterion]:
     extras = {name for cell in grid.cells for name in cell.latency.get("extras") or ()}
     keys = {of.key: key for key, of in PAIRED.items()}
-    for measure in grid.document.facts.client_measures or common.UNDER_LOAD:
+    for measure in grid.document.facts.reporting.client_measures or common.UNDER_LOAD:
         if measure == common.FAILED_OR_LATE and "late_ms" not in grid.plan:  # an earlier release stored the experiment
             yield Criterion(FAILED_SHARE, ERRORS.key, ERRORS)
         elif measure.at in keys:
@@ -171,7 +171,7 @@ def _is_unstable(cell: Configuration) -> bool:
 
 
 def _name_invariant(grid: Grid, cell: Configuration) -> str:
-    statements = {check.key: check.sentence for check in grid.document.facts.properties}
+    statements = {check.key: check.sentence for check in grid.document.facts.actors.properties}
     return next((invariant_name(statements.get(key, key)) for key in sorted(cell.breaches)), "")
 
 

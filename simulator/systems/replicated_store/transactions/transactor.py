@@ -44,7 +44,7 @@ class Transactor(Client):
         """Start the next transaction. After `write_until_s` it is read-only."""
         if self.current is not None:
             return
-        steps, until_s = self.workload.draw(self), self.options.write_until_s
+        steps, until_s = self.workload.draw(self, self.options), self.options.write_until_s
         if until_s is not None and self.cluster.now_ns >= until_s * S:
             steps = tuple(Step(READ, key) for key in dict.fromkeys(step.key for step in steps))
         self.tries, self._age = 0, None

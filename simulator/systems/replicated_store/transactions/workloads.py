@@ -42,13 +42,13 @@ class Workload(NamedTuple):
     """A workload.
 
     title: its label in menus.
-    draw(node): the steps of one transaction, reads first.
+    draw(node, options): the steps of one transaction, reads first.
     writes(steps, seen): the writes to perform, given the values read.
     lists: whether the values are lists.
     """
 
     title: str
-    draw: Callable[[Node[KeyOptions]], tuple[Step, ...]]
+    draw: Callable[[Node, KeyOptions], tuple[Step, ...]]
     writes: Callable[[Sequence[Step], Values], tuple[Step, ...]]
     lists: bool = False
 
@@ -71,7 +71,7 @@ def _all(steps: Sequence[Step], _seen: Values) -> tuple[Step, ...]:
     return tuple(step for step in steps if step.f != READ)
 
 
-def _draw_keys(node: Node[KeyOptions], least: int, most: int, among: int) -> list[int]:
+def _draw_keys(node: Node, least: int, most: int, among: int) -> list[int]:
     """Draw between `least` and `most` distinct key indexes."""
     count = min(among, least + node.below(most - least + 1))
     found: list[int] = []
@@ -82,33 +82,33 @@ def _draw_keys(node: Node[KeyOptions], least: int, most: int, among: int) -> lis
     return found
 
 
-def _current_list(node: Node[KeyOptions], index: int) -> str:
+def _current_list(node: Node, options: KeyOptions, index: int) -> str:
     """The name of the current list for a key index."""
-    number = len(node.cluster.operations) // (LIST_LENGTH * max(2, node.options.keys))
+    number = len(node.cluster.operations) // (LIST_LENGTH * max(2, options.keys))
     return f"{key_name(index)}-{number}" if number else key_name(index)
 
 
-def _registers(node: Node[KeyOptions]) -> tuple[Step, ...]:
+def _registers(node: Node, options: KeyOptions) -> tuple[Step, ...]:
     """Read some registers and overwrite some of them."""
-    keys = [key_name(index) for index in _draw_keys(node, 1, MAX_KEYS, node.options.keys)]
-    return (*(Step(READ, key) for key in keys), *(Step(WRITE, key) for key in keys if node.uniform() >= node.options.read_share))
+    keys = [key_name(index) for index in _draw_keys(node, 1, MAX_KEYS, options.keys)]
+    return (*(Step(READ, key) for key in keys), *(Step(WRITE, key) for key in keys if node.uniform() >= options.read_share))
 
 
-def _lists(node: Node[KeyOptions]) -> tuple[Step, ...]:
+def _lists(node: Node, options: KeyOptions) -> tuple[Step, ...]:
     """Read some lists, and append to others."""
     reads, appends = [], []
-    for index in _draw_keys(node, 1, MAX_KEYS, node.options.keys):
-        key = _current_list(node, index)
-        if node.uniform() < node.options.read_share:
+    for index in _draw_keys(node, 1, MAX_KEYS, options.keys):
+        key = _current_list(node, options, index)
+        if node.uniform() < options.read_share:
             reads.append(Step(READ, key))
         else:
             appends.append(Step(APPEND, key))
     return (*reads, *appends)
 
 
-def _on_call(node: Node[KeyOptions]) -> tuple[Step, ...]:
+def _on_call(node: Node, options: KeyOptions) -> tuple[Step, ...]:
     """One doctor of a pair requests to go off call or back on call."""
-    pair = 2 * node.below(max(1, node.options.keys // 2))
+    pair = 2 * node.below(max(1, options.keys // 2))
     doctors = key_name(pair), key_name(pair + 1)
     return (*(Step(READ, doctor) for doctor in doctors), Step(WRITE, doctors[node.below(2)], ("off", "on")[node.below(2)]))
 
@@ -127,9 +127,9 @@ def _one_stays_on_call(steps: Sequence[Step], seen: Values) -> tuple[Step, ...]:
     return (wanted,) if may else ()
 
 
-def _transfers(node: Node[KeyOptions]) -> tuple[Step, ...]:
+def _transfers(node: Node, options: KeyOptions) -> tuple[Step, ...]:
     """Transfer money between two accounts. An account is a list of credits and debits."""
-    source, target = (_current_list(node, index) for index in _draw_keys(node, 2, 2, max(2, node.options.keys)))
+    source, target = (_current_list(node, options, index) for index in _draw_keys(node, 2, 2, max(2, options.keys)))
     return Step(READ, source), Step(READ, target), Step(APPEND, source, f"-{TRANSFER}"), Step(APPEND, target, f"+{TRANSFER}")
 
 
