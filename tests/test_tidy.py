@@ -23,14 +23,14 @@ FILE_AT_MOST = 400
 FORMATTED_FUNCTION_AT_MOST = 100
 FORMATTED_FILE_AT_MOST = 500
 """For the JavaScript that Prettier formats at 100 columns, which takes two thirds more lines for the same code."""
-EXEMPT = 642
+EXEMPT = 640
 """Files that `make lint` leaves as they are. One that goes lowers the number; it never rises: what is new is checked."""
 
 SKIPPED_PARTS = {".git", ".venv", "var", "node_modules", "__pycache__", "vendor", "migrations", "staticfiles",
                  ".hypothesis", ".mypy_cache", ".pytest_cache", ".ruff_cache", ".import_linter_cache",
                  "test-results"}
 HTTP_METHODS = {"get", "post", "put", "patch", "delete", "head", "options"}
-OURS = {".py", ".js", ".css", ".html"}
+OURS = {".py", ".js", ".css", ".html", ".jinja"}
 TEXTS = OURS | {".md", ".toml", ".txt", ".ini", ".cfg", ".json", ".sh", ".yml", ".yaml", ".po", ".svg", ""}
 TOP_LEVEL = {"manage.py", "distviz", "simulator", "templates", "static", "tests", "requirements.txt", "README.md",
              "LICENSE", "CHANGELOG.md", "Makefile", "pyproject.toml", "docs", "deploy", "CONTRIBUTING.md", "SECURITY.md", "PKG-INFO"}

@@ -7,13 +7,14 @@ import json
 from base64 import b64encode
 from collections.abc import Iterator, Mapping
 
+from markupsafe import Markup
+
 from simulator.browser_engine.budget import check_budget, max_events
 from simulator.browser_engine.laboratory import linked_run
 from simulator.browser_engine.links import link_to, parsed
 from simulator.browser_engine.stage_page import recorded_page_data
 from simulator.engine.words import N_
 from simulator.inputs.simulation_inputs import Inputs
-from simulator.rendering.markup import SafeString, format_html, format_html_join
 from simulator.scenarios.content import ScheduledAction
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -74,13 +75,13 @@ def needed_files(manifest_json: str | bytes, document: ScenarioDocument) -> list
     return [manifest["worker"], manifest["wasm"], *manifest["archives"], *optional]
 
 
-def _engine_markup(engine: Mapping[str, bytes], document: ScenarioDocument) -> SafeString:
+def _engine_markup(engine: Mapping[str, bytes], document: ScenarioDocument) -> Markup:
     """The licences stay plain text, so that they can be read without running the file."""
     archives = {MANIFEST, *json.loads(engine[MANIFEST])["files"]}
     licences = "\n\n".join(f"==== {name} ====\n\n{engine[name].decode()}" for name in sorted(engine.keys() - archives))
-    packed = ((name, SafeString(b64encode(engine[name]).decode())) for name in (MANIFEST, *needed_files(engine[MANIFEST], document)))
-    blocks = format_html_join("", '\n<script type="text/plain" data-engine="{}">{}</script>', packed)
-    return format_html('\n<pre id="licences" hidden>{}</pre>{}', licences, blocks)
+    block = Markup('\n<script type="text/plain" data-engine="{}">{}</script>')
+    blocks = (block.format(name, b64encode(engine[name]).decode()) for name in (MANIFEST, *needed_files(engine[MANIFEST], document)))
+    return Markup('\n<pre id="licences" hidden>{}</pre>').format(licences) + Markup().join(blocks)
 
 
 def _custom_strategies(options: object) -> Iterator[str]:

@@ -99,9 +99,11 @@ class Comparison:
         return display.report_text(self.report, tables=True)
 
     def _repr_html_(self) -> str:
+        from simulator.python_api.stage import inline
+
         runs = list(self.runs.values())
         events = sum(run.result.summary["events"] for run in runs)
-        stage = display.inline_stage(self.html, runs[0].scenario.document.facts.kernel, events)
+        stage = inline(self.html, runs[0].scenario.document.facts.kernel, events)
         return display.report_html(self.report, tables=True) + stage
 
     def _metric_rows(self) -> dict[str, dict[str, object]]:

@@ -2,12 +2,12 @@
 
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from html import escape
 from pathlib import Path
 
 from simulator.python_api.arguments import file_name
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.tables import Table, printable
+from simulator.rendering.pages import render
 from simulator.reports import model
 from simulator.reports.model import Report
 
@@ -29,15 +29,13 @@ def as_text(verdict: str, parts: Iterable[str | Table]) -> str:
 
 
 def as_html(verdict: str, parts: Iterable[str | Table]) -> str:
-    """The same for a notebook. The classes keep MathJax away from dollar signs in users' text."""
-    rest = "".join(part._repr_html_() if isinstance(part, Table) else f"<p>{escape(part)}</p>" for part in parts)
-    return f'<div class="tex2jax_ignore mathjax_ignore"><p><strong>{escape(verdict)}</strong></p>{rest}</div>'
+    """The same for a notebook."""
+    return render("python_api/templates/summary.html.jinja", verdict=verdict, parts=parts)
 
 
 def as_frame(title: str, page: str, height_px: int) -> str:
     """A whole page inside a notebook."""
-    style = f"width:100%;height:{height_px}px;border:0"
-    return f'<iframe sandbox title="{escape(title)}" style="{style}" srcdoc="{escape(page)}"></iframe>'
+    return render("python_api/templates/frame.html.jinja", title=title, page=page, height_px=height_px)
 
 
 def report_text(report: Report, tables: bool = False) -> str:
@@ -73,16 +71,6 @@ def tabulate(table: model.Table) -> Table:
     )
     lines = [*zip(["Metric", *head[1:]], *rows, strict=True)] if table.transposed else [head, *rows]
     return Table({" " * [*lines[0][:index]].count(name) + name: [line[index] for line in lines[1:]] for index, name in enumerate(lines[0])})
-
-
-def inline_stage(page: Callable[[], str], kernel: str, events: int) -> str:
-    """The stage for a notebook, or the reason why it cannot be shown."""
-    from simulator.python_api.stage import inline, too_long_inline
-
-    try:
-        return too_long_inline(kernel, events) or inline(page())
-    except DistvizError as error:
-        return f"<p>{escape(str(error))}</p>"
 
 
 def save_page(page: Callable[[], str], path: str | os.PathLike[str]) -> None:

@@ -6,26 +6,23 @@ import json
 import os
 from dataclasses import replace
 from functools import cached_property
-from html import escape
-from pathlib import Path
-from typing import TYPE_CHECKING
 
-from simulator.python_api import display, experiment_tables
-from simulator.python_api.arguments import as_int, file_name
+from markupsafe import Markup
+
+from simulator.python_api import display, experiment_chart, experiment_tables
+from simulator.python_api.arguments import as_int
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.experiment_summary import summarise
 from simulator.python_api.runs import Run, simulate
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.tables import Table
+from simulator.rendering.charts import BarChart, LineChart, render_image
 from simulator.reports.model import Report
 from simulator.studies.experiment.data import LocalExperiment
-from simulator.studies.experiment.exports import tables
+from simulator.studies.experiment.exports import page, tables
 from simulator.studies.experiment.exports.presentation import grid_of
 from simulator.studies.experiment.plan import cell_document
 from simulator.studies.experiment.verdict.report import experiment_report
-
-if TYPE_CHECKING:
-    from simulator.python_api.experiment_chart import Drawing
 
 
 class Experiment:
@@ -40,7 +37,6 @@ class Experiment:
         self._data, self._summary = data, summarise(data, scenario.document, scenario.recordings)
         self.summary = dict(self._summary)
         self.cells = Table.from_rows(tables.export_cells(data))
-        self._positions = [cell.at for cell in data.cells]
 
     @cached_property
     def report(self) -> Report:
@@ -96,7 +92,7 @@ class Experiment:
 
     def chart(self, metric: str | None = None) -> str:
         """An SVG image of `metric`, such as "mean_ms". The default is p99 latency, a system's first metric, or a sizing's result."""
-        return self._drawing(metric).svg(standalone=True)
+        return render_image(self._choose_chart(metric), is_standalone=True)
 
     def run(self, cell: int, seed: int | None = None) -> Run:
         """Simulate the configuration with the number `cell` again, by default with its worst seed, to see what happened."""
@@ -112,11 +108,9 @@ class Experiment:
 
     def html(self) -> str:
         """The report as one HTML page that works offline."""
-        from simulator.studies.experiment.exports.page import report
-
         system = self.scenario.document.facts
         limits = {"modelled": system.modelled, "left_out": system.left_out}
-        return str(report.render(self._data, self.summary, limits, report.request_body(self._data)))
+        return page.as_html(self._data, self.summary, limits, page.request_body(self._data))
 
     def save(self, path: str | os.PathLike[str]) -> None:
         """Write `cells` to a .csv file, `summary` to a .json file, the report to an .html file, or the chart to an .svg file."""
@@ -127,10 +121,8 @@ class Experiment:
             ".htm": self.html,
             ".svg": self.chart,
         }
-        file = Path(file_name(path))
-        if (write := writers.get(file.suffix.lower())) is None:
-            raise DistvizError("The name must end in .csv (the cells), .json (the results), .html (the report) or .svg (a chart).", "path")
-        file.write_text(write(), encoding="utf-8", newline="")
+        refusal = "The name must end in .csv (the cells), .json (the results), .html (the report) or .svg (a chart)."
+        display.save_as(path, writers, refusal)
 
     def _csv(self) -> str:
         from simulator.rendering.spreadsheet import cell
@@ -143,19 +135,16 @@ class Experiment:
         return "\n".join([display.report_text(self.report), repr(self.overview), self.report.tables[0].note])
 
     def _repr_html_(self) -> str:
-        chart, note = self._drawing(None).svg(standalone=False), escape(self.report.tables[0].note)
-        figures = f'<div class="tex2jax_ignore mathjax_ignore">{chart}{self.overview._repr_html_()}<p>{note}</p></div>'
-        return display.report_html(self.report) + figures
+        chart = Markup(render_image(self._choose_chart(None), is_standalone=False))
+        return display.as_html(self.verdict, [*display.list_parts(self.report), chart, self.overview, self.report.tables[0].note])
 
-    def _drawing(self, metric: str | None) -> "Drawing":
-        from simulator.python_api import experiment_chart
-
+    def _choose_chart(self, metric: str | None) -> LineChart | BarChart:
         if metric is None and self._summary["sizing"]:
             return experiment_chart.sizing_chart(self._summary)
         known = experiment_tables.quantities(self._summary, self.cells)
         quantity = next(iter(known.values()), None) if metric is None else known.get(str(metric).removeprefix("metrics."))
         if quantity is None and metric is None:
-            return experiment_chart.Drawing("No metric was reported.", "", 0)
+            return BarChart("No metric was reported.", [])
         if quantity is None:
             raise DistvizError(f"metric must be one of: {', '.join(known)}.", "metric")
-        return experiment_chart.metric_chart(self._summary, self.cells, self._positions, quantity)
+        return experiment_chart.metric_chart(self._summary, self.cells, quantity)

@@ -5,10 +5,10 @@ from dataclasses import dataclass
 from statistics import fmean
 from typing import cast
 
-from simulator.python_api.experiment_summary import Summary
 from simulator.python_api.tables import Table
 from simulator.reports import model
-from simulator.studies.experiment.exports.page.labels import shown_in
+from simulator.studies.experiment.exports.charts import Summary
+from simulator.studies.experiment.exports.labels import shown_in
 from simulator.studies.experiment.results import (
     LatencyPoint,
     MetricPoint,

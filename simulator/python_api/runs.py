@@ -204,7 +204,9 @@ class Run(Outcome):
         return "\n".join([text, *(display.printable(f"Invariant {violation}") for violation in self.violations)])
 
     def _repr_html_(self) -> str:
-        stage = display.inline_stage(self.html, self.scenario.document.facts.kernel, self.result.summary["events"])
+        from simulator.python_api.stage import inline
+
+        stage = inline(self.html, self.scenario.document.facts.kernel, self.result.summary["events"])
         return display.report_html(self.report) + stage
 
     @property

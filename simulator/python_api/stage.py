@@ -4,12 +4,13 @@ import os
 import re
 import tempfile
 import webbrowser
-from collections.abc import Mapping, Sequence
-from html import escape
+from collections.abc import Callable, Mapping, Sequence
+from html import unescape
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from simulator.python_api.errors import DistvizError, user_errors
+from simulator.rendering.pages import render
 from simulator.stage.lanes import MAX_TRACE_BYTES, play_lane, stage_file
 
 if TYPE_CHECKING:
@@ -20,15 +21,6 @@ MAX_LANES = 4
 MAX_INLINE_BYTES = 4_000_000
 MAX_INLINE_EVENTS = {"actors": 200_000, "traffic": 50_000_000}
 """The limits for one output of a notebook. That on events, by kernel, keeps a cell from waiting long for a stage."""
-
-FRAME = """<style>
-.distviz-stage {{ display: block; box-sizing: border-box; width: 100%; height: clamp(520px, 85vh, 700px); \
-border: 1px solid #8884; border-radius: 6px; }}
-[data-jp-theme-light="true"] .distviz-stage, .vscode-light .distviz-stage {{ color-scheme: light; }}
-[data-jp-theme-light="false"] .distviz-stage, .vscode-dark .distviz-stage {{ color-scheme: dark; }}
-</style>
-<div><iframe class="distviz-stage" title="{title}" sandbox="allow-scripts allow-downloads" allow="fullscreen *; clipboard-write *" \
-srcdoc="{page}">Trust this notebook, or run the cell again, to play the stage.</iframe></div>"""
 
 
 def stage_html(
@@ -83,19 +75,19 @@ def engine_for(scenario: "Scenario") -> dict[str, bytes]:
         raise DistvizError(str(error), "interactive") from None
 
 
-def inline(html: str) -> str:
-    """`html` in an iframe for `_repr_html_`, or a short message if it is too large for a notebook."""
-    size = len(html.encode())
-    if size > MAX_INLINE_BYTES:
-        return _not_shown(f"{size / 1e6:.1f} MB", f"{MAX_INLINE_BYTES / 1e6:g} MB")
+def inline(page: Callable[[], str], kernel: str, events: int) -> str:
+    """The stage in an iframe for `_repr_html_`, or the reason why it cannot be shown. events: the total of its lanes."""
+    template = "python_api/templates/stage.html.jinja"
+    try:
+        if events > MAX_INLINE_EVENTS[kernel]:
+            raise _too_large(f"{events:,} events", f"{MAX_INLINE_EVENTS[kernel]:,}")
+        html = page()
+        if (size := len(html.encode())) > MAX_INLINE_BYTES:
+            raise _too_large(f"{size / 1e6:.1f} MB", f"{MAX_INLINE_BYTES / 1e6:g} MB")
+    except DistvizError as error:
+        return render(template, reason=str(error))
     title = re.search(r"<title>(.*?)</title>", html, re.DOTALL)
-    return FRAME.format(title=title[1] if title else "distviz", page=escape(html))
-
-
-def too_long_inline(kernel: str, events: int) -> str:
-    """The message that replaces the stage in a notebook if its lanes have too many `events` in total, or ""."""
-    limit = MAX_INLINE_EVENTS[kernel]
-    return _not_shown(f"{events:,} events", f"{limit:,}") if events > limit else ""
+    return render(template, title=unescape(title[1]) if title else "distviz", page=html)
 
 
 def open_in_browser(html: str, name: str) -> Path:
@@ -108,11 +100,9 @@ def open_in_browser(html: str, name: str) -> Path:
     return Path(path)
 
 
-def _not_shown(size: str, limit: str) -> str:
-    return (
-        f"<p>The stage is too large for a notebook: {size}, and the limit is {limit}. "
-        "Use <code>.open()</code> or <code>.save(&quot;run.html&quot;)</code>, or reduce <code>duration_s</code>.</p>"
-    )
+def _too_large(size: str, limit: str) -> DistvizError:
+    advice = 'Use .open() or .save("run.html"), or reduce duration_s.'
+    return DistvizError(f"The stage is too large for a notebook: {size}, and the limit is {limit}. {advice}", "duration_s")
 
 
 def _labels(lanes: Sequence["Scenario"]) -> list[str]:

@@ -11,6 +11,7 @@ from simulator.python_api.outcome import Outcome
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.tables import Table
 from simulator.studies.stress.exports import files as exports
+from simulator.studies.stress.exports.page import as_html
 from simulator.studies.stress.verdict.model import StressCell, StressResult, StressRow, StressTest
 
 MARKS = {"pass": "✓", "near": "!", "fail": "✗"}
@@ -54,7 +55,7 @@ class Stress(Outcome):
 
     def html(self) -> str:
         """The verdict, the table and each cell's cause as one HTML page that works offline."""
-        return exports.as_html(self.result)
+        return as_html(self.result)
 
     def csv(self) -> str:
         """`cells` as CSV."""

@@ -2,9 +2,10 @@
 
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from html import escape
 from importlib import import_module
 from typing import TYPE_CHECKING, overload
+
+from simulator.rendering.pages import render
 
 if TYPE_CHECKING:
     import pandas
@@ -105,21 +106,8 @@ class Table:
         return "\n".join([*lines, *self._footer()])
 
     def _repr_html_(self) -> str:
-        sides = ["right" if numeric else "left" for numeric in self._numeric()]
-
-        def row(tag: str, cells: list[str]) -> str:
-            parts = (
-                f'<{tag} style="text-align:{side}{"" if " " in cell else ";white-space:nowrap"}">{escape(cell)}</{tag}>'
-                for cell, side in zip(cells, sides, strict=True)
-            )
-            return f"<tr>{''.join(parts)}</tr>"
-
-        body = "".join(row("td", cells) for cells in self._shown())
-        footer = "".join(f"<p>{line}</p>" for line in self._footer())
-        return (
-            f'<div class="tex2jax_ignore mathjax_ignore" style="overflow-x:auto"><table style="margin-left:0;table-layout:auto">'
-            f"<thead>{row('th', self.columns)}</thead><tbody>{body}</tbody></table>{footer}</div>"
-        )
+        template = "python_api/templates/table.html.jinja"
+        return render(template, columns=self.columns, rows=self._shown(), numeric=self._numeric(), footer=self._footer())
 
     def _shown(self) -> list[list[str]]:
         return [[_cell(value) for value in row.values()] for row in self[:SHOWN_ROWS]]

@@ -28,9 +28,9 @@ def series_colours(strategies: Sequence[str | None]) -> list[str]:
     return colours
 
 
-def printed_colours(strategies: Sequence[str | None]) -> list[str]:
-    """The same as "#rrggbb" of the light theme, for a file that has no style sheet."""
-    return [_tokens()[name] for name in series_colours(strategies)]
+def printed_colour(colour: str) -> str:
+    """A CSS variable's colour as "#rrggbb" of the light theme, for a file that has no style sheet."""
+    return _tokens()[colour]
 
 
 def strategy_of(config: Mapping[str, object]) -> str | None:
@@ -50,4 +50,4 @@ def strategy_at(axes: Sequence[Mapping[str, object]], at: Sequence[int | None]) 
 
 @cache
 def _tokens() -> dict[str, str]:
-    return dict(re.findall(r"(--series-[\w-]+): ([^;]+);", static_files.read("distviz/style/tokens.css")))
+    return dict(re.findall(r"(--[\w-]+): ([^;]+);", static_files.read("distviz/style/tokens.css")))

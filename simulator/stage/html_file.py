@@ -13,10 +13,11 @@ from functools import cache, lru_cache
 from hashlib import sha256
 from typing import NamedTuple
 
+from markupsafe import Markup
+
 from simulator.engine.words import N_
 from simulator.histories.translation import translated_verdicts
 from simulator.rendering import static_files
-from simulator.rendering.markup import SafeString, format_html, format_html_join, mark_safe
 from simulator.reports.language import LANGUAGES, catalogue, get_language, override
 from simulator.reports.language import gettext as _
 from simulator.scenarios.mistake import Mistake
@@ -74,6 +75,7 @@ PAGE = """<!doctype html>
 </body>
 </html>
 """
+"""Not a Jinja template: the engine in a browser also writes this file, and downloads Jinja only for a study."""
 
 
 class Variant(NamedTuple):
@@ -166,9 +168,8 @@ def _render(
     """The page. Its script nonce is a hash of the content, so that a title cannot contain it."""
     nonce = sha256(content).hexdigest()[:32]
     styles = filter(None, [*STYLES, system_file(system, "stage.css"), style])
-    packed = ((b64encode(block).decode(),) for block in (content, *blocks))
-    return format_html(
-        PAGE,
+    packed = (Markup('<script type="application/octet-stream">{}</script>').format(b64encode(part).decode()) for part in (content, *blocks))
+    page = Markup(PAGE).format(
         language=get_language(),
         title=title,
         nonce=nonce,
@@ -178,12 +179,13 @@ def _render(
         icon=b64encode(_static("distviz/favicon.svg").encode()).decode(),
         light=_inline("distviz/style/tokens.css"),
         dark=_inline("distviz/style/tokens_dark.css"),
-        styles=SafeString("\n".join(map(_inline, styles))),
+        styles=Markup("\n").join(map(_inline, styles)),
         theme=_inline("distviz/lib/theme.js"),
         appendix=appendix,
         bootstrap=_inline(BOOTSTRAP),
-        blocks=format_html_join("\n", '<script type="application/octet-stream">{}</script>', packed),
+        blocks=Markup("\n").join(packed),
     )
+    return str(page)
 
 
 @cache
@@ -191,8 +193,8 @@ def _static(name: str) -> str:
     return static_files.read(name)
 
 
-def _inline(name: str) -> SafeString:
+def _inline(name: str) -> Markup:
     """A static stylesheet or script for inlining. It must not contain a closing tag."""
     text = _static(name)
     assert "</s" not in text.lower(), f"{name} would end its tag"
-    return mark_safe(text)
+    return Markup(text)

@@ -72,6 +72,6 @@ def test_a_sizing_shows_the_total_and_its_report_fits_the_window(page, scenario)
     report = page.request.get(f"/api/experiments/{sizing['id']}/report.html").text()
     page.goto("about:blank")
     page.set_content(report)
-    assert page.locator(".wide").evaluate_all("boxes => boxes.every(box => box.scrollWidth <= box.clientWidth)")
+    assert page.locator(".scroll").evaluate_all("boxes => boxes.every(box => box.scrollWidth <= box.clientWidth)")
     page.set_viewport_size({"width": 390, "height": 844})
     assert page.evaluate("document.documentElement.scrollWidth") == 390

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from simulator.studies.stress.exports.files import as_html
+from simulator.studies.stress.exports.page import as_html
 from tests.reports.stress_tables import build_result
 
 pytestmark = pytest.mark.slow

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from simulator.engine.system import find_system
-from simulator.rendering.series_colours import printed_colours, series_colours
+from simulator.rendering.series_colours import printed_colour, series_colours
 from simulator.stage.systems import strategy_titles, system
 from simulator.systems.sharded_files import gfs, hashed, hdfs
 from tests.front.actor_picture import DESK, LONGEST_LEGEND, MOMENTS, Probe
@@ -109,7 +109,7 @@ def test_every_strategy_is_declared_once():
 
 
 def test_a_strategy_keeps_its_colour_in_any_order():
-    assert printed_colours(COMMON[:3]) == ["#c0188c", "#006e14", "#876e00"]
+    assert [*map(printed_colour, series_colours(COMMON[:3]))] == ["#c0188c", "#006e14", "#876e00"]
     for lanes in permutations(COMMON, 4):
         assert series_colours(lanes) == [series_colours([name])[0] for name in lanes]
     assert series_colours(["haproxy_round_robin", "round_robin"])[1] == series_colours(["round_robin"])[0]

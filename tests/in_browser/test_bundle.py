@@ -34,6 +34,15 @@ from simulator.studies.question.verdict.doubts import SETTLE_LOAD
 print(translator("zh-hans")(SETTLE_LOAD))
 """
 """This text is only in the catalogue that comes with the studies."""
+RENDER_STRESS_PAGE = """
+import simulator.browser_engine.stress
+from simulator.reports.language import override
+from simulator.studies.stress.exports.page import as_html
+from simulator.studies.stress.verdict.model import CellChart, Line, StressCell, StressResult, StressRow, StressTest
+cell = StressCell("fail", chart=CellChart("<b>", "share", 1, (Line("<b>", (0.1, 0.2)),)))
+with override("zh-hans"):
+    print(as_html(StressResult("components", "<b>", {}, (), (StressTest("a", "<b>"),), (StressRow("a", "<b>", (cell,)),))).split())
+"""
 COUNTER = """
 import json
 steps = 0
@@ -78,6 +87,12 @@ def test_the_shipped_files_can_be_imported_name_no_local_path_and_have_their_lic
     texts = {Path(name).name for name in bundle() if name.startswith("licences/")}
     assert {"README.txt", *re.findall(r"[\w.-]+\.txt", index)} == texts
     assert [pin for pin in PINS if f"{pin.name} {pin.version}" not in index.lower()] == []
+
+
+def test_the_engine_renders_the_stress_report_as_an_installation_does(capsys):
+    exec(RENDER_STRESS_PAGE, {})
+    with Python() as python:
+        assert python.run(RENDER_STRESS_PAGE).strip() == capsys.readouterr().out.strip()
 
 
 def test_the_reduced_catalogue_translates_every_text_of_a_shipped_file(shipped):

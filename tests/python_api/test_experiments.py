@@ -263,5 +263,5 @@ assert not settings.configured and not {{"simulator.runs.models", "celery", "red
 
 def test_charts_and_reports_give_a_strategy_its_colour(grid):
     for page in (grid.chart("goodput_per_s"), grid.html()):
-        purple, olive = page.index('stroke="#c0188c"'), page.index('stroke="#876e00"')
+        purple, olive = (page.partition("<svg")[2].index(colour) for colour in ("#c0188c", "#876e00"))
         assert purple < olive, "round robin is the first line, and least connections the second"

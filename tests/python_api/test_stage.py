@@ -143,7 +143,7 @@ def test_frame_holds_exactly_the_page():
     tags = []
     parser = HTMLParser()
     parser.handle_starttag = lambda tag, attributes: tags.append((tag, dict(attributes)))
-    parser.feed(stage.inline(page))
+    parser.feed(stage.inline(lambda: page, "traffic", 0))
     assert [tag for tag, _attributes in tags] == ["style", "div", "iframe"]
     assert tags[-1][1]["srcdoc"] == page
     assert "allow-same-origin" not in tags[-1][1]["sandbox"]

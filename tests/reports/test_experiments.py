@@ -109,7 +109,7 @@ def test_each_difference_is_that_of_the_means_beside_it():
     text = paired.rows[0].cells[1].text
     assert text.startswith(f"{estimate(b - a, row['half'], 'ms', signed=True)} ({estimate(a, None, 'ms')} → {estimate(b, None, 'ms')})")
     assert "is pooled" in pooled.note and "each seed's own percentile" in paired.note
-    page = found.html().replace("&#x27;", "'")
+    page = found.html().replace("&#39;", "'")
     assert text in page and pooled.note in page and paired.note in page
     assert found.summary["report"] == found.report.document() and found.summary["answer"]["sentence"] == found.verdict in repr(found)
 

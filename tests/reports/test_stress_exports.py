@@ -8,7 +8,8 @@ from html.parser import HTMLParser
 import pytest
 
 from simulator.rendering import spreadsheet
-from simulator.studies.stress.exports.files import as_csv, as_html
+from simulator.studies.stress.exports.files import as_csv
+from simulator.studies.stress.exports.page import as_html
 from simulator.studies.stress.verdict.model import StressCell
 from tests.reports.stress_tables import build_result
 

@@ -14,6 +14,7 @@ import simulator.systems  # noqa: F401  (its import registers the systems)
 from simulator.stage.systems import systems
 from tests import builtin
 from tests.tools import former_texts
+from tests.tools.texts_jinja import jinja_texts
 from tests.tools.texts_js import js_texts
 from tests.tools.texts_python import python_texts
 from tests.tools.texts_templates import template_texts
@@ -64,7 +65,8 @@ def collect(finder: Callable, paths: Iterable[Path], into: Texts) -> Texts:
 
 def server_texts() -> Texts:
     """What django.po must hold."""
-    return collect(template_texts, template_files(), collect(python_texts, translated(python_files()), message_texts()))
+    texts = collect(python_texts, translated(python_files()), message_texts())
+    return collect(jinja_texts, sorted(ROOT.glob("simulator/**/*.jinja")), collect(template_texts, template_files(), texts))
 
 
 def message_texts() -> Texts:

@@ -268,7 +268,7 @@ def test_the_report_is_one_file_that_needs_nothing(visitor, done, sized):
         assert tags.open == [] and not tags.loads, "every tag is closed, nothing is loaded"
         assert "script" not in tags.seen and {"h1", "table"} <= tags.seen
         said = visitor.get(url).json()
-        assert said["answer"]["sentence"] in page and all(sentence.replace("'", "&#x27;") in page for sentence in said["assumptions"])
+        assert said["answer"]["sentence"] in page and all(sentence.replace("'", "&#39;") in page for sentence in said["assumptions"])
     tails = visitor.get(f"{sized}report.html").content.decode().partition("Tail latency")[2]
     found = [size["servers"] for size in visitor.get(sized).json()["answer"]["sizes"]]
     assert re.findall(r"(\d+) servers</span>", tails) == [str(servers) for servers in found], "those that are enough are drawn"

@@ -98,7 +98,7 @@ def test_title_is_escaped(visitor, run_of):
     assert "alert(1)</script>" not in page and "&lt;/script&gt;" in page
     assert content_of(page)["languages"]["en"]["page_data"]["runs"][0]["title"] == END
     signs = set(re.findall(r'<script nonce="(\w+)"', page))
-    assert len(signs) == 1 and f"script-src 'nonce-{signs.pop()}' blob:;".replace("'", "&#x27;") in page
+    assert len(signs) == 1 and f"script-src 'nonce-{signs.pop()}' blob:;".replace("'", "&#39;") in page
 
 
 def test_unfinished_run_cannot_be_exported(visitor, run_of):

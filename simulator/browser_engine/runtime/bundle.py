@@ -86,6 +86,7 @@ def _build(sources: dict[str, bytes]) -> dict[str, bytes]:
     base = {"standard-library": third_party.standard_library(), "libraries": third_party.libraries(), **layers}
     packages = {name: [add(f"distviz-{name}", content)] for name, content in optional.items()}
     packages["numpy"].append(add("numpy", third_party.numpy()))
+    packages[contents.STUDIES].append(add("jinja", third_party.jinja()))
     manifest = {
         "worker": add("worker", interpreter.worker_script().encode()),
         "wasm": add("python", interpreter.webassembly()),

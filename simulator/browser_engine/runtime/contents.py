@@ -38,7 +38,9 @@ STUDIES = "studies"
 """The package that all studies need, and no run. It has the catalogue of their texts."""
 STUDY_STYLES = ("distviz/style/tokens.css", "distviz/style/tokens_dark.css")
 """The static files from which their rows and HTML reports take their colours."""
-_is_for_studies = matcher(f"studies/registry studies/single_flight studies/study web/locale/*/{STUDIES}.mo")
+_is_for_studies = matcher(f"""
+    studies/registry studies/single_flight studies/study rendering/charts rendering/pages rendering/templates web/locale/*/{STUDIES}.mo
+""")
 
 STUDY_FOLDERS = {"browser_engine/stress": STUDIES} | {f"studies/{key}": f"study-{key}" for key in registry.STUDIES}
 """The package of each folder. It is downloaded when the folder is first imported, also by another study."""

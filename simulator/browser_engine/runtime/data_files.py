@@ -7,6 +7,8 @@ from collections.abc import Iterator, Mapping
 from functools import partial
 from itertools import accumulate
 
+from jinja2 import Environment, nodes
+
 from simulator.browser_engine.runtime import cache, contents
 
 _MAGIC = 0x950412DE
@@ -32,6 +34,8 @@ def _list_texts(files: Mapping[str, bytes]) -> set[str]:
     for path, source in files.items():
         if path.endswith(".py"):
             texts.update(json.loads(cache.cached(cache.key_of("literals", source), partial(_literals, source))))
+        elif path.endswith(".jinja"):
+            texts.update(_strings_in([node.value for node in Environment().parse(source.decode()).find_all(nodes.Const)]))
     return texts | {" ".join(text.split()) for text in texts}  # the docstring of a message is translated as one line
 
 

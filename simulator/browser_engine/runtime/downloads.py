@@ -13,7 +13,7 @@ from tempfile import TemporaryDirectory
 
 from simulator.browser_engine.runtime import cache
 from simulator.browser_engine.runtime.errors import RuntimeUnavailableError
-from simulator.browser_engine.runtime.pins import PINS, PLATFORM, PYTHON, Pin
+from simulator.browser_engine.runtime.pins import PINS, PYTHON, Pin
 
 TIMEOUT_S = 900
 
@@ -83,7 +83,13 @@ def _pip(pin: Pin, destination: str) -> list[str]:
         pip = [other]
     else:
         raise _unavailable(pin, f"pip was not found. Install it with `{sys.executable} -m ensurepip`")
-    options = ["--no-deps", "--only-binary=:all:", f"--platform={PLATFORM}", f"--python-version={PYTHON}", "--disable-pip-version-check"]
+    options = [
+        "--no-deps",
+        "--only-binary=:all:",
+        f"--platform={pin.platform}",
+        f"--python-version={PYTHON}",
+        "--disable-pip-version-check",
+    ]
     return [*pip, "download", f"{pin.name}=={pin.version}", *options, "--dest", destination]
 
 

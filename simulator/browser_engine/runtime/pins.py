@@ -3,7 +3,6 @@
 from dataclasses import dataclass
 
 PYTHON = "3.14"
-PLATFORM = "pyemscripten_2026_0_wasm32"
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,6 +18,11 @@ class Pin:
         return self.file.split("-")[0].replace("_", "-")
 
     @property
+    def platform(self) -> str:
+        """The platform tag of a wheel."""
+        return self.file.removesuffix(".whl").split("-")[-1]
+
+    @property
     def version(self) -> str:
         """The package's version."""
         return self.file.removesuffix(".tgz").split("-")[1]
@@ -28,6 +32,8 @@ PYODIDE = Pin("pyodide-314.0.8.tgz", "9a52704e0ae5b07aaacb8e4fed9f1658e8024694a0
 
 LIBRARIES = (
     Pin("annotated_types-0.8.0-py3-none-any.whl", "f072f4d804ea359e4eaf198b1af7a8b0943881a87f31bb764f8bf219bb9419e0"),
+    # MarkupSafe has no wheel for WebAssembly. Without its compiled module, it uses its own implementation in Python.
+    Pin("markupsafe-3.0.4-cp314-cp314-musllinux_1_2_x86_64.whl", "0d9c47709875fdb321452056622e930c52afbc07a7d780762fbb8b4d91ce6fa4"),
     Pin("msgpack-1.2.4-cp314-cp314-pyemscripten_2026_0_wasm32.whl", "06a0657a4110d563255006b7cb7147432f67827144e429c2cdb1c967548d1817"),
     Pin("pydantic-2.14.0-py3-none-any.whl", "15fab1bea6f1dc5003b54fc2ecab230c1fd1dbade2acd4addc52d81e32416d4b"),
     Pin(
@@ -39,7 +45,10 @@ LIBRARIES = (
 )
 """These have the versions of requirements.txt."""
 
+JINJA = Pin("jinja2-3.1.6-py3-none-any.whl", "85ece4451f492d0c13c5dd7c13a64681a86afae63a5f347908daf103ce6d2f67")
+"""It has the version of requirements.txt too, but comes only with the studies."""
+
 NUMPY = Pin("numpy-2.6.0-cp314-cp314-pyemscripten_2026_0_wasm32.whl", "25d2d483a1f15de63ea4a840f2ba0995bcf6e752a51394d67d3460632022a7fc")
 """Newer than in requirements.txt, whose version has no WebAssembly wheel."""
 
-PINS = (PYODIDE, *LIBRARIES, NUMPY)
+PINS = (PYODIDE, *LIBRARIES, JINJA, NUMPY)

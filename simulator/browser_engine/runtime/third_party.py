@@ -6,7 +6,7 @@ from pathlib import Path
 from simulator.browser_engine.runtime import archives, bytecode, cache, downloads, interpreter
 from simulator.browser_engine.runtime.interpreter import SITE_PACKAGES, STANDARD_LIBRARY
 from simulator.browser_engine.runtime.patterns import matcher
-from simulator.browser_engine.runtime.pins import LIBRARIES, NUMPY, Pin
+from simulator.browser_engine.runtime.pins import JINJA, LIBRARIES, NUMPY, Pin
 
 _is_unused_module = matcher("""
     __hello__ __phello__ _pydatetime _pyio _pyrepl antigravity bdb cmd compileall doctest encodings ftplib imaplib mailbox
@@ -24,8 +24,9 @@ _is_used_part = matcher("""
 _is_needed_by_numpy = matcher("ctypes/__init__ ctypes/_endian ctypes/_layout")
 _is_smaller_as_source = matcher("*/html/entities")
 _is_unused_in_wheel = matcher("""
-    *.dist-info *.pyi *.pxd *.typed *.a */tests annotated_types/test_cases msgpack/fallback pydantic/v1 pydantic/mypy pydantic/color
-    pydantic/deprecated/json numpy/ma/testutils numpy/_core/cversions
+    *.dist-info *.pyi *.pxd *.typed *.a */tests/* annotated_types/test_cases msgpack/fallback pydantic/v1 pydantic/mypy pydantic/color
+    pydantic/deprecated/json numpy/ma/testutils numpy/_core/cversions markupsafe/_speedups.*
+    jinja2/constants jinja2/ext jinja2/meta jinja2/nativetypes jinja2/sandbox
     pydantic/experimental numpy/fft numpy/polynomial numpy/core numpy/doc numpy/matlib numpy/linalg/lapack_lite.* numpy/_core/_simd.*
     numpy/*_tests.* numpy/_core/include numpy/_core/lib numpy/_pyinstaller numpy/conftest numpy/f2py numpy/testing numpy/random/_examples
 """)
@@ -46,6 +47,11 @@ def standard_library() -> bytes:
 def libraries() -> bytes:
     """The archive of the wheels that every system needs."""
     return cache.cached(_key("libraries"), lambda: _compiled(_wheels(*LIBRARIES), standard_library))
+
+
+def jinja() -> bytes:
+    """The archive of Jinja."""
+    return cache.cached(_key("jinja"), lambda: _compiled(_wheels(JINJA), standard_library))
 
 
 def numpy() -> bytes:

@@ -18,6 +18,7 @@ from simulator.stage.data import JsonObject
 from simulator.studies.stress.api_requests import StressPosition, StressSource
 from simulator.studies.stress.exports import files as exports
 from simulator.studies.stress.exports.colours import choose_colours
+from simulator.studies.stress.exports.page import as_html
 from simulator.studies.stress.study import describe_stress, watch_cell
 from simulator.studies.stress.tasks import Task
 from simulator.studies.stress.verdict.model import StressResult
@@ -93,7 +94,7 @@ def export_csv(call: Call) -> Download:
 
 def export_html(call: Call) -> Download:
     """One file that works offline."""
-    return Download("text/html; charset=utf-8", exports.as_html(_describe(_find(call))).encode())
+    return Download("text/html; charset=utf-8", as_html(_describe(_find(call))).encode())
 
 
 def _find(call: Call, stress_id: str = "") -> LinkedStress:

@@ -6,7 +6,7 @@ FACTS: {"lead" ("4 × 8 cells, 10 seeds each"), "axes": [{"title", "values": "a,
 from django.utils.formats import number_format
 
 from simulator.reports.language import gettext as _
-from simulator.studies.experiment.exports.page.labels import amount, unit_of
+from simulator.studies.experiment.exports.labels import amount, unit_of
 
 
 UNFINISHED = ("queued", "running")

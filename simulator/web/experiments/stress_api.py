@@ -16,6 +16,7 @@ from simulator.runs.experiments.stress_creation import create_stress_test
 from simulator.runs.models import Experiment
 from simulator.studies.stress.api_requests import StressPosition, StressSource
 from simulator.studies.stress.exports import files as exports
+from simulator.studies.stress.exports.page import as_html
 from simulator.web.api.base import CONFIRM, Api, whole
 from simulator.web.api.schema import operation
 from simulator.web.api.shared_routes import read_request
@@ -122,4 +123,4 @@ class Report(Export):
     def get(self, request: Request, id: UUID) -> HttpResponse:
         """It is redacted as for a stranger."""
         row = find_stress_test(id, self.who)
-        return staged_api.respond_with_report(row, request, lambda: exports.as_html(stress_results.describe_result(row, ANONYMOUS)))
+        return staged_api.respond_with_report(row, request, lambda: as_html(stress_results.describe_result(row, ANONYMOUS)))

@@ -1,4 +1,4 @@
-"""A stress test as a file: a CSV table for spreadsheets, or an HTML page for readers. Texts are in the active language."""
+"""A stress test as records and as a CSV table for spreadsheets. Texts are in the active language."""
 
 import csv
 import io
@@ -8,7 +8,6 @@ from typing import cast
 from simulator.rendering import spreadsheet
 from simulator.reports.language import gettext
 from simulator.reports.model import as_json
-from simulator.studies.stress.exports.page import render_page
 from simulator.studies.stress.verdict.model import StressCell, StressResult, StressRow, StressTest, Value
 
 _UNKNOWN = Value(None, "")
@@ -37,11 +36,6 @@ def as_csv(result: StressResult) -> str:
     text = io.StringIO()
     csv.writer(text).writerows(map(spreadsheet.cell, line) for line in lines)
     return text.getvalue()
-
-
-def as_html(result: StressResult) -> str:
-    """One page that loads nothing and runs no script."""
-    return render_page(result)
 
 
 def _describe_cell(result: StressResult, row: StressRow, test: StressTest, cell: StressCell) -> dict[str, object]:

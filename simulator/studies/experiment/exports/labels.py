@@ -1,9 +1,10 @@
 """Units and titles of an experiment's axes, cells and metrics, from its JSON and in the active language."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from simulator.reports.language import gettext as _
 from simulator.reports.language import ngettext
+from simulator.studies.experiment.results import LabelledAxis
 
 
 def unit_of(axis: Mapping[str, object]) -> str:
@@ -28,3 +29,17 @@ def servers_title(cell: Mapping[str, object]) -> str:
 def shown_in(unit: str) -> tuple[str, float]:
     """The unit in which a chart shows a metric, and the factor that converts its values."""
     return {"share": ("%", 100), "yes": ("%", 100), "1/s": ("/s", 1)}.get(unit, (unit, 1))
+
+
+def place(axes: Sequence[LabelledAxis], at: Sequence[int | None]) -> str:
+    """The name of a position on the axes. An axis whose index is None is left out."""
+    return ", ".join(_name_value(axis, index) for axis, index in zip(axes, at, strict=True) if index is not None)
+
+
+def _name_value(axis: LabelledAxis, index: int) -> str:
+    """The name of an axis value that can be understood without the axis' title."""
+    value = axis["values"][index]
+    if "setting" in value or not isinstance(value["value"], int | float | None):
+        return value.get("setting", value["label"])
+    unit = axis["unit"] if type(value["value"]) in (int, float) else ""
+    return f"{axis['title']} = {value['label']}" + ("/s" if unit == "1/s" else f" {unit}".rstrip())

@@ -1,1 +1,0 @@
-"""An experiment's report as one HTML file."""
