@@ -41,7 +41,7 @@ def read_architecture(
     """The kind of the file, its scenario and the remarks on it. Needs no database."""
     if detection.is_proxy_config(file, filename):
         raise Mistake("file", WRONG_ENDPOINT, status=415)
-    kind = uploads.kind_of_file(file, filename) or "traces"
+    kind = detection.kind_of_file(file, filename) or "traces"
     return kind, *uploads.scenario_of_file(
         file, filename, cores=cores, sampling_rate=sampling_rate, rate_per_s=rate_per_s, threads=threads, pools=pools
     )
