@@ -14,8 +14,6 @@ from simulator.scenarios.files import builtin_files
 from simulator.scenarios.json_lines import line_of_field
 from simulator.scenarios.mistake import Mistake, Phrase
 
-MAX_KEY_LENGTH = 80
-
 
 def scenarios_of(folder: Path, systems: Mapping[str, System]) -> tuple[dict[str, ScenarioDocument], dict[str, LoadError]]:
     """The valid scenarios by key, and the errors by file name."""

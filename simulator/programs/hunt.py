@@ -15,9 +15,6 @@ from simulator.python_api.pool import Pool
 from simulator.studies.hunt import search
 from simulator.studies.hunt.results import Tally
 
-KEY = "maelstrom_program"
-"""The key for a system that starts a program. A scenario cannot use it."""
-
 
 class StepProgress(Protocol):
     """Reports how far a step of a hunt is."""

@@ -179,11 +179,6 @@ def fault_names(document: ScenarioDocument, actions: Iterable[Action]) -> list[s
     return [*names[:MAX_IN_HEADLINE], others] if names[MAX_IN_HEADLINE + 1 :] else names
 
 
-def lasting(faults: Iterable[Fault]) -> list[Fault]:
-    """The faults whose effect has not ended."""
-    return [fault for fault in faults if fault.until_ns is None and fault.kind in STATES]
-
-
 def marks(faults: Sequence[Fault]) -> tuple[Mark, ...]:
     """The times at which the faults began."""
     return tuple(Mark(fault.action.at_ns, fault.name) for fault in faults[:MAX_LISTED] if fault.action.at_ns)

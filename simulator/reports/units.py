@@ -40,11 +40,6 @@ def percent(share: float | None, decimals: int = 1) -> str:
     return f"{100 * share:,.{decimals}f} %"
 
 
-def share_of(part: float | None, whole: float | None) -> str:
-    """`part` as a percentage of `whole`; empty if either is 0 or unknown."""
-    return percent(part / whole) if part and whole else ""
-
-
 def duration(ms: float | None, digits: int = 3) -> str:
     """A duration in the unit that suits it, from µs to hours."""
     if ms is None or not isfinite(ms):

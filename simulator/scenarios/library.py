@@ -6,10 +6,8 @@ from pathlib import Path
 
 from simulator.engine.system import system_keys, system_named
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.files import BUILTIN, builtin_files
+from simulator.scenarios.files import builtin_files
 from simulator.scenarios.mistake import Mistake
-
-FOLDER = BUILTIN
 
 
 @cache

@@ -3,7 +3,7 @@
 import json
 import os
 import re
-from argparse import ArgumentParser
+from argparse import ArgumentParser, _ActionsContainer
 from collections.abc import Mapping
 from importlib import import_module
 from pathlib import Path
@@ -18,14 +18,7 @@ _TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|.', re.DOTALL)
 def add_inputs(parser: ArgumentParser) -> None:
     """The options with which `simulate` builds a scenario."""
     group = parser.add_argument_group("scenario options, as for simulate")
-    group.add_argument(
-        "--set",
-        action="append",
-        default=[],
-        metavar="KEY=VALUE",
-        dest="pairs",
-        help=("override an option in every run, e.g. arrivals.rate_per_s=200; see `list options`"),
-    )
+    add_set(group, "override an option in every run, e.g. arrivals.rate_per_s=200; see `list options`")
     group.add_argument("--servers", metavar="N", help="the number of a load balancer's servers; +N adds some and -N removes some")
     group.add_argument("--objective", metavar="SLO", help='the SLO, e.g. "p99 <= 300 ms, at most 0.1 %% errors"')
     group.add_argument("--preset", metavar="KEY", help="use a product's defaults: nginx, haproxy, envoy, alb or nlb")
@@ -36,6 +29,11 @@ def add_inputs(parser: ArgumentParser) -> None:
     group.add_argument("--today", type=int, metavar="SERVERS", help="the number of servers that handled the logged traffic")
     group.add_argument("--workers", type=int, metavar="N", help="how many requests each of those servers processes at the same time")
     group.add_argument("--today-strategy", metavar="NAME", help="the strategy that balanced the logged traffic")
+
+
+def add_set(parser: _ActionsContainer, purpose: str) -> None:
+    """Let the command, or a group of its options, take --set KEY=VALUE any number of times."""
+    parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", dest="pairs", help=purpose)
 
 
 def add_systems(parser: ArgumentParser) -> None:

@@ -86,13 +86,13 @@ def futures(order: Sequence[int], direct: Sequence[Sequence[int]]) -> list[int]:
     return future
 
 
-def path(start: int, end: int, preds: Sequence[int], within: int = -1) -> list[int]:
-    """The shortest way from `start` to `end`, both included, through what is in `within`; [] where there is none."""
+def path(start: int, end: int, preds: Sequence[int]) -> list[int]:
+    """The shortest way from `start` to `end`, both included; [] where there is none."""
     follow, seen, layer = {end: end}, 1 << end, [end]
     while layer:
         deeper = []
         for here in layer:
-            fresh = preds[here] & ~seen & within
+            fresh = preds[here] & ~seen
             if fresh >> start & 1:
                 way, at = [start], here
                 while at != end:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from simulator.inputs.errors import InputError
 from simulator.scenarios.kernels import compile_on_demand
-from simulator.terminal.arguments import add_output, add_systems, add_workers, output_path, use_systems, workers
+from simulator.terminal.arguments import add_output, add_set, add_systems, add_workers, output_path, use_systems, workers
 from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.errors import reported_errors
 from simulator.terminal.import_options import IMPORT_FLAGS, add_import_options
@@ -151,8 +151,7 @@ exit codes:
 
 def _add_scenario_options(parser: ArgumentParser) -> None:
     group = parser.add_argument_group("scenario options, as for simulate")
-    changes = "override an option, e.g. parts.0.arrivals.rate_per_s=200; see `list options`"
-    group.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", dest="pairs", help=changes)
+    add_set(group, "override an option, e.g. parts.0.arrivals.rate_per_s=200; see `list options`")
     group.add_argument("--objective", metavar="SLO", help='the SLO, e.g. "p99 <= 300 ms, at most 0.1 %% errors"')
     group.add_argument("--seed", type=int, help="override the scenario's seed")
     group.add_argument("--recording", metavar="FILE", help="the request log that the diagram's clients replay")

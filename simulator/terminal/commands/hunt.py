@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from simulator.inputs.scenario_files import check_name, document_in
 from simulator.judges.consistency.verdict import MODELS
 from simulator.scenarios.kernels import compile_on_demand
-from simulator.terminal.arguments import add_output, add_systems, add_workers, output_path, texts, use_systems, workers
+from simulator.terminal.arguments import add_output, add_set, add_systems, add_workers, output_path, texts, use_systems, workers
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.errors import reported_errors
@@ -20,7 +20,6 @@ if TYPE_CHECKING:
     from simulator.studies.hunt.results import HuntJson
     from simulator.studies.hunt.verdict import Search
 
-Result = dict[str, object]
 FIRST_SEED, SEEDS = 1, 1000
 
 
@@ -44,14 +43,7 @@ class Command(TerminalCommand):
         )
         parser.add_argument("--seeds", type=int, default=SEEDS, help=f"number of seeds (default: {SEEDS})")
         parser.add_argument("--first-seed", type=int, default=FIRST_SEED, help=f"first seed (default: {FIRST_SEED})")
-        parser.add_argument(
-            "--set",
-            action="append",
-            default=[],
-            metavar="KEY=VALUE",
-            dest="pairs",
-            help=("override an option, e.g. faulty=promise_is_not_persisted, nemesis.rate_per_s=5, duration_s=10"),
-        )
+        add_set(parser, "override an option, e.g. faulty=promise_is_not_persisted, nemesis.rate_per_s=5, duration_s=10")
         parser.add_argument(
             "--model",
             choices=MODELS,

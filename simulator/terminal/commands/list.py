@@ -8,7 +8,7 @@ from pathlib import Path
 
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.spelling import did_you_mean
-from simulator.terminal.arguments import add_systems, texts, use_systems
+from simulator.terminal.arguments import add_set, add_systems, texts, use_systems
 from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.list_rows import Row
 from simulator.terminal.process import command_line
@@ -48,14 +48,7 @@ exit codes:
             ),
         )
         parser.add_argument("words", nargs="*", metavar="FILTER", help="list only the entries that contain all of these words")
-        parser.add_argument(
-            "--set",
-            action="append",
-            default=[],
-            metavar="KEY=VALUE",
-            dest="pairs",
-            help=("with options: change one first, to see those that depend on it, e.g. strategy.name=ring_hash"),
-        )
+        add_set(parser, "with options: change one first, to see those that depend on it, e.g. strategy.name=ring_hash")
         add_systems(parser)
         parser.add_argument("--json", action="store_true", help="print the entries with all fields as JSON")
 

@@ -13,7 +13,7 @@ from simulator.scenarios.kernels import compile_on_demand
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.slo_text import EXAMPLE
 from simulator.terminal import simulation_text
-from simulator.terminal.arguments import add_output, add_systems, output_path, use_systems
+from simulator.terminal.arguments import add_output, add_set, add_systems, output_path, use_systems
 from simulator.terminal.browser import add_open, save, show
 from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.errors import reported_errors
@@ -42,14 +42,7 @@ class Command(TerminalCommand):
             ),
         )
         parser.add_argument("--seed", type=int, help="override the scenario's seed")
-        parser.add_argument(
-            "--set",
-            action="append",
-            default=[],
-            metavar="KEY=VALUE",
-            dest="pairs",
-            help=("override an option, e.g. arrivals.rate_per_s=200, strategy.name=random, servers.0.count=5, duration_s=10"),
-        )
+        add_set(parser, "override an option, e.g. arrivals.rate_per_s=200, strategy.name=random, servers.0.count=5, duration_s=10")
         parser.add_argument("--servers", metavar="N", help="simulate N servers behind the load balancer; +N adds some and -N removes some")
         parser.add_argument(
             "--recording", metavar="FILE", help="a request log to replay (CSV, JSON Lines or access log, optionally gzipped)"

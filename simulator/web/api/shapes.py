@@ -13,12 +13,10 @@ from simulator.web.api.request_serializers import serializer_of
 
 VISIBILITIES = ("private", "unlisted", "public")
 
-ActionShape = serializer_of(runs.ActionShape)
 JournalAction = serializer_of(runs.JournalAction)
 NewRun = serializer_of(runs.NewRun)
 Branching = serializer_of(runs.Branching)
 DocumentOnly = serializer_of(runs.DocumentOnly)
-Lane = serializer_of(runs.Lane)
 NewComparison = serializer_of(runs.NewComparison)
 REVISION = N_("Identifies this version of the document; null if you cannot change it.")
 SEEN_REVISION = N_("The revision that you read. If a newer one is stored, the response is 409 and nothing changes.")

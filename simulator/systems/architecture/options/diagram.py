@@ -39,7 +39,6 @@ from simulator.systems.architecture.options.traced_limits import (
     speed_bound_option,
 )
 
-NAME = "^[a-z][a-z0-9_]{0,30}$"  # released; names.py has today's rule
 MAX_COMPONENTS, MAX_USERS = 100, 2_000_000
 
 

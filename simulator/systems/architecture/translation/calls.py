@@ -26,7 +26,7 @@ class CallAssembler(Assembler):
             self.ops[skip].target = pc + 1
         return pc
 
-    def emit_best_effort_call(self, target: str, endpoint: str, retry: RetryMode = RetryMode.NO_RETRY, probability: float = 1.0) -> None:
+    def emit_best_effort_call(self, target: str, endpoint: str, retry: RetryMode = RetryMode.NO_RETRY) -> None:
         """Append a call whose failure is ignored."""
-        pc = self.emit_call(target, endpoint, probability, retry=retry)
+        pc = self.emit_call(target, endpoint, 1.0, retry=retry)
         self.ops[pc].otherwise = pc + 1
