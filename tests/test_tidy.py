@@ -23,7 +23,7 @@ FILE_AT_MOST = 400
 FORMATTED_FUNCTION_AT_MOST = 100
 FORMATTED_FILE_AT_MOST = 500
 """For the JavaScript that Prettier formats at 100 columns, which takes two thirds more lines for the same code."""
-EXEMPT = 640
+EXEMPT = 638
 """Files that `make lint` leaves as they are. One that goes lowers the number; it never rises: what is new is checked."""
 
 SKIPPED_PARTS = {".git", ".venv", "var", "node_modules", "__pycache__", "vendor", "migrations", "staticfiles",

@@ -13,7 +13,6 @@ from simulator.runs.models import Comparison
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
-from simulator.web.api.request_serializers import serializer_of
 from simulator.web.api.schema import operation
 from simulator.web.api.shared_routes import read_request
 from simulator.web.runs.api import change
