@@ -24,7 +24,7 @@ PURE = ("engine", "parts", "judges", "systems", "maelstrom")
 IGNORED_IN_CYCLES = {
     ("simulator.systems.architecture.run", f"simulator.systems.architecture.{part}")
     for part in ("world", "control.health", "control.replicas", "tracing.segment_writer")
-} | {("simulator.browser_engine.laboratory", "simulator.browser_engine.stress.computation")}
+}
 """Only for annotations: the protocol `Run` names the parts of a running architecture, which reach each other through it."""
 
 

@@ -4,10 +4,8 @@ from dataclasses import dataclass
 from typing import NamedTuple, TypeVar
 
 from simulator.browser_engine.laboratory import Laboratory
-from simulator.engine.words import N_
 from simulator.routes.json_values import check_storable
 from simulator.routes.request import Request
-from simulator.scenarios.mistake import Mistake
 from simulator.stage.data import JsonObject
 
 Declared = TypeVar("Declared", bound=Request)
@@ -36,8 +34,3 @@ class Download(NamedTuple):
 
     media_type: str
     content: bytes
-
-
-def refuse_server_feature(status: int) -> Mistake:
-    """The error for a route that only a server has (501), or for the id of something that only a server stores (404)."""
-    return Mistake("", N_("This is not available in the browser. It needs an installed distviz."), status=status)

@@ -1,8 +1,9 @@
 """Starts and checks attempts at the built-in challenges."""
 
 from simulator.browser_engine.attempts import attempt_link
-from simulator.browser_engine.calls import Call, refuse_server_feature
+from simulator.browser_engine.calls import Call
 from simulator.browser_engine.computation import LinkedRun
+from simulator.browser_engine.failures import refuse_server_feature
 from simulator.browser_engine.run_routes import RunOrComparison, shown
 from simulator.challenges.presentation import verdict_json
 from simulator.challenges.types import VerdictJson

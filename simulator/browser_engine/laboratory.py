@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from simulator.browser_engine import budget, computation
 from simulator.browser_engine.computation import LinkedRun, Steps
-from simulator.browser_engine.failures import as_mistake
+from simulator.browser_engine.failures import NEEDS_RECORDING, as_mistake
 from simulator.browser_engine.links import DAMAGED, with_lane
 from simulator.challenges.hidden_bug import RunWithHiddenBug
 from simulator.engine.simulation import plan
@@ -22,7 +22,7 @@ from simulator.scenarios.program_replay import recording_of
 from simulator.stage.data import ComparisonData, RunData, as_json
 
 if TYPE_CHECKING:
-    from simulator.browser_engine.stress.computation import LinkedStress
+    from simulator.browser_engine.studies.computation import Computation
     from simulator.maelstrom.recording import ProgramRecording
 
 KEPT = 16
@@ -46,8 +46,8 @@ class Laboratory:
         self._jobs: dict[str, _Job] = {}
         self.recordings: dict[str, ProgramRecording] = {}
         """The recorded programs that a link may name, by key."""
-        self.stress_tests: dict[str, LinkedStress] = {}
-        """By id, the most recently used last; see stress/routes.py."""
+        self.studies: dict[str, Computation] = {}
+        """By id, the most recently used last; see studies/routes.py."""
 
     def run(self, run_id: str) -> LinkedRun:
         """The run as far as it is computed. One that was cancelled or failed starts over. Raises Mistake for an invalid id."""
@@ -161,7 +161,7 @@ def linked_run(run_id: str, recordings: "dict[str, ProgramRecording]") -> Linked
     if document.facts.replays_program:
         recording_of(document, recordings)
     elif document.recordings():
-        raise Mistake("config.arrivals.recording", N_("Replaying an imported log needs an installed distviz."))
+        raise Mistake("config.arrivals.recording", NEEDS_RECORDING)
     journal = checked_journal(document, link.journal())
     data = (RunWithHiddenBug if link.hides_bug() else RunData).of(document, link.seed, journal)
     data.id, data.state, data.segment_count, data.progress_ns = run_id, "running", 0, 0

@@ -127,7 +127,7 @@ class Link(Part):
     def encoded(self) -> str:
         """The text that `decoded` reads. Raises Mistake if it is too long."""
         content = json.dumps(loaded(self.model_dump(mode="json", exclude_defaults=True)), ensure_ascii=False, separators=(",", ":"))
-        return _within_limit(f"{self.document().system}.{urlsafe_b64encode(zlib.compress(content.encode(), 9)).decode().rstrip('=')}")
+        return within_limit(f"{self.document().system}.{urlsafe_b64encode(zlib.compress(content.encode(), 9)).decode().rstrip('=')}")
 
 
 def link_to(document: ScenarioDocument, seed: int | None = None, scenario: str | None = None) -> Link:
@@ -141,7 +141,7 @@ def link_to(document: ScenarioDocument, seed: int | None = None, scenario: str |
 
 def decoded(text: str) -> Link:
     """Raises Mistake unless `text` is a link to a valid scenario. Its actions and lanes are checked when it is run."""
-    system, _dot, payload = _within_limit(text).partition(".")
+    system, _dot, payload = within_limit(text).partition(".")
     link = _shaped(_inflated(payload))
     try:
         document = link.document()
@@ -164,6 +164,13 @@ def with_lane(run_id: str) -> tuple[Link, int | None]:
     if lane not in map(str, range(len(link.lanes or ()))):
         raise Mistake("link", DAMAGED)
     return link, int(lane)
+
+
+def within_limit(text: str) -> str:
+    """`text`, or Mistake if it is too long for a link."""
+    if len(text) > MAX_LENGTH:
+        raise Mistake("link", Phrase(TOO_LONG, most=MAX_LENGTH), status=413)
+    return text
 
 
 @lru_cache(maxsize=16)
@@ -229,9 +236,3 @@ def _shaped(content: bytes) -> Link:
     except ValidationError:
         version = re.fullmatch(r"distviz-link/([0-9]{1,4})", str(raw.get("format")))
         raise Mistake("link", NEWER if version and int(version[1]) > 1 else DAMAGED) from None
-
-
-def _within_limit(text: str) -> str:
-    if len(text) > MAX_LENGTH:
-        raise Mistake("link", Phrase(TOO_LONG, most=MAX_LENGTH), status=413)
-    return text

@@ -3,7 +3,8 @@
 from importlib import import_module
 from urllib.parse import parse_qsl
 
-from simulator.browser_engine.calls import Call, refuse_server_feature
+from simulator.browser_engine.calls import Call
+from simulator.browser_engine.failures import refuse_server_feature
 from simulator.browser_engine.laboratory import Laboratory
 from simulator.browser_engine.links import DAMAGED
 from simulator.routes.table import SHARED, SITE_ONLY

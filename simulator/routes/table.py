@@ -11,7 +11,7 @@ class Route(NamedTuple):
 
     method: str
     path: str
-    """With at most one placeholder, as its second part: `{id}` for a run, a comparison or a stress test, and `{key}` for a challenge."""
+    """With at most one placeholder, as its second part: `{id}` for a run, a comparison or a study, and `{key}` for a challenge."""
     browser: str
     """A function below simulator.browser_engine, which takes a Call."""
     server: str | None = None
@@ -64,17 +64,17 @@ SHARED = (
     Route("GET", "comparisons/{id}/causes/", "cause_routes.causes", "runs.causes_api.ComparisonCauses"),
     Route("POST", "challenges/{key}/runs/", "challenge_routes.start", "challenges.api.Beginning", "challenges.Begin", 201),
     Route("POST", "challenges/{key}/judge/", "challenge_routes.judge", "challenges.api.Judge", "challenges.Judging"),
-    Route("POST", "stress-tests/", "stress.routes.create", "experiments.stress_api.StressTests", _SOURCE, 201),
-    Route("GET", "stress-tests/{id}/", "stress.routes.show", "experiments.stress_api.OneStressTest"),
-    Route("POST", "stress-tests/{id}/watch/", "stress.routes.watch", "experiments.stress_api.Watch", _POSITION, 201),
-    Route("GET", "stress-tests/{id}/results.json", "stress.routes.export_json", "experiments.stress_api.ResultsJSON"),
-    Route("GET", "stress-tests/{id}/results.csv", "stress.routes.export_csv", "experiments.stress_api.ResultsCSV"),
-    Route("GET", "stress-tests/{id}/report.html", "stress.routes.export_html", "experiments.stress_api.Report"),
+    Route("POST", "stress-tests/", "studies.page_routes.create", "experiments.stress_api.StressTests", _SOURCE, 201),
+    Route("GET", "stress-tests/{id}/", "studies.page_routes.show", "experiments.stress_api.OneStressTest"),
+    Route("POST", "stress-tests/{id}/watch/", "studies.page_routes.watch", "experiments.stress_api.Watch", _POSITION, 201),
+    Route("GET", "stress-tests/{id}/results.json", "studies.page_routes.export_json", "experiments.stress_api.ResultsJSON"),
+    Route("GET", "stress-tests/{id}/results.csv", "studies.page_routes.export_csv", "experiments.stress_api.ResultsCSV"),
+    Route("GET", "stress-tests/{id}/report.html", "studies.page_routes.export_html", "experiments.stress_api.Report"),
 )
 
 _PROGRAMS = "A server never runs a user's program."
 _FILE = "The worker has no network, so the page supplies the files. A server has GET runs/{id}/file.html."
-_NO_WORKERS = "A server's workers compute a stress test and store its results; here the page does both."
+_NO_WORKERS = "A server's workers compute a study and store its results; here the page does both."
 
 SITE_ONLY = (
     Route("GET", "stages/{id}/", "run_routes.stage", why_no_server="A server puts this data into the page."),
@@ -85,8 +85,14 @@ SITE_ONLY = (
     Route("POST", "runs/{id}/file.html", "file_routes.file", why_no_server=_FILE),
     Route("POST", "runs/{id}/rename/", "workbench_routes.rename", why_no_server="Only a link changes with the run's layout."),
     Route("GET", "runs/{id}/budget/", "workbench_routes.budget", why_no_server="It is the share of the browser's own limit."),
-    Route("POST", "stress-tests/{id}/advance/", "stress.routes.advance", why_no_server=_NO_WORKERS),
-    Route("GET", "stress-tests/{id}/tasks/", "stress.routes.list_results", why_no_server=_NO_WORKERS),
-    Route("PUT", "stress-tests/{id}/tasks/", "stress.routes.restore_results", why_no_server=_NO_WORKERS),
-    Route("POST", "stress-tests/{id}/cancel/", "stress.routes.cancel", why_no_server="A server cancels it as an experiment."),
+    Route("POST", "studies/", "studies.routes.create", status=201, why_no_server=_NO_WORKERS),
+    Route("GET", "studies/{id}/", "studies.routes.show", why_no_server=_NO_WORKERS),
+    Route("GET", "studies/{id}/results/", "studies.routes.list_results", why_no_server=_NO_WORKERS),
+    Route("PUT", "studies/{id}/results/", "studies.routes.restore_results", why_no_server=_NO_WORKERS),
+    Route("POST", "studies/{id}/advance/", "studies.routes.advance", why_no_server=_NO_WORKERS),
+    Route("POST", "studies/{id}/cancel/", "studies.routes.cancel", why_no_server="A server cancels it as an experiment or a hunt."),
+    Route("POST", "stress-tests/{id}/advance/", "studies.page_routes.advance", why_no_server=_NO_WORKERS),
+    Route("GET", "stress-tests/{id}/tasks/", "studies.page_routes.list_results", why_no_server=_NO_WORKERS),
+    Route("PUT", "stress-tests/{id}/tasks/", "studies.page_routes.restore_results", why_no_server=_NO_WORKERS),
+    Route("POST", "stress-tests/{id}/cancel/", "studies.page_routes.cancel", why_no_server="A server cancels it as an experiment."),
 )

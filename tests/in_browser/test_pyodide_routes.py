@@ -7,6 +7,7 @@ from simulator.studies.stress.api_requests import StressSource
 from tests.in_browser import native, pyodide
 from tests.in_browser.attempts import FILES, attempted, verdict
 from tests.in_browser.exports import JOURNALS, list_paths, run_on
+from tests.in_browser.studies import compute_in_browser, compute_locally
 
 pytestmark = pytest.mark.proof
 
@@ -53,3 +54,8 @@ def test_a_stress_test_gets_the_packages_that_it_imports():
         assert (test["state"], test["error"]) == ("done", None)
         assert b"<svg" in worker.ask("GET", f"stress-tests/{test['id']}/report.html")
         assert "study-stress" in engine.systems and not {"study-fix", "study-hunt"} & set(engine.systems)
+
+
+@pytest.mark.parametrize("case", ["hunt", "question", "fix"])
+def test_a_study_has_the_verdict_of_the_local_runner(worker, case):
+    assert compute_in_browser(worker, case) == compute_locally(case)

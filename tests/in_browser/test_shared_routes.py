@@ -93,7 +93,7 @@ def name_route(route: Route) -> str:
 @pytest.fixture
 def sides(server, monkeypatch):
     monkeypatch.setattr("simulator.runs.scheduling.task_queue.queue_experiment", lambda *_arguments, **_named: None)
-    monkeypatch.setattr("simulator.browser_engine.stress.computation.LIMITS", Limits())  # a browser has time for fewer seeds
+    monkeypatch.setattr("simulator.browser_engine.studies.computation.LIMITS", Limits())  # a browser has time for fewer seeds
     return ServerSide(), BrowserSide()
 
 

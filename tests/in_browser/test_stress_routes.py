@@ -6,7 +6,7 @@ import pytest
 
 import distviz
 from simulator.browser_engine.links import decoded
-from simulator.browser_engine.stress import computation
+from simulator.browser_engine.studies import computation
 from simulator.studies.stress.balancer.pool import PRODUCT_NAMES, describe_pool
 from tests.in_browser.native import Worker
 

@@ -22,7 +22,7 @@ _is_excluded = matcher("""
     parts/backends/numba_kernel parts/backends/wasm_kernel parts/jit/wasm/cache parts/jit/wasm/wasmtime_host
     programs/hunt programs/jepsen_files programs/live programs/replay programs/search programs/store programs/store_browser programs/wasi
     browser_engine/runtime inputs/architectures inputs/import_inputs inputs/proxy_terms
-    studies/repeats studies/stress/balancer/default_proxies
+    studies/stress/balancer/default_proxies
 """)
 
 WITH_NUMPY = (
@@ -38,11 +38,10 @@ STUDIES = "studies"
 """The package that all studies need, and no run. It has the catalogue of their texts."""
 STUDY_STYLES = ("distviz/style/tokens.css", "distviz/style/tokens_dark.css")
 """The static files from which their rows and HTML reports take their colours."""
-_is_for_studies = matcher(f"""
-    studies/registry studies/single_flight studies/study rendering/charts rendering/pages rendering/templates web/locale/*/{STUDIES}.mo
-""")
+_is_for_studies = matcher(f"studies rendering/charts rendering/pages rendering/templates web/locale/*/{STUDIES}.mo")
+_is_for_runs = matcher("studies/__init__ studies/causes")
 
-STUDY_FOLDERS = {"browser_engine/stress": STUDIES} | {f"studies/{key}": f"study-{key}" for key in registry.STUDIES}
+STUDY_FOLDERS = {"browser_engine/studies": STUDIES} | {f"studies/{key}": f"study-{key}" for key in registry.STUDIES}
 """The package of each folder. It is downloaded when the folder is first imported, also by another study."""
 
 _stays_source = matcher("importers custom_systems scenarios/exercises/kit studies/experiment studies/question")
@@ -66,7 +65,9 @@ def package_of(path: str) -> str | None:
     folder = "/".join(parts[:2])
     if folder in WITH_NUMPY:
         return "numpy"
-    return STUDIES if _is_for_studies(path) else STUDY_FOLDERS.get(folder)
+    if folder in STUDY_FOLDERS:
+        return STUDY_FOLDERS[folder]
+    return STUDIES if _is_for_studies(path) and not _is_for_runs(path) else None
 
 
 def placeholders(systems: Iterable[str]) -> dict[str, bytes]:

@@ -1,6 +1,6 @@
 // Computes the stress test in the URL's fragment, on an interactive site's stress.html. `run` is
 // the link of a run or comparison, and `stress` the request; see
-// simulator/browser_engine/stress/links.py. Without a request, the page starts the default one.
+// simulator/browser_engine/studies/links.py. Without a request, the page starts the default one.
 
 import { html, render } from "../lib/html.js";
 import { Refusal, ask } from "../lib/rest.js";

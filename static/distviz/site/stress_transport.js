@@ -1,5 +1,5 @@
 // What stress/transport.js asks of a server, asked of the engine in the browser
-// (simulator/browser_engine/stress/routes.py).
+// (simulator/browser_engine/studies/page_routes.py).
 
 import { saveBlob } from "../controls/file_transfer.js";
 import { Refusal, ask, backend } from "../lib/rest.js";

@@ -1,21 +1,18 @@
-"""The scenario that a request for a stress test names, as on a server (runs/experiments/stress_creation.py)."""
+"""The scenario that a request for a stress test names. Where a server has the id of a row, the browser has a link."""
 
 from collections.abc import Callable, Mapping
 from typing import NamedTuple
 
-from simulator.browser_engine.calls import refuse_server_feature
+from simulator.browser_engine.failures import refuse_server_feature
 from simulator.browser_engine.laboratory import linked_run
 from simulator.browser_engine.links import Link, builtin, link_to, parsed, with_lane
-from simulator.browser_engine.stress.links import decode_id
-from simulator.browser_engine.stress.proxy_defaults import OPTIONS
+from simulator.browser_engine.studies.links import decode_request
 from simulator.rendering.series_colours import strategy_of
-from simulator.scenarios.checked import checked, loaded
-from simulator.scenarios.content import in_language
 from simulator.scenarios.mistake import Mistake
 from simulator.stage.data import JsonObject
 from simulator.studies.causes.tasks import IN_CHALLENGE
 from simulator.studies.stress.api_requests import StressSource
-from simulator.studies.stress.balancer.pool import PRODUCT_NAMES, Pool, describe_pool
+from simulator.studies.stress.balancer.proxy_defaults import describe_pool_without_importers
 
 
 class Source(NamedTuple):
@@ -32,7 +29,7 @@ def read_body(wanted: StressSource, body: JsonObject) -> Source:
         "document": lambda raw: Source(link_to(parsed(raw)), {}),
         "run": _read_stage,
         "comparison": _read_stage,
-        "stress_test": lambda stress_id: Source(decode_id(stress_id)[0], {}),
+        "stress_test": lambda stress_id: Source(decode_request(stress_id)[0], {}),
         "pool": _read_pool,
     }
     (kind,) = wanted.model_fields_set
@@ -60,11 +57,5 @@ def _read_stage(link_id: str) -> Source:
 
 
 def _read_pool(raw: JsonObject) -> Source:
-    product = checked(Pool, loaded(raw, "pool"), "pool").proxy
-    plain = parsed(describe_pool(raw | {"proxy": None}))
-    if product is None:
-        return Source(link_to(plain), {})
-    name = PRODUCT_NAMES[product]
-    title = {"en": f"{name}, {in_language(plain.title, 'en')}", "zh-hans": f"{name}，{in_language(plain.title, 'zh-hans')}"}
-    config = plain.config | OPTIONS[product]
-    return Source(link_to(parsed(plain.document() | {"title": title, "config": config})), {"proxy": product})
+    link = link_to(parsed(describe_pool_without_importers(raw)))
+    return Source(link, {"proxy": raw["proxy"]} if raw.get("proxy") else {})

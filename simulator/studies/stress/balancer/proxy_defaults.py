@@ -1,9 +1,16 @@
-"""What the importers make of studies/stress/balancer/default_proxies.py. The browser has no importers; a test compares the two.
+"""What the importers make of default_proxies.py. The browser has no importers; a test compares the two.
 
 Options without effect are left out: a scenario that has no `proxy` would warn of them.
 """
 
+from collections.abc import Mapping
+
 from pydantic import JsonValue
+
+from simulator.scenarios.checked import checked, loaded
+from simulator.scenarios.content import in_language
+from simulator.scenarios.document import parse
+from simulator.studies.stress.balancer.pool import PRODUCT_NAMES, Pool, describe_pool
 
 _ROUND_ROBIN: dict[str, JsonValue] = {"strategy": {"name": "smooth_weighted_round_robin"}, "equal_weights": True}
 _NO_DETECTION: dict[str, JsonValue] = {"detection_ms": None}
@@ -64,3 +71,14 @@ OPTIONS: dict[str, dict[str, JsonValue]] = {
     },
 }
 """Load balancer options by product."""
+
+
+def describe_pool_without_importers(raw: Mapping[str, object]) -> dict[str, JsonValue]:
+    """Like `describe_pool`, with the OPTIONS of its proxy in place of an imported configuration."""
+    product = checked(Pool, loaded(dict(raw), "pool"), "pool").proxy
+    plain = parse(describe_pool({**raw, "proxy": None}))
+    if product is None:
+        return plain.document()
+    name = PRODUCT_NAMES[product]
+    title = {"en": f"{name}, {in_language(plain.title, 'en')}", "zh-hans": f"{name}，{in_language(plain.title, 'zh-hans')}"}
+    return plain.document() | {"title": title, "config": plain.config | OPTIONS[product]}
