@@ -13,8 +13,6 @@ def __getattr__(name: str) -> object:
         return _import_module("distviz.version").number()
     if name == "celery":
         return _import_module("distviz.celery")
-    if name == "celery_app":
-        return _import_module("distviz.celery").app
     try:
         api = _import_module(_API)
     except ModuleNotFoundError as error:
@@ -29,5 +27,4 @@ def __getattr__(name: str) -> object:
 
 
 def __dir__() -> list[str]:
-    # Without celery_app: tools that inspect every listed name would make it Celery's current application.
     return sorted({*globals(), "__all__", "__version__", *_import_module(_API).__all__})

@@ -1,7 +1,5 @@
 """The names that `distviz` loads on first use, for editors and type checkers."""
 
-from celery import Celery
-
 from simulator.python_api.architectures import read_compose as read_compose
 from simulator.python_api.architectures import read_traces as read_traces
 from simulator.python_api.checks import Check as Check
@@ -36,4 +34,3 @@ from simulator.python_api.stress_tests import stress as stress
 from simulator.python_api.tables import Table as Table
 
 __version__: str
-celery_app: Celery

@@ -37,7 +37,6 @@ assert not hasattr(distviz, "nothing") and not {"django", "celery", "pydantic", 
 @pytest.mark.parametrize(
     "setup",
     [
-        "from distviz import celery_app",
         "from celery.app.utils import find_app; find_app('distviz')",
         "os.environ['DJANGO_SETTINGS_MODULE'] = 'distviz.settings'; django.setup()",
     ],

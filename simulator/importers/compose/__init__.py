@@ -18,7 +18,7 @@ from typing import BinaryIO
 
 from simulator.importers.compose.addresses import command_text
 from simulator.importers.compose.companions import with_companions
-from simulator.importers.compose.composition import Component, Composition, Exposure, Link
+from simulator.importers.compose.composition import Component, Composition, Exposure
 from simulator.importers.compose.document import documents
 from simulator.importers.compose.endpoints import outside_remarks
 from simulator.importers.compose.known_fields import findings_of
@@ -31,12 +31,11 @@ from simulator.importers.compose.services import Service, as_mapping
 from simulator.importers.compose.services import services as services_of
 from simulator.importers.compose.sizes import cpus, instances, memory_bytes, reserved_cpus
 from simulator.importers.compose.traefik import EXTERNAL_PROXY, traefik_routes
-from simulator.importers.diagram.kinds import ComponentKind, kind_of
 from simulator.importers.report.entries import Finding
 from simulator.importers.report.fields import mark
 from simulator.scenarios.mistake import Phrase
 
-__all__ = ["Component", "ComponentKind", "Composition", "Link", "kind_of", "read_compose", "scenario_of_compose"]
+__all__ = ["Component", "Composition", "read_compose", "scenario_of_compose"]
 
 
 def read_compose(file: BinaryIO, variables: Mapping[str, str] | None = None, name: str = "") -> Composition:

@@ -10,7 +10,7 @@ from simulator.importers.compose.services import Service, as_mapping
 from simulator.importers.compose.sizes import instances
 from simulator.importers.diagram.kinds import kind_of
 from simulator.importers.report.fields import HARMLESS, mark
-from simulator.systems.architecture.options.diagram import MAX_INSTANCES
+from simulator.systems.architecture.options.common_options import MAX_INSTANCES
 
 EXTERNAL_PROXY = "traefik (external)"
 _RULE_LABEL = re.compile(r"traefik\.(?:http\.routers\.[^.]+|(?:[^.]+\.)?frontend)\.rule")

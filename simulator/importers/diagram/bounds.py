@@ -5,7 +5,8 @@ from collections.abc import Mapping, Sequence
 from simulator.engine.words import N_
 from simulator.importers.diagram.common import Json
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.systems.architecture.options.diagram import MAX_COMPONENTS, MAX_INSTANCES
+from simulator.systems.architecture.options.common_options import MAX_INSTANCES
+from simulator.systems.architecture.options.diagram import MAX_COMPONENTS
 
 MAX_LINKS = 1000
 MAX_CALLS = 10_000

@@ -11,7 +11,7 @@ from simulator.importers.kubernetes.manifests import Manifest, entries, field, m
 from simulator.importers.kubernetes.quantities import count, cpus
 from simulator.importers.kubernetes.rollouts import Options, within
 from simulator.importers.report.fields import mark, mark_whole, remark, take
-from simulator.systems.architecture.options.diagram import MAX_INSTANCES
+from simulator.systems.architecture.options.common_options import MAX_INSTANCES
 
 _DEFAULT_UTILISATION, _KEDA_MAXIMUM, _ROOM_FOR_CLIENTS = 80, 100, 50
 _MAX_POLICIES, _MAX_CPUS = 10, 1000

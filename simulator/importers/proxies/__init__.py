@@ -11,8 +11,7 @@ listing.py shows them, and patching/ writes them as a diff.
 A ProxySetup holds the user's own lines and addresses, so only its redacted `origin` may be stored.
 """
 
-from simulator.importers.proxies.changes import Changes, lines_to_change
-from simulator.importers.proxies.plan import Edit
+from simulator.importers.proxies.changes import lines_to_change
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.report import Report, report_of, report_text, warnings_of
 from simulator.importers.proxies.scenario import apply
@@ -22,8 +21,6 @@ from simulator.importers.proxies.source import MAX_BYTES, product_of
 __all__ = [
     "MAX_BYTES",
     "PRODUCTS",
-    "Changes",
-    "Edit",
     "ProxySetup",
     "Report",
     "apply",

@@ -13,26 +13,12 @@ Traces record neither cores nor CPU time, so capacity.py guesses the cores that 
 credentials.py masks tokens in endpoint names, and redaction.py hides host names and path segments that may be data.
 """
 
-from simulator.importers.traces.graph import CallGraph, Endpoint, call_graph
-from simulator.importers.traces.latencies import LatencyComparison
-from simulator.importers.traces.reading import Traces, read_traces
+from simulator.importers.traces.graph import call_graph
+from simulator.importers.traces.reading import read_traces
 from simulator.importers.traces.scenario import calibrated_scenario
-from simulator.importers.traces.span import Span
-from simulator.importers.traces.steps import Call, Parallel, Step, Wait, Work, calls_in
 
 __all__ = [
-    "Call",
-    "CallGraph",
-    "Endpoint",
-    "LatencyComparison",
-    "Parallel",
-    "Span",
-    "Step",
-    "Traces",
-    "Wait",
-    "Work",
     "calibrated_scenario",
     "call_graph",
-    "calls_in",
     "read_traces",
 ]

@@ -9,7 +9,8 @@ from pydantic import JsonValue
 from simulator.engine.action import Action
 from simulator.parts.load.options import Arrivals
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.options.diagram import MAX_INSTANCES, Drawn, instance_count
+from simulator.systems.architecture.options.common_options import MAX_INSTANCES
+from simulator.systems.architecture.options.diagram import Drawn, instance_count
 
 MAX_RATE, MAX_CLOSED_USERS = 10_000_000, 100_000
 TIMES = ("mean_ms", "minimum_ms", "maximum_ms")

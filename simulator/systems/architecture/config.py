@@ -8,10 +8,9 @@ from simulator.engine.words import N_
 from simulator.parts.balancing.choice import has_strategy
 from simulator.parts.load.options import Exponential
 from simulator.parts.options import CHOSEN, NemesisOptions, Option, quantity
+from simulator.systems.architecture.options.common_options import MAX_INSTANCES
 from simulator.systems.architecture.options.diagram import (
-    LAMBDA,
     MAX_COMPONENTS,
-    MAX_INSTANCES,
     MAX_USERS,
     BalancerPart,
     Clients,
@@ -23,6 +22,7 @@ from simulator.systems.architecture.options.diagram import (
     StorePart,
     instance_count,
 )
+from simulator.systems.architecture.options.function_options import LAMBDA
 from simulator.systems.architecture.options.steps import Call, Work
 from simulator.systems.architecture.options.threats import Threats, check_threats, is_default
 from simulator.systems.architecture.options.validation import check_calls, check_links, check_names, check_pools, check_total

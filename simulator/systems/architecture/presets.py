@@ -3,7 +3,8 @@
 from simulator.engine.preset import Preset, nested
 from simulator.engine.words import N_
 from simulator.parts.options import CHOSEN
-from simulator.systems.architecture.options.diagram import LAMBDA, FunctionPart
+from simulator.systems.architecture.options.diagram import FunctionPart
+from simulator.systems.architecture.options.function_options import LAMBDA
 
 CLOUD_RUN = "Google Cloud Run documentation"
 AZURE = "Microsoft Learn, Azure Functions, Consumption plan on Windows"

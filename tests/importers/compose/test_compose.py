@@ -7,7 +7,8 @@ from io import BytesIO
 import pytest
 import yaml
 
-from simulator.importers.compose import kind_of, read_compose
+from simulator.importers.compose import read_compose
+from simulator.importers.diagram.kinds import kind_of
 from simulator.scenarios.mistake import Mistake
 from tests.importers.compose.diagrams import SHOP
 from tests.importers.logs.reading import shared

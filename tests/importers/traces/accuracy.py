@@ -12,8 +12,9 @@ from pathlib import Path
 from typing import NamedTuple
 
 from simulator.importers.diagram.common import shortened
-from simulator.importers.traces import Span, calibrated_scenario, call_graph, read_traces
+from simulator.importers.traces import calibrated_scenario, call_graph, read_traces
 from simulator.importers.traces.names import endpoint, external_endpoint
+from simulator.importers.traces.span import Span
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import prepare

@@ -5,8 +5,9 @@ import json
 import numpy as np
 import pytest
 
-from simulator.importers.traces import Call, Parallel, Wait, Work, call_graph, calls_in
+from simulator.importers.traces import call_graph
 from simulator.importers.traces.names import endpoint
+from simulator.importers.traces.steps import Call, Parallel, Wait, Work, calls_in
 from simulator.importers.traces.trees import trees
 from tests.importers.traces.written import Piece, graph, jaeger, numbered, plain, read, told, zipkin
 

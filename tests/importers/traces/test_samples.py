@@ -7,7 +7,8 @@ from io import BytesIO
 
 import pytest
 
-from simulator.importers.traces import Call, Parallel, Work, call_graph, read_traces
+from simulator.importers.traces import call_graph, read_traces
+from simulator.importers.traces.steps import Call, Parallel, Work
 from simulator.importers.traces.timing import free
 from simulator.importers.traces.trees import Node, subtree, trees
 from tests.importers.logs.reading import shared

@@ -11,7 +11,6 @@ from simulator.parts.balancing.strategies import strategies
 from simulator.parts.load.options import Arrivals, DeterministicService, Exponential, Poisson, Service
 from simulator.parts.options import Option, quantity
 from simulator.systems.architecture.options.assumptions import Assumed, assumed_option, get_assumed
-from simulator.systems.architecture.options.common_options import MAX_INSTANCES as MAX_INSTANCES
 from simulator.systems.architecture.options.common_options import (
     cores_option,
     guessed_option,
@@ -21,7 +20,6 @@ from simulator.systems.architecture.options.common_options import (
     time_slice_option,
 )
 from simulator.systems.architecture.options.empirical import MAX_REQUEST_SAMPLES, Time, first_sample
-from simulator.systems.architecture.options.function_options import LAMBDA as LAMBDA
 from simulator.systems.architecture.options.function_options import FunctionPart
 from simulator.systems.architecture.options.gateway_options import GatewayPart
 from simulator.systems.architecture.options.health import InstanceWarmUp, LivenessProbe, ManualScaling, ReadinessProbe

@@ -7,7 +7,8 @@ from simulator.engine.remedy import SERVERS, Remedy
 from simulator.engine.round_numbers import round_count
 from simulator.engine.words import N_
 from simulator.systems.architecture.estimates.busiest import find_busiest_service
-from simulator.systems.architecture.options.diagram import MAX_INSTANCES, Drawn, FunctionPart, instance_count
+from simulator.systems.architecture.options.common_options import MAX_INSTANCES
+from simulator.systems.architecture.options.diagram import Drawn, FunctionPart, instance_count
 from simulator.systems.architecture.remedies.draft import Draft
 from simulator.systems.architecture.remedies.observed import ComponentLoad, Observed
 
