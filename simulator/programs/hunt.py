@@ -50,7 +50,7 @@ def hunt(
     cheapest: SeedResult | None = None
     warned: Trial | None = None
     with Pool(jobs) as pool:
-        if not pool.forked.has_room():  # only forked workers share the reaper
+        if not pool.fork():  # only forked workers share the reaper
             pool.jobs = 1
         for result in pool.map(run_seed, ((replace(trial, seed=seed), space) for seed in seeds)):
             tally = search.merged(tally, _tally_of(result))
@@ -65,7 +65,7 @@ def hunt(
         if cheapest is None:
             return Found(tally, 0, None, coverage, warned=warned)
         extends_recovery = space is not None and space.extends_recovery(trial.config, cheapest.trial.seed)
-        shrunk = shrink(cheapest, extends_recovery, pool.forked, step("Shrinking", "attempts"))
+        shrunk = shrink(cheapest, extends_recovery, pool, step("Shrinking", "attempts"))
     return Found(tally, len(cheapest.trial.actions), shrunk.trial, coverage, cheapest.trial.config.time_limit_s, shrunk.is_minimal)
 
 

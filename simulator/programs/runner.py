@@ -5,7 +5,7 @@ from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field, replace
-from typing import Protocol, cast
+from typing import Protocol
 
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MAX_NS, MS, S
@@ -25,8 +25,6 @@ from simulator.programs.lock_step import LockStepHost
 from simulator.programs.real_time import RealTimeHost
 from simulator.programs.recorder import Recorder
 from simulator.programs.repeatability import Steps, first_difference
-from simulator.python_api.cores import usable_cores
-from simulator.python_api.forked_workers import ForkedWorkers
 
 REPORT_NS = 50 * MS
 MAX_NAMED_FILES = 5
@@ -60,14 +58,17 @@ class Observer(Protocol):
 
 def run_test(trial: Trial, observer: Observer | None = None) -> RecordedRun:
     """Run the test. A deterministic one runs twice, to find out whether it is repeatable; `observer` follows the first run."""
+    from simulator.python_api.cores import usable_cores  # the engine in a browser has no python_api
+    from simulator.python_api.pool import Pool
+
     # Two runs of a module can share nothing, so the second may use another core.
-    with closing(ForkedWorkers(int(bool(trial.command.module) and usable_cores() > 1))) as workers:
-        if workers.has_room():
-            workers.start("second", _run_again, (replace(trial, logging=Logging()),))
+    with closing(Pool(min(2, usable_cores()) if trial.command.module else 1)) as pool:
+        executor = pool.fork()
+        again = executor.submit(_run_again, replace(trial, logging=Logging())) if executor else None
         first, host = _run_once(trial, observer)
         if not isinstance(host, LockStepHost) or first.problem in DEPEND_ON_TIMING:
             return first
-        forked = cast(tuple[RecordedRun, Steps] | None, workers.finished()[1].result if workers.running else None)
+        forked = again.result() if again and not again.exception() else None
     second, other = forked or _run_again(same_faults(first, host.command))
     return _compared(first, host, second, other)
 

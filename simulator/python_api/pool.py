@@ -1,8 +1,8 @@
 """Runs independent tasks on all local cores.
 
-In a user's program the caller is one of the workers, and the others start only if the work lasts, so a short job pays nothing. They are
-fresh interpreters, and a script needs no `if __name__ == "__main__"`. The command line forks its workers instead, if it can, and only
-hands out the tasks: see forked_workers.py.
+The caller is one of the workers. In a user's program the others start only if the work lasts, so a short job pays nothing. They are
+loky's fresh interpreters, and a script needs no `if __name__ == "__main__"`. A library must not fork its host, but a program that owns its
+process can opt in with `allow_forking`.
 """
 
 import os
@@ -11,23 +11,28 @@ import sys
 import threading
 import time
 import warnings
-from collections.abc import Callable, Hashable, Iterable, Iterator
-from concurrent.futures import Future
+from collections.abc import Callable, Iterable, Iterator
+from concurrent.futures import Executor, Future
+from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
+from contextvars import ContextVar
+from functools import partial
 from itertools import chain, islice
 from pathlib import Path
-from typing import TYPE_CHECKING, Generic, TypeVar, cast
+from typing import TYPE_CHECKING, Generic, NamedTuple, TypeVar, TypeVarTuple, cast
 
 from simulator.python_api.cores import usable_cores
 from simulator.python_api.errors import DistvizError
-from simulator.python_api.forked_workers import PARENT_CHECK_S, Arguments, ForkedWorkers, Outcome, exit_with  # noqa: F401
 
 if TYPE_CHECKING:
     from loky import ProcessPoolExecutor
 
+Arguments = TypeVarTuple("Arguments")
 Result = TypeVar("Result")
 Task = TypeVar("Task")
 Progress = Callable[[int, int], None]
 """Called with the work that is done and the total."""
+Pause = Callable[[], AbstractContextManager[object]]
+"""Returns a block during which the program's own threads do not exist."""
 
 START_AFTER_S = 0.25
 """Starting a worker costs about this much, so shorter work stays in the calling process."""
@@ -37,6 +42,28 @@ SWITCH_INTERVAL_S = 0.0001
 """The threads that start and feed the workers wait this long for the busy caller after every system call. Python's default is 5 ms."""
 MAX_JOBS = 256
 ONE_THREAD = dict.fromkeys(("OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS", "MKL_NUM_THREADS"), "1")
+THREAD_EXIT_CHECKS, THREAD_EXIT_CHECK_S = 50, 0.001
+"""A thread that has been joined takes a moment to disappear."""
+PARENT_CHECK_S = 0.5
+
+_pause: ContextVar[Pause | None] = ContextVar("pause_for_forking", default=None)
+
+
+@contextmanager
+def allow_forking(pause: Pause = nullcontext) -> Iterator[None]:
+    """Let the pools that are created in this block fork their workers. That is safe only on Linux and without other threads."""
+    token = _pause.set(pause if sys.platform == "linux" else None)
+    try:
+        yield
+    finally:
+        _pause.reset(token)
+
+
+class Outcome(NamedTuple):
+    """The result of a task, or the reason why there is none."""
+
+    result: object = None
+    failure: str = ""
 
 
 class Pool:
@@ -49,9 +76,10 @@ class Pool:
         if jobs is not None and (isinstance(jobs, bool) or not isinstance(jobs, int) or not 1 <= jobs <= MAX_JOBS):
             raise DistvizError(f"jobs must be an integer from 1 to {MAX_JOBS}.", "jobs")
         self.jobs = jobs or min(usable_cores(), MAX_JOBS)
-        self.forked = ForkedWorkers(self.jobs if self.jobs > 1 else 0)
+        self._pause = _pause.get() if self.jobs > 1 else None
         self._start_at = time.monotonic() + (0 if at_once else START_AFTER_S)
-        self._executor: ProcessPoolExecutor | None = None
+        self._executor: Executor | None = None
+        self._kill: Callable[[], None] = lambda: None
         self._lock = threading.Lock()
         self._closed = False
 
@@ -69,10 +97,22 @@ class Pool:
     def close(self) -> None:
         """End the worker processes at once. Any further task runs in the caller."""
         with self._lock:
-            executor, self._executor, self._closed = self._executor, None, True
-        self.forked.close()
-        if executor is not None:
-            executor.shutdown(kill_workers=True)
+            was_closed, self._closed = self._closed, True
+        if not was_closed:
+            self._kill()
+
+    def fork(self) -> Executor | None:
+        """Fork the workers now, if that is allowed and possible. Call it before `map`, which otherwise does. Returns their executor."""
+        pause, self._pause = self._pause, None
+        if pause and not self._closed:
+            from simulator.python_api.forked_executor import ForkedExecutor
+
+            with pause(), suppress(OSError):  # the limit of processes or open files
+                if _is_only_thread():
+                    self._executor = executor = ForkedExecutor(self.jobs - 1, _follow)
+                    self._kill, self._start_at = executor.kill, 0
+                    return executor
+        return None
 
     def map(self, function: Callable[[*Arguments], Result], arguments: Iterable[tuple[*Arguments]]) -> Iterator[Result]:
         """Yield `function(*each)` for each tuple, in order. `function` must be deterministic and defined at module level.
@@ -82,32 +122,13 @@ class Pool:
         errors: list[Exception] = []
         waiting = _until_error(arguments, errors)
         first = list(islice(waiting, 2))
-        if len(self.forked) or (len(first) > 1 and self.forked.has_room()):
-            yield from self._map_forked(function, chain(first, waiting))
-        elif len(first) > 1:
+        if len(first) > 1:
+            self.fork()
             yield from self._map_with_caller(function, chain(first, waiting))
         elif first:
             yield function(*first[0])
         if errors:
             raise errors[0]
-
-    def _map_forked(self, function: Callable[[*Arguments], Result], waiting: Iterator[tuple[*Arguments]]) -> Iterator[Result]:
-        started: dict[Hashable, tuple[*Arguments]] = {}
-        outcomes: dict[Hashable, Outcome] = {}
-        upcoming = next(waiting, None)
-        while started or upcoming is not None:
-            if (oldest := next(iter(started), None)) in outcomes:
-                yield self._result(function, started.pop(oldest), outcomes.pop(oldest))
-            elif upcoming is not None and self.forked.has_room():
-                started[key := object()] = upcoming
-                self.forked.start(key, function, upcoming)
-                upcoming = next(waiting, None)
-            elif self.forked.running:
-                key, outcome = self.forked.finished()
-                outcomes[key] = outcome
-            else:  # no worker is left
-                yield from (function(*each) for each in chain(started.values(), [] if upcoming is None else [upcoming], waiting))
-                return
 
     def _map_with_caller(self, function: Callable[[*Arguments], Result], waiting: Iterator[tuple[*Arguments]]) -> Iterator[Result]:
         first, tasks = next(waiting), _Tasks(waiting)
@@ -145,7 +166,9 @@ class Pool:
             with self._lock:
                 if self._closed:
                     return Outcome(failure="the pool is closed")
-                self._executor = self._executor or _start(self.jobs - 1)
+                if self._executor is None:
+                    self._executor = executor = _spawn(self.jobs - 1)
+                    self._kill = partial(executor.shutdown, kill_workers=True)
                 future = self._executor.submit(function, *each)
             return Outcome(future.result())
         except BaseException as error:  # also a task's SystemExit: the caller waits for an outcome
@@ -189,7 +212,16 @@ def _until_error(arguments: Iterable[Task], errors: list[Exception]) -> Iterator
         errors.append(error)
 
 
-def _start(workers: int) -> "ProcessPoolExecutor":
+def _is_only_thread() -> bool:
+    """Threads that native libraries have started count too."""
+    for _ in range(THREAD_EXIT_CHECKS):
+        if len(os.listdir("/proc/self/task")) == 1:
+            return True
+        time.sleep(THREAD_EXIT_CHECK_S)
+    return False
+
+
+def _spawn(workers: int) -> "ProcessPoolExecutor":
     from multiprocessing import resource_tracker
 
     from loky import ProcessPoolExecutor
@@ -209,7 +241,7 @@ def _start(workers: int) -> "ProcessPoolExecutor":
 def _prepare_worker(parent: int, path: Path | None, stamp: str | None, systems: bytes, findings: Path | None) -> None:
     """Give a worker the caller's custom systems."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
-    threading.Thread(target=exit_with, args=(parent,), daemon=True).start()
+    _follow(parent)
     from simulator.custom_systems import folder, stalls
     from simulator.python_api.notebook_systems import import_systems
 
@@ -220,6 +252,17 @@ def _prepare_worker(parent: int, path: Path | None, stamp: str | None, systems: 
             raise RuntimeError(f"{path} has changed since it was loaded")
     import_systems(systems)
     stalls.watch(findings)
+
+
+def _follow(parent: int) -> None:
+    """End this worker when its parent is gone, even in a task that never ends."""
+
+    def watch() -> None:
+        while os.getppid() == parent:
+            time.sleep(PARENT_CHECK_S)
+        os._exit(1)
+
+    threading.Thread(target=watch, daemon=True).start()
 
 
 def _load(_function: object) -> None:

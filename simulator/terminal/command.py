@@ -109,7 +109,7 @@ class TerminalCommand:
 
     def forking(self) -> AbstractContextManager[None]:
         """A block, after `start`, in which pools fork their workers, unless the command was called inside another program."""
-        from simulator.python_api.forked_workers import allow_forking
+        from simulator.python_api.pool import allow_forking
 
         return allow_forking(self.progress.paused) if self._called_from_command_line else nullcontext()
 

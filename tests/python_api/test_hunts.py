@@ -10,8 +10,8 @@ import sys
 import pytest
 
 import distviz
-from simulator.python_api import parallel_shrinking, pool
-from simulator.python_api.forked_workers import Outcome
+from simulator.programs.search.shrinking import remove_faults
+from simulator.python_api import pool
 from simulator.studies.hunt import minimization, results
 from tests.own_folder import example, opened
 from tests.python_api.commands import command_json
@@ -69,29 +69,9 @@ def test_the_command_forks_and_gives_the_sequential_result(found):
     assert sys.platform != "linux" or ("multiprocessing.popen_fork" in result.err and "loky" not in result.err)
 
 
-class ShuffledWorkers:
-    """Like ForkedWorkers, but the tasks finish in random order, and some fail."""
-
-    def __init__(self, most, rng):
-        self.most, self.rng, self.running, self.busiest = most, rng, {}, 0
-
-    def has_room(self):
-        return len(self.running) < self.most
-
-    def start(self, key, function, arguments):
-        self.running[key] = Outcome(failure="died") if self.rng.random() < 0.1 else Outcome(function(*arguments))
-        self.busiest = max(self.busiest, len(self.running))
-
-    def finished(self):
-        key = self.rng.choice(list(self.running))
-        return key, self.running.pop(key)
-
-
-@pytest.mark.proof_rows("7")
-@pytest.mark.parametrize("most", [0, 2, 7])
-def test_parallel_shrinking_equals_sequential_shrinking_whichever_attempt_finishes_first(most, monkeypatch):
+def test_shrinking_that_runs_ahead_equals_sequential_shrinking(monkeypatch):
     monkeypatch.setattr(minimization, "TRIES_AT_MOST", 40)
-    states, busiest = set(), 0
+    states = set()
     for seed in range(60):
         rng = random.Random(seed)
         schedule = [{"at_ns": at_ns} for at_ns in range(rng.randrange(30))]
@@ -114,10 +94,9 @@ def test_parallel_shrinking_equals_sequential_shrinking_whichever_attempt_finish
         }
         while expected["state"] not in minimization.OVER:
             expected = minimization.step(None, expected)
-        workers = ShuffledWorkers(most, rng)
-        assert parallel_shrinking.finish(began, attempt, workers) == expected
-        states, busiest = states | {expected["state"]}, max(busiest, workers.busiest)
-    assert states == set(minimization.OVER) and busiest == most
+        assert remove_faults(began, attempt, pool.Pool(1), None, 100) == expected
+        states.add(expected["state"])
+    assert states == set(minimization.OVER)
 
 
 @pytest.mark.proof

@@ -20,15 +20,14 @@ WAIT_S = 120
 FORKING = """
 import os, signal, sys, threading, warnings
 import psutil
-from simulator.python_api.forked_workers import allow_forking
-from simulator.python_api.pool import Pool
+from simulator.python_api.pool import Pool, allow_forking
 
 CALLER, (READ, WRITE) = os.getpid(), os.pipe()
 
 def meet(number, fail=lambda: None):
-    if os.getpid() != CALLER and number < 2:  # task 0 cannot end until task 1 has begun
+    if number == 0 or (number == 1 and os.getpid() != CALLER):  # task 0 runs in the caller, and cannot end until task 1 has begun
         os.write(WRITE, b"x") if number else os.read(READ, 1)
-    if number == 3:
+    if number == 1:
         fail()
     return number, os.getpid()
 
@@ -128,7 +127,7 @@ def test_forked_workers_run_together_keep_the_order_and_end():
 with allow_forking(), Pool(3) as three:
     assert list(three.map(os.getpid, [()])) == [CALLER] and not psutil.Process().children()
     numbers, pids = zip(*three.map(meet, ((number,) for number in range(30))))
-    assert numbers == tuple(range(30)) and CALLER not in pids and pids[0] != pids[1] and len(set(pids)) <= 3
+    assert numbers == tuple(range(30)) and CALLER == pids[0] != pids[1] and len(set(pids)) <= 3
     assert next(three.map(abs, [(-1,), (-2,), (-3,)])) == 1  # its other results must not appear in the next map
     assert list(three.map(abs, [(-4,), (-5,), (-6,)])) == [4, 5, 6]
 assert not psutil.Process().children() and "loky" not in sys.modules
@@ -146,7 +145,7 @@ try:
         results.extend(number for number, _ in two.map(meet, [(number, divide) for number in range(9)]))
 except ZeroDivisionError as error:
     results.append(traceback.extract_tb(error.__traceback__)[-1].name)
-assert results == [0, 1, 2, "divide"]
+assert results == [0, "divide"]
 with allow_forking(), Pool(2) as two, warnings.catch_warnings(record=True) as caught:
     assert [number for number, _ in two.map(meet, [(number, die) for number in range(9)])] == list(range(9))
 assert ["continues on one core" in str(warning.message) for warning in caught] == [True] and not psutil.Process().children()
@@ -155,13 +154,26 @@ assert ["continues on one core" in str(warning.message) for warning in caught] =
 
 @pytest.mark.proof
 @needs_linux
+def test_closing_does_not_wait_for_a_task_or_a_result_that_is_half_sent():
+    passes("""
+for _ in range(10):
+    with allow_forking(), Pool(2) as two:
+        executor = two.fork()
+        futures = [executor.submit(bytes, bytes(5_000_000)) for _ in range(20)]
+        futures[0].result()
+assert not psutil.Process().children()
+""")
+
+
+@pytest.mark.proof
+@needs_linux
 def test_nothing_is_forked_without_permission_or_beside_a_thread():
     passes("""
-assert not Pool(2).forked.has_room()
+assert not Pool(2).fork()
 with allow_forking():
-    assert not Pool(1).forked.has_room()
+    assert not Pool(1).fork()
     threading.Thread(target=threading.Event().wait, daemon=True).start()
-    assert not Pool(2).forked.has_room() and list(Pool(2).map(abs, [(-1,), (-2,)])) == [1, 2]
+    assert not Pool(2).fork() and list(Pool(2).map(abs, [(-1,), (-2,)])) == [1, 2]
 """)
 
 

@@ -63,7 +63,7 @@ def test_ctrl_c_ends_a_hunt_with_its_workers_and_its_progress_bar():
         process.kill()
         os.close(reading)
     assert children and b"Searching" in before
-    assert sys.platform != "linux" or are_forked == [True, True], "the bar's thread does not prevent forking"
+    assert sys.platform != "linux" or are_forked == [True], "the bar's thread does not prevent forking"
     assert b"Traceback" not in after and b"Warning" not in after and b"Interrupted." in after
     assert b"\x1b[?25h" in after, "the cursor is visible again"
 

@@ -22,7 +22,7 @@ resource.setrlimit(resource.RLIMIT_CPU, (30, 30))  # without a warning the test 
 )
 PASS_ON = '        ring = self.roster["member"]\n'
 LOOP = "while self.cluster.seed == 3: pass"
-ONLY_SPAWNED = "\nfrom simulator.python_api import forked_workers\nforked_workers._is_only_thread = lambda: False\n"
+ONLY_SPAWNED = "\nfrom simulator.python_api import pool\npool._is_only_thread = lambda: False\n"
 
 
 def with_line(line: str) -> str:

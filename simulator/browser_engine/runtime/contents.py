@@ -14,7 +14,7 @@ NUMPY_SYSTEMS = ("architecture", "federated_learning", "load_balancer")
 _is_included = matcher("""
     __init__ engine parts judges systems maelstrom scenarios reports programs web/locale/*/django.mo
     rendering custom_systems inputs advice studies histories stage exports challenges routes browser_engine
-    importers/__init__ importers/deferred importers/report python_api/__init__ python_api/cores python_api/forked_workers
+    importers/__init__ importers/deferred importers/report
 """)
 _is_excluded = matcher("""
     *.pyi *.pyc *.md */.* *~ *.go *.mod *.rs *.mjs histories/files

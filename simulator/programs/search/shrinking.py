@@ -1,6 +1,6 @@
 """Shrinks a failing test: its time limit, its faults, and its time limit again."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial
 from math import ceil
@@ -10,10 +10,12 @@ from simulator.engine.action import Action
 from simulator.maelstrom.results import AVAILABILITY, PROGRESS, TARGETS, fault_of
 from simulator.programs.runner import Trial
 from simulator.programs.search.seeds import SeedResult, patient, run_schedule, with_longer_recovery
-from simulator.python_api.forked_workers import ForkedWorkers
-from simulator.python_api.parallel_shrinking import Reproduced, Schedule, finish
-from simulator.studies.hunt.minimization import TRIES_AT_MOST
-from simulator.studies.hunt.results import ShrinkingProgress
+from simulator.python_api.pool import Pool
+from simulator.scenarios.summary import Step
+from simulator.studies.hunt.minimization import OVER, TRIES_AT_MOST, advanced, next_schedule
+from simulator.studies.hunt.results import Reproduction, ShrinkingProgress
+
+Schedule = list[Step]
 
 STEPS_PER_S = 10
 """The time limit is shrunk to a multiple of a tenth of a second."""
@@ -30,7 +32,7 @@ class Shrunk(NamedTuple):
     is_minimal: bool
 
 
-def shrink(failing: SeedResult, extends_recovery: bool, workers: ForkedWorkers, attempted: Callable[[int], None] | None) -> Shrunk:
+def shrink(failing: SeedResult, extends_recovery: bool, pool: Pool, attempted: Callable[[int], None] | None) -> Shrunk:
     """A smaller test in which a check of the same group fails."""
     assert failing.check is not None
     group = failing.check.group
@@ -38,16 +40,50 @@ def shrink(failing: SeedResult, extends_recovery: bool, workers: ForkedWorkers, 
     cost = shorter.inputs + INPUTS_PER_START * len(shorter.trial.config.nodes)
     begun: ShrinkingProgress = {"state": "began", "actions": _schedule(shorter), "size": 0, "place": 0, "shorter": False, "tried": 0}
     most = min(TRIES_AT_MOST, max(MIN_ATTEMPTS, MAX_INPUTS // cost))
-    ended = finish(begun, partial(_attempt, shorter.trial, group), workers, attempted, most)
+    ended = remove_faults(begun, partial(_attempt, shorter.trial, group), pool, attempted, most)
     minimal = shorter
     if ended["actions"] != begun["actions"]:
         minimal = _shortest(run_schedule(_with_actions(shorter.trial, ended["actions"])), group)
     if extends_recovery and with_longer_recovery(minimal):  # shrinking has turned a loss into a mere delay
-        return shrink(run_schedule(patient(failing.trial)), False, workers, attempted)
+        return shrink(run_schedule(patient(failing.trial)), False, pool, attempted)
     return Shrunk(minimal.trial, ended["state"] == "done")
 
 
-def _attempt(trial: Trial, group: str, schedule: Schedule) -> Reproduced:
+def remove_faults(
+    shrinking: ShrinkingProgress,
+    attempt: Callable[[Schedule], Reproduction | None],
+    pool: Pool,
+    attempted: Callable[[int], None] | None,
+    max_attempts: int,
+) -> ShrinkingProgress:
+    """`shrinking` at its end, with exactly the result and the attempt count of studies/hunt/minimization.py.
+
+    Delta debugging is sequential, but most attempts do not reproduce the violation. The pool therefore runs ahead as if none did.
+    """
+    outcomes = pool.map(attempt, _predict_schedules(shrinking))
+    while shrinking["state"] not in OVER:
+        if next_schedule(shrinking) is None:
+            shrinking = advanced(shrinking, None)
+            continue
+        if shrinking["tried"] == max_attempts:
+            return {**shrinking, "state": "exhausted"}
+        reproduced = next(outcomes)
+        shrinking = advanced(shrinking, reproduced)
+        if reproduced:
+            outcomes = pool.map(attempt, _predict_schedules(shrinking))
+        if attempted:
+            attempted(shrinking["tried"])
+    return shrinking
+
+
+def _predict_schedules(shrinking: ShrinkingProgress) -> Iterator[tuple[Schedule]]:
+    while shrinking["state"] not in OVER:
+        if (schedule := next_schedule(shrinking)) is not None:
+            yield (schedule,)
+        shrinking = advanced(shrinking, None)
+
+
+def _attempt(trial: Trial, group: str, schedule: Schedule) -> Reproduction | None:
     result = run_schedule(_with_actions(trial, schedule))
     return {"actions": _schedule(result)} if result.fails(group) else None
 
