@@ -145,7 +145,8 @@ class Command(TerminalCommand):
             nonlocal show_attempts
             if shrinking := job.results["shrinking"]:
                 show_attempts = show_attempts or self.progress.step("Shrinking", "attempts")
-                show_attempts(shrinking["tried"])
+                if show_attempts:
+                    show_attempts(shrinking["tried"])
 
         job.on_stage = show_shrinking
         try:
