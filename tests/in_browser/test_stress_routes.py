@@ -14,6 +14,10 @@ pytestmark = pytest.mark.slow
 
 POOL = {"servers": 4, "rate_per_s": 40, "service_ms": 50}
 SMALL = {"tests": ["crash", "slow"], "seeds": 2, "fault_s": 10}
+RELEASED_ID = (
+    "load_balancer.eNolykEKgCAQQNG7zDopiVp4G9MphmwERwyK7t5Ey8_7N6y5HL6Cg0hSG10mEe-9hQ6QN2JUsYOWBGRfKGtnRiMpn0awNCyKi5dvDHEa4_zviBGcfV4ZAB66"
+    ".eyJzZWVkcyI6MiwidGVzdHMiOlt7ImtleSI6ImNyYXNoIn1dfQ"
+)
 
 
 def finish(worker, test):
@@ -60,6 +64,11 @@ def test_a_cancelled_stress_test_keeps_its_cells_and_continues(monkeypatch):
 
     finished = finish(worker, again)
     assert Worker().ask("PUT", f"{path}tasks/", worker.ask("GET", f"{path}tasks/")) == finished
+
+
+def test_a_released_link_opens_with_its_request():
+    test = Worker().ask("GET", f"stress-tests/{RELEASED_ID}/")
+    assert (test["id"], test["stress"]["request"]) == (RELEASED_ID, {"tests": [{"key": "crash"}], "seeds": 2})
 
 
 def test_a_comparison_gives_its_strategies_as_rows_and_its_actions_as_a_test():

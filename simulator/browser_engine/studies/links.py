@@ -15,7 +15,7 @@ from simulator.studies.study import Request
 
 def encode_request(link: Link, request: Request) -> str:
     """The first two parts. Raises Mistake if they are too long."""
-    content = json.dumps(loaded(dict(request)), ensure_ascii=False, separators=(",", ":"), sort_keys=True)
+    content = json.dumps(request, ensure_ascii=False, separators=(",", ":"), sort_keys=True)
     return within_limit(f"{link.encoded()}.{urlsafe_b64encode(content.encode()).decode().rstrip('=')}")
 
 
