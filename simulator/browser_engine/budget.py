@@ -49,11 +49,16 @@ def memory_bytes() -> int:
     return int(import_module("pyodide_js")._module.HEAP8.length) if sys.platform == "emscripten" else 0
 
 
+def max_memory_bytes() -> int:
+    """The limit for work that begins now. It may reuse memory beyond MAX_MEMORY_MB that earlier work has caused."""
+    return max(MAX_MEMORY_MB * MB, memory_bytes())
+
+
 class Budget:
-    """What one run has left. It may reuse memory beyond the limit that an earlier run has caused."""
+    """What one run has left."""
 
     def __init__(self, system: str) -> None:
-        self._max_events, self._max_memory = max_events(system), max(MAX_MEMORY_MB * MB, memory_bytes())
+        self._max_events, self._max_memory = max_events(system), max_memory_bytes()
         self._events = 0  # at the last look at the memory, which costs as much as a few events
         self.trace_bytes = 0
 

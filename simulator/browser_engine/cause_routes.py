@@ -22,8 +22,7 @@ from simulator.studies.causes.verdict import Causes, find_worst_lane
 
 def causes(call: Call) -> JsonObject | Generator[None, None, JsonObject]:
     """Finishes the runs first. The alternatives run in steps, so that the worker keeps answering the page."""
-    lanes, _comparison = call.laboratory.lanes(call.key)
-    runs = [call.laboratory.finished(str(lane.data.id)) for lane in lanes]
+    runs = call.laboratory.finish_lanes(call.key)
     results = [_read_result(run) for run in runs]
     lane = find_worst_lane(results)
     return Causes().document() if lane is None else _search(runs[lane], results[lane], lane)

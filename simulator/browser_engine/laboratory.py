@@ -119,6 +119,11 @@ class Laboratory:
             self._advance(run_id)
         return run
 
+    def finish_lanes(self, link_id: str) -> list[LinkedRun]:
+        """The runs on the stage of `link_id` once they have ended."""
+        lanes, _comparison = self.lanes(link_id)
+        return [self.finished(str(lane.data.id)) for lane in lanes]
+
     def step(self) -> bool:
         """Advance the run that is furthest behind, because the cursor waits for every lane. Returns whether any is unfinished."""
         if self._jobs:

@@ -18,8 +18,7 @@ _last: dict[str, Causality] = {}
 
 def report(call: Call) -> JsonObject | None:
     """Finishes the runs first."""
-    lanes, _comparison = call.laboratory.lanes(call.key)
-    return HOLDER.report([call.laboratory.finished(str(lane.data.id)).data for lane in lanes])
+    return HOLDER.report([run.data for run in call.laboratory.finish_lanes(call.key)])
 
 
 def verdicts(call: Call) -> JsonObject:

@@ -7,7 +7,6 @@ from simulator.scenarios.checked import NOT_TEXT
 from simulator.scenarios.mistake import Mistake
 
 DEPTH_AT_MOST = 100
-UNSTORABLE = NOT_TEXT
 
 TOO_DEEP = N_("The body is nested too deeply.")
 NOT_FINITE = N_("The body contains NaN, Infinity or a number that is too large.")
@@ -19,7 +18,7 @@ def check_storable(value: object, depth: int = 0) -> None:
     if depth > DEPTH_AT_MOST:
         raise Mistake("", TOO_DEEP)
     if isinstance(value, str):
-        if UNSTORABLE.search(value):
+        if NOT_TEXT.search(value):
             raise Mistake("", NOT_UNICODE)
     elif isinstance(value, dict):
         for key, inner in value.items():

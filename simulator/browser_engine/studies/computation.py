@@ -8,7 +8,6 @@ from pydantic import JsonValue
 
 from simulator.browser_engine import budget
 from simulator.browser_engine.failures import NEEDS_RECORDING, as_mistake
-from simulator.engine.cost import MB
 from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
@@ -66,7 +65,7 @@ class Computation:
     def advance(self) -> None:
         """Compute one slice. If a package is missing, the worker repeats the call, and the finished tasks are kept."""
         started = monotonic()
-        max_memory = max(budget.MAX_MEMORY_MB * MB, budget.memory_bytes())
+        max_memory = budget.max_memory_bytes()
 
         def check_memory() -> None:
             if budget.memory_bytes() > max_memory:
