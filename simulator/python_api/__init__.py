@@ -3,10 +3,10 @@
 scenarios.py turns a key, file, document or custom system into a Scenario; readers.py and architectures.py import other formats. runs.py,
 comparisons.py, experiments.py, stress_tests.py, fixes.py, questions.py and hunts.py validate their arguments (arguments.py), have the
 layers below compute, and return result objects with tables (tables.py). Runs and comparisons also have a playable stage (stage.py).
-checks.py checks histories. Verdicts come from `simulator.reports`, and errors.py converts validation errors to DistvizError.
+checks.py checks histories. The layers below decide all verdicts, and errors.py converts validation errors to DistvizError.
 
-experiment_runner.py and hunt_search.py spread their work over local cores (pool.py), or remote.py sends it to a server. The result does
-not depend on where the work runs or how it is divided.
+A study becomes a Job (job.py), which studies.py has computed on local cores (local_runner.py, pool.py) or on a server (remote_runner.py).
+The result does not depend on where the work runs or how it is divided.
 
 Each name is imported on first use, so that importing this package costs nothing.
 """

@@ -1,4 +1,4 @@
-"""Scenarios: named setups as data files, how they are checked and run, and the searches and studies built on them.
+"""Scenarios: named setups as data files, and how they are checked and run.
 
 Plain Python without Django: the command line, REST, the workers and the tests all come through here.
 
@@ -9,8 +9,7 @@ Plain Python without Django: the command line, REST, the workers and the tests a
 3. play.py builds the system, merges the scenario's actions with the user's journal, and advances the kernel. The same document, seed
    and journal give the same trace. probing.py collects the timeline for the report on the way.
 
-Most subpackages run a scenario many times: hunts/ over seeds, experiments/ over configs and seeds, questions/ over edits of a diagram,
-and conformance/ over faults. action_effect.py runs it with and without one action. These compute steps and merge their results, and
-leave storage and scheduling to the caller, so a server and the Python API share them. recordings/ prepares logged traffic for replay,
-and challenges/, course/ and exercises/ hold the teaching material.
+replication.py runs one seed for its numbers only, and action_effect.py a scenario with and without one action; whatever needs more
+runs is in `simulator.studies`. recordings/ prepares logged traffic for replay, and challenges/, course/ and exercises/ hold the
+teaching material.
 """

@@ -1,7 +1,7 @@
 """The planning rules of the two kinds of experiment, and the one place that decides which kind a system has.
 
 A latency experiment measures a system under load. A metric experiment estimates the system's `experiment_metrics` over whole runs.
-answers/experiments/kinds.py adds execution, presentation and export.
+kinds.py adds execution, presentation and export.
 """
 
 from collections.abc import Callable, Sequence

@@ -22,27 +22,9 @@ from simulator.scenarios import play
 from simulator.scenarios.document import ScenarioDocument, ScheduledAction
 from simulator.studies.hunt.rejection import rejection
 from simulator.studies.hunt.search import quiet
-from simulator.studies.hunt.seed_note import note_seed
 
 TRIES_AT_MOST = 300
 OVER = ("done", "exhausted", "lost")
-
-
-def shrink(document: ScenarioDocument, tally: dict, attempted: Callable[[int], None] | None = None) -> dict | None:
-    """The finished shrinking of the earliest violation, or None if there is no violation. `attempted` gets the attempts so far."""
-    if not tally["earliest"]:
-        return None
-    seed, property_key = tally["earliest"][0]["seed"], tally["earliest"][0]["property"]
-    try:
-        shrinking = begin(document, seed, property_key)
-        while shrinking["state"] not in OVER:
-            shrinking = step(document, shrinking)
-            if attempted:
-                attempted(shrinking["tried"])
-    except Exception as error:
-        note_seed(error, seed, shrinking=True)
-        raise
-    return shrinking
 
 
 def begin(document: ScenarioDocument, seed: int, property_key: str) -> dict:

@@ -5,14 +5,13 @@ from typing import TypeVar
 
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.summary import Step
-from simulator.studies.hunt.results import Reproduction, Shrinking, ShrinkingProgress, Tally
+from simulator.studies.hunt.results import Reproduction, Shrinking, ShrinkingProgress
 
 _Progress = TypeVar("_Progress", bound=ShrinkingProgress)
 
 TRIES_AT_MOST: int
 OVER: tuple[str, ...]
 
-def shrink(document: ScenarioDocument, tally: Tally, attempted: Callable[[int], None] | None = None) -> Shrinking | None: ...
 def begin(document: ScenarioDocument, seed: int, property_key: str) -> Shrinking: ...
 def step(document: ScenarioDocument, shrinking: Shrinking, beat: Callable[[], None] = ...) -> Shrinking: ...
 def next_schedule(shrinking: ShrinkingProgress) -> list[Step] | None: ...

@@ -65,7 +65,7 @@ class Lifted(TypedDict):
 class Answer(TypedDict):
     """The report tells its sentences apart by their templates, so they are stored as Phrases.
 
-    `deciding` is not stored: plan.py replaces it with `margins` or `lifted`, if they apply.
+    `deciding` is not stored: tasks.py replaces it with `margins` or `lifted`, if they apply.
     sizes_connections: present if a sizing is about the connections to its component.
     """
 

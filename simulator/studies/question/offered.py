@@ -1,4 +1,4 @@
-"""The questions that a diagram offers, and errors that list the valid names. plan.py decides which question applies to what."""
+"""The questions that a diagram offers, and errors that list the valid names. request.py decides which question applies to what."""
 
 from collections.abc import Sequence
 from typing import NamedTuple

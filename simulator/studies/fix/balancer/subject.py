@@ -6,7 +6,7 @@ from simulator.engine.clock import S
 from simulator.scenarios.changed_options import with_options
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import kept
-from simulator.studies.fix.balancer import texts as balancer_texts
+from simulator.studies.fix.balancer import texts
 from simulator.studies.fix.balancer.candidates import Applied, Candidates
 from simulator.studies.fix.balancer.offers import sort_remedies
 from simulator.studies.fix.balancer.plan import BalancerPlan, build_scenario, plan_search
@@ -15,7 +15,7 @@ from simulator.studies.fix.balancer.withholding import examine_site
 from simulator.studies.fix.request import FixRequest, read_request
 from simulator.studies.fix.tasks import Candidate, Task
 from simulator.studies.fix.verdict.subject_texts import CandidateTexts, SetupTexts
-from simulator.studies.stress.balancer import subject as strategies
+from simulator.studies.stress.balancer import subject as stress_subject
 from simulator.studies.stress.balancer.cells import Runner
 from simulator.studies.stress.balancer.pilots import run_setup
 from simulator.studies.stress.balancer.timing import STEPS
@@ -31,8 +31,8 @@ FEW_STEPS = 12
 def plan(document: ScenarioDocument, request: FixRequest, inputs: Inputs, limits: Limits) -> BalancerPlan:
     """See Subject."""
     stress = request.as_stress()
-    tested = strategies.plan(document, stress, inputs, limits)
-    suite = strategies.plan(document, stress.model_copy(update={"tests": None}), inputs, limits) if stress.tests else tested
+    tested = stress_subject.plan(document, stress, inputs, limits)
+    suite = stress_subject.plan(document, stress.model_copy(update={"tests": None}), inputs, limits) if stress.tests else tested
     return plan_search(document, request, tested, suite, limits)
 
 
@@ -41,7 +41,7 @@ def set_up(document: ScenarioDocument, plan: BalancerPlan, inputs: Inputs, beat:
     details = plan["details"]
     runner = Runner(details["stress"]["late_ms"], inputs, beat)
     pilot = run_setup(document, details["stress"], runner, inputs)
-    pilot["warnings"] = strategies.list_log_warnings(document, inputs)
+    pilot["warnings"] = stress_subject.list_log_warnings(document, inputs)
     setup = build_setup(document, details, pilot, inputs)
     if "gap" not in pilot and not (pilot["log"] and pilot["log"]["withheld"]):
         site = examine_site(document, [inputs[key] for key in document.recordings()])
@@ -67,12 +67,12 @@ def measure(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup
 
 def describe_setup(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup) -> SetupTexts:
     """See Subject."""
-    return balancer_texts.describe_setup(document, plan, setup)
+    return texts.describe_setup(document, plan, setup)
 
 
 def describe_candidate(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate) -> CandidateTexts:
     """See Subject."""
-    return balancer_texts.describe_candidate(document, setup, _restore(document, plan, setup, candidate))
+    return texts.describe_candidate(document, setup, _restore(document, plan, setup, candidate))
 
 
 def watch(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate, test: int) -> Watched:
