@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import run_id, wait_until_done
 from tests.browser.layout import DETECTOR, faults
 from tests.browser.page_api import posted
-from tests.scenarios.questions import shop, storm
+from tests.studies.questions import shop, storm
 
 pytestmark = pytest.mark.proof
 

@@ -8,7 +8,7 @@ from playwright.sync_api import Locator, Page, expect
 from simulator.studies.stress.balancer.pool import describe_pool
 from tests.browser.conftest import run_id, wait_until_done
 from tests.browser.forms import choose, post
-from tests.scenarios.questions import single
+from tests.studies.questions import single
 from tests.web.proxy_files import HAPROXY, access_log
 
 pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("no_autoplay")]

@@ -4,7 +4,7 @@ import pytest
 
 from tests.front.readings import readings
 from tests.front.status_line import S, lines, load, recorded
-from tests.scenarios.questions import pooled
+from tests.studies.questions import pooled
 
 pytestmark = pytest.mark.slow
 

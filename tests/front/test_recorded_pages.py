@@ -4,7 +4,7 @@ import pytest
 from django.contrib.auth import get_user_model
 
 from simulator.runs.models import Scenario
-from tests.scenarios.questions import single
+from tests.studies.questions import single
 from tests.web.proxy_files import NGINX, access_log
 
 pytestmark = pytest.mark.slow

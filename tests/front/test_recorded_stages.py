@@ -3,7 +3,7 @@
 import pytest
 
 from tests.maelstrom.recorded_runs import exported
-from tests.scenarios.questions import shop
+from tests.studies.questions import shop
 
 pytestmark = pytest.mark.slow
 

@@ -7,7 +7,7 @@ import pytest
 import distviz
 from simulator.studies.question import recovery_setup
 from simulator.studies.question.request import TITLES
-from tests.scenarios.questions import FORMER_CALIBRATION, S, pooled, single, storm
+from tests.studies.questions import FORMER_CALIBRATION, S, pooled, single, storm
 
 pytestmark = pytest.mark.slow
 

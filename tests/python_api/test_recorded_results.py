@@ -9,7 +9,7 @@ from tests.page_text import page_text
 from tests.readable import checksum, sections
 from tests.recorded_text import assert_as_recorded
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
-from tests.scenarios.questions import single
+from tests.studies.questions import single
 
 pytestmark = pytest.mark.slow
 

@@ -15,8 +15,8 @@ from simulator.python_api.remote_client import Client
 from tests.own_folder import opened
 from tests.python_api import fix_cases, stress_cases
 from tests.python_api.experiment_cases import CASES, RING, STRATEGIES, arguments, queued_log
-from tests.scenarios.questions import single
 from tests.stack import Stack, Visitor
+from tests.studies.questions import single
 from tests.terminal.screens import as_json, piped
 
 pytestmark = [pytest.mark.proof, pytest.mark.stack]

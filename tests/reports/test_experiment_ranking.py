@@ -9,7 +9,7 @@ from simulator.reports.headline import MAX_WORDS, count_words
 from simulator.runs.access import Who
 from simulator.runs.experiments.creation import proposed_experiment
 from tests.runs.conftest import who  # noqa: F401 (a fixture)
-from tests.scenarios.experiments import finding, ranks
+from tests.studies.experiments import finding, ranks
 
 SIX_SERVERS = {"servers.0.count": 6, "arrivals.rate_per_s": 42}
 CRASH = {"at_ns": 15 * 10**9, "kind": "crash", "target": "server-0"}

@@ -14,8 +14,8 @@ from simulator.reports.units import estimate
 from simulator.scenarios.document import FORMAT, parse
 from simulator.studies.experiment.cell import facts
 from simulator.studies.experiment.verdict import findings, verdicts
-from tests.scenarios.experiments import finding, ranks, report_of
 from tests.stack import ROOT
+from tests.studies.experiments import finding, ranks, report_of
 
 STRATEGIES = {"path": "strategy", "values": [{"name": name} for name in ("random", "round_robin", "least_connections")]}
 RATES = {"path": "arrivals.rate_per_s", "values": [80, 120]}

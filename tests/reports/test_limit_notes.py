@@ -13,7 +13,7 @@ from tests.reports.claims_limits import check_warning
 from tests.reports.claims_text import FalseClaimError
 from tests.reports.claims_trace import Trace
 from tests.reports.recorded_branch import record
-from tests.scenarios.questions import FORMER_CALIBRATION, S, pooled, single
+from tests.studies.questions import FORMER_CALIBRATION, S, pooled, single
 
 pytestmark = pytest.mark.slow
 

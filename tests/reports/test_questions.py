@@ -9,7 +9,7 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from simulator.studies.question.faults import episode
 from simulator.studies.question.recovery_setup import on_screen
-from tests.scenarios.questions import S, exponential, report, scenario, service, single, users
+from tests.studies.questions import S, exponential, report, scenario, service, single, users
 
 
 def act(at_s: float, kind: str, target: str = "", **params: float) -> dict:

@@ -17,7 +17,7 @@ from simulator.runs.models import Experiment, ExperimentCell, ExperimentChunk, R
 from simulator.scenarios.document import parse
 from simulator.scenarios import replication
 from simulator.scenarios.play import simulate
-from tests.scenarios.experiments import grid, sized
+from tests.studies.experiments import grid, sized
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 DOCUMENT = {

@@ -19,7 +19,7 @@ from simulator.scenarios.document import parse
 from simulator.studies.hunt import search as hunt
 from tests.proof import proof_seeds, soak_seeds
 from tests.runs.conftest import BUG, PROTOCOL
-from tests.scenarios.experiments import grid
+from tests.studies.experiments import grid
 from tests.stack import Stack, Visitor, wait_until
 
 pytestmark = pytest.mark.stack

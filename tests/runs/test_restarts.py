@@ -19,8 +19,8 @@ from tests.postgres import Postgres
 from tests.proof import proof_seeds, soak_seeds
 from tests.runs.conftest import BUG, PROTOCOL
 from tests.runs.test_kills import DOCUMENT, FINAL, LAST_MOMENT_S, MEASURED, WANTED, assert_whole, start
-from tests.scenarios.experiments import grid
 from tests.stack import Stack, Visitor, wait_until
+from tests.studies.experiments import grid
 
 pytestmark = pytest.mark.stack
 ROUNDS = 20

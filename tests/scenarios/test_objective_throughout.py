@@ -8,7 +8,7 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.replication import record
 from simulator.studies.experiment.plan import planned
 from simulator.studies.experiment.verdict import findings, verdicts
-from tests.scenarios.experiments import grid, report_of, sized
+from tests.studies.experiments import grid, report_of, sized
 from tests.systems.truth import config, scenario
 
 RATES = {"path": "arrivals.rate_per_s", "values": [4.0, 7.0, 20.0]}

@@ -9,7 +9,7 @@ from simulator.scenarios.challenges.grading import grade_attempt
 from simulator.scenarios.challenges.library import challenges
 from tests.readable import checksum, sections
 from tests.recorded_text import assert_as_recorded
-from tests.scenarios.questions import answers, exponential, scenario, service, single, users
+from tests.studies.questions import answers, exponential, scenario, service, single, users
 
 pytestmark = pytest.mark.slow
 

@@ -6,7 +6,7 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
 from tests.recorded_text import assert_as_recorded
 from tests.runs.conftest import DOCUMENT, PROTOCOL
-from tests.scenarios.questions import service, single, users
+from tests.studies.questions import service, single, users
 
 S = 10**9
 OPTIONS = [

@@ -14,8 +14,8 @@ from simulator.studies.experiment.exports.tables import export_cell
 from simulator.studies.hunt import minimization
 from simulator.studies.hunt.search import hunted
 from simulator.studies.registry import STUDIES, load_study
-from tests.scenarios.stress_tables import pool
 from tests.studies.computing import compute_all, perform, plan_study
+from tests.studies.stress_tables import pool
 
 POOL = pool(40, 3, {"duration_s": 5})
 DIAGRAM = parse({"format": FORMAT, "system": "architecture", "duration_s": 5})

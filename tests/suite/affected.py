@@ -11,7 +11,7 @@ from tests.suite.importers import Importers
 
 EVERYTHING = "*"
 CONSENSUS = "raft|paxos|multi_paxos"
-SHARED_BY_INTERFACES = "answers|challenges|custom_systems|exports|histories|inputs|rendering|stage"
+SHARED_BY_INTERFACES = "advice|challenges|custom_systems|exports|histories|inputs|rendering|stage"
 SYSTEM = r"systems/\1/ @\1"
 
 RULES = (
@@ -22,9 +22,11 @@ RULES = (
     (r"simulator/(scenarios/course/lessons|course)/", "lessons", "front/test_lesson"),
     (r"simulator/scenarios/course/", "course", "web browser/test_course"),
     (r"simulator/scenarios/exercises/", "maelstrom", "course browser/test_course"),
-    (r"simulator/studies/stress/", "scenarios validation/stress", "runs web python_api terminal released"),
-    (r"simulator/studies/fix/", "scenarios validation/patches", "runs web python_api terminal released"),
-    (r"simulator/scenarios/", "scenarios", "runs web python_api terminal released"),
+    (r"simulator/studies/stress/", "studies reports validation/stress", "runs web python_api terminal released"),
+    (r"simulator/studies/fix/", "studies validation/patches", "runs web python_api terminal released"),
+    (r"simulator/studies/", "studies reports", "runs web python_api terminal released"),
+    (r"simulator/conformance/", "conformance", "python_api terminal"),
+    (r"simulator/scenarios/", "scenarios", "studies conformance runs web python_api terminal released"),
     (r"simulator/engine/", "engine systems/test_ released", "scenarios in_browser/test_parity"),
     (r"simulator/parts/", "parts samplers", "systems/test_ in_browser/test_wasm"),
     (r"simulator/judges/", "judges", "scenarios maelstrom"),

@@ -13,7 +13,7 @@ from simulator.judges.tail import NOTHING, Tail, unpacked
 from simulator.studies.experiment.verdict import findings
 from simulator.studies.experiment.cell import facts
 from simulator.scenarios.replication import least_warm_up, pilot, record
-from tests.scenarios.experiments import grid, measured
+from tests.studies.experiments import grid, measured
 from tests.systems.truth import Truth, config, mm1_quantile, passes, scenario
 
 pytestmark = pytest.mark.slow

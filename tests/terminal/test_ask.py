@@ -6,7 +6,7 @@ import pytest
 from django.core.management import CommandError
 
 import distviz
-from tests.scenarios.questions import single
+from tests.studies.questions import single
 from tests.terminal.processes import run
 from tests.terminal.screens import as_json, flat, piped, shown, suggested
 

@@ -11,7 +11,7 @@ from tests.importers.logs import proxy_logs
 from tests.judges.transactions import stores
 from tests.readable import checksum, stable
 from tests.recorded_text import assert_as_recorded
-from tests.scenarios.questions import shop
+from tests.studies.questions import shop
 from tests.terminal.screens import ESCAPE, piped, raw
 from tests.web.proxy_files import NGINX
 

@@ -6,7 +6,7 @@ import pytest
 
 import distviz
 from simulator.studies.question import recovery_setup
-from tests.scenarios.questions import single, storm
+from tests.studies.questions import single, storm
 from tests.terminal.screens import flat, piped
 from tests.web.stress import post, take_step
 

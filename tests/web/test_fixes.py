@@ -16,7 +16,7 @@ from simulator.runs.models import Comparison, Experiment, ExperimentCell, Scenar
 from simulator.runs.scheduling import task_queue
 from simulator.studies.fix.search import conclusion
 from simulator.studies.stress.balancer.pool import describe_pool
-from tests.scenarios.fix_searches import FILES
+from tests.studies.fix_searches import FILES
 from tests.web import stress
 from tests.web.every_route import addresses, read
 from tests.web.fixes import FIXES, NGINX, SMALL, compute, fetch, start

@@ -10,7 +10,7 @@ import distviz
 from simulator.runs.models import Run
 from simulator.stage.run_json import run_json
 from tests.importers.kubernetes.written import SHOP, manifest
-from tests.scenarios.questions import report, single
+from tests.studies.questions import report, single
 from tests.web.architecture_uploads import upload
 from tests.web.test_experiments import post
 

@@ -9,7 +9,7 @@ from simulator.runs.models import Comparison, Experiment, Run
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from simulator.studies.question import recovery_setup, trials
-from tests.scenarios.questions import FORMER_CALIBRATION, pooled, shop, single, storm
+from tests.studies.questions import FORMER_CALIBRATION, pooled, shop, single, storm
 from tests.web.conftest import DOCUMENT
 from tests.web.my_work import expanded
 from tests.web.test_experiments import finish, post, steps  # noqa: F401 (a fixture)

@@ -13,7 +13,7 @@ from tests.maelstrom.recorded_runs import exported
 from tests.recorded_text import assert_as_recorded
 from tests.runs.challenge_actions import SOLVES, S
 from tests.runs.conftest import BUG, CRASH, DOCUMENT, PROTOCOL, announced, experiment_steps  # noqa: F401 (fixtures)
-from tests.scenarios.questions import single, storm
+from tests.studies.questions import single, storm
 from tests.web import test_experiments, test_hunts
 from tests.web.proxy_files import NGINX, access_log
 from tests.web.small_course import small_course  # noqa: F401 (a fixture)

@@ -25,7 +25,7 @@ from simulator.runs.runs import worker
 from simulator.scenarios.challenges.library import challenges
 from simulator.web.api.docs import document
 from tests.runs.conftest import PROTOCOL
-from tests.scenarios.questions import single
+from tests.studies.questions import single
 from tests.web.conftest import DOCUMENT, who_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]

@@ -23,7 +23,7 @@ from simulator.runs.shelf import save_scenario, set_visibility
 from simulator.scenarios.challenges.library import challenges
 from simulator.scenarios.recordings.recording import sealed
 from tests.runs.files import store_recording
-from tests.scenarios.questions import single
+from tests.studies.questions import single
 from tests.web import fixes, stress
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.every_route import addresses, read

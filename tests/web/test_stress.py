@@ -17,8 +17,8 @@ from simulator.scenarios.document import parse
 from simulator.studies.stress.balancer.pool import describe_pool
 from simulator.studies.stress.study import StressStudy
 from simulator.studies.stress.tasks import Task
-from tests.scenarios.questions import single
 from tests.studies.computing import compute_all, plan_study
+from tests.studies.questions import single
 from tests.web.conftest import DOCUMENT
 from tests.web.every_route import addresses, read
 from tests.web.my_work import expanded, rows

@@ -10,7 +10,7 @@ from simulator.scenarios.replication import record
 from simulator.studies.experiment.axes import options
 from simulator.studies.experiment.verdict import findings
 from tests.builtin import builtin
-from tests.scenarios.experiments import grid, report_of, sized
+from tests.studies.experiments import grid, report_of, sized
 from tests.systems.architecture.diagrams import at_rate, chain, clients, constant, link, service
 
 pytestmark = pytest.mark.slow

@@ -8,7 +8,7 @@ from simulator.studies.experiment.cell import facts
 from tests.quick import outcome
 from simulator.systems.load_balancer import offered
 from tests.proof import seeds
-from tests.scenarios.experiments import grid
+from tests.studies.experiments import grid
 from tests.systems.load_balancer.twins import balancer
 from tests.systems.truth import config, scenario
 

@@ -3,7 +3,7 @@
 import pytest
 
 from simulator.engine.clock import S
-from tests.scenarios.experiments import grid
+from tests.studies.experiments import grid
 from tests.systems.load_balancer.twins import balancer, do
 from tests.systems.truth import scenario
 

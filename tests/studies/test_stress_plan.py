@@ -13,8 +13,8 @@ from tests.importers.proxies import failure_samples
 from tests.importers.proxies.reading import applied, scenario
 from tests.manual_pages import page
 from tests.own_folder import example, opened
-from tests.scenarios.stress_tables import plan_details, pool
 from tests.studies.computing import plan_study
+from tests.studies.stress_tables import plan_details, pool
 
 STANDARD = ["none", "crash", "unreachable", "hang", "slow", "errors", "deploy", "spike"]
 

@@ -10,7 +10,7 @@ from simulator.conformance import check_system, watchdog
 from simulator.conformance.checks import CHECKS
 from simulator.custom_systems import folder
 from simulator.scenarios.play import simulate
-from tests.scenarios.conformance.lease_lock import (
+from tests.conformance.lease_lock import (
     CORRECT,
     MARK,
     SCENARIO,

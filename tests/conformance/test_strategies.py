@@ -7,8 +7,8 @@ from simulator.conformance.source_rules import STRATEGY_ADVICE, impure_code
 from simulator.conformance.sources import Source
 from simulator.conformance.strategies import check_picks, check_texts
 from simulator.parts.balancing.strategies import strategies
+from tests.conformance.lease_lock import MARK, changed
 from tests.own_folder import example
-from tests.scenarios.conformance.lease_lock import MARK, changed
 
 pytestmark = pytest.mark.slow
 

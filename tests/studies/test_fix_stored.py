@@ -1,6 +1,6 @@
 """A server keeps a search's plan, measurements and conclusion. A later release may search differently, but must keep the remedies' keys.
 
-`python -m tests.scenarios.test_fix_stored` records the samples. Never record those of a release again.
+`python -m tests.studies.test_fix_stored` records the samples. Never record those of a release again.
 """
 
 import json
@@ -13,8 +13,8 @@ from simulator.scenarios.document import bare, parse
 from simulator.studies.fix.search import conclusion
 from simulator.studies.fix.study import FixStudy
 from simulator.studies.fix.tasks import CONCLUSION, read_task
-from tests.scenarios.fix_searches import find, imported
-from tests.scenarios.stress_tables import pool
+from tests.studies.fix_searches import find, imported
+from tests.studies.stress_tables import pool
 
 SAMPLES = Path(__file__).with_name("stored_fixes.json")
 

@@ -10,9 +10,9 @@ from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import simulate
 from simulator.studies.stress.study import StressStudy
 from simulator.studies.stress.tasks import SETUP
-from tests.scenarios.questions import S, exponential, pooled, scenario, service, single, storm, users
-from tests.scenarios.stressed_diagrams import stress
 from tests.studies.computing import plan_study
+from tests.studies.questions import S, exponential, pooled, scenario, service, single, storm, users
+from tests.studies.stressed_diagrams import stress
 
 pytestmark = pytest.mark.slow
 

@@ -5,7 +5,7 @@ import pytest
 from simulator.scenarios.document import FORMAT, parse
 from simulator.studies.experiment.server_groups import main_group, pool_size
 from simulator.studies.experiment.verdict.sizing_claims import size_sentence
-from tests.scenarios.experiments import report_of
+from tests.studies.experiments import report_of
 
 PLAN = {"axes": [], "sizing": {"servers": "servers.1.count", "low": 1, "high": 9, "percentile": 0.99, "below_ms": 100, "lost": 0}}
 

@@ -10,7 +10,7 @@ from simulator.scenarios.play import simulate
 from simulator.studies.question import edits
 from simulator.studies.question.faults import in_force
 from simulator.studies.question.search import smallest
-from tests.scenarios.questions import S, answer, answers, exponential, report, scenario, service, shop, single, users
+from tests.studies.questions import S, answer, answers, exponential, report, scenario, service, shop, single, users
 
 pytestmark = pytest.mark.slow
 

@@ -13,8 +13,8 @@ from simulator.studies.experiment.axes import options, setting_of
 from simulator.studies.experiment.plan import compared_axis, planned
 from simulator.studies.experiment.proposal import proposed_axes
 from simulator.studies.experiment.verdict import ranking
-from tests.scenarios.experiments import report_of
-from tests.scenarios.metric_samples import JOB, around, cell
+from tests.studies.experiments import report_of
+from tests.studies.metric_samples import JOB, around, cell
 from tests.tools.changed_system import changed_system
 
 JOBS = {"path": "job", "values": ["word_count", "sort", "grep"]}

@@ -17,8 +17,8 @@ from simulator.scenarios.json_lines import line_of_field
 from simulator.scenarios.play import prepare
 from simulator.studies.hunt.search import hunted
 from tests.built_wheel import wheel  # noqa: F401  a fixture
+from tests.conformance.lease_lock import CORRECT, SCENARIO, UNCHECKED, changed, checked, in_begin, on_write
 from tests.own_folder import example
-from tests.scenarios.conformance.lease_lock import CORRECT, SCENARIO, UNCHECKED, changed, checked, in_begin, on_write
 from tests.terminal.screens import as_json, piped
 
 pytestmark = pytest.mark.slow

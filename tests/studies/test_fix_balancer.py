@@ -18,9 +18,9 @@ from simulator.systems.load_balancer.remedies import list_remedies
 from simulator.systems.load_balancer.remedies.base import Scale
 from simulator.systems.load_balancer.remedies.retries import repeats_more
 from simulator.systems.load_balancer.suspects import list_suspects
-from tests.scenarios.fix_searches import FILES, find, imported, set_up
-from tests.scenarios.stress_tables import compute, pool
 from tests.studies.computing import perform, plan_study
+from tests.studies.fix_searches import FILES, find, imported, set_up
+from tests.studies.stress_tables import compute, pool
 
 pytestmark = pytest.mark.slow
 

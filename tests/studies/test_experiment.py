@@ -13,7 +13,7 @@ from simulator.studies.experiment.cell import is_stable
 from simulator.studies.experiment.plan import cell_document, cells, compared_axis, expected_requests, load_axis, planned, slot, warm_ups
 from simulator.scenarios.replication import least_warm_up, pilot, record
 from simulator.scenarios.mistake import Mistake
-from tests.scenarios.experiments import grid, report_of, sized
+from tests.studies.experiments import grid, report_of, sized
 from tests.systems.truth import config, scenario
 
 pytestmark = pytest.mark.slow

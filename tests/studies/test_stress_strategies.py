@@ -15,7 +15,7 @@ from simulator.studies.stress.study import StressStudy
 from simulator.studies.stress.tasks import SETUP, Task
 from tests.importers.proxies import failure_samples
 from tests.importers.proxies.reading import applied, import_without_cookie, read
-from tests.scenarios.stress_tables import compute, pool
+from tests.studies.stress_tables import compute, pool
 
 pytestmark = pytest.mark.slow
 RETRYING = {"retries": {"retries": 3, "retrier": "client", "try_timeout_ms": 1000, "retry_on": ["timeout"]}}

@@ -8,7 +8,7 @@ from simulator.conformance import check_system
 from simulator.engine.custom import script_systems
 from simulator.engine.system import exchange
 from simulator.scenarios.mistake import Mistake
-from tests.scenarios.conformance.lease_lock import CORRECT, MARK, changed, on_write
+from tests.conformance.lease_lock import CORRECT, MARK, changed, on_write
 
 CELL = "<cell-1>"
 OTHER_CODE = "import time\nSTARTED = time.time()\n\ndef elapsed():\n    return time.time() - STARTED\n"

@@ -7,8 +7,8 @@ from io import StringIO
 import pytest
 from django.core.management import CommandError, call_command
 
+from tests.conformance.lease_lock import CORRECT, SCENARIO, at_top, changed, on_write
 from tests.own_folder import example
-from tests.scenarios.conformance.lease_lock import CORRECT, SCENARIO, at_top, changed, on_write
 from tests.terminal import processes
 from tests.terminal.screens import ESCAPE, Terminal, flat, piped
 

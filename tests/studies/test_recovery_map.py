@@ -6,7 +6,7 @@ from simulator.scenarios.document import parse
 from simulator.studies.question.recovery import Normal, _with_cause, recovery_row
 from simulator.studies.question.trials import Lab, situation
 from simulator.systems.architecture.probe import Sample
-from tests.scenarios.questions import answer, report, scenario, service, single, storm, users
+from tests.studies.questions import answer, report, scenario, service, single, storm, users
 
 
 def row(raw: dict, load: float, lengths_s: list[float], mitigated: bool = False, **changes) -> list[dict]:

@@ -10,8 +10,8 @@ from simulator.studies.experiment.design import LATENCY, METRICS
 from simulator.studies.experiment.plan import all_pairs, planned
 from simulator.studies.experiment.verdict import findings, pairs, ranking
 from simulator.studies.experiment.verdict.assumptions import LEADERS_ONLY, assumptions
-from tests.scenarios.experiments import grid, report_of
-from tests.scenarios.metric_samples import JOB, around
+from tests.studies.experiments import grid, report_of
+from tests.studies.metric_samples import JOB, around
 
 POOL = parse(
     {

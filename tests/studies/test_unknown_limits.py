@@ -16,8 +16,8 @@ from simulator.studies.question.verdict.doubts import agree
 from simulator.studies.question.verdict.limits import is_unrecorded
 from simulator.studies.question.verdict.recovery_range import RecoveryMap
 from simulator.studies.question.verdict.report import final_answer, question_report
-from tests.scenarios import experiments
-from tests.scenarios.questions import FORMER_CALIBRATION, answer, finished, pooled, report, scenario, service, single, users
+from tests.studies import experiments
+from tests.studies.questions import FORMER_CALIBRATION, answer, finished, pooled, report, scenario, service, single, users
 
 UNKNOWN_POOL = {"min_pool_size": 4}
 RETRIES = {"timeout_ms": 1000, "tries": 3}

@@ -7,9 +7,9 @@ from simulator.studies.fix.search.evidence import Evidence
 from simulator.studies.fix.search.harm import find_harm
 from simulator.studies.fix.study import FixStudy
 from simulator.studies.fix.tasks import SETUP, Task
-from tests.scenarios.fix_searches import imported, set_up
-from tests.scenarios.stress_tables import pool
 from tests.studies.computing import perform
+from tests.studies.fix_searches import imported, set_up
+from tests.studies.stress_tables import pool
 
 pytestmark = pytest.mark.slow
 

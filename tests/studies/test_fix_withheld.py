@@ -11,8 +11,8 @@ from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.recordings.recording import Recording
 from simulator.studies.fix.balancer import subject as balancer
 from simulator.studies.fix.balancer import withholding
-from tests.scenarios.fix_searches import FILES, imported, set_up
-from tests.scenarios.stress_tables import pool
+from tests.studies.fix_searches import FILES, imported, set_up
+from tests.studies.stress_tables import pool
 
 pytestmark = pytest.mark.slow
 
