@@ -5,7 +5,7 @@ from itertools import permutations
 import numpy as np
 import pytest
 
-from simulator.judges.tail import NOTHING, Tail, unpacked
+from simulator.judges.tail import NOTHING, Tail, unpacked, together
 from simulator.parts.load import buckets, histogram
 
 
@@ -56,7 +56,7 @@ def test_addition_is_exact_in_every_order():
     for order in permutations(SOME):
         made = Tail(NOTHING)
         for some in order:
-            made = made.plus(tail(some))
+            made = together([made, tail(some)])
         assert (made.rows == whole.rows).all() and (made.shortest, made.longest) == (whole.shortest, whole.longest)
         assert made.pack() == whole.pack()
 

@@ -202,7 +202,7 @@ def test_interval_covers_held_out_days():
         found = measured(differing(seed), 10)
         tail = found[0][1]
         for _record, more in found[1:]:
-            tail = tail.plus(more)
+            tail = together([tail, more])
         latency = cells.facts([result for result, _tail in found], tail)["latency_ms"]
         held += [abs(day[f"{name}_ms"] - latency[name]["mean"]) <= latency[name]["half"] for day in fresh for name in ("mean", "p99")]
     print(f"{np.mean(held):.3f} of the fresh days lie in the interval")

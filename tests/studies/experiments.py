@@ -1,7 +1,7 @@
 """Experiments played in one go, without a database: what workers must come to, byte for byte."""
 
 from simulator.engine.clock import ns_from_s
-from simulator.judges.tail import NOTHING, Tail
+from simulator.judges.tail import NOTHING, Tail, together
 from simulator.studies.experiment.verdict.report import experiment_report
 from simulator.studies.experiment.verdict.grid import Configuration, Grid
 from simulator.reports.model import Report, ReportFinding
@@ -29,7 +29,7 @@ def measured(document: ScenarioDocument, plan: dict, warm_ns: int, numbers=None,
     records, tail = [], Tail(NOTHING)
     for number in numbers if numbers is not None else range(plan["seeds"]):
         found, slower = record(document, plan["first_seed"] + number, warm_ns, {}, limit_ms, late_ms=plan.get("late_ms"))
-        records, tail = cells.added(records, [found]), tail.plus(slower)
+        records, tail = cells.added(records, [found]), together([tail, slower])
     return {"facts": cells.facts(records, tail), "records": records, "tail": tail.pack(), "warm_ns": warm_ns}
 
 

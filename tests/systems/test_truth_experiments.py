@@ -9,7 +9,7 @@ import numpy as np
 import pytest
 
 from simulator.judges.statistics import Interval
-from simulator.judges.tail import NOTHING, Tail, unpacked
+from simulator.judges.tail import NOTHING, Tail, unpacked, together
 from simulator.studies.experiment.verdict import findings
 from simulator.studies.experiment.cell import facts
 from simulator.scenarios.replication import least_warm_up, pilot, record
@@ -178,7 +178,7 @@ def test_pooled_percentiles_are_those_of_all_requests_together():
     records, tail = [], Tail(NOTHING)
     for seed in range(1, 6):
         found, slower = record(base, seed, 10**11, {})
-        records, tail = [*records, found], tail.plus(slower)
+        records, tail = [*records, found], together([tail, slower])
     said = facts(records, tail)["latency_ms"]
     assert said["p99"]["mean"] == tail.quantile(0.99) / 1e6
     assert said["p99"]["mean"] != pytest.approx(np.mean([found["p99_ms"] for found in records]), rel=1e-6)
