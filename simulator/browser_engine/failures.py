@@ -9,8 +9,8 @@ NEEDS_RECORDING = N_("Replaying an imported log needs an installed distviz.")
 
 
 def as_mistake(error: Exception) -> Mistake:
-    """Raises `error` again if it only says that NumPy is missing: the worker then loads it, and repeats its call."""
-    if isinstance(error, ModuleNotFoundError) and error.name == "numpy":
+    """Raises `error` again if it only says that NumPy or Jinja is missing: the worker then loads it, and repeats its call."""
+    if isinstance(error, ModuleNotFoundError) and error.name in ("numpy", "jinja2"):
         raise error
     if isinstance(error, Mistake):
         return error

@@ -4,10 +4,7 @@ It is the file of html_file.py, followed by the engine's files. static/distviz/s
 """
 
 import json
-from base64 import b64encode
 from collections.abc import Iterator, Mapping
-
-from markupsafe import Markup
 
 from simulator.browser_engine.budget import check_budget, max_events
 from simulator.browser_engine.laboratory import linked_run
@@ -56,7 +53,10 @@ def assemble(run: RunData, block: bytes, analyses: html_file.Analyses, engine: M
     if events > most:  # more than estimated
         sentence = N_("This run has {count:,} events, but the limit in the browser is {most:,}. Reduce the load or the duration.")
         raise refusal(Phrase(sentence, count=events, most=most))
-    variant = html_file.Variant(ENTRY, POLICY, _engine_markup(engine, parsed(run.document)))
+    archives = {MANIFEST, *json.loads(engine[MANIFEST])["files"]}
+    licences = "\n\n".join(f"==== {name} ====\n\n{engine[name].decode()}" for name in sorted(engine.keys() - archives))
+    needed = [(name, engine[name]) for name in (MANIFEST, *needed_files(engine[MANIFEST], parsed(run.document)))]
+    variant = html_file.Variant(ENTRY, POLICY, needed, licences)
     return html_file.assemble(lambda: recorded_page_data(run), [block], analyses, at_ns, variant)
 
 
@@ -73,15 +73,6 @@ def needed_files(manifest_json: str | bytes, document: ScenarioDocument) -> list
     packages = [*manifest["systems"].get(document.system, ()), *for_staleness_plot]
     optional = [name for package in dict.fromkeys(packages) for name in manifest["packages"][package]]
     return [manifest["worker"], manifest["wasm"], *manifest["archives"], *optional]
-
-
-def _engine_markup(engine: Mapping[str, bytes], document: ScenarioDocument) -> Markup:
-    """The licences stay plain text, so that they can be read without running the file."""
-    archives = {MANIFEST, *json.loads(engine[MANIFEST])["files"]}
-    licences = "\n\n".join(f"==== {name} ====\n\n{engine[name].decode()}" for name in sorted(engine.keys() - archives))
-    block = Markup('\n<script type="text/plain" data-engine="{}">{}</script>')
-    blocks = (block.format(name, b64encode(engine[name]).decode()) for name in (MANIFEST, *needed_files(engine[MANIFEST], document)))
-    return Markup('\n<pre id="licences" hidden>{}</pre>').format(licences) + Markup().join(blocks)
 
 
 def _custom_strategies(options: object) -> Iterator[str]:

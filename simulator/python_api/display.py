@@ -75,10 +75,8 @@ def tabulate(table: model.Table) -> Table:
 
 def save_page(page: Callable[[], str], path: str | os.PathLike[str]) -> None:
     """Write an HTML page. Another suffix would suggest another format, so it is refused."""
-    file = Path(file_name(path))
-    if file.suffix.lower() not in (".html", ".htm"):
-        raise DistvizError("save() writes the stage, so the name must end in .html. For the scenario file, use .scenario.save().", "path")
-    file.write_text(page(), encoding="utf-8")
+    refusal = "save() writes the stage, so the name must end in .html. For the scenario file, use .scenario.save()."
+    save_as(path, {".html": page, ".htm": page}, refusal)
 
 
 def save_as(path: str | os.PathLike[str], writers: Mapping[str, Callable[[], str]], refusal: str) -> None:

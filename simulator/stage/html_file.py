@@ -6,20 +6,16 @@ static/distviz/sharing/bootstrap.js is the file's first script and describes its
 import json
 import re
 import zlib
-from base64 import b64encode
 from collections import defaultdict
 from collections.abc import Callable, Sequence
-from functools import cache, lru_cache
+from functools import lru_cache
 from hashlib import sha256
 from typing import NamedTuple
 
-from markupsafe import Markup
-
 from simulator.engine.words import N_
 from simulator.histories.translation import translated_verdicts
-from simulator.rendering import static_files
+from simulator.rendering.pages import render
 from simulator.reports.language import LANGUAGES, catalogue, get_language, override
-from simulator.reports.language import gettext as _
 from simulator.scenarios.mistake import Mistake
 from simulator.stage import systems
 from simulator.stage.browser_modules import bundle
@@ -45,45 +41,19 @@ STYLES = (
 
 WORD = re.compile(r"\w+")
 
-BOOTSTRAP = "distviz/sharing/bootstrap.js"
 ENTRY = "distviz/sharing/opened_file.js"
 
 POLICY = "default-src 'none'; script-src 'nonce-{nonce}' blob:; style-src 'unsafe-inline'; img-src data: blob:"
 """The file makes no network requests and runs only its own scripts."""
 
-PAGE = """<!doctype html>
-<html lang="{language}">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="{policy}">
-<meta name="generator" content="distviz">
-<title>{title} · distviz</title>
-<link rel="icon" type="image/svg+xml" href="data:image/svg+xml;base64,{icon}">
-<style>{light}</style>
-<style id="dark-colours" media="(prefers-color-scheme: dark)">{dark}</style>
-<script nonce="{nonce}">{theme}</script>
-<style>{styles}</style>
-</head>
-<body class="on-stage">
-<main id="stage" tabindex="-1" aria-label="{title}">
-<div class="page stack"><h1>{title}</h1>
-<noscript><p class="note">{needs}</p></noscript><p class="note" id="unread" hidden>{unread}</p></div>
-</main>
-{blocks}
-<script nonce="{nonce}">{bootstrap}</script>{appendix}
-</body>
-</html>
-"""
-"""Not a Jinja template: the engine in a browser also writes this file, and downloads Jinja only for a study."""
-
 
 class Variant(NamedTuple):
-    """The module that opens a file, its content security policy, and the markup after its first script."""
+    """The module that opens a file, and its content security policy. engine: the files that make it interactive, by name."""
 
     entry: str
     policy: str
-    appendix: str = ""
+    engine: Sequence[tuple[str, bytes]] = ()
+    licences: str = ""
 
 
 PLAIN = Variant(ENTRY, POLICY)
@@ -113,7 +83,7 @@ def assemble(
     content = {"languages": languages, "made_in": get_language(), "modules": modules, **({"at_ns": at_ns} if at_ns else {})}
     packed = zlib.compress(json.dumps(content, ensure_ascii=False, separators=(",", ":")).encode(), 9)
     title = (shown["comparison"] or first)["title"]
-    return _render(title, first["system"], packed, blocks, variant.policy, appendix=variant.appendix)
+    return _render(title, first["system"], packed, blocks, variant)
 
 
 def served_page(title: str, system: str, entry: str, style: str) -> str:
@@ -121,7 +91,9 @@ def served_page(title: str, system: str, entry: str, style: str) -> str:
     modules = _modules(system, entry)
     languages = {language: {"texts": _texts(language, "\n".join(modules.values()))} for language in LANGUAGES}
     content = {"languages": languages, "made_in": get_language(), "modules": modules}
-    return _render(title, system, zlib.compress(json.dumps(content).encode(), 1), [], f"{POLICY}; connect-src 'self'", style)
+    return _render(
+        title, system, zlib.compress(json.dumps(content).encode(), 1), [], Variant(entry, f"{POLICY}; connect-src 'self'"), style
+    )
 
 
 @lru_cache(maxsize=8)
@@ -162,39 +134,7 @@ def _modules(system: str, entry: str = ENTRY) -> dict[str, str]:
     return {"opening": "\n".join(opening), **bundle(entry, stage, *([own] if own else []))}
 
 
-def _render(
-    title: str, system: str, content: bytes, blocks: Sequence[bytes], policy: str = POLICY, style: str = "", appendix: str = ""
-) -> str:
+def _render(title: str, system: str, content: bytes, blocks: Sequence[bytes], variant: Variant, style: str = "") -> str:
     """The page. Its script nonce is a hash of the content, so that a title cannot contain it."""
-    nonce = sha256(content).hexdigest()[:32]
-    styles = filter(None, [*STYLES, system_file(system, "stage.css"), style])
-    packed = (Markup('<script type="application/octet-stream">{}</script>').format(b64encode(part).decode()) for part in (content, *blocks))
-    page = Markup(PAGE).format(
-        language=get_language(),
-        title=title,
-        nonce=nonce,
-        policy=policy.format(nonce=nonce),
-        needs=_("This page needs JavaScript."),
-        unread=_("This file is damaged, or the browser is too old to play it."),
-        icon=b64encode(_static("distviz/favicon.svg").encode()).decode(),
-        light=_inline("distviz/style/tokens.css"),
-        dark=_inline("distviz/style/tokens_dark.css"),
-        styles=Markup("\n").join(map(_inline, styles)),
-        theme=_inline("distviz/lib/theme.js"),
-        appendix=appendix,
-        bootstrap=_inline(BOOTSTRAP),
-        blocks=Markup("\n").join(packed),
-    )
-    return str(page)
-
-
-@cache
-def _static(name: str) -> str:
-    return static_files.read(name)
-
-
-def _inline(name: str) -> Markup:
-    """A static stylesheet or script for inlining. It must not contain a closing tag."""
-    text = _static(name)
-    assert "</s" not in text.lower(), f"{name} would end its tag"
-    return Markup(text)
+    nonce, styles = sha256(content).hexdigest()[:32], [*STYLES, system_file(system, "stage.css"), style]
+    return render("stage/page.html.jinja", title=title, nonce=nonce, styles=styles, blocks=[content, *blocks], variant=variant)

@@ -35,7 +35,7 @@ print(translator("zh-hans")(SETTLE_LOAD))
 """
 """This text is only in the catalogue that comes with the studies."""
 RENDER_STRESS_PAGE = """
-import simulator.browser_engine.stress
+import simulator.browser_engine.studies
 from simulator.reports.language import override
 from simulator.studies.stress.exports.page import as_html
 from simulator.studies.stress.verdict.model import CellChart, Line, StressCell, StressResult, StressRow, StressTest

@@ -24,7 +24,7 @@ from simulator.rendering import static_files
 
 MANIFEST = "manifest.json"
 _FOLDER = f"{interpreter.SITE_PACKAGES}/simulator"
-_SHARED = {"numpy", *contents.STUDY_FOLDERS.values()}
+_SHARED = {"numpy", "jinja2", *contents.STUDY_FOLDERS.values()}
 """The optional packages that are not systems."""
 
 
@@ -86,7 +86,8 @@ def _build(sources: dict[str, bytes]) -> dict[str, bytes]:
     base = {"standard-library": third_party.standard_library(), "libraries": third_party.libraries(), **layers}
     packages = {name: [add(f"distviz-{name}", content)] for name, content in optional.items()}
     packages["numpy"].append(add("numpy", third_party.numpy()))
-    packages[contents.STUDIES].append(add("jinja", third_party.jinja()))
+    packages["jinja2"] = [add("jinja", third_party.jinja())]
+    packages[contents.STUDIES] += packages["jinja2"]  # so that a finished study can be exported offline
     manifest = {
         "worker": add("worker", interpreter.worker_script().encode()),
         "wasm": add("python", interpreter.webassembly()),

@@ -38,7 +38,7 @@ STUDIES = "studies"
 """The package that all studies need, and no run. It has the catalogue of their texts."""
 STUDY_STYLES = ("distviz/style/tokens.css", "distviz/style/tokens_dark.css")
 """The static files from which their rows and HTML reports take their colours."""
-_is_for_studies = matcher(f"studies rendering/charts rendering/pages rendering/templates web/locale/*/{STUDIES}.mo")
+_is_for_studies = matcher(f"studies rendering/charts rendering/templates web/locale/*/{STUDIES}.mo")
 _is_for_runs = matcher("studies/__init__ studies/causes")
 
 STUDY_FOLDERS = {"browser_engine/studies": STUDIES} | {f"studies/{key}": f"study-{key}" for key in registry.STUDIES}

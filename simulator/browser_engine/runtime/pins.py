@@ -46,7 +46,7 @@ LIBRARIES = (
 """These have the versions of requirements.txt."""
 
 JINJA = Pin("jinja2-3.1.6-py3-none-any.whl", "85ece4451f492d0c13c5dd7c13a64681a86afae63a5f347908daf103ce6d2f67")
-"""It has the version of requirements.txt too, but comes only with the studies."""
+"""It has the version of requirements.txt too, but is downloaded only with the studies or for the first HTML file."""
 
 NUMPY = Pin("numpy-2.6.0-cp314-cp314-pyemscripten_2026_0_wasm32.whl", "25d2d483a1f15de63ea4a840f2ba0995bcf6e752a51394d67d3460632022a7fc")
 """Newer than in requirements.txt, whose version has no WebAssembly wheel."""
