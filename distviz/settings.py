@@ -169,7 +169,7 @@ SPECTACULAR_SETTINGS = {
             "convergence", "strict-serializable", "serializable", "snapshot-isolation", "repeatable-read", "read-committed",
             "read-uncommitted", "exactly_once", "at_least_once", "at_most_once", "in_order", "one_log")],
         "KindEnum": [(word, word) for word in ("grid", "sizing")],
-        "ExperimentKindEnum": [(word, word) for word in ("grid", "sizing", "question", "repeats", "stress", "fix")],
+        "ExperimentKindEnum": "simulator.web.experiments.shapes.KINDS",
         "StateEnum": [(word, word) for word in ("queued", "running", "done", "cancelled", "failed", "budget")],
         "SubjectEnum": [(word, word) for word in ("strategies", "components")],
         "StressCellStateEnum": [(word, word) for word in ("pass", "near", "fail", "pending", "none")],

@@ -1,6 +1,6 @@
 """Storage, access control and workers for runs, hunts, experiments and the other features of the server.
 
-1. The web layer calls a feature's subpackage, such as runs/, hunts/ or experiments/. access.py decides who may see, change and create
+1. The web layer calls a feature's subpackage, such as runs/ or studies/. access.py decides who may see, change and create
    what, for pages, REST and sockets alike.
 2. The feature stores the work (models.py), and scheduling/ admits and queues it.
 3. A Celery task (tasks.py) takes a lease, computes and stores the results. jobs/ limits the memory and time of work that depends on

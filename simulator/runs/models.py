@@ -208,114 +208,26 @@ class Segment(models.Model):
         return f"{self.run_id}/{self.number}"
 
 
-class Hunt(Owned):
-    """A search through `seeds` seeds of one Scenario, its nemesis on, for one that breaks a promise.
+class StudyRow(Owned):
+    """A study that the workers compute (runs/studies). One engine, `engine_version`, computes all of it.
 
-    Where `model` names one, the promise is that this consistency model explains what clients see, and no other is looked at.
-    `tally` is what the finished chunks found, `shrinking` how far the worst seed's schedule of faults has
-    been made smaller (studies/hunt says what they hold); `turn_until` is when whoever is at
-    that ceases to be believed. The first `claimed` seeds have been given to chunks; one seed takes about
-    `seed_s` seconds. `generation` is the number under which its steps are queued: steps of an older one stop.
-    One engine, `engine_version`, searches all seeds.
+    It goes on in stages. The current one has `stage_slots` tasks, of which the first `claimed` have been given to chunks and `stage_done`
+    are done; one takes about `slot_s` seconds. `stage_progress` is [done, total, step] of that Stage. `generation` is the number under
+    which its steps are queued: steps of an older one stop. `request_key`, `request_body`: idempotency.py.
     """
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
-    scenario = models.ForeignKey(Scenario, models.SET_NULL, null=True, related_name="hunts")
     document = models.JSONField(_("document"))
-    model = models.CharField(_("consistency model"), max_length=20, blank=True, default="")
-    first_seed = models.BigIntegerField(_("first seed"))
-    seeds = models.PositiveIntegerField(_("seeds"))
-    claimed = models.PositiveIntegerField(default=0)
-    seed_s = models.FloatField(null=True)
-
     engine_version = models.CharField(_("engine version"), max_length=8)
     state = models.CharField(_("state"), max_length=9, choices=State, default=State.QUEUED)
-    tally = models.JSONField(_("counts"))
-    shrinking = models.JSONField(null=True)
-    worst_run = models.ForeignKey(Run, models.SET_NULL, null=True, related_name="worst_of")
-    shrunk_run = models.ForeignKey(Run, models.SET_NULL, null=True, related_name="shrunk_from")
     error = models.JSONField(default=str)
 
-    budget_events = models.BigIntegerField()
-    generation = models.PositiveIntegerField(default=0)
-    lease_until = models.DateTimeField(default=timezone.now, db_index=True)
-    turn_until = models.DateTimeField(default=timezone.now)
-    attempts = models.PositiveSmallIntegerField(default=0)
-    started = models.DateTimeField(null=True)
-    finished = models.DateTimeField(null=True)
-
-    class Meta(Owned.Meta):
-        ordering = ["-created"]
-        verbose_name = _("hunt")
-        verbose_name_plural = _("hunts")
-
-    def __str__(self):
-        return str(self.id)
-
-    @property
-    def unfinished(self) -> bool:
-        """Whether a worker still has something to do for it."""
-        return self.state in UNFINISHED
-
-    @property
-    def progress(self) -> int:
-        """How many seeds were searched."""
-        return self.tally["done"]
-
-
-class HuntChunk(models.Model):
-    """Some seeds of a Hunt, searched by one task: `count` of them, `number` after its first. `tally` is null until they have been."""
-
-    hunt = models.ForeignKey(Hunt, models.CASCADE, related_name="chunks")
-    number = models.PositiveIntegerField()
-    count = models.PositiveIntegerField()
-    tally = models.JSONField(null=True)
-    lease_until = models.DateTimeField()
-    attempts = models.PositiveSmallIntegerField(default=1)
-
-    class Meta:
-        ordering = ["hunt", "number"]
-        constraints = [models.UniqueConstraint(fields=["hunt", "number"], name="one_chunk_each")]
-
-    def __str__(self):
-        return f"{self.hunt_id}/{self.number}"
-
-    @property
-    def seeds(self) -> range:
-        """The seeds that it searches."""
-        first = self.hunt.first_seed + self.number
-        return range(first, first + self.count)
-
-
-class Experiment(Owned):
-    """A grid of Configs times many seeds, or the smallest number of servers that is enough (studies/experiment/plan.py).
-
-    It goes on in *stages*, each a list of slots (a replication or a pilot of one Cell) that are computed in any order; the next one
-    begins when all of them are in. `slots` lists those of this stage, [[Cell's number, number of the seed, -1 for the pilot], ...],
-    null where they follow from `plan`. The first `claimed` slots of it have been given to chunks; one takes about `slot_s` seconds.
-    `done`, `events` and `requests` count over all stages; `stamp` grows with every change. `generation` is the number under which its
-    steps are queued: steps of an older one stop. One engine, `engine_version`, computes it. `request_key`, `request_body`: idempotency.py.
-    """
-
-    id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
-    scenario = models.ForeignKey(Scenario, models.SET_NULL, null=True, related_name="experiments")
-    document = models.JSONField(_("document"))
-    plan = models.JSONField(_("plan"))
-
-    engine_version = models.CharField(_("engine version"), max_length=8)
-    state = models.CharField(_("state"), max_length=9, choices=State, default=State.QUEUED)
     stage = models.PositiveIntegerField(default=0)
     stage_slots = models.PositiveIntegerField(default=0)
     stage_done = models.PositiveIntegerField(default=0)
+    stage_progress = models.JSONField(null=True)
     claimed = models.PositiveIntegerField(default=0)
-    slots = models.JSONField(null=True)
     slot_s = models.FloatField(null=True)
-    done = models.PositiveIntegerField(_("replications completed"), default=0)
-    total = models.PositiveIntegerField(_("replications"), default=0)
-    events = models.BigIntegerField(default=0)
-    requests = models.BigIntegerField(default=0)
-    stamp = models.PositiveIntegerField(default=0)
-    error = models.JSONField(default=str)
 
     budget_events = models.BigIntegerField()
     generation = models.PositiveIntegerField(default=0)
@@ -326,9 +238,7 @@ class Experiment(Owned):
     request_body = models.CharField(max_length=64, default="", editable=False)
 
     class Meta(Owned.Meta):
-        ordering = ["-created"]
-        verbose_name = _("experiment")
-        verbose_name_plural = _("experiments")
+        abstract = True
 
     def __str__(self):
         return str(self.id)
@@ -338,10 +248,93 @@ class Experiment(Owned):
         """Whether a worker still has something to do for it."""
         return self.state in UNFINISHED
 
+    def count_progress(self) -> tuple[int, int]:
+        """How much is done, and the total, in the study's own unit. Rows of earlier releases count tasks."""
+        if self.stage_progress is None:
+            return self.progress, self.total
+        done, total, step = self.stage_progress
+        return done + self.stage_done * step, total
+
+
+class Hunt(StudyRow):
+    """A search through `seeds` seeds of one Scenario, its nemesis on, for one that breaks a promise.
+
+    Where `model` names one, the promise is that this consistency model explains what clients see, and no other is looked at.
+    `tally` is what the finished chunks found, `shrinking` how far the worst seed's schedule of faults has
+    been made smaller (studies/hunt says what they hold).
+    """
+
+    REQUESTED = ("document",)
+
+    scenario = models.ForeignKey(Scenario, models.SET_NULL, null=True, related_name="hunts")
+    model = models.CharField(_("consistency model"), max_length=20, blank=True, default="")
+    first_seed = models.BigIntegerField(_("first seed"))
+    seeds = models.PositiveIntegerField(_("seeds"))
+
+    tally = models.JSONField(_("counts"))
+    shrinking = models.JSONField(null=True)
+    worst_run = models.ForeignKey(Run, models.SET_NULL, null=True, related_name="worst_of")
+    shrunk_run = models.ForeignKey(Run, models.SET_NULL, null=True, related_name="shrunk_from")
+
+    class Meta(Owned.Meta):
+        ordering = ["-created"]
+        verbose_name = _("hunt")
+        verbose_name_plural = _("hunts")
+
+    @property
+    def progress(self) -> int:
+        """How many seeds were searched."""
+        return self.tally["done"]
+
+    @property
+    def total(self) -> int:
+        """How many seeds are to be searched."""
+        return self.seeds
+
+    @property
+    def is_over_budget(self) -> bool:
+        """Whether it must be stopped. Once all seeds are done, the schedule is shrunk in any case."""
+        return self.tally["events"] > self.budget_events and self.progress < self.seeds
+
+
+class Experiment(StudyRow):
+    """A grid of Configs times many seeds, or the smallest number of servers that is enough (studies/experiment/plan.py); or any TaskStudy.
+
+    `slots` lists the tasks of a grid's or a sizing's stage: [[Cell's number, number of the first seed or -1 for the pilot, count], ...].
+    `done`, `events` and `requests` count over all stages; `stamp` grows with every change.
+    """
+
+    REQUESTED = ("document", "plan")
+
+    scenario = models.ForeignKey(Scenario, models.SET_NULL, null=True, related_name="experiments")
+    plan = models.JSONField(_("plan"))
+
+    slots = models.JSONField(null=True)
+    done = models.PositiveIntegerField(_("replications completed"), default=0)
+    total = models.PositiveIntegerField(_("replications"), default=0)
+    events = models.BigIntegerField(default=0)
+    requests = models.BigIntegerField(default=0)
+    stamp = models.PositiveIntegerField(default=0)
+
+    class Meta(Owned.Meta):
+        ordering = ["-created"]
+        verbose_name = _("experiment")
+        verbose_name_plural = _("experiments")
+
     @property
     def progress(self) -> int:
         """How many replications and pilots were computed."""
         return self.done
+
+    @property
+    def is_over_budget(self) -> bool:
+        """Whether it must be stopped."""
+        return self.events > self.budget_events and self.unfinished
+
+    @property
+    def has_configurations(self) -> bool:
+        """Whether it is a grid or a sizing. The cells of other studies are tasks."""
+        return self.plan["kind"] in ("grid", "sizing")
 
     def read_cells(self, *fields: str) -> Iterator["ExperimentCell"]:
         """The cells in order. The large fields, "records" and "tail", are loaded only if they are named, a few cells at a time."""
@@ -379,20 +372,19 @@ class ExperimentCell(models.Model):
         return f"{self.experiment_id}/{self.number}"
 
 
-class ExperimentChunk(models.Model):
-    """Some slots of a stage, computed by one task: `count` of them, `number` after its first. Stored once, by whoever claimed it last."""
+class Chunk(models.Model):
+    """Some tasks of a stage of a Hunt or an Experiment, computed by one step: `count` of them, `number` after its first.
 
-    experiment = models.ForeignKey(Experiment, models.CASCADE, related_name="chunks")
+    It is deleted when their results are stored, by whoever claimed it last.
+    """
+
+    hunt = models.ForeignKey(Hunt, models.CASCADE, null=True, related_name="chunks")
+    experiment = models.ForeignKey(Experiment, models.CASCADE, null=True, related_name="chunks")
     stage = models.PositiveIntegerField()
     number = models.PositiveIntegerField()
     count = models.PositiveIntegerField()
-    done = models.BooleanField(default=False)
     lease_until = models.DateTimeField()
     attempts = models.PositiveSmallIntegerField(default=1)
 
-    class Meta:
-        ordering = ["experiment", "stage", "number"]
-        constraints = [models.UniqueConstraint(fields=["experiment", "stage", "number"], name="one_chunk_of_slots_each")]
-
     def __str__(self):
-        return f"{self.experiment_id}/{self.stage}/{self.number}"
+        return f"{self.hunt_id or self.experiment_id}/{self.stage}/{self.number}"

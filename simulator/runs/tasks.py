@@ -6,11 +6,11 @@ from uuid import UUID
 from celery import shared_task
 
 from simulator.runs.experiments import speed
-from simulator.runs.experiments.worker import conduct
-from simulator.runs.hunts.worker import pursue
 from simulator.runs.jobs.supervisor import supervised
+from simulator.runs.models import Experiment, Hunt
 from simulator.runs.runs.worker import execute
 from simulator.runs.scheduling.task_queue import EXPERIMENT, HUNT, PACE, PREPARATION, RUN
+from simulator.runs.studies.worker import take_step
 
 
 @shared_task(bind=True, name=RUN)
@@ -22,13 +22,13 @@ def simulate(self, run_id: str) -> None:
 @shared_task(name=HUNT)
 def hunt(hunt_id: str, generation: int) -> None:
     """One step of a Hunt."""
-    supervised(pursue, UUID(hunt_id), generation)
+    supervised(take_step, Hunt, UUID(hunt_id), generation)
 
 
 @shared_task(name=EXPERIMENT)
 def experiment(experiment_id: str, generation: int) -> None:
     """One step of an Experiment."""
-    supervised(conduct, UUID(experiment_id), generation)
+    supervised(take_step, Experiment, UUID(experiment_id), generation)
 
 
 @shared_task(name=PACE)

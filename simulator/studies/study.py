@@ -18,6 +18,7 @@ from typing import TYPE_CHECKING, ClassVar, Generic, NamedTuple, TypeVar, cast
 
 from pydantic import JsonValue
 
+from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.size import expected_work
@@ -56,6 +57,14 @@ class Cost(NamedTuple):
 
     runs: int
     requests: float
+
+
+class Refusals(NamedTuple):
+    """What a server says if a Cost exceeds the user's budget. Both sentences have {count} and {most}. field: the one to blame."""
+
+    runs: str = N_("The study needs {count:,} runs, but your limit is {most:,}. Use fewer seeds.")
+    requests: str = N_("The study needs about {count:,} requests, but your limit is {most:,}. Use fewer seeds or less load.")
+    field: str = "seeds"
 
 
 class Stage(NamedTuple, Generic[TaskT]):
@@ -151,6 +160,19 @@ class TaskStudy(Study[PlanT, KeyT, dict[KeyT, TaskResult], VerdictT]):
 
     setup_task: KeyT | None = None
     """The only task of the first stage, if all others need its result."""
+
+    refusals: ClassVar[Refusals] = Refusals()
+    trusts_request: ClassVar[bool] = False
+    """Whether its request has results that cannot be checked. A server does not take such a request from a client."""
+
+    @classmethod
+    def load_plan(cls, stored: Mapping[str, object]) -> PlanT:
+        """The inverse of `dump_plan`."""
+        return cast(PlanT, stored[cls.key])
+
+    def dump_plan(self) -> dict[str, object]:
+        """The plan as a server stores it. Further fields are for its lists, such as `first_seed`."""
+        return {self.key: self.plan}
 
     @abstractmethod
     def read_task(self, stored: Sequence[JsonValue]) -> KeyT:

@@ -62,11 +62,6 @@ def experiment(key, who) -> Experiment:
     return found(Experiment.objects.select_related("scenario"), who, pk=key)
 
 
-def question(key, who) -> Experiment:
-    """The experiment with this uuid, if it answers a question."""
-    return found(Experiment.objects.select_related("scenario").filter(plan__kind="question"), who, pk=key)
-
-
 def grid_or_sizing(key, who) -> Experiment:
     """The experiment with this uuid, if it has configurations to export or to edit."""
     return found(Experiment.objects.select_related("scenario").filter(plan__kind__in=["grid", "sizing"]), who, pk=key)

@@ -56,7 +56,7 @@ def write(folder: Path, kept: dict, local: Client) -> None:
 
 def _interrupt(student: Client, kind: Kind, body: dict) -> str:
     """The id of one whose worker stopped after its first tasks."""
-    with patch.object(app, "send_task"), patch("simulator.runs.experiments.worker.chunk_size", return_value=1):
+    with patch.object(app, "send_task"), patch("simulator.runs.studies.chunks.choose_size", return_value=1):
         row = Experiment.objects.get(pk=post(student, f"/api/{kind.collection}/", body)["id"])
         for _ in range(TASKS_BEFORE_STOP):
             app.tasks["simulator.runs.experiment"].apply([str(row.pk), row.generation], throw=True)

@@ -204,7 +204,7 @@ def _reset_deadlines(release: Release) -> None:
         ("runs_assignment", "due", future),
         ("runs_run", "lease_until", past),
         ("runs_experiment", "lease_until", past),
-        ("runs_experimentchunk", "lease_until", past),
+        ("runs_chunk", "lease_until", past),
     ]
     with closing(sqlite3.connect(release.database)) as connection, connection:
         tables = {name for (name,) in connection.execute("SELECT name FROM sqlite_master")}

@@ -9,9 +9,7 @@ from simulator.engine import ENGINE_VERSION
 from simulator.runs import Mistake
 from simulator.runs.access import Who
 from simulator.runs.challenges import guarded
-from simulator.runs.experiments import worker as experiment_worker
 from simulator.runs.experiments.creation import create_experiment, run_cell
-from simulator.runs.hunts import worker as hunt_worker
 from simulator.runs.hunts.creation import create_hunt
 from simulator.runs.models import Run, Segment
 from simulator.runs.runs import worker as run_worker
@@ -22,6 +20,7 @@ from simulator.runs.scheduling import leased_work
 from tests.runs.conftest import BUG, CRASH, DOCUMENT, PROTOCOL
 from tests.runs.files import export_document
 from tests.runs.playing import Playing
+from tests.runs.study_steps import step_experiment, step_hunt
 from tests.runs.test_making import stored
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
@@ -180,12 +179,12 @@ def test_hunt_started_by_old_engine_is_restarted(who, steps, monkeypatch, django
     with django_capture_on_commit_callbacks(execute=True):
         whole, begun = (create_hunt(PROTOCOL, who, seeds=12, config=BUG) for _ in range(2))
     for step in itertools.islice(iter(list(steps)), 4, 6):
-        hunt_worker.pursue(*step)
+        step_hunt(*step)
     begun.refresh_from_db()
     assert begun.tally["done"] == 2
     begun.tally["violations"], begun.engine_version = 999, OLD
     begun.save()
-    worked(steps, hunt_worker.pursue)
+    worked(steps, step_hunt)
     whole.refresh_from_db()
     begun.refresh_from_db()
     assert (begun.state, begun.engine_version, begun.tally) == ("done", ENGINE_VERSION, whole.tally)
@@ -197,12 +196,12 @@ def test_experiment_started_by_old_engine_is_restarted(who, experiment_steps, mo
     with django_capture_on_commit_callbacks(execute=True):
         whole, begun = (create_experiment({**DOCUMENT, "duration_s": 1}, who, GRID) for _ in range(2))
     for step in list(experiment_steps)[4:8]:
-        experiment_worker.conduct(*step)
+        step_experiment(*step)
     begun.refresh_from_db()
     assert begun.done > 0
     begun.cells.update(records=[{"of": "an older engine"}])
     type(begun).objects.filter(pk=begun.pk).update(engine_version=OLD)
-    worked(experiment_steps, experiment_worker.conduct)
+    worked(experiment_steps, step_experiment)
     for row in (whole, begun):
         row.refresh_from_db()
     assert (begun.state, begun.engine_version, begun.done, begun.total) == ("done", ENGINE_VERSION, whole.done, whole.total)

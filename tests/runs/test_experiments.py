@@ -1,19 +1,21 @@
 """Experiments in the database and in workers: the same bytes as the serial answer, whatever happens to the worker."""
 
 import random
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 from django.utils import timezone
 
 from simulator.runs import Forbidden, Mistake, reconcile, shelf
-from simulator.runs.experiments.creation import cancel_experiment, create_experiment, run_cell
+from simulator.runs.experiments.creation import create_experiment, run_cell
+from simulator.runs.studies.admission import cancel_study
 from simulator.runs.experiments.presentation import cell_json, experiment_json
 from simulator.runs.owners.ownership import adopt
 from simulator.runs.scheduling import leased_work, task_queue
 from simulator.runs.access import Who
-from simulator.runs.experiments import worker as experiment_worker
-from simulator.runs.models import Experiment, ExperimentCell, ExperimentChunk, Run
+from tests.runs.study_steps import step_experiment
+from simulator.runs.models import Chunk, Experiment, ExperimentCell, Run
+from simulator.runs.studies import chunks, worker
 from simulator.scenarios.document import parse
 from simulator.scenarios import replication
 from simulator.scenarios.play import simulate
@@ -57,7 +59,7 @@ def work(experiment_steps):
 
     def work(shuffle: random.Random | None = None) -> None:
         while experiment_steps:
-            experiment_worker.conduct(*experiment_steps.pop(shuffle.randrange(len(experiment_steps)) if shuffle else 0))
+            step_experiment(*experiment_steps.pop(shuffle.randrange(len(experiment_steps)) if shuffle else 0))
 
     return work
 
@@ -77,7 +79,7 @@ def stored(experiment: Experiment) -> list[dict]:
 def lose_leases(experiment: Experiment) -> None:
     """As if everybody at work had been gone for a while."""
     gone = timezone.now() - timedelta(seconds=1)
-    ExperimentChunk.objects.filter(experiment=experiment, done=False).update(lease_until=gone)
+    experiment.chunks.update(lease_until=gone)
     Experiment.objects.filter(pk=experiment.pk).update(lease_until=gone)
 
 
@@ -105,14 +107,6 @@ def test_the_answer_is_the_serial_one_byte_for_byte(start, work, serial):
     assert experiment.state == "done" and stored(experiment) == serial
     assert (experiment.done, experiment.total) == (6 * 5, 6 * 5)
     assert experiment.requests == sum(cell["facts"]["requests"] for cell in serial)
-
-
-def test_chunk_that_an_earlier_release_left_waiting_for_its_compiler_completes(start, work, serial, who):
-    experiment = start()
-    experiment_worker.claim(experiment)
-    experiment.chunks.update(lease_until=datetime(1970, 1, 1, tzinfo=UTC), attempts=0)
-    assert experiment_json(experiment, who)["compiled"] is None
-    assert stored(finished(experiment, work)) == serial
 
 
 @pytest.mark.proof
@@ -197,7 +191,7 @@ def test_a_scenario_with_actions_takes_its_own_warm_up(start, work):
 def test_partial_answers_grow_cell_by_cell(start, who, experiment_steps):
     experiment, seen = start(), []
     while experiment_steps:
-        experiment_worker.conduct(*experiment_steps.pop(0))
+        step_experiment(*experiment_steps.pop(0))
         experiment.refresh_from_db()
         said = experiment_json(experiment, who)
         seen.append((said["phase"], said["done"], min(cell["done"] for cell in said["cells"]), said["answer"] is not None))
@@ -212,10 +206,10 @@ def test_partial_answers_grow_cell_by_cell(start, who, experiment_steps):
 def test_only_what_changed_is_sent_again(start, who, experiment_steps):
     experiment = start()
     for _step in range(12):
-        experiment_worker.conduct(*experiment_steps.pop(0))
+        step_experiment(*experiment_steps.pop(0))
     experiment.refresh_from_db()
     before = experiment_json(experiment, who)
-    experiment_worker.conduct(*experiment_steps.pop(0))
+    step_experiment(*experiment_steps.pop(0))
     experiment.refresh_from_db()
     after = experiment_json(experiment, who, before["stamp"])
     assert 0 < len(after["cells"]) < 6 and after["stamp"] == before["stamp"] + 1
@@ -228,49 +222,54 @@ def test_only_what_changed_is_sent_again(start, who, experiment_steps):
 
 def test_a_message_that_is_delivered_twice_adds_nothing_twice(start):
     experiment = start(**WANTED, warm_up_s=1)
-    chunk = experiment_worker.claim(experiment)
-    played = experiment_worker.play(experiment, chunk, lambda: None)
-    assert experiment_worker.add(experiment, chunk, played) and not experiment_worker.add(experiment, chunk, played)
+    chunk = chunks.claim(experiment)
+    played = worker.perform(worker.open_for_work(experiment), chunk, lambda: None)
+    assert worker.add(worker.open_for_work(experiment), chunk, played) and not worker.add(worker.open_for_work(experiment), chunk, played)
     experiment.refresh_from_db()
-    assert experiment.done == played.count
+    assert experiment.done == len(played)
 
 
 def test_two_tasks_never_claim_the_same_slots(start):
     experiment = start()
-    first, second = experiment_worker.claim(experiment), experiment_worker.claim(Experiment.objects.get(pk=experiment.pk))
+    first, second = chunks.claim(experiment), chunks.claim(Experiment.objects.get(pk=experiment.pk))
     assert {first.number} & {second.number} == set() and second.number >= first.number + first.count
 
 
 def test_a_slow_task_whose_chunk_was_given_to_another_stores_nothing(start):
     experiment = start(**WANTED, warm_up_s=1)
-    slow = experiment_worker.claim(experiment)
+    slow = chunks.claim(experiment)
     lose_leases(experiment)
-    quick = experiment_worker.claim(experiment)
+    quick = chunks.claim(experiment)
     assert (quick.pk, quick.attempts) == (slow.pk, 2)
-    played = experiment_worker.play(experiment, slow, lambda: None)
-    assert not experiment_worker.add(experiment, slow, played) and experiment_worker.add(experiment, quick, played)
+    played = worker.perform(worker.open_for_work(experiment), slow, lambda: None)
+    assert not worker.add(worker.open_for_work(experiment), slow, played) and worker.add(worker.open_for_work(experiment), quick, played)
 
 
 def test_a_chunk_that_takes_too_long_leaves_its_rest_to_others(start, work, monkeypatch):
     experiment = start(**WANTED, warm_up_s=1)
     Experiment.objects.filter(pk=experiment.pk).update(slot_s=1e-9, done=0)
-    monkeypatch.setattr(leased_work, "GROWTH", 100)
-    chunk = experiment_worker.claim(experiment)
+    monkeypatch.setattr(chunks, "GROWTH", 100)
+    chunk = chunks.claim(experiment)
     assert chunk.count > 1
     monkeypatch.setattr(leased_work, "STEP_S", 1e-6)
-    played = experiment_worker.play(experiment, chunk, lambda: None)
-    assert played.count == 1 and experiment_worker.add(experiment, chunk, played)
-    rest = experiment_worker.claim(experiment)
+    played = worker.perform(worker.open_for_work(experiment), chunk, lambda: None)
+    assert len(played) == 1 and worker.add(worker.open_for_work(experiment), chunk, played)
+    rest = chunks.claim(experiment)
     assert (rest.number, rest.count, rest.attempts) == (chunk.number + 1, chunk.count - 1, 1)
 
 
 @pytest.mark.proof
-def test_the_table_was_counted_right(start, work):
+def test_every_slot_is_played_once_and_no_chunk_is_left(start, work, monkeypatch):
+    slots, add = [], worker.add
+
+    def recorded(store, chunk, played, seconds):
+        slots.extend((slot.number, slot.seed_index) for slot, _performed in played)
+        return add(store, chunk, played, seconds)
+
+    monkeypatch.setattr(worker, "add", recorded)
     experiment = finished(start(), work)
-    for stage, slots in ((0, 6), (1, 24)):
-        chunks = list(experiment.chunks.filter(stage=stage).order_by("number"))
-        assert all(chunk.done for chunk in chunks)
-        assert [number for chunk in chunks for number in range(chunk.number, chunk.number + chunk.count)] == list(range(slots))
+    assert sorted(slots) == [(number, seed_index) for number in range(6) for seed_index in range(-1, 4)]
+    assert not experiment.chunks.exists()
 
 
 def test_cells_that_kill_their_workers_end_it_with_a_sentence(start, who, monkeypatch):
@@ -279,11 +278,11 @@ def test_cells_that_kill_their_workers_end_it_with_a_sentence(start, who, monkey
 
     monkeypatch.setattr(replication, "pilot", killed)
     experiment = start()
-    for _attempt in range(experiment_worker.ATTEMPTS_AT_MOST):
+    for _attempt in range(leased_work.ATTEMPTS_AT_MOST):
         with pytest.raises(Killed):
-            experiment_worker.conduct(experiment.pk, experiment.generation)
+            step_experiment(experiment.pk, experiment.generation)
         lose_leases(experiment)
-    experiment_worker.conduct(experiment.pk, experiment.generation)
+    step_experiment(experiment.pk, experiment.generation)
     experiment.refresh_from_db()
     said = experiment_json(experiment, who)
     assert (said["state"], said["error"]) == ("failed", "The experiment was aborted because the worker crashed on configuration 0 (crashes: 5).")
@@ -296,7 +295,7 @@ def test_steps_of_an_older_generation_stop(start, experiment_steps):
     experiment_steps.clear()
     assert reconcile.reconcile() == 1 and reconcile.reconcile() == 0
     for step in old:
-        experiment_worker.conduct(*step)
+        step_experiment(*step)
     assert Experiment.objects.get(pk=experiment.pk).done == 0 and len(experiment_steps) == len(old)
 
 
@@ -304,8 +303,8 @@ def test_steps_of_an_older_generation_stop(start, experiment_steps):
 def test_cancel_stops_it_and_keeps_what_was_measured(start, who, experiment_steps, announced, work):
     experiment = start()
     for _step in range(10):
-        experiment_worker.conduct(*experiment_steps.pop(0))
-    cancel_experiment(experiment, who)
+        step_experiment(*experiment_steps.pop(0))
+    cancel_study(experiment, who)
     before = Experiment.objects.get(pk=experiment.pk).done
     work()
     experiment.refresh_from_db()
@@ -318,9 +317,9 @@ def test_cancel_stops_it_and_keeps_what_was_measured(start, who, experiment_step
 def test_a_step_that_is_no_longer_wanted_ends_while_it_computes(start, who, monkeypatch):
     monkeypatch.setattr(leased_work, "HEARTBEAT_S", -1.0)
     experiment = start()
-    beat = experiment_worker.chunk_beat(experiment, experiment_worker.claim(experiment))
+    beat = chunks.make_heartbeat(experiment, chunks.claim(experiment))
     beat()
-    cancel_experiment(experiment, who)
+    cancel_study(experiment, who)
     with pytest.raises(leased_work.WorkCancelled):
         beat()
 
@@ -355,17 +354,17 @@ def test_an_action_that_the_system_refuses_ends_it_with_a_sentence(start, who, w
 def test_who_may_do_what_is_as_with_runs(start, who, other, member):
     experiment = start()
     with pytest.raises(Forbidden):
-        cancel_experiment(experiment, other)
+        cancel_study(experiment, other)
     with pytest.raises(Forbidden):
         create_experiment(DOCUMENT, Who(None, "", False), WANTED)
     shelf.set_visibility(experiment, "public", who)
     with pytest.raises(Mistake) as slip:
         shelf.delete(experiment, who)
     assert slip.value.status == 409
-    cancel_experiment(experiment, who)
+    cancel_study(experiment, who)
     adopt(who.session_key, member.user)
     shelf.delete(Experiment.objects.get(pk=experiment.pk), member)
-    assert not Experiment.objects.exists() and not ExperimentCell.objects.exists() and not ExperimentChunk.objects.exists()
+    assert not Experiment.objects.exists() and not ExperimentCell.objects.exists() and not Chunk.objects.exists()
 
 
 @pytest.mark.proof

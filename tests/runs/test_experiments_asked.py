@@ -5,7 +5,7 @@ import pytest
 from simulator.runs import Mistake
 from simulator.runs.experiments.creation import create_experiment, proposed_experiment
 from simulator.runs.access import BUDGETS
-from simulator.runs.experiments import stages
+from simulator.runs.experiments.presentation import phase
 from simulator.runs.models import Scenario
 from simulator.scenarios.document import parse
 from simulator.scenarios.library import builtin
@@ -78,6 +78,6 @@ def test_a_form_begins_with_a_few_strategies(who):
     assert set(names) == {parse(DOCUMENT).config["strategy"]["name"], "round_robin", "power_of_two", "least_connections"}
     made = create_experiment(
         DOCUMENT, who, {name: proposal[name] for name in ("kind", "axes", "seeds", "first_seed", "duration_s", "warm_up_s")})
-    assert stages.phase(made) == "warm_up" and made.total == len(names) * 11
+    assert phase(made) == "warm_up" and made.total == len(names) * 11
     sizing = create_experiment(DOCUMENT, who, {"kind": "sizing", "sizing": proposal["sizing"]})
-    assert stages.phase(sizing) == "probes"
+    assert phase(sizing) == "probes"

@@ -17,15 +17,14 @@ from simulator.runs import Mistake
 from simulator.runs.disk import failures, recent, reserve, space, upkeep
 from simulator.runs.disk.reserve import MB
 from simulator.runs.experiments import creation
-from simulator.runs.experiments.worker import conduct
 from simulator.runs.hunts import creation as hunt_creation
-from simulator.runs.hunts.worker import pursue
 from simulator.runs.models import Run, Segment, State
 from simulator.runs.runs import worker
 from simulator.runs.runs.creation import create_run
 from simulator.runs.scheduling import leased_work
 from tests.runs.conftest import DOCUMENT, PROTOCOL
 from tests.runs.simulated_disk import RESERVE, leave, small_disk  # noqa: F401
+from tests.runs.study_steps import step_experiment, step_hunt
 
 pytestmark = pytest.mark.slow
 
@@ -240,7 +239,7 @@ def test_hunt_and_experiment_end_and_new_ones_are_refused(db, who, leave):  # no
         axes = [{"path": "arrivals.rate_per_s", "values": [10, 20]}]
         return creation.create_experiment(DOCUMENT | {"duration_s": 1}, who, {"axes": axes, "seeds": 2, "warm_up_s": 0})
 
-    started = [(create_hunt(), pursue, create_hunt), (create_experiment(), conduct, create_experiment)]
+    started = [(create_hunt(), step_hunt, create_hunt), (create_experiment(), step_experiment, create_experiment)]
     leave(0.7)
     for row, step, create in started:
         step(row.pk, row.generation)

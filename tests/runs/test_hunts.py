@@ -9,14 +9,16 @@ from django.core.management import CommandError, call_command
 from django.utils import timezone
 
 from simulator.runs import Forbidden, Mistake, reconcile, shelf
-from simulator.runs.hunts.creation import cancel_hunt, create_hunt, hunt_json, proposed_hunt
+from simulator.runs.hunts.creation import create_hunt, hunt_json, proposed_hunt
+from simulator.runs.studies.admission import cancel_study
 from simulator.runs.owners.ownership import adopt
 from simulator.runs.scheduling import leased_work, task_queue
 from simulator.runs.access import BUDGETS, Who
-from simulator.runs.hunts import worker as hunt_worker
-from simulator.runs.models import Hunt, HuntChunk, Run, Scenario
+from tests.runs.study_steps import step_hunt
+from simulator.runs.models import Chunk, Hunt, Run, Scenario
+from simulator.runs.studies import chunks, worker
 from simulator.scenarios.document import parse
-from simulator.studies.hunt import search as hunting
+from simulator.studies.hunt import minimization, search as hunting
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
@@ -58,7 +60,7 @@ def work(steps, django_capture_on_commit_callbacks):
     def work(shuffle: random.Random | None = None) -> None:
         with django_capture_on_commit_callbacks(execute=True):
             while steps:
-                hunt_worker.pursue(*steps.pop(shuffle.randrange(len(steps)) if shuffle else 0))
+                step_hunt(*steps.pop(shuffle.randrange(len(steps)) if shuffle else 0))
 
     return work
 
@@ -82,16 +84,23 @@ def test_a_hunt_says_what_one_search_says(hunt, who, work):
     assert hunt.state == "done" and hunt.tally == expected() and hunt.tally["violations"] > 0
     said = answer(hunt, who)
     assert said["rate"] == hunt.tally["violations"] / SEEDS and said["interval"][0] < said["rate"] < said["interval"][1]
-    assert sum(chunk.count for chunk in hunt.chunks.all()) == SEEDS
+    assert not hunt.chunks.exists()
 
 
 @pytest.mark.proof
 def test_every_seed_is_searched_once_and_chunks_grow(hunt, work, monkeypatch):
     monkeypatch.setattr(leased_work, "STEP_S", 60)  # so that they grow however busy the machine is
+    searched, add = [], worker.add
+
+    def recorded(store, chunk, finished, seconds):
+        searched.append([task for task, _performed in finished if isinstance(task, int)])
+        return add(store, chunk, finished, seconds)
+
+    monkeypatch.setattr(worker, "add", recorded)
     work()
-    chunks = list(hunt.chunks.order_by("number"))
-    assert [seed for chunk in chunks for seed in chunk.seeds] == list(range(1, SEEDS + 1))
-    assert chunks[0].count == 1 and max(chunk.count for chunk in chunks) > 1
+    assert [seed for seeds in searched for seed in seeds] == list(range(1, SEEDS + 1))
+    assert len(searched[0]) == 1 and max(map(len, searched)) > 1
+    assert searched.count([]) == 1, "all attempts of the shrinking fit into one step"
 
 
 @pytest.mark.proof
@@ -150,28 +159,27 @@ def test_a_task_killed_in_the_midst_of_a_chunk_costs_time_not_seeds(hunt, steps,
 def lose_leases(hunt: Hunt) -> None:
     """As if everybody at work had been gone for a while."""
     gone = timezone.now() - timedelta(seconds=1)
-    HuntChunk.objects.filter(hunt=hunt, tally__isnull=True).update(lease_until=gone)
-    Hunt.objects.filter(pk=hunt.pk).update(lease_until=gone, turn_until=gone)
+    hunt.chunks.update(lease_until=gone)
+    Hunt.objects.filter(pk=hunt.pk).update(lease_until=gone)
 
 
 def test_a_message_that_is_delivered_twice_adds_nothing_twice(hunt, steps):
-    document = parse(hunt.document)
-    chunk = hunt_worker.claim(hunt)
-    tally = hunting.search(document, chunk.seeds)
-    assert hunt_worker.add(hunt, chunk, tally) and not hunt_worker.add(hunt, chunk, tally)
+    chunk, store = chunks.claim(hunt), worker.open_for_work(hunt)
+    finished = worker.perform(store, chunk, lambda: None)
+    assert worker.add(store, chunk, finished) and not worker.add(store, chunk, finished)
     hunt.refresh_from_db()
-    assert hunt.tally == tally
+    assert hunt.tally == expected(1)
 
 
 def test_two_tasks_never_claim_the_same_seeds(hunt):
-    first, second = hunt_worker.claim(hunt), hunt_worker.claim(Hunt.objects.get(pk=hunt.pk))
-    assert not set(first.seeds) & set(second.seeds)
+    first, second = chunks.claim(hunt), chunks.claim(Hunt.objects.get(pk=hunt.pk))
+    assert second.number == first.number + first.count
 
 
 def test_a_chunk_whose_task_is_gone_is_taken_again(hunt):
-    chunk = hunt_worker.claim(hunt)
+    chunk = chunks.claim(hunt)
     lose_leases(hunt)
-    again = hunt_worker.claim(hunt)
+    again = chunks.claim(hunt)
     assert (again.pk, again.attempts) == (chunk.pk, 2)
 
 
@@ -180,11 +188,11 @@ def test_seeds_that_kill_their_workers_end_the_hunt_with_a_sentence(hunt, who, s
         raise Killed
 
     monkeypatch.setattr(hunting, "search", killed)
-    for _attempt in range(hunt_worker.ATTEMPTS_AT_MOST):
+    for _attempt in range(leased_work.ATTEMPTS_AT_MOST):
         with pytest.raises(Killed):
-            hunt_worker.pursue(hunt.pk, hunt.generation)
+            step_hunt(hunt.pk, hunt.generation)
         lose_leases(hunt)
-    hunt_worker.pursue(hunt.pk, hunt.generation)
+    step_hunt(hunt.pk, hunt.generation)
     said = answer(hunt, who)
     assert said["state"] == "failed" and said["error"] == "The worker crashed 5 times on seeds 1 to 1, so the hunt was aborted."
 
@@ -192,7 +200,7 @@ def test_seeds_that_kill_their_workers_end_the_hunt_with_a_sentence(hunt, who, s
 @pytest.mark.proof
 def test_a_task_killed_while_it_shrinks_goes_on_where_it_was(hunt, who, monkeypatch, work):
     monkeypatch.setattr(leased_work, "STEP_S", 0.0)  # one try a step
-    step, calls = hunt_worker.minimization.step, []
+    step, calls = minimization.step, []
 
     def killed(*arguments):
         calls.append(arguments)
@@ -200,7 +208,7 @@ def test_a_task_killed_while_it_shrinks_goes_on_where_it_was(hunt, who, monkeypa
             raise Killed
         return step(*arguments)
 
-    monkeypatch.setattr(hunt_worker.minimization, "step", killed)
+    monkeypatch.setattr(minimization, "step", killed)
     for _round in range(20):
         try:
             work()
@@ -214,20 +222,36 @@ def test_a_task_killed_while_it_shrinks_goes_on_where_it_was(hunt, who, monkeypa
     assert hunt.state == "done" and hunt.shrunk_run_id
 
 
+def test_a_shrinking_that_kills_its_workers_keeps_the_tally(start, who, monkeypatch):
+    def killed(*arguments):
+        raise Killed
+
+    monkeypatch.setattr(minimization, "begin", killed)
+    hunt = start(config=BUG, seeds=1, first_seed=expected()["earliest"][0]["seed"])
+    step_hunt(hunt.pk, hunt.generation)
+    for _attempt in range(leased_work.ATTEMPTS_AT_MOST):
+        with pytest.raises(Killed):
+            step_hunt(hunt.pk, hunt.generation)
+        lose_leases(hunt)
+    step_hunt(hunt.pk, hunt.generation)
+    said = answer(hunt, who)
+    assert (said["state"], said["violations"], said["shrunk"]) == ("done", 1, None) and said["error"]
+
+
 def test_steps_of_an_older_generation_stop(hunt, steps):
     old = list(steps)
     lose_leases(hunt)
     steps.clear()
     assert reconcile.reconcile() == 1 and reconcile.reconcile() == 0
     for step in old:
-        hunt_worker.pursue(*step)
+        step_hunt(*step)
     assert Hunt.objects.get(pk=hunt.pk).tally["done"] == 0 and len(steps) == len(old)
 
 
 def test_cancel_stops_it_and_keeps_what_was_found(hunt, who, steps, announced, work):
     for _step in range(3):
-        hunt_worker.pursue(*steps.pop(0))
-    cancel_hunt(hunt, who)
+        step_hunt(*steps.pop(0))
+    cancel_study(hunt, who)
     before = Hunt.objects.get(pk=hunt.pk).tally["done"]
     work()
     hunt.refresh_from_db()
@@ -237,9 +261,9 @@ def test_cancel_stops_it_and_keeps_what_was_found(hunt, who, steps, announced, w
 
 def test_a_step_that_is_no_longer_wanted_ends_while_it_computes(hunt, who, monkeypatch):
     monkeypatch.setattr(leased_work, "HEARTBEAT_S", -1.0)
-    beat = hunt_worker.turn_beat(hunt)
+    beat = chunks.make_heartbeat(hunt, chunks.claim(hunt))
     beat()
-    cancel_hunt(hunt, who)
+    cancel_study(hunt, who)
     with pytest.raises(leased_work.WorkCancelled):
         beat()
 
@@ -282,7 +306,7 @@ def test_only_so_many_hunts_at_a_time(who, other):
 
 def test_who_may_do_what_is_as_with_runs(hunt, who, other, member):
     with pytest.raises(Forbidden):
-        cancel_hunt(hunt, other)
+        cancel_study(hunt, other)
     with pytest.raises(Forbidden):
         create_hunt(PROTOCOL, Who(None, "", False), 10)
     shelf.set_visibility(hunt, "public", who)
@@ -290,10 +314,10 @@ def test_who_may_do_what_is_as_with_runs(hunt, who, other, member):
     with pytest.raises(Mistake) as slip:
         shelf.delete(hunt, who)
     assert slip.value.status == 409
-    cancel_hunt(hunt, who)
+    cancel_study(hunt, who)
     adopt(who.session_key, member.user)
     shelf.delete(Hunt.objects.get(pk=hunt.pk), member)
-    assert not Hunt.objects.exists() and not HuntChunk.objects.exists()
+    assert not Hunt.objects.exists() and not Chunk.objects.exists()
 
 
 @pytest.mark.proof

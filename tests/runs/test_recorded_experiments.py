@@ -5,7 +5,6 @@ import io
 import pytest
 
 from simulator.runs.access import Who
-from simulator.runs.experiments import worker as experiment_worker
 from simulator.runs.experiments.creation import create_experiment, run_cell
 from simulator.runs.experiments.presentation import experiment_json
 from simulator.runs.models import Experiment, Recording
@@ -13,6 +12,7 @@ from simulator.runs.recordings.storage import described
 from simulator.runs.runs import worker as run_worker
 from simulator.runs.runs.creation import create_run
 from tests.runs.files import store_recording
+from tests.runs.study_steps import step_experiment
 
 pytestmark = pytest.mark.django_db
 LOG = "time,work\n" + "".join(f"{number * number % 997 / 50:.3f},{1 + number % 7}\n" for number in range(600))
@@ -30,7 +30,7 @@ def computed(recording: Recording, who: Who, steps: list, **changes: object) -> 
     made = create_experiment(described(recording)["document"], who, WANTED | changes)
     steps.append((made.pk, made.generation))
     while steps:
-        experiment_worker.conduct(*steps.pop())
+        step_experiment(*steps.pop())
     made.refresh_from_db()
     assert made.state == "done"
     return made

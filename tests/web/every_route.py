@@ -20,12 +20,14 @@ QUERIES = ("run", "scenario", "experiment", "hunt", "recording", "assignment")
 """The query parameters that open a form for an existing object."""
 
 COLLECTIONS = {"compare": "comparisons"}
+STUDIES = ("hunts", "experiments", "questions", "repeats", "stress-tests", "fixes")
 NO_OBJECTS = ("accounts", "follow", "learn", "new", "systems", "admin", "schema", "docs", "jsi18n")
 """Routes that show no stored object. A presentation (`follow`) redirects to the page of a run."""
 
 
 def addresses(objects: dict[str, list[str]], events: tuple[int, ...] = (0,)) -> list[str]:
     """All URLs for `objects`, {REST collection: ids or keys}, which must include every collection that has routes."""
+    objects = objects | {"studies": [key for name in STUDIES for key in objects[name]]}
     api = [path for path, methods in document()["paths"].items() if "get" in methods]
     pages = [f"/{urlpattern.pattern}" for urlpattern in urls.urlpatterns if isinstance(urlpattern, URLPattern)]
     return [address for route in api + pages for address in _filled(route, objects, events)]

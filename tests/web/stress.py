@@ -5,8 +5,8 @@ from typing import TYPE_CHECKING
 
 from django.test import Client
 
-from simulator.runs.experiments import worker
 from simulator.runs.models import Experiment
+from tests.runs.study_steps import step_experiment
 
 if TYPE_CHECKING:
     from django.test.client import _MonkeyPatchedWSGIResponse as Response
@@ -31,7 +31,7 @@ def start(client: Client, body: Mapping[str, object]) -> dict:
 def take_step(test: Mapping[str, object]) -> bool:
     """Compute one chunk, as a worker does. Whether there is more to do."""
     row = Experiment.objects.get(pk=test["id"])
-    worker.conduct(row.pk, row.generation)
+    step_experiment(row.pk, row.generation)
     return Experiment.objects.get(pk=row.pk).unfinished
 
 

@@ -3,7 +3,6 @@
 import pytest
 
 import distviz
-from simulator.runs.experiments.worker import conduct
 from simulator.runs.models import Run
 from simulator.runs.runs import causes
 from simulator.runs.runs.worker import execute
@@ -11,6 +10,7 @@ from simulator.runs.scheduling import task_queue
 from simulator.scenarios import play
 from simulator.web.api.throttles import Heavy
 from tests.in_browser.native import Worker
+from tests.runs.study_steps import step_experiment
 from tests.web.graded_challenges import KEY, stored
 
 pytestmark = pytest.mark.slow
@@ -79,7 +79,7 @@ def test_repeats_run_no_alternatives(visitor, monkeypatch, django_capture_on_com
         repeats = visitor.post("/api/repeats/", {"run": run}, "application/json").json()["id"]
     while steps:
         with django_capture_on_commit_callbacks(execute=True):
-            conduct(*steps.pop()[:2])
+            step_experiment(*steps.pop()[:2])
     assert visitor.get(f"/api/repeats/{repeats}/").json()["report"]
     assert sorted(seeds) == [*range(8, 18)]
 

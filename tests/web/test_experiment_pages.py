@@ -8,7 +8,7 @@ import pytest
 from simulator.runs.experiments.creation import create_experiment
 from simulator.runs.runs.creation import create_run
 from simulator.runs.scheduling import task_queue
-from simulator.runs.experiments import worker as experiment_worker
+from tests.runs.study_steps import step_experiment
 from simulator.runs.models import Experiment
 from tests.web.conftest import DOCUMENT, who_of
 
@@ -28,7 +28,7 @@ def here(monkeypatch):
 def finish(experiment: Experiment) -> Experiment:
     """What the workers would do."""
     for _step in range(400):
-        experiment_worker.conduct(experiment.pk, experiment.generation)
+        step_experiment(experiment.pk, experiment.generation)
         experiment.refresh_from_db()
         if not experiment.unfinished:
             return experiment

@@ -14,7 +14,7 @@ from django.test import Client
 
 from simulator.engine import ENGINE_VERSION
 from simulator.runs.scheduling import leased_work, task_queue
-from simulator.runs.experiments import worker as experiment_worker
+from tests.runs.study_steps import step_experiment
 from simulator.runs.experiments.parquet import parquet
 from simulator.runs.models import Experiment, Scenario
 from simulator.scenarios.document import parse
@@ -35,7 +35,7 @@ def steps(monkeypatch):
     queued = []
     monkeypatch.setattr(task_queue, "queue_experiment", lambda key, generation, chains=1: queued.append((key, generation)))
     monkeypatch.setattr(leased_work, "STEP_S", 0.2)
-    for module in ("scheduling.leased_work", "experiments.creation", "experiments.worker"):
+    for module in ("scheduling.leased_work", "studies.admission", "studies.worker"):
         monkeypatch.setattr(f"simulator.runs.{module}.announce", lambda *what: None)
     return queued
 
@@ -55,7 +55,7 @@ def finish(key: str) -> None:
     """What the workers would do."""
     experiment = Experiment.objects.get(pk=key)
     for _step in range(500):
-        experiment_worker.conduct(experiment.pk, experiment.generation)
+        step_experiment(experiment.pk, experiment.generation)
         experiment.refresh_from_db()
         if not experiment.unfinished:
             return

@@ -11,9 +11,10 @@ from django.test import Client
 
 import distviz
 from simulator.runs import access
-from simulator.runs.experiments import stages
 from simulator.runs.models import Comparison, Experiment, ExperimentCell, Scenario
 from simulator.runs.scheduling import task_queue
+from simulator.runs.studies import stages
+from simulator.runs.studies.worker import open_for_work
 from simulator.studies.fix.search import conclusion
 from simulator.studies.stress.balancer.pool import describe_pool
 from tests.studies.fix_searches import FILES
@@ -45,7 +46,7 @@ def test_rest_gives_the_result_of_the_python_api_also_after_a_restart(visitor):
     search = start(visitor, {"pool": POOL})
     assert take_step(search) and take_step(search)
     row = Experiment.objects.get()
-    stages.begin_anew(row)
+    stages.restart(open_for_work(row))
     row.save()
     progress = []
     while take_step(search):
@@ -181,7 +182,9 @@ def test_the_routes_of_other_experiments_and_the_admin_cope_with_its_id(visitor,
     objects = {name: [] for name in others} | {name: [key] for name in ("experiments", "questions", "repeats", "stress-tests", "fixes")}
     statuses = {url: read(visitor, url)[0] for url in addresses(objects) if key in url and "proposal" not in url}
     assert set(statuses.values()) == {200, 404}
-    found = {url for url, status in statuses.items() if status == 200 and "/new/" not in url and not url.startswith(FIXES)}
+    found = {
+        url for url, status in statuses.items() if status == 200 and "/new/" not in url and not url.startswith((FIXES, "/api/studies/"))
+    }
     assert found == {f"/experiments/{key}/", f"/api/experiments/{key}/"}
     for url in ("/experiments/", "/api/experiments/", "/runs/"):
         assert key in read(visitor, url)[1], url

@@ -12,7 +12,7 @@ from simulator.engine import ENGINE_VERSION
 from simulator.runs.hunts.creation import create_hunt
 from simulator.runs.runs.creation import create_run
 from simulator.runs.scheduling import task_queue
-from simulator.runs.hunts import worker as hunt_worker
+from tests.runs.study_steps import step_hunt
 from simulator.runs.models import Hunt, Run, Scenario
 from simulator.runs.runs import worker as run_worker
 from simulator.scenarios.document import parse
@@ -29,7 +29,7 @@ def steps(monkeypatch):
     """Steps of Hunts that wait; nothing is announced."""
     queued = []
     monkeypatch.setattr(task_queue, "queue_hunt", lambda hunt_id, generation, chains=1: queued.append((hunt_id, generation)))
-    for module in ("scheduling.leased_work", "hunts.creation", "hunts.worker", "runs.worker", "runs.creation"):
+    for module in ("scheduling.leased_work", "studies.admission", "studies.worker", "runs.worker", "runs.creation"):
         monkeypatch.setattr(f"simulator.runs.{module}.announce", lambda *what: None)
     return queued
 
@@ -43,7 +43,7 @@ def protocol(db):
 def finish(hunt: Hunt) -> Hunt:
     """What the workers would do."""
     for _step in range(200):
-        hunt_worker.pursue(hunt.pk, hunt.generation)
+        step_hunt(hunt.pk, hunt.generation)
         hunt.refresh_from_db()
         if not hunt.unfinished:
             return hunt

@@ -10,13 +10,13 @@ from statistics import fmean
 import pytest
 from django.utils import timezone
 
-from simulator.runs.experiments import worker
 from simulator.runs.models import Experiment, Run
 from simulator.runs.scheduling import leased_work
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import simulate
 from simulator.studies.experiment import metric_replication
+from tests.runs.study_steps import step_experiment
 from tests.web.parquet import columns_of
 from tests.web.test_experiments import finish, post, steps  # noqa: F401
 from tests.web.test_schemathesis import CHECKS, loaded
@@ -142,6 +142,6 @@ def test_replication_renews_lease_and_stops_when_cancelled(visitor, begun, monke
         return record(document, seed, lived)
 
     monkeypatch.setattr(metric_replication, "record", slowly)
-    worker.conduct(experiment.pk, experiment.generation)
+    step_experiment(experiment.pk, experiment.generation)
     experiment.refresh_from_db()
     assert kept == [True] * 5 and (experiment.state, experiment.done) == ("cancelled", 0)

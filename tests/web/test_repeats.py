@@ -6,9 +6,9 @@ import pytest
 
 import distviz
 from simulator.reports.lanes import Lanes
-from simulator.runs.experiments.former_repeats import report_former_repeats
 from simulator.runs.runs.creation import branch_comparison, create_comparison, create_run
 from simulator.scenarios.library import builtin_scenario
+from simulator.studies.repeats.former import report_former_repeats
 from simulator.studies.repeats.verdict import Repeat, repeats_report, verdict
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.my_work import expanded

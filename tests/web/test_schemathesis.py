@@ -15,10 +15,8 @@ from simulator.runs.challenges.submissions import create_assignment
 from simulator.runs.experiments.creation import create_experiment
 from simulator.runs.hunts.creation import create_hunt
 from simulator.runs.runs.creation import create_comparison, create_run
-from simulator.runs.experiments.creation import create_question, create_repeats
-from simulator.runs.experiments.fix_creation import create_search
-from simulator.runs.experiments.staged_creation import Source
-from simulator.runs.experiments.stress_creation import create_stress_test
+from simulator.runs.studies.creation import create_study
+from simulator.runs.studies.repeats import create_repeats
 from simulator.runs.scheduling import task_queue
 from simulator.runs.models import Challenge, Experiment, Hunt, Run, State
 from simulator.runs.runs import worker
@@ -87,9 +85,10 @@ def known(visitor, scenario_of, run_of, recording_of, monkeypatch, settings, pat
         "comparisons": lambda: str(create_comparison(DOCUMENT, [{"title": "a", "config": {}}, {"title": "b", "config": {}}], who).pk),
         "hunts": lambda: str(create_hunt(PROTOCOL, who, 10).pk),
         "experiments": lambda: str(create_experiment(DOCUMENT, who, {"axes": [{"path": "servers.0.count", "values": [1, 2]}], "seeds": 2}).pk),
-        "questions": lambda: str(create_question(single(10), who, "down", "api").pk),
-        "stress-tests": lambda: str(create_stress_test(Source(DOCUMENT), {"seeds": 2}, who).pk),
-        "fixes": lambda: str(create_search(Source(DOCUMENT), {"seeds": 2}, who).pk),
+        "questions": lambda: str(create_study("question", single(10), {"key": "down", "component": "api"}, who).pk),
+        "stress-tests": lambda: str(create_study("stress", DOCUMENT, {"seeds": 2}, who).pk),
+        "studies": lambda: str(create_study("hunt", PROTOCOL, {"seeds": 10}, who).pk),
+        "fixes": lambda: str(create_study("fix", DOCUMENT, {"seeds": 2}, who).pk),
         "scenarios": lambda: scenario_of(who).key, "recordings": lambda: recording_of(who).key, "systems": lambda: "load_balancer",
     }
     return make.get(noun_of(path), str)()

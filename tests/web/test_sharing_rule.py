@@ -11,7 +11,7 @@ from simulator.runs.challenges import guarded
 from simulator.runs.challenges.repository import save_challenge
 from simulator.runs.challenges.submissions import create_assignment
 from simulator.runs.course.models import Answer, CourseClass, FinishedStory, Membership
-from simulator.runs.experiments.creation import create_experiment, create_question, create_repeats
+from simulator.runs.experiments.creation import create_experiment
 from simulator.runs.hunts.creation import create_hunt
 from simulator.runs.models import Assignment, Challenge, Comparison, Experiment, HandIn, Hunt, Recording, Run, Scenario, Try
 from simulator.runs.owners.ownership import owned_models
@@ -20,6 +20,8 @@ from simulator.runs.recordings.storage import endpoints_of
 from simulator.runs.runs import worker
 from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.runs.shelf import save_scenario, set_visibility
+from simulator.runs.studies.creation import create_study
+from simulator.runs.studies.repeats import create_repeats
 from simulator.scenarios.challenges.library import challenges
 from simulator.scenarios.recordings.recording import sealed
 from tests.runs.files import store_recording
@@ -89,7 +91,7 @@ def shared_tables(owner, compute) -> list[str]:
 
 def shared_question(owner) -> str:
     """The id of an answered, public question about a diagram that replays the private recording."""
-    question = create_question(build_diagram(owner), owner.who, "slower", "api")
+    question = create_study("question", build_diagram(owner), {"key": "slower", "component": "api"}, owner.who)
     finish(question.pk)
     set_visibility(question, "public", owner.who, confirmed=True)
     return str(question.pk)

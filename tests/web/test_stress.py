@@ -10,9 +10,9 @@ import pytest
 
 import distviz
 from simulator.runs import access
-from simulator.runs.experiments.stress import get_plan, read_results
 from simulator.runs.models import Comparison, Experiment, ExperimentCell, Run
 from simulator.runs.scheduling import task_queue
+from simulator.runs.studies.viewing import open_study
 from simulator.scenarios.document import parse
 from simulator.studies.stress.balancer.pool import describe_pool
 from simulator.studies.stress.study import StressStudy
@@ -63,7 +63,8 @@ def test_watching_a_cell_opens_one_of_its_runs_beside_the_users_setup(visitor):
     document["config"]["strategy"] = {"name": "power_of_two", "choices": 3}
     test = compute(visitor, {"document": document, "seeds": 3, "first_seed": 40, "tests": ["errors"]})
     row = Experiment.objects.get()
-    planned, results = get_plan(row)["details"]["rows"], read_results(row)
+    study, results = open_study(StressStudy, row)
+    planned = study.plan["details"]["rows"]
     for index, other in enumerate(planned[1:3], 1):
         opened = urlsplit(post(visitor, f"{STRESS_TESTS}{test['id']}/watch/", {"row": other["key"], "test": "errors"}).json()["url"])
         lanes = Comparison.objects.get(pk=opened.path.split("/")[2]).runs.order_by("lane")
@@ -176,7 +177,7 @@ def test_the_routes_of_other_experiments_and_the_admin_cope_with_its_id(visitor,
     others = ("runs", "scenarios", "comparisons", "hunts", "recordings", "challenges", "assignments", "classes")
     objects = {name: [] for name in others} | {name: [key] for name in ("experiments", "questions", "repeats", "stress-tests", "fixes")}
     statuses = {url: read(visitor, url)[0] for url in addresses(objects) if key in url and "proposal" not in url}
-    found = {url for url, status in statuses.items() if status != 404 and not url.startswith(STRESS_TESTS)}
+    found = {url for url, status in statuses.items() if status != 404 and not url.startswith((STRESS_TESTS, "/api/studies/"))}
     assert set(statuses.values()) == {200, 404} and {f"/experiments/{key}/", f"/api/experiments/{key}/"} <= found
     assert all(url.partition("?")[0].endswith("/new/") or url.endswith(f"experiments/{key}/") for url in found)
     for url in (f"/api/experiments/{key}/cells/0/run/", f"/api/questions/{key}/run/", f"/api/questions/{key}/apply/"):

@@ -1,1 +1,1 @@
-"""Experiments: creation, execution, presentation and export."""
+"""Creation, presentation and exports of grids and sizings. runs/studies computes them."""

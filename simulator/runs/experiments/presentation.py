@@ -8,10 +8,10 @@ from django.utils import timezone
 from simulator.runs.access import Who, can_change
 from simulator.studies.experiment.exports.warnings import grid_warnings
 from simulator.runs.privacy.redaction import redact
-from simulator.runs.experiments.task_kinds import task_kind
+from simulator.runs.studies.stores.opening import name_task_study
 from simulator.studies.experiment.exports.presentation import axes_json  # noqa: F401
 from simulator.studies.experiment.exports.presentation import answer_of, results_json, settings_json, whole_cell_json
-from simulator.runs.experiments.stages import phase, probes
+from simulator.studies.experiment.tasks import probes
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import traffic_of
@@ -37,20 +37,20 @@ _warnings: SingleFlight[UUID, list] = SingleFlight(64)
 
 def experiment_entry(row: Experiment, who: Who) -> dict:
     """An Experiment as a list shows it."""
-    document, tasks = parse(row.document), task_kind(row)
+    document, heading = parse(row.document), name_task_study(row)
     return redact({
         "id": str(row.pk), "state": row.state, "phase": phase(row), **settings_json(row, document),
         "cells_total": row.cells.count(), "done": row.done, "total": row.total, "compiled": None,
         "unattended": unattended(row),
         "engine_version": row.engine_version, "events": row.events, "requests": row.requests, "seconds": _seconds(row), "stamp": row.stamp,
         "error": told(row.error) or None, "visibility": row.visibility, "mine": can_change(who, row), "created": row.created.isoformat(),
-        **({"heading": said(tasks.heading(row))} if tasks else {}),
+        **({"heading": said(heading)} if heading else {}),
     }, row, who)
 
 
 def experiment_json(row: Experiment, who: Who, since: int = -1) -> dict:
     """An Experiment whole; of its Cells those that changed after the stamp `since`."""
-    if task_kind(row):  # question_results.py or repeats.py has its result
+    if not row.has_configurations:  # its own route has its result
         return experiment_entry(row, who) | {"cells": [], "answer": None, "assumptions": [], "recording": None, "changes": [],
                                              "calibration": calibration_of(row.document), "warnings": import_warnings(row.document)}
     document = parse(row.document)
@@ -59,6 +59,15 @@ def experiment_json(row: Experiment, who: Who, since: int = -1) -> dict:
     warnings = _warnings.do(row.pk, partial(grid_warnings, document, row.plan))
     results = results_json(row, document, cells, answer, reading, warnings)
     return experiment_entry(row, who) | redact({"remaining_s": _remaining(row), **results}, row, who)
+
+
+def phase(row: Experiment) -> str | None:
+    """What an unfinished Experiment is at: "warm_up", "replications" or "probes"; None where it is over."""
+    if not row.unfinished:
+        return None
+    if row.plan["kind"] != "grid":
+        return "probes"
+    return "warm_up" if row.stage == 0 and needs_pilot(row.plan) else "replications"
 
 
 def cell_json(cell: ExperimentCell) -> dict:

@@ -1,1 +1,1 @@
-"""Creation, execution and presentation of hunts."""
+"""Creation and presentation of hunts. runs/studies computes them."""

@@ -1,35 +1,27 @@
-"""Makes Hunts: checks, budgets, rows, and the tasks that search; and shows them as JSON."""
+"""Makes Hunts: their checks and budgets; and shows them as JSON."""
 
-from functools import partial
-
-from django.db import transaction
-from django.utils import timezone
 from django.utils.translation import gettext
 
-from simulator.engine.clock import S, ns_from_s
+from simulator.engine.clock import ns_from_s
 from simulator.engine.system import find_system
 from simulator.engine.words import N_
 from simulator.studies.hunt.verdict import Search, action_words, hunt_report
 from simulator.runs import Mistake, Phrase
-from simulator.runs.scheduling import task_queue
-from simulator.runs.access import Who, can_change, needs_change, needs_create
+from simulator.runs.access import Who, can_change
 from simulator.runs.scheduling.admission import needs_to_fit
-from simulator.runs.announce import announce
-from simulator.runs.disk.space import needs_space
 from simulator.histories.verdicts import TITLES
-from simulator.runs.scheduling.leased_work import lease
-from simulator.runs.models import UNFINISHED, Hunt, Scenario, State
-from simulator.custom_systems.folder import engine_of, check_loadable
+from simulator.runs.models import Hunt, Scenario
+from simulator.custom_systems.folder import check_loadable
 from simulator.runs.owners.owned import Visibility
 from simulator.rendering.told import in_language, said, told
 from simulator.runs.scheduling.workers import unattended
+from simulator.runs.studies.admission import Fields, admit, check_duration
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.studies.hunt import search as hunting
-from simulator.studies.hunt.rejection import check_model
+from simulator.studies.hunt.request import SEEDS
+from simulator.studies.hunt.study import HuntStudy
 from simulator.studies.hunt.unchecked import unchecked_seeds
-
-SEEDS = 1000
-"""How many seeds are searched where nobody says."""
+from simulator.studies.study import Limits, Request
 
 
 def create_hunt(document: dict, who: Who, seeds: int = SEEDS, first_seed: int = 1, config: dict | None = None,
@@ -38,20 +30,20 @@ def create_hunt(document: dict, who: Who, seeds: int = SEEDS, first_seed: int = 
 
     model: a consistency model that histories are held against, instead of the system's own promises.
     """
-    needs_create(who)
-    hunting.check_seeds(first_seed, seeds, who.budget.hunt_seeds)
-    whole = hunting.hunted(parse(document), config)
+    wanted = {"seeds": seeds, "first_seed": first_seed, "model": model}
+    return admit(Hunt, who, None, lambda: {**plan_hunt(hunting.hunted(parse(document), config), wanted, who), "scenario": scenario,
+                                           "visibility": visibility})
+
+
+def plan_hunt(whole: ScenarioDocument, wanted: Request, who: Who) -> Fields:
+    """The fields of the Hunt of a Scenario as it is. Mistake where it is wrong, or more than `who` may ask for."""
+    hunting.check_seeds(wanted.get("first_seed", 1), wanted.get("seeds", SEEDS), who.budget.hunt_seeds)
     check_loadable(whole.document())
-    check_model(model, whole.facts)
-    _check_size(whole, seeds, who)
-    with transaction.atomic():
-        _check_room(who)
-        made = Hunt.objects.create(
-            document=whole.document(), scenario=scenario, model=model, first_seed=first_seed, seeds=seeds, tally=hunting.nothing(),
-            engine_version=engine_of(whole.document()),
-            budget_events=who.budget.hunt_events, lease_until=lease(), visibility=visibility, **who.marks())
-        transaction.on_commit(partial(task_queue.queue_hunt, made.pk, made.generation))
-    return made
+    plan = HuntStudy.make_plan(whole, wanted, {}, Limits())
+    if plan.pop("stop_at_first"):
+        raise Mistake("stop_at_first", N_("A server always runs all seeds, so stop_at_first must be false."))
+    _check_size(whole, plan["seeds"], who)
+    return {**plan, "document": whole.document(), "tally": hunting.nothing(), "budget_events": who.budget.hunt_events}
 
 
 def proposed_hunt(document: dict, before: Hunt | None = None, faulty: str | None = None) -> dict:
@@ -72,16 +64,6 @@ def proposed_hunt(document: dict, before: Hunt | None = None, faulty: str | None
 def wanted(model: str) -> str:
     """What must not be broken, in the language in force."""
     return Phrase(N_("Every history satisfies this consistency model: {model}."), model=Phrase(TITLES[model])).say(gettext) if model else gettext(N_("The system's invariants hold."))
-
-
-def cancel_hunt(hunt: Hunt, who: Who) -> None:
-    """Stop searching; what was found stays. Nothing happens where it is finished already."""
-    needs_change(who, hunt)
-    unfinished = Hunt.objects.filter(pk=hunt.pk, state__in=UNFINISHED)
-    stopped = unfinished.update(state=State.CANCELLED, finished=timezone.now())
-    hunt.refresh_from_db()
-    if stopped:
-        announce(hunt.pk, hunt.tally["done"], State.CANCELLED)
 
 
 def hunt_json(hunt: Hunt, who: Who) -> dict:
@@ -148,21 +130,9 @@ def _shrunk(hunt: Hunt) -> dict | None:
 
 def _check_size(document: ScenarioDocument, seeds: int, who: Who) -> None:
     budget = who.budget
-    if document.duration_ns > budget.simulated_s * S:
-        sentence = N_("duration_s exceeds your limit of {most:,}.")
-        raise Mistake("duration_s", Phrase(sentence, most=budget.simulated_s), status=413)
+    check_duration(document, who)
     needs_to_fit(document, varied=True)
     each = hunting.expected_events(document)
     if each > budget.events or each * seeds > budget.hunt_events:
         sentence = N_("The hunt needs about {count:,} events, but your limit is {most:,}. Use fewer seeds or reduce duration_s.")
         raise Mistake("seeds", Phrase(sentence, count=round(each * seeds), most=budget.hunt_events), status=413)
-
-
-def _check_room(who: Who) -> None:
-    """Mistake (429) where one more Hunt would be more than `who` may have unfinished at a time, or (507) the disk has no room."""
-    needs_space()
-    most = who.budget.concurrent_hunts
-    marks = {name: value or None for name, value in who.marks().items() if name == "owner"} or who.marks()
-    if Hunt.objects.filter(state__in=UNFINISHED, **marks).count() + 1 > most:
-        sentence = N_("You have reached the limit on concurrent hunts ({most}). Wait for one to finish, or cancel one.")
-        raise Mistake("hunt", Phrase(sentence, most=most), status=429)

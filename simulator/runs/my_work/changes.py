@@ -15,8 +15,6 @@ from simulator.rendering.told import said
 from simulator.runs import Phrase
 from simulator.runs.access import Who, mine, needs_create
 from simulator.runs.disk.failures import with_reserve
-from simulator.runs.experiments.creation import cancel_experiment
-from simulator.runs.hunts.creation import cancel_hunt
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, HandIn, Hunt, ProgramSubmission, Recording, Run, Scenario
 from simulator.runs.my_work.listing import in_row, loaded
 from simulator.runs.my_work.models import SAVED, Role
@@ -26,6 +24,7 @@ from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
 from simulator.runs.runs.creation import cancel
 from simulator.runs.runs.layout import checked_title
 from simulator.runs.shelf import change_scenario
+from simulator.runs.studies.admission import cancel_study
 
 RESULTS = {"run": Run, "comparison": Comparison, "experiment": Experiment, "hunt": Hunt}
 """A saved scenario and a recording have a visibility of their own, which a row does not change."""
@@ -133,7 +132,7 @@ def _cancel(subject: Owned, who: Who) -> None:
         for lane in subject.runs.filter(state__in=UNFINISHED):
             cancel(lane, who)
     elif getattr(subject, "unfinished", False):
-        {Run: cancel, Experiment: cancel_experiment, Hunt: cancel_hunt}[type(subject)](subject, who)
+        (cancel if isinstance(subject, Run) else cancel_study)(subject, who)
 
 
 def _deletion_warnings(key: UUID, results: dict[str, QuerySet], who: Who) -> list[Phrase]:

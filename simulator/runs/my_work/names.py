@@ -7,9 +7,9 @@ from simulator.engine.words import N_
 from simulator.rendering.told import said
 from simulator.reports.units import number, time
 from simulator.runs import Phrase
-from simulator.runs.experiments.task_kinds import task_kind
 from simulator.runs.models import Comparison, Experiment, Hunt, Run
 from simulator.runs.my_work.models import Category, Role, WorkItem
+from simulator.runs.studies.stores.opening import name_task_study
 from simulator.scenarios.document import parse
 from simulator.stage.lane_titles import lane_title
 from simulator.stage.systems import chosen_of
@@ -51,8 +51,8 @@ def _run(run: Run, category: str) -> Phrase:
 
 
 def _experiment(row: Experiment) -> Phrase:
-    if tasks := task_kind(row):
-        return tasks.heading(row)
+    if name := name_task_study(row):
+        return name
     if row.plan["kind"] == "sizing":
         return Phrase(N_("Sizing"))
     axes = " × ".join(str(axis["title"]) for axis in axes_json(parse(row.document), row.plan))

@@ -17,7 +17,7 @@ from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Recording, Scenario
 from simulator.runs.privacy.redaction import redacted_document
 from simulator.runs.shelf import save_scenario
-from simulator.scenarios.document import parse
+from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.wants import one_of
 from simulator.stage.systems import strategy_titles
 
@@ -48,6 +48,18 @@ class ProxyFile:
             return proxies.read(BytesIO(self.content), self.name, self.upstream, include_root=None)
         except Mistake as error:
             raise Mistake("upstream" if error.field == "upstream" else self.field, error.sentence, error.status) from None
+
+    def read_again(self, imported: ScenarioDocument) -> proxies.ProxySetup:
+        """The setup from which a scenario was imported. Raises Mistake if this cannot be its file."""
+        if imported.proxy is None:
+            raise Mistake(
+                "file", N_("This scenario was not imported from a proxy configuration, so there is no file to patch."), status=409
+            )
+        if self.product() not in (None, imported.proxy.product):
+            raise Mistake("file", N_("This is the configuration of another proxy. Choose the file that you imported."))
+        if self.upstream is None and imported.proxy.upstream in self.upstreams():
+            return replace(self, upstream=imported.proxy.upstream).setup()
+        return self.setup()
 
 
 @dataclass(frozen=True, slots=True)

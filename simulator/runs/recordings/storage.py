@@ -138,7 +138,7 @@ def inputs_for(document: ScenarioDocument, who: Who) -> dict[str, Requests]:
                           "share it, import the same log, or choose another recording.")
             raise Mistake("config.arrivals.recording", sentence)
         preferred = [row for row in visible if who.made(row)] or visible
-        inputs |= _load_all(select_copies(Recording.objects.filter(pk__in=[row.pk for row in preferred])))
+        inputs |= load_copies(select_copies(Recording.objects.filter(pk__in=[row.pk for row in preferred])))
     return inputs
 
 
@@ -153,10 +153,11 @@ def inputs_of(document: ScenarioDocument, owner: Owned | None = None) -> dict[st
 
     owner: the Run or Experiment that needs them. Without one, they may be any user's private copies.
     """
-    return _load_all(find_copies(document.recordings(), owner))
+    return load_copies(find_copies(document.recordings(), owner))
 
 
-def _load_all(copies: dict[str, Copy]) -> dict[str, Requests]:
+def load_copies(copies: dict[str, Copy]) -> dict[str, Requests]:
+    """The Recordings of these copies, by key: those that are still there."""
     loaded = {}
     for key, copy in copies.items():
         with suppress(Recording.DoesNotExist):  # it has just been deleted

@@ -1,4 +1,4 @@
-"""Leases, which let runs, hunts and experiments survive worker crashes.
+"""Leases, which let runs and studies survive worker crashes.
 
 A row is unfinished until a worker stores its final state. The worker that computes it, or a chunk of it, holds a lease and keeps renewing
 it. An expired lease frees the work for another worker, so a crash only costs time. A chunk is abandoned after ATTEMPTS_AT_MOST crashes.
@@ -10,18 +10,16 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import datetime, timedelta
 from functools import partial
-from uuid import UUID
 
 from billiard.common import terminate_handler_fired
 from celery.exceptions import SoftTimeLimitExceeded
 from django.conf import settings
 from django.db import Error as DatabaseError
-from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
 from simulator.custom_systems import limits
-from simulator.custom_systems.folder import check_loadable, custom_error_message, engine_of, folder_of
+from simulator.custom_systems.folder import custom_error_message, folder_of
 from simulator.engine.runtime.compiled import BackendError
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
@@ -29,8 +27,7 @@ from simulator.runs.announce import announce
 from simulator.runs.disk import failures, space
 from simulator.runs.jobs import child, notes
 from simulator.runs.jobs.limits import out_of_memory
-from simulator.runs.models import UNFINISHED, Experiment, ExperimentChunk, Hunt, HuntChunk, Run, State
-from simulator.runs.scheduling import task_queue
+from simulator.runs.models import UNFINISHED, Run, State, StudyRow
 from simulator.scenarios.mistake import kept
 from simulator.studies.hunt.seed_note import seed_of
 
@@ -38,10 +35,7 @@ ATTEMPTS_AT_MOST = 5
 """The number of unfinished attempts after which a step is assumed to crash its workers."""
 
 STEP_S = 0.5
-"""The target duration of a step of a hunt or an experiment. Other users' runs are scheduled between steps."""
-
-GROWTH = 4
-"""A chunk is at most this many times as large as all earlier ones together, because the cost per item is not yet known."""
+"""The target duration of a step of a study. Other users' runs are scheduled between steps."""
 
 HEARTBEAT_S = 2.0
 """The interval of lease renewals and cancellation checks. It is reduced for short leases."""
@@ -53,12 +47,6 @@ log = logging.getLogger(__name__)
 
 FinalState = State | tuple[str, str]
 """A member of State. Without Django's stubs, mypy sees the (value, label) pair that it is declared as."""
-
-Search = Hunt | Experiment
-"""Work that runs as chains of steps, each queued by its predecessor."""
-
-Chunk = HuntChunk | ExperimentChunk
-"""A part of a Search that one task computes."""
 
 
 class WorkCancelled(Exception):
@@ -78,13 +66,13 @@ def lease() -> datetime:
     return timezone.now() + timedelta(seconds=settings.DISTVIZ_LEASE_S)
 
 
-def still_active(row: Search) -> QuerySet:
+def still_active(row: StudyRow) -> QuerySet:
     """A queryset with `row`, provided that it is unfinished and no newer generation of steps has taken over."""
     return type(row).objects.filter(pk=row.pk, generation=row.generation, state__in=UNFINISHED)
 
 
 @contextmanager
-def ending_on_error(row: Run | Search, finish: Callable[[FinalState, Phrase], None], too_long: Phrase) -> Iterator[None]:
+def ending_on_error(row: Run | StudyRow, finish: Callable[[FinalState, Phrase], None], too_long: Phrase) -> Iterator[None]:
     """Call `finish` with the final state if the block fails. `too_long` is the message for the time limit.
 
     `finish` must be picklable: if the job is killed at a limit, its supervisor calls it.
@@ -131,94 +119,12 @@ def _bug_message(error: Exception, name: str) -> Phrase:
     return own or Phrase(N_("An internal error occurred during the computation. It has been logged."))
 
 
-def take_step(
-    kind: type[Search],
-    key: UUID,
-    generation: int,
-    work: Callable[[Search], int],
-    queue: Callable[[UUID, int, int], None],
-    too_long: Phrase,
-    begin: Callable[[Search], None],
-) -> None:
-    """Run one step of a hunt or an experiment. `work` returns the number of steps to queue next.
-
-    Results from an older engine are discarded: `begin` resets the row, which is then requeued.
-    """
-    row = kind.objects.filter(pk=key, generation=generation, state__in=UNFINISHED).first()
-    if row is None:
-        return
-    if row.engine_version != engine_of(row.document):
-        if _restarted(row, begin):
-            queue(row.pk, row.generation, task_queue.CHAINS)
-        return
-    with ending_on_error(row, partial(finish_search, row), too_long):
-        LeaseHeartbeat(lambda until: still_active(row).update(lease_until=until))()  # waits for disk space
-        check_loadable(row.document)
-        chains = work(row)
-        if chains:
-            queue(row.pk, generation, chains)
-
-
-def _restarted(row: Search, begin: Callable[[Search], None]) -> bool:
-    """Reset the row for the current engine. Returns False if another task got there first."""
-    with transaction.atomic():
-        if not still_active(row).update(generation=row.generation + 1, lease_until=lease()):
-            return False
-        row.refresh_from_db()
-        row.engine_version = engine_of(row.document)
-        begin(row)
-        row.save()
-    return True
-
-
-def finish_search(row: Search, state: FinalState, sentence: Phrase | str = "") -> None:
-    """Store the final state of a hunt or an experiment, unless it already has one."""
+def finish_study(row: StudyRow, state: FinalState, sentence: Phrase | str = "") -> None:
+    """Store the final state of a study, unless it already has one."""
     unfinished = type(row).objects.filter(pk=row.pk, state__in=UNFINISHED)
     if unfinished.update(state=state, finished=timezone.now(), error=kept(sentence)):
         row.refresh_from_db()
         announce(row.pk, row.progress, str(state))
-
-
-def claim(
-    row: Search,
-    open_chunks: Callable[[], QuerySet],
-    new_chunk: Callable[[], Chunk | None],
-    left: Callable[[], int],
-    given_up: Callable[[Chunk], Phrase],
-) -> Chunk | None:
-    """Claim a chunk with an expired lease, or else a new one. Returns None if all are taken.
-
-    `open_chunks` returns those without a result. `new_chunk` returns None if it loses a race with another task.
-    """
-    while True:
-        row.refresh_from_db()
-        if not row.unfinished:
-            return None
-        abandoned = open_chunks().filter(lease_until__lt=timezone.now()).order_by("number").first()
-        if abandoned is not None:
-            chunk = _reclaimed(open_chunks(), abandoned)
-        elif left() <= 0:
-            return None
-        else:
-            chunk = new_chunk()
-        if chunk is not None and chunk.attempts > ATTEMPTS_AT_MOST:
-            raise Limit(State.FAILED, given_up(chunk))
-        if chunk is not None:
-            return chunk
-
-
-def _reclaimed(open_chunks: QuerySet, chunk: Chunk) -> Chunk | None:
-    free = open_chunks.filter(pk=chunk.pk, attempts=chunk.attempts, lease_until=chunk.lease_until)
-    if not free.update(lease_until=lease(), attempts=chunk.attempts + 1):
-        return None
-    chunk.attempts += 1
-    return chunk
-
-
-def chunk_size(seconds_each: float | None, before: int, left: int) -> int:
-    """The number of items that takes about one step. `before` is the number already assigned or completed."""
-    fitting = max(1, int(STEP_S / max(seconds_each, 1e-6))) if seconds_each else 1
-    return min(fitting, GROWTH * max(1, before), left)
 
 
 class LeaseHeartbeat:

@@ -12,7 +12,7 @@ from django.utils import timezone
 from kombu.exceptions import OperationalError
 
 from simulator.runs.announce import connection, failed
-from simulator.runs.models import Experiment, Hunt, Run, State
+from simulator.runs.models import Experiment, Hunt, Run, State, StudyRow
 
 RUN, HUNT, EXPERIMENT = "simulator.runs.simulate", "simulator.runs.hunt", "simulator.runs.experiment"
 PACE = "simulator.runs.pace"
@@ -56,14 +56,19 @@ def queue_again(task: str, *arguments: str | int) -> None:
         _send(task, arguments, countdown=AGAIN_S)
 
 
+def queue_steps(row: StudyRow, generation: int, chains: int = CHAINS) -> None:
+    """Queue the next step of a study `chains` times, under the task name of its model."""
+    (queue_hunt if isinstance(row, Hunt) else queue_experiment)(row.pk, generation, chains)
+
+
 def queue_hunt(hunt_id: UUID, generation: int, chains: int = CHAINS) -> None:
     """Queue the next step of a hunt `chains` times. If the broker is down, the reconciler queues it later."""
-    _queue_steps(Hunt, HUNT, hunt_id, generation, chains)
+    _send_steps(Hunt, HUNT, hunt_id, generation, chains)
 
 
 def queue_experiment(experiment_id: UUID, generation: int, chains: int = CHAINS) -> None:
     """Queue the next step of an experiment `chains` times. If the broker is down, the reconciler queues it later."""
-    _queue_steps(Experiment, EXPERIMENT, experiment_id, generation, chains)
+    _send_steps(Experiment, EXPERIMENT, experiment_id, generation, chains)
 
 
 def queue_pace() -> None:
@@ -86,7 +91,7 @@ def waiting_runs(until: int = RESULTS) -> int:
     return sum(waiting(priority) for priority in RUN_PRIORITIES if priority <= until)
 
 
-def _queue_steps(kind: type[Hunt | Experiment], task: str, key: UUID, generation: int, chains: int) -> None:
+def _send_steps(kind: type[StudyRow], task: str, key: UUID, generation: int, chains: int) -> None:
     try:
         for _chain in range(chains):
             _send(task, [str(key), generation], priority=LOW_PRIORITY)

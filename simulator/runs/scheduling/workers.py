@@ -8,7 +8,7 @@ from typing import cast
 import redis
 
 from simulator.runs.announce import connection, failed, silent
-from simulator.runs.models import Experiment, Hunt, Run, State
+from simulator.runs.models import Run, State, StudyRow
 
 KEY = "distviz:workers"
 """A sorted set of worker names, scored by their last heartbeat on the Redis clock."""
@@ -67,7 +67,7 @@ def spent() -> dict[str, float]:
     return {task.decode(): float(seconds) for task, seconds in found.items()}
 
 
-def unattended(row: Run | Hunt | Experiment) -> bool:
+def unattended(row: Run | StudyRow) -> bool:
     """Whether `row` is waiting while no worker is alive. Cached on `row`, because websockets need it where they must not block."""
     waits = row.state == State.QUEUED if isinstance(row, Run) else row.unfinished
     if not waits:

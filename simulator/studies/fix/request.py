@@ -10,12 +10,10 @@ from simulator.judges.objective import Objective
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.content import Part
 from simulator.scenarios.document import MAX_SEED
-from simulator.studies.stress.request import MAX_SEEDS, MAX_TESTS, ChosenTest, StressRequest, expand_keys
+from simulator.studies.stress.request import MAX_SEEDS, MAX_TESTS, SHARED, ChosenTest, StressRequest, expand_keys
 
 SEARCH_SEEDS = 20
 """The seeds that the search may use. They follow those that any table can have."""
-SHARED = ("tests", "objective", "load", "fault_s", "seeds", "first_seed")
-"""The fields that mean the same as in a StressRequest. With equal values, both have the same tests, seeds and SLO."""
 
 
 class FixRequest(Part):

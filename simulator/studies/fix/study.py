@@ -8,7 +8,9 @@ from typing import cast
 from pydantic import JsonValue
 
 from simulator.engine.words import N_
+from simulator.reports.language import get_language, gettext
 from simulator.scenarios.changed_options import with_options
+from simulator.scenarios.content import MAX_TITLE
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.studies.fix.exports.lanes import compare_runs
@@ -18,14 +20,18 @@ from simulator.studies.fix.search.conclusion import conclude, read_outcome
 from simulator.studies.fix.search.evidence import ORIGINAL, Losses
 from simulator.studies.fix.subjects import SUBJECTS, Subject, load_subject
 from simulator.studies.fix.tasks import CONCLUSION, SETUP, Results, Setup, StoredTask, Task, get_setup, read_task
-from simulator.studies.fix.verdict.model import ALTERNATIVE, SERVERS, SETTINGS, FixResult
+from simulator.studies.fix.verdict.model import ALTERNATIVE, SERVERS, SETTINGS, Fix, FixResult
 from simulator.studies.fix.verdict.result import describe_search, describe_start, list_rows
+from simulator.studies.stress.request import index_request, select_shared
+from simulator.studies.stress.study import StressStudy
 from simulator.studies.stress.watched import Watched
-from simulator.studies.study import Beat, Cost, Inputs, Limits, Performed, Request, Stage, TaskResult, TaskStudy
+from simulator.studies.study import Beat, Cost, Inputs, Limits, Performed, Refusals, Request, Stage, TaskResult, TaskStudy
 
 KERNELS = 6
 CHOICES = (SETTINGS, SERVERS, ALTERNATIVE)
 PROGRESS_STEPS = 1000
+SUFFIX_LENGTH = 20
+"""Room in a title for the words that mark a fix, in any language."""
 
 
 class FixStudy(TaskStudy[Plan, Task, FixResult]):
@@ -33,6 +39,10 @@ class FixStudy(TaskStudy[Plan, Task, FixResult]):
 
     key = "fix"
     setup_task = SETUP
+    refusals = Refusals(
+        N_("The search needs about {count:,} runs, but your limit is {most:,}. Use fewer seeds or tests."),
+        N_("The search needs about {count:,} requests, but your limit is {most:,}. Use fewer seeds or tests, or less load."),
+    )
 
     @classmethod
     def make_plan(cls, document: ScenarioDocument, request: Request, inputs: Inputs, limits: Limits) -> Plan:
@@ -47,6 +57,14 @@ class FixStudy(TaskStudy[Plan, Task, FixResult]):
         """With the load, unless it is the scenario's own."""
         load = plan["request"].get("load", 1)
         return Phrase(N_("Search for a fix")) if load == 1 else Phrase(N_("Search for a fix at {factor}× the load"), factor=f"{load:.3g}")
+
+    def dump_plan(self) -> dict[str, object]:
+        """With its conditions, and the plan of the corresponding stress test, which describes the faults that a user can select."""
+        request = self.plan["request"]
+        stored = super().dump_plan() | index_request(self.document, request)
+        with suppress(Mistake):  # a setup can have a fix although it has no stress test
+            stored[StressStudy.key] = StressStudy.make_plan(self.document, select_shared(request), self.inputs, Limits())
+        return stored
 
     def estimate(self) -> Cost:
         """As planned."""
@@ -118,6 +136,21 @@ class FixStudy(TaskStudy[Plan, Task, FixResult]):
             with suppress(Mistake):  # the fix of an earlier release may have no patch any more
                 fixed = fixed.model_copy(update={"proxy": record_patch(self.document, texts.config)})
         return fixed.model_copy(update={"objective": objective or fixed.objective}).document()
+
+    def copy_with_fix(self, results: Results, key: str) -> dict[str, JsonValue]:
+        """Like `apply`, with a title in the active language that tells it from the original in a list."""
+        title = self.document.told(get_language())["title"][: MAX_TITLE - SUFFIX_LENGTH]
+        return self.apply(results, key) | {"title": gettext(N_("{title} (with a fix)")).format(title=title)}
+
+    def find_confirmed(self, results: Results, key: str) -> Fix:
+        """The fix of this key, for a patch. Raises Mistake if there is none, or the search has not finished."""
+        result = self.conclude(results)
+        if result.report is None:
+            raise Mistake("key", N_("Only a confirmed fix has a patch, and this search has not finished."), status=409)
+        for fix in result.list_choices():
+            if fix.key == key:
+                return fix
+        raise Mistake("key", N_("The search has no fix with this key."), status=404)
 
     @property
     def _subject(self) -> Subject:

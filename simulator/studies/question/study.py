@@ -43,6 +43,10 @@ class QuestionStudy(TaskStudy[Question, Task, QuestionJson]):
         """The question in words."""
         return questions.title(plan)
 
+    def dump_plan(self) -> dict[str, object]:
+        """Its first seed is the scenario's."""
+        return super().dump_plan() | {"first_seed": self.document.seed}
+
     def estimate(self) -> Cost:
         """An upper bound on the requests. The runs are short and differ in their kernels, so they count as one."""
         return Cost(1, MAX_REQUESTS)
@@ -71,10 +75,3 @@ class QuestionStudy(TaskStudy[Question, Task, QuestionJson]):
     def conclude(self, results: Mapping[Task, TaskResult]) -> QuestionJson:
         """The answer as far as it is known, in the active language."""
         return describe_question(self.document, self.plan, restore_results(results))
-
-
-# TRANSITION: to be deleted with their last callers.
-def list_next_tasks(document, question, count, setup):  # noqa
-    if count == 0:
-        return planning.first_tasks(document, question)
-    return planning.map_tasks(document, question, setup) if count == 1 and setup else []

@@ -1,6 +1,8 @@
 """What a user can choose in a stress test. Everything is optional."""
 
+import json
 from collections.abc import Mapping
+from hashlib import sha256
 from typing import Annotated
 
 from pydantic import Field, field_validator
@@ -8,10 +10,12 @@ from pydantic import Field, field_validator
 from simulator.judges.objective import Objective
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.content import Part, ScheduledAction
-from simulator.scenarios.document import MAX_ACTIONS, MAX_SEED
+from simulator.scenarios.document import MAX_ACTIONS, MAX_SEED, ScenarioDocument
 from simulator.scenarios.proxy_origin import ProductKey
 
 MAX_TESTS, MAX_SEEDS = 20, 100
+SHARED = ("tests", "objective", "load", "fault_s", "seeds", "first_seed")
+"""The fields that mean the same in a FixRequest. With equal values, both have the same tests, seeds and SLO."""
 
 
 class ChosenTest(Part):
@@ -56,3 +60,20 @@ def expand_keys(tests: object) -> object:
 def read_request(raw: Mapping[str, object]) -> StressRequest:
     """Raises Mistake, which names the first field that is wrong."""
     return checked(StressRequest, loaded(dict(raw)))
+
+
+def select_shared(raw: Mapping[str, object]) -> dict[str, object]:
+    """The SHARED fields of a request."""
+    return {name: raw[name] for name in SHARED if name in raw}
+
+
+def hash_conditions(document: ScenarioDocument, raw: Mapping[str, object]) -> str:
+    """Equal for a stress test and a search with the same scenario, tests, SLO and seeds, even after one was renamed."""
+    scenario = {name: value for name, value in document.document().items() if name != "title"}
+    choices = read_request(select_shared(raw)).model_dump(mode="json", include=set(SHARED))
+    return sha256(json.dumps([scenario, choices], sort_keys=True).encode()).hexdigest()
+
+
+def index_request(document: ScenarioDocument, raw: Mapping[str, object]) -> dict[str, object]:
+    """What a server stores beside the plan of a stress test or a search. It pairs the two by `conditions`."""
+    return {"first_seed": raw.get("first_seed", 1), "conditions": hash_conditions(document, raw)}

@@ -9,12 +9,12 @@ from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.studies.stress.plan import Plan
-from simulator.studies.stress.request import read_request
+from simulator.studies.stress.request import index_request, read_request
 from simulator.studies.stress.subjects import SUBJECTS, Subject, load_subject
 from simulator.studies.stress.tasks import SETUP, Results, Task
 from simulator.studies.stress.verdict.model import StressResult
 from simulator.studies.stress.watched import Watched
-from simulator.studies.study import Beat, Cost, Inputs, Limits, Performed, Request, Stage, TaskResult, TaskStudy
+from simulator.studies.study import Beat, Cost, Inputs, Limits, Performed, Refusals, Request, Stage, TaskResult, TaskStudy
 
 
 class StressStudy(TaskStudy[Plan, Task, StressResult]):
@@ -22,6 +22,10 @@ class StressStudy(TaskStudy[Plan, Task, StressResult]):
 
     key = "stress"
     setup_task = SETUP
+    refusals = Refusals(
+        N_("The stress test needs {count:,} runs, but your limit is {most:,}. Use fewer seeds, tests or strategies."),
+        N_("The stress test needs about {count:,} requests, but your limit is {most:,}. Use fewer seeds or tests, or less load."),
+    )
 
     @classmethod
     def make_plan(cls, document: ScenarioDocument, request: Request, inputs: Inputs, limits: Limits) -> Plan:
@@ -36,6 +40,10 @@ class StressStudy(TaskStudy[Plan, Task, StressResult]):
         """With the load, unless it is the scenario's own."""
         load = plan["request"].get("load", 1)
         return Phrase(N_("Stress test")) if load == 1 else Phrase(N_("Stress test at {factor}× the load"), factor=f"{load:.3g}")
+
+    def dump_plan(self) -> dict[str, object]:
+        """With its conditions."""
+        return super().dump_plan() | index_request(self.document, self.plan["request"])
 
     def estimate(self) -> Cost:
         """As planned."""

@@ -12,11 +12,10 @@ from django.utils.translation import gettext as _
 from simulator.runs import Mistake, shelf
 from simulator.runs.access import Who
 from simulator.runs.disk.failures import with_reserve
-from simulator.runs.experiments.creation import cancel_experiment
-from simulator.runs.hunts.creation import cancel_hunt
 from simulator.runs.models import Comparison, Experiment, Hunt, Owned, Recording, Run, Scenario
 from simulator.runs.privacy.confirmations import deletion_warning
 from simulator.runs.runs import creation
+from simulator.runs.studies.admission import cancel_study
 from simulator.web.admin.lists import titled
 
 Work = Run | Comparison | Hunt | Experiment
@@ -37,10 +36,8 @@ def stop(item: Work, who: Who) -> bool:
     for work in unfinished:
         if isinstance(work, Run):
             creation.cancel(work, who)
-        elif isinstance(work, Hunt):
-            cancel_hunt(work, who)
         else:
-            cancel_experiment(work, who)
+            cancel_study(work, who)
     return bool(unfinished)
 
 

@@ -6,7 +6,8 @@ from drf_spectacular.utils import OpenApiParameter
 from rest_framework.response import Response
 
 from simulator.runs import Mistake, access, shelf
-from simulator.runs.experiments.creation import cancel_experiment, create_experiment
+from simulator.runs.experiments.creation import create_experiment
+from simulator.runs.studies.admission import cancel_study
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.deduplication.idempotency import attempt
 from simulator.runs.models import Experiment, ExperimentCell, State
@@ -84,7 +85,7 @@ class Cancel(Api):
 
     @operation(N_("Cancel the experiment and keep the results so far. Has no effect on a finished experiment."), experiment_shapes.ExperimentShape, body=None)
     def post(self, request, id):
-        cancel_experiment(lookup.experiment(id, self.who), self.who)
+        cancel_study(lookup.experiment(id, self.who), self.who)
         return Response(experiment_presentation.experiment(lookup.experiment(id, self.who), self.who))
 
 

@@ -27,6 +27,9 @@ stress.html             GET /experiments/<uuid>/         the same address, for a
 
 fix.html                GET /experiments/<uuid>/         the same address, for a search for a fix
     search      as /api/fixes/<uuid>/ returns it; also in page_data, with "suite": the title and faults of its stress test, or null
+
+study.html              GET /experiments/<uuid>/         the same address, for a study without a page of its own
+    row         ENTRY (presentation.py)
 """
 
 from django.core.paginator import Paginator
@@ -36,19 +39,20 @@ from django.shortcuts import render
 from simulator.runs import access
 from simulator.runs.privacy.redaction import redact, redacted_document
 from simulator.runs.shelf import parsed
-from simulator.runs.experiments.fix_results import show_suite
 from simulator.runs.models import Experiment, Recording, Run
 from simulator.runs.gallery.search import matching
 from simulator.runs.my_work.listing import mark_opened
 from simulator.rendering.series_colours import series_colours, strategy_of
+from simulator.studies.fix.study import FixStudy
+from simulator.studies.stress.study import StressStudy
 from simulator.web import lookup, shown
 from simulator.web.catalogue import choices
 from simulator.web.experiments import presentation as experiment_presentation
-from simulator.web.experiments.fix_api import show_search
+from simulator.web.experiments.fix_api import show_suite
 from simulator.web.experiments.page_data import facts_of
 from simulator.web.experiments.questions_api import shown_question
 from simulator.web.experiments.repeats_api import shown_repeats
-from simulator.web.experiments.stress_api import show_stress_test
+from simulator.web.experiments.task_routes import show_table
 from simulator.web.new_scenario import blank_document
 from simulator.web.page import page
 from simulator.web.pages import data_of
@@ -126,12 +130,14 @@ def experiment(request: HttpRequest, id):
         return render(request, "question.html", {"question": question, "page_data": data_of(request, question=question)})
     if row.plan["kind"] == "stress":
         mark_opened(row, who)
-        stress_test = show_stress_test(row, who)
+        stress_test = show_table(StressStudy, row, who)
         return render(request, "stress.html", {"stress_test": stress_test, "page_data": data_of(request, stress_test=stress_test)})
     if row.plan["kind"] == "fix":
         mark_opened(row, who)
-        search = show_search(row, who)
+        search = show_table(FixStudy, row, who)
         return render(request, "fix.html", {"search": search, "page_data": data_of(request, search=search, suite=show_suite(row, who))})
+    if not row.has_configurations:
+        return render(request, "study.html", {"row": experiment_presentation.entry(row, who), "page_data": data_of(request)})
     facts = experiment_presentation.experiment(row, who)
     card = shown.scenario_card(row, who)
     return render(request, "experiment.html", {

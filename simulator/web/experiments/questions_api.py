@@ -11,10 +11,16 @@ from rest_framework.response import Response
 
 from simulator.exports.tables import as_csv
 from simulator.runs.access import Who
-from simulator.runs.experiments import question_results
-from simulator.runs.experiments.creation import create_question
-from simulator.runs.models import Experiment, Run
+from simulator.runs.models import Experiment
 from simulator.runs.privacy.redaction import redact, redacted_document
+from simulator.runs.runs.creation import create_comparison, create_run
+from simulator.runs.studies.creation import create_task_study
+from simulator.runs.studies.sources import Source
+from simulator.runs.studies.viewing import open_study
+from simulator.studies.question.exports.question_json import QuestionJson, list_rows
+from simulator.studies.question.exports.runs import AnswerRuns, Json
+from simulator.studies.question.results import restore_results
+from simulator.studies.question.study import QuestionStudy
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import Api, checked
@@ -22,14 +28,27 @@ from simulator.web.api.schema import operation
 from simulator.web.experiments.exports_api import named
 from simulator.web.experiments.question_serializers import MapPosition, NewQuestion, QuestionRun, QuestionShape
 from simulator.web.experiments.shapes import RunAtMoment
+from simulator.web.experiments.task_routes import find_study, show_entry
 
 
 def shown_question(row: Experiment, who: Who) -> dict[str, object]:
     """A question as its page and the API show it."""
-    return question_results.question_json(row, who) | {"url": reverse("experiment", args=[row.pk])}
+    answer = redact(dict(_conclude(row)), row, who)
+    return show_entry(row, who, answer["report"]) | answer
 
 
-def _opened(run: Run, who: Who) -> Response:
+def _conclude(row: Experiment) -> QuestionJson:
+    study, results = open_study(QuestionStudy, row)
+    return study.conclude(results)
+
+
+def _find_runs(key: UUID, who: Who) -> AnswerRuns:
+    study, results = open_study(QuestionStudy, find_study(QuestionStudy, key, who))
+    return AnswerRuns(study.document, study.plan, restore_results(results))
+
+
+def _open_run(document: Json, who: Who) -> Response:
+    run = create_run(document, who)
     return Response({"run": shown.run(run, who), "url": reverse("run", args=[run.pk])}, status=201)
 
 
@@ -50,11 +69,11 @@ class Questions(Api):
         wanted = checked(NewQuestion, request)
         scenario = lookup.scenario(wanted["scenario"], self.who) if "scenario" in wanted else None
         if "like" in wanted:
-            document = redacted_document(lookup.question(wanted["like"], self.who), self.who)
+            document = redacted_document(find_study(QuestionStudy, wanted["like"], self.who), self.who)
         else:
             document = scenario.document if scenario else wanted["document"]
-        component, mitigation = wanted.get("component") or "", wanted.get("mitigation") or ""
-        made = create_question(document, self.who, wanted["question"], component, mitigation, scenario)
+        asked = {"key": wanted["question"], "component": wanted.get("component") or "", "mitigation": wanted.get("mitigation") or ""}
+        made = create_task_study(QuestionStudy, Source(document, scenario), asked, self.who)
         return Response(shown_question(made, self.who), status=201)
 
 
@@ -64,7 +83,7 @@ class OneQuestion(Api):
     @operation(N_("Get a question with its answer or its recovery map so far."), QuestionShape)
     def get(self, request: Request, id: UUID) -> Response:
         """Its current state."""
-        return Response(shown_question(lookup.question(id, self.who), self.who))
+        return Response(shown_question(find_study(QuestionStudy, id, self.who), self.who))
 
 
 class OpenRun(Api):
@@ -82,10 +101,10 @@ class OpenRun(Api):
     )
     def post(self, request: Request, id: UUID) -> Response:
         """Create the run."""
-        row, wanted = lookup.question(id, self.who), checked(QuestionRun, request)
+        runs, wanted = _find_runs(id, self.who), checked(QuestionRun, request)
         if "case" in wanted:
-            return _opened(question_results.run_case(row, self.who, wanted["case"]), self.who)
-        return _opened(question_results.run_map_cell(row, self.who, wanted["load"], wanted["length_s"], wanted["mitigated"]), self.who)
+            return _open_run(runs.build_case(wanted["case"]), self.who)
+        return _open_run(runs.build_cell(wanted["load"], wanted["length_s"], wanted["mitigated"]), self.who)
 
 
 class Compare(Api):
@@ -103,8 +122,8 @@ class Compare(Api):
     )
     def post(self, request: Request, id: UUID) -> Response:
         """Create the comparison."""
-        row, wanted = lookup.question(id, self.who), checked(MapPosition, request)
-        made = question_results.compare_map_cell(row, self.who, wanted["load"], wanted["length_s"])
+        runs, wanted = _find_runs(id, self.who), checked(MapPosition, request)
+        made = create_comparison(*runs.compare_cell(wanted["load"], wanted["length_s"]), self.who)
         return Response(shown.comparison(made, self.who), status=201)
 
 
@@ -114,7 +133,7 @@ class Apply(Api):
     @operation(N_("Run the scenario with the recommended change or the mitigation."), RunAtMoment, 400, 409, 413, status=201, body=None)
     def post(self, request: Request, id: UUID) -> Response:
         """Create the run."""
-        return _opened(question_results.run_changed(lookup.question(id, self.who), self.who), self.who)
+        return _open_run(_find_runs(id, self.who).build_changed(), self.who)
 
 
 class ResultsCSV(Api):
@@ -123,6 +142,6 @@ class ResultsCSV(Api):
     @operation(N_("Download the cells of the recovery map, or the cases of the answer, as CSV."), OpenApiTypes.STR, media="text/csv")
     def get(self, request: Request, id: UUID) -> HttpResponse:
         """The finished rows."""
-        row = lookup.question(id, self.who)
-        rows = redact({"rows": question_results.question_rows(row)}, row, self.who)["rows"]
+        row = find_study(QuestionStudy, id, self.who)
+        rows = redact({"rows": list_rows(_conclude(row))}, row, self.who)["rows"]
         return named(HttpResponse("".join(as_csv(rows[:1], iter(rows[1:]))), content_type="text/csv; charset=utf-8"), id, "results", "csv")

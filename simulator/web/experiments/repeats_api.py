@@ -2,7 +2,6 @@
 
 from uuid import UUID
 
-from django.urls import reverse
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 from rest_framework.request import Request
@@ -10,15 +9,15 @@ from rest_framework.response import Response
 
 from simulator.runs import Mistake, access
 from simulator.runs.access import Who
-from simulator.runs.experiments import repeats
-from simulator.runs.experiments.creation import create_repeats
-from simulator.runs.experiments.presentation import experiment_entry
 from simulator.runs.models import Experiment
+from simulator.runs.studies.repeats import create_repeats, show_report
+from simulator.studies.repeats.study import RepeatsStudy
 from simulator.web import lookup
 from simulator.web.api import shapes
 from simulator.web.api.base import PAGING, Api, checked, paged
 from simulator.web.api.schema import operation
 from simulator.web.experiments.question_serializers import TaskExperiment
+from simulator.web.experiments.task_routes import find_study, show_entry
 
 
 class Repeated(s.Serializer):
@@ -40,8 +39,7 @@ class RepeatsShape(TaskExperiment):
 
 def shown_repeats(row: Experiment, who: Who) -> dict[str, object]:
     """Repeats as their page and the API show them."""
-    found = experiment_entry(row, who) | {"url": reverse("experiment", args=[row.pk]), "report": repeats.report_json(row, who)}
-    return {name: found[name] for name in RepeatsShape().fields}
+    return show_entry(row, who, show_report(row, who))
 
 
 class Repeats(Api):
@@ -59,7 +57,7 @@ class Repeats(Api):
         wanted = Repeated(data=request.query_params.dict())
         wanted.is_valid(raise_exception=True)
         (source,) = wanted.validated_data.values()
-        rows = Experiment.objects.filter(plan__kind=repeats.KIND, plan__source=str(source)).order_by("-created")
+        rows = Experiment.objects.filter(plan__kind=RepeatsStudy.key, plan__source=str(source)).order_by("-created")
         return paged(self, access.mine(self.who, rows), lambda row: shown_repeats(row, self.who))
 
     @operation(
@@ -85,4 +83,4 @@ class OneRepeats(Api):
     @operation(N_("Get the progress of the repeats, and their report."), RepeatsShape)
     def get(self, request: Request, id: UUID) -> Response:
         """Their current state."""
-        return Response(shown_repeats(lookup.found(Experiment.objects.filter(plan__kind=repeats.KIND), self.who, pk=id), self.who))
+        return Response(shown_repeats(find_study(RepeatsStudy, id, self.who), self.who))

@@ -4,11 +4,13 @@ from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
 from simulator.studies.experiment.data import LATENCIES, result_types as results
+from simulator.studies.registry import STUDIES
 from simulator.web.api import shapes
 from simulator.web.api.schema import REPORT
 from simulator.web.experiments.metric_serializers import Estimate, MetricCell, MetricPoint, MetricShape, WholeMetricCell, either, typed
 from simulator.web.recordings.proxy_serializers import AdviceFields
 
+KINDS = ("grid", "sizing", *(key for key in STUDIES if key not in ("experiment", "hunt")))
 
 PoolShape, PointShape, LoadShape, SizeShape = map(typed, (results.PoolSize, results.LatencyPoint, results.LoadLimit, results.Size))
 
@@ -266,7 +268,7 @@ class EntryShape(s.Serializer):
     state = s.ChoiceField(choices=("queued", "running", "done", "cancelled", "failed", "budget"))
     phase = s.ChoiceField(choices=("warm_up", "replications", "probes"), allow_null=True)
     unattended = s.BooleanField(help_text=N_("Whether the job is queued and no worker is responding."))
-    kind = s.ChoiceField(choices=("grid", "sizing", "question", "repeats", "stress", "fix"))
+    kind = s.ChoiceField(choices=KINDS)
     heading = s.CharField(required=False, help_text=N_("For a question, its text. Its answer is at `/api/questions/{id}/`."))
     title = s.CharField()
     system = s.CharField()

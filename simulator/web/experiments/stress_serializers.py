@@ -12,7 +12,6 @@ from simulator.web.api.schema import REPORT
 from simulator.web.api.typed_shapes import shape_of
 from simulator.web.experiments.question_serializers import TaskExperiment
 
-SOURCES = tuple(StressSource.model_fields)
 CHOICES = StressSource.load_other_fields()
 
 

@@ -5,7 +5,8 @@ from drf_spectacular.utils import OpenApiParameter
 from rest_framework.response import Response
 
 from simulator.runs import access, shelf
-from simulator.runs.hunts.creation import cancel_hunt, create_hunt
+from simulator.runs.hunts.creation import create_hunt
+from simulator.runs.studies.admission import cancel_study
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.models import Hunt, State
 from simulator.web import lookup
@@ -66,5 +67,5 @@ class Cancel(Api):
 
     @operation(N_("Cancel the hunt and keep its findings. Has no effect on a finished hunt."), hunt_shapes.HuntShape, body=None)
     def post(self, request, id):
-        cancel_hunt(lookup.hunt(id, self.who), self.who)
+        cancel_study(lookup.hunt(id, self.who), self.who)
         return Response(hunt_presentation.hunt(lookup.hunt(id, self.who), self.who))

@@ -25,7 +25,8 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from simulator.runs import Mistake, access
-from simulator.runs.hunts.creation import cancel_hunt, create_hunt, proposed_hunt
+from simulator.runs.hunts.creation import create_hunt, proposed_hunt
+from simulator.runs.studies.admission import cancel_study
 from simulator.runs.privacy.redaction import redacted_document
 from simulator.runs.runs.creation import create_run
 from simulator.runs.models import Hunt
@@ -106,7 +107,7 @@ def hunt(request: HttpRequest, id):
 def cancel(request: HttpRequest, id):
     """Stop it."""
     who = remembered(request)
-    cancel_hunt(lookup.hunt(id, who), who)
+    cancel_study(lookup.hunt(id, who), who)
     return redirect("hunt", id=id)
 
 

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
-from functools import cache
+from functools import cache, partial
 from importlib.resources import files
 from pathlib import Path
 from typing import cast
@@ -25,7 +25,6 @@ from simulator.rendering.told import in_language, told
 from simulator.reports.report_json import ReportJson
 from simulator.runs import Mistake
 from simulator.runs.access import Who
-from simulator.runs.experiments import fix
 from simulator.runs.experiments.presentation import experiment_json
 from simulator.runs.hunts.creation import hunt_json
 from simulator.runs.jobs.web_jobs import ClientGone
@@ -39,10 +38,9 @@ from simulator.runs.privacy.redaction import redact
 from simulator.runs.write_turns import write_turn
 from simulator.stage.lane_titles import lane_title
 from simulator.web import shown
-from simulator.web.experiments.fix_api import show_search
 from simulator.web.experiments.questions_api import shown_question
 from simulator.web.experiments.repeats_api import shown_repeats
-from simulator.web.experiments.stress_api import show_stress_test
+from simulator.web.experiments.task_routes import TABLES, show_table
 
 REPORTS_S = 1.0
 """One request makes reports for about this long. The page asks again for the rest."""
@@ -50,8 +48,8 @@ BATCH_SIZE = 20
 UNIT = re.compile(r"(?<=\d) (?=(?:%|ns|µs|ms|s|min|h)(?![a-z]))")
 PAGES = {"comparison": "compare"}
 CACHED = ("stamp", "verdict", "severity", "chart", "words")
-SHOW_BY_KIND = {"question": shown_question, "stress": show_stress_test, fix.KIND: show_search, "repeats": shown_repeats}
-"""The experiments that are neither a grid nor a sizing."""
+SHOW_BY_KIND = {"question": shown_question, "repeats": shown_repeats} | {kind.key: partial(show_table, kind) for kind in TABLES.values()}
+"""The studies that have a page with a report, besides grids and sizings."""
 WORDED_BY = ("simulator.reports", "simulator.studies", "simulator.runs.my_work", __package__)
 
 
@@ -185,6 +183,8 @@ class Entries:
             return _("Requests in the log: {count}").format(count=number_format(subject.rows, force_grouping=True)), "", None
         if isinstance(subject, Scenario):
             return _("Open it to configure and run it."), "", None
+        if isinstance(subject, Experiment) and not (subject.has_configurations or subject.plan["kind"] in SHOW_BY_KIND):
+            return redact(told(subject.error), subject, who) or str(subject.get_state_display()), "", None
         report, chart = (shown.Visitor(who).stored_report(lanes), None) if lanes else _results(subject, who)
         if report:
             verdict = f"{report['headline']} {report['conditions']}".strip()
@@ -200,7 +200,7 @@ def _results(subject: Experiment | Hunt, who: Who) -> tuple[ReportJson | None, C
     if isinstance(subject, Hunt):
         return redact(hunt_json(subject, who), subject, who)["report"], None
     kind = subject.plan["kind"]
-    if kind not in SHOW_BY_KIND:
+    if subject.has_configurations:
         found = cast(ChartedExperiment, experiment_json(subject, who))
         return found["report"], experiment_chart(found)
     report = cast(ReportJson | None, SHOW_BY_KIND[kind](subject, who)["report"])
@@ -219,9 +219,8 @@ def _progress(parts: Sequence[Run | Experiment | Hunt]) -> str:
 def _share(part: Run | Experiment | Hunt) -> float:
     if isinstance(part, Run):
         return float(part.progress_ns / part.duration_ns)
-    if isinstance(part, Experiment) and part.plan["kind"] == fix.KIND:
-        return fix.measure_progress(part)
-    return float(part.progress / max(1, part.seeds if isinstance(part, Hunt) else part.total))
+    done, total = part.count_progress()
+    return done / max(1, total)
 
 
 @cache

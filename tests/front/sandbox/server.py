@@ -22,12 +22,12 @@ from django.utils import timezone
 
 from simulator.runs import announce
 from simulator.runs.challenges.repository import load_builtin as load_challenges
-from simulator.runs.experiments.worker import conduct
 from simulator.runs.models import Run, Segment
 from simulator.runs.runs.worker import execute
 from simulator.runs.scheduling import task_queue
 from tests.builtin_rows import load_builtin
 from tests.front.site import Answer, Asked
+from tests.runs.study_steps import step_experiment
 
 NOW = datetime(2026, 1, 1, 11, 55, tzinfo=UTC)
 STYLE_SHEET = re.compile(rb'<link rel="stylesheet" href="[^"]*(?<!tokens)(?<!tokens_dark)\.css"[^>]*>')
@@ -52,7 +52,7 @@ class Server:
 
     def work(self) -> None:
         """Compute the runs and experiments that are queued."""
-        workers = {task_queue.RUN: lambda run: execute(run, "here"), task_queue.EXPERIMENT: conduct}
+        workers = {task_queue.RUN: lambda run: execute(run, "here"), task_queue.EXPERIMENT: step_experiment}
         while self.tasks:
             task, (key, *more) = self.tasks.pop(0)
             self.call(workers[task], UUID(key), *more)

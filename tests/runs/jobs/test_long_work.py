@@ -2,13 +2,13 @@
 
 import pytest
 
-from simulator.runs.hunts import worker as hunts
 from simulator.runs.hunts.creation import create_hunt
 from simulator.runs.jobs import notes
 from simulator.runs.models import Run, State
 from simulator.runs.runs import long_runs, requeue, worker
 from simulator.runs.runs.creation import create_run
 from simulator.runs.scheduling import long_steps, task_queue
+from simulator.runs.studies import chunks
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
 
 
@@ -38,10 +38,10 @@ def test_next_slot_goes_to_user_with_fewest_active_runs(db, who, other, again, m
 
 def test_deferred_chunk_keeps_attempt_count_and_queues_behind_long_runs(db, who, again):
     hunt = create_hunt(PROTOCOL, who, seeds=5, config=BUG)
-    chunk = hunts.claim(hunt)
+    chunk = chunks.claim(hunt)
     assert not long_steps.must_wait(hunt)
     long_steps.defer_chunk(hunt, chunk)
-    retaken = hunts.claim(hunt)
+    retaken = chunks.claim(hunt)
     assert (retaken.pk, retaken.attempts, len(again)) == (chunk.pk, chunk.attempts, 1)
     assert not long_steps.must_wait(hunt)
     long_runs.defer(running(who, 1))

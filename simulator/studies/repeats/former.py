@@ -19,7 +19,7 @@ from simulator.reports.result import Result
 from simulator.reports.system_facts import metric_column
 from simulator.reports.tables import is_chance, latency_of, throughput
 from simulator.reports.units import number
-from simulator.runs import Phrase
+from simulator.scenarios.mistake import Phrase
 from simulator.studies.repeats.verdict import Repeat, repeats_report, select_figures, verdict
 
 SYMPTOMS = ("overload", "backlog", "bottleneck")

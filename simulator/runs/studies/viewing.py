@@ -1,0 +1,61 @@
+"""Reads a stored study: its results, the study that is paired with it, and the runs behind its cells."""
+
+import json
+from typing import Any, NamedTuple, TypeVar, cast
+
+from simulator.engine.words import N_
+from simulator.runs import Forbidden
+from simulator.runs.access import Who, mine, needs_change
+from simulator.runs.models import Comparison, Experiment, Run, StudyRow
+from simulator.runs.privacy.redaction import hidden_from, known_scenario, redacted_document
+from simulator.runs.runs.creation import create_comparison, create_run
+from simulator.runs.studies.stores.opening import open_store
+from simulator.scenarios.document import parse
+from simulator.studies.registry import AnyTaskStudy
+from simulator.studies.stress.watched import Watched
+from simulator.studies.study import TaskResult
+
+KindT = TypeVar("KindT", bound=AnyTaskStudy)
+
+
+class Opened(NamedTuple):
+    """A new run or comparison, and the moment at which to open it."""
+
+    stage: Run | Comparison
+    at_ns: int
+
+
+def open_study(kind: type[KindT], row: Experiment, who: Who | None = None) -> tuple[KindT, dict[Any, TaskResult]]:
+    """The study of a row of this kind, and its results so far.
+
+    who: a viewer, whose redacted scenario the study gets. Exports need this, because they do not pass through JSON.
+    """
+    study = kind(parse(redacted_document(row, who) if who else row.document), kind.load_plan(row.plan))
+    return study, open_store(row, study).read_results()
+
+
+def needs_raw_results(row: StudyRow, who: Who) -> None:
+    """Raises Forbidden unless `who` may read the results without redaction."""
+    needs_change(who, row)
+    if hidden_from(row, who).has_log:
+        raise Forbidden(N_("These results are based on a recording that is no longer shared with you."))
+
+
+def dump_results(row: StudyRow) -> str:
+    """The plan and the results so far as JSON, from which a client can conclude."""
+    store = open_store(row)
+    return json.dumps({"plan": store.study.plan, "results": store.study.dump(store.read_results())})
+
+
+def find_counterpart(key: str, conditions: str, who: Who) -> Experiment | None:
+    """The viewer's own latest study of this key with these conditions. Sharing one of a pair does not share the other."""
+    rows = mine(who, Experiment.objects.filter(plan__kind=key, plan__conditions=conditions))
+    return cast(Experiment | None, rows.only("pk").order_by("-created").first())
+
+
+def open_watched(watched: Watched, row: Experiment, who: Who) -> Opened:
+    """Create the run or comparison that shows a cell of `row`."""
+    scenario = known_scenario(row, who)
+    if watched.lanes:
+        return Opened(create_comparison(dict(watched.document), [*map(dict, watched.lanes)], who, scenario), watched.at_ns)
+    return Opened(create_run(dict(watched.document), who, scenario=scenario), watched.at_ns)
