@@ -23,6 +23,7 @@ SELECTION = (
     "tests/runs/jobs/test_service.py::test_out_of_memory_run_reports_error_and_keeps_segments",
     "tests/web/test_socket.py",
     "tests/web/test_api.py",
+    "tests/web/test_experiments.py::test_parquet_of_every_kind",
     "tests/web/test_operators.py",
     "tests/web/test_static_files.py",
     "tests/web/accounts/test_organisation.py",

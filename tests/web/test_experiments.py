@@ -9,6 +9,7 @@ from html.parser import HTMLParser
 from urllib.parse import urlsplit
 from urllib.request import Request
 
+import polars
 import pytest
 from django.test import Client
 
@@ -253,11 +254,9 @@ def test_parquet_of_every_kind():
     assert columns_of(parquet([])) == {}
 
 
-def test_parquet_as_arrow_reads_it():
-    """Where pyarrow is installed; it is not a requirement."""
-    reader = pytest.importorskip("pyarrow.parquet")
-    rows = [{"yes": None if place % 3 else True, "count": place, "name": f"row {place}", "share": place / 7} for place in range(1000)]
-    assert reader.read_table(io.BytesIO(parquet(rows))).to_pylist() == rows
+def test_parquet_without_rows_has_the_columns_of_the_example():
+    table = polars.read_parquet(parquet([], {"yes": True, "count": 1, "size": 0.5, "name": "", "empty": None}))
+    assert table.height == 0 and table.dtypes == [polars.Boolean, polars.Int64, polars.Float64, polars.String, polars.Float64]
 
 
 def test_the_report_is_one_file_that_needs_nothing(visitor, done, sized):

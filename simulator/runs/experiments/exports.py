@@ -1,20 +1,12 @@
 """Takes an Experiment out of the database as tables for other tools: a row a Cell, or a row a replication."""
 
-from collections.abc import Iterable
-
 from simulator.runs.access import Who
 from simulator.runs.privacy.redaction import redact
-from simulator.runs.experiments.parquet import parquet
 from simulator.runs.experiments.presentation import experiment_json
 from simulator.studies.experiment.exports.presentation import FORMAT
 from simulator.studies.experiment.exports.tables import export_cells, export_replications, like_replications, replication_rows  # noqa: F401
 from simulator.runs.models import Experiment
 from simulator.studies.experiment.preparation import requested_fields
-
-
-def export_parquet(rows: Iterable[dict], like: dict | None = None) -> bytes:
-    """Rows as an Apache Parquet file; without any, its columns are those of `like`."""
-    return parquet(rows, like)
 
 
 def export_results(row: Experiment, who: Who) -> dict:

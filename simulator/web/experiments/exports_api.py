@@ -8,7 +8,8 @@ from django.http import HttpResponse, JsonResponse
 from django.utils.translation import gettext_noop as N_
 from drf_spectacular.types import OpenApiTypes
 
-from simulator.runs.experiments.exports import export_cells, export_parquet, export_results, like_replications, replication_rows
+from simulator.runs.experiments.exports import export_cells, export_results, like_replications, replication_rows
+from simulator.runs.experiments.parquet import parquet
 from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
 from simulator.runs.privacy.redaction import redact
 from simulator.studies.experiment.exports.tables import export_records
@@ -80,7 +81,7 @@ def _csv(view: type[Table], row: Experiment, who) -> Iterator[str]:
 def _parquet(view: type[Table], row: Experiment, who) -> Iterator[bytes]:
     rows = view().rows(row, who)
     first = list(islice(rows, 1))
-    content = export_parquet(chain(first, rows), None if first else view().like(row))
+    content = parquet(chain(first, rows), None if first else view().like(row))
     yield from (content[start:start + PIECE_BYTES] for start in range(0, len(content), PIECE_BYTES))
 
 
