@@ -30,6 +30,7 @@ class Route(NamedTuple):
         return declared
 
 
+_STUDY = "simulator.studies.api_requests.NewStudy"
 _SOURCE = "simulator.studies.stress.api_requests.StressSource"
 _POSITION = "simulator.studies.stress.api_requests.StressPosition"
 
@@ -70,6 +71,9 @@ SHARED = (
     Route("GET", "stress-tests/{id}/results.json", "studies.page_routes.export_json", "experiments.stress_api.ResultsJSON"),
     Route("GET", "stress-tests/{id}/results.csv", "studies.page_routes.export_csv", "experiments.stress_api.ResultsCSV"),
     Route("GET", "stress-tests/{id}/report.html", "studies.page_routes.export_html", "experiments.stress_api.Report"),
+    Route("POST", "studies/", "studies.routes.create", "experiments.studies_api.Studies", _STUDY, 201),
+    Route("GET", "studies/{id}/", "studies.routes.show", "experiments.studies_api.OneStudy"),
+    Route("GET", "studies/{id}/results/", "studies.routes.list_results", "experiments.studies_api.Results"),
 )
 
 _PROGRAMS = "A server never runs a user's program."
@@ -85,9 +89,6 @@ SITE_ONLY = (
     Route("POST", "runs/{id}/file.html", "file_routes.file", why_no_server=_FILE),
     Route("POST", "runs/{id}/rename/", "workbench_routes.rename", why_no_server="Only a link changes with the run's layout."),
     Route("GET", "runs/{id}/budget/", "workbench_routes.budget", why_no_server="It is the share of the browser's own limit."),
-    Route("POST", "studies/", "studies.routes.create", status=201, why_no_server=_NO_WORKERS),
-    Route("GET", "studies/{id}/", "studies.routes.show", why_no_server=_NO_WORKERS),
-    Route("GET", "studies/{id}/results/", "studies.routes.list_results", why_no_server=_NO_WORKERS),
     Route("PUT", "studies/{id}/results/", "studies.routes.restore_results", why_no_server=_NO_WORKERS),
     Route("POST", "studies/{id}/advance/", "studies.routes.advance", why_no_server=_NO_WORKERS),
     Route("POST", "studies/{id}/cancel/", "studies.routes.cancel", why_no_server="A server cancels it as an experiment or a hunt."),

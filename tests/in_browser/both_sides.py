@@ -15,6 +15,7 @@ from simulator.runs.models import UNFINISHED, Challenge, Experiment, Run, Scenar
 from simulator.runs.runs.worker import execute
 from simulator.scenarios.challenges.library import builtin_challenge
 from simulator.scenarios.library import builtin_scenario
+from simulator.studies.api_requests import NewStudy
 from simulator.studies.stress.api_requests import StressSource
 from tests.in_browser.native import Worker
 from tests.in_browser.request_cases import UNKNOWN_ID
@@ -35,6 +36,7 @@ SUBJECTS = {
     "comparison": ("comparisons/", {"document": BALANCER, "lanes": LANES}),
     "attempt": (f"challenges/{CHALLENGE}/runs/", {}),
     "stress_test": ("stress-tests/", StressSource.example),
+    "study": ("studies/", NewStudy.example),
 }
 """How each is created. A request names one as "{run}". It is computed to its end on first use."""
 
@@ -43,6 +45,7 @@ SUBJECTS_BY_NOUN = {
     "comparisons": ["{comparison}"],
     "challenges": [CHALLENGE],
     "stress-tests": ["{stress_test}"],
+    "studies": ["{study}"],
 }
 """What a route's placeholder is replaced with, by the first part of its path."""
 
@@ -52,6 +55,8 @@ OF_PROGRESS = {"state", "segments", "progress_ns", "unattended", "summary", "dig
 """Keys that differ until it is computed: a server queues it or finds an identical one, and a browser waits until a page watches it."""
 OF_EXPERIMENTS = {"title", "heading", "system", "report", "counterpart", "unattended", "compiled", "events", "seconds"}
 """A server's stress test is also an experiment, with these keys."""
+OF_WORKERS = {"stored_as", "unattended", "engine_version"}
+"""Only a server's study has these keys."""
 
 
 class Reply(NamedTuple):
@@ -120,7 +125,7 @@ class ServerSide(Side):
         return response.status_code, response["Content-Type"], response.getvalue()
 
     def _finish(self, created):
-        if "stress" in created:
+        if _is_study(created):
             assert not all(take_step(created) for _step in range(100))
             return
         for run in created.get("runs", [created]):
@@ -138,20 +143,27 @@ class BrowserSide(Side):
         return head["status"], head["type"], content
 
     def _finish(self, created):
-        while "stress" in created and created["state"] == "running":
-            created = self._worker.ask("POST", f"stress-tests/{created['id']}/advance/")
-        for run in [] if "stress" in created else created.get("runs", [created]):
+        noun = "stress-tests" if "stress" in created else "studies"
+        while _is_study(created) and created["state"] == "running":
+            created = self._worker.ask("POST", f"{noun}/{created['id']}/advance/")
+        for run in [] if _is_study(created) else created.get("runs", [created]):
             self._worker.watch(run["id"])
 
 
+def _is_study(reply: Mapping[str, object]) -> bool:
+    return "done" in reply and "total" in reply
+
+
 def _leave_out(reply: object, ignored: set[str]) -> object:
-    """A run, a comparison, a stress test or a page's address without the `ignored` keys. Any other reply stays as it is."""
-    if not isinstance(reply, dict) or "url" not in reply:
+    """A run, a comparison, a study or a page's address without the `ignored` keys. Any other reply stays as it is."""
+    if not isinstance(reply, dict) or not ("url" in reply or _is_study(reply)):
         return reply
     if list(reply) == ["url"]:
         return re.search(r"\?t=[\d.]+", reply["url"])[0]  # of the page, only its moment
     if "stress" in reply:
         ignored = ignored | OF_EXPERIMENTS
+    elif _is_study(reply):
+        ignored = ignored | OF_WORKERS
     kept = {name: value for name, value in reply.items() if name not in ignored}
     if "runs" in kept:
         kept["runs"] = [_leave_out(run, ignored) for run in kept["runs"]]

@@ -54,6 +54,7 @@ def test_a_hunt_stops_at_its_first_violation():
     ("body", "status", "field"),
     [
         (HUNT | {"study": "poll"}, 400, "study"),
+        (HUNT | {"study": "repeats"}, 400, "study"),
         (HUNT | {"request": {"seeds": 0}}, 400, "seeds"),
         (HUNT | {"request": {"seeds": 10**8}}, 413, "seeds"),
         (HUNT | {"study": "fix"}, 400, "system"),
@@ -71,6 +72,6 @@ def test_a_study_that_needs_a_module_which_the_browser_lacks_is_refused(monkeypa
     Worker().ask("POST", "studies/", HUNT, 501)
 
 
-def test_an_id_with_an_unknown_study_names_nothing():
+def test_an_id_with_an_unknown_study_is_refused():
     study_id = start_study(Worker(), "hunt")["id"]
-    Worker().ask("GET", f"studies/{study_id}x/", status=404)
+    assert Worker().ask("GET", f"studies/{study_id}x/", status=400)["field"] == "study"

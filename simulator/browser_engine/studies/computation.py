@@ -12,7 +12,7 @@ from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.studies.registry import AnyStudy, load_study
+from simulator.studies.registry import AnyStudy
 from simulator.studies.study import Beat, Limits, Request
 
 LIMITS = Limits(seeds=3, cell_requests=120_000)
@@ -30,9 +30,8 @@ TOO_LARGE = N_(
 TOO_MANY_RUNS = N_("This needs {count:,} runs, but the limit in the browser is {most:,}. Use fewer seeds, or an installed distviz.")
 
 
-def plan_study(key: str, document: ScenarioDocument, request: Request) -> AnyStudy:
+def plan_study(kind: type[AnyStudy], document: ScenarioDocument, request: Request) -> AnyStudy:
     """The study with a plan for a browser. Raises Mistake, also if it is too large for one."""
-    kind = load_study(key)
     study = kind(document, kind.make_plan(document, request, _NoRecordings(), LIMITS))
     runs, requests = study.estimate()
     if requests > MAX_REQUESTS:
@@ -59,8 +58,8 @@ class Computation:
 
     @property
     def total(self) -> int:
-        """While the study does not know it, the tasks of the current stage."""
-        return self._stage.total or len(self._stage.tasks)
+        """In the same unit; 0 while it is not known."""
+        return self._stage.total
 
     def advance(self) -> None:
         """Compute one slice. If a package is missing, the worker repeats the call, and the finished tasks are kept."""

@@ -39,6 +39,7 @@ def show(call: Call) -> JsonObject:
     link, _dot, request = call.key.rpartition(".")
     return {
         **routes.show_progress(call.key, computation),
+        "total": computation.total or 1,  # the setup
         # The request has its own parameter, so that "Open a link" on a server still finds the scenario.
         "url": f"{site_files.STRESS}#run={link}&stress={request}",
         "mine": OWN["mine"],

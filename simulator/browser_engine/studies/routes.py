@@ -6,14 +6,12 @@ from pydantic import JsonValue
 
 from simulator.browser_engine.calls import Call
 from simulator.browser_engine.laboratory import Laboratory, linked_run
-from simulator.browser_engine.links import DAMAGED, link_to, parsed
+from simulator.browser_engine.links import link_to, parsed
 from simulator.browser_engine.studies.computation import Computation, plan_study
 from simulator.browser_engine.studies.links import decode_request, encode_request
 from simulator.rendering.told import said
-from simulator.scenarios.mistake import Mistake
 from simulator.stage.data import JsonObject
-from simulator.studies.api_requests import NewStudy
-from simulator.studies.registry import STUDIES
+from simulator.studies.api_requests import NewStudy, load_requested_study
 
 KEPT = 4
 """The number of studies whose results are cached."""
@@ -74,7 +72,6 @@ def show_progress(study_id: str, computation: Computation) -> JsonObject:
 
 def _open_study(study_id: str) -> Computation:
     encoded, _dot, key = study_id.rpartition(".")
-    if key not in STUDIES:
-        raise Mistake("link", DAMAGED)
     link, request = decode_request(encoded)
-    return Computation(plan_study(key, linked_run(link.encoded(), {}).inputs.document, request))
+    kind = load_requested_study(key)
+    return Computation(plan_study(kind, linked_run(link.encoded(), {}).inputs.document, request))

@@ -16,9 +16,10 @@ from simulator.runs.studies.admission import Fields, admit, allow_events, check_
 from simulator.runs.studies.sources import Source
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.program_replay import refuse_program
+from simulator.studies.api_requests import load_requested_study
 from simulator.studies.experiment.study import ExperimentStudy
 from simulator.studies.hunt.study import HuntStudy
-from simulator.studies.registry import STUDIES, AnyTaskStudy, load_study
+from simulator.studies.registry import AnyTaskStudy
 from simulator.studies.study import Cost, Limits, Refusals, Request, TaskStudy
 
 NO_GRID: Fields = {"axes": [], "seeds": 1, "first_seed": 1, "warm_up_s": None, "sizing": None}
@@ -27,15 +28,13 @@ NO_GRID: Fields = {"axes": [], "seeds": 1, "first_seed": 1, "warm_up_s": None, "
 
 def create_study(key: str, document: dict[str, object], request: Request, who: Who, attempt: Attempt | None = None) -> StudyRow:
     """A new study of this key, queued. The scenario is taken as it is. request: what its `make_plan` takes."""
-    kind = load_study(key) if key in STUDIES else None
+    kind = load_requested_study(key)
     if kind is HuntStudy:
         return admit(Hunt, who, attempt, lambda: plan_hunt(parse(document), request, who))
     if kind is ExperimentStudy:
         return admit(Experiment, who, attempt, lambda: plan_experiment(parse(document), request, who))
-    if kind is None or not issubclass(kind, TaskStudy):
+    if not issubclass(kind, TaskStudy):
         raise Mistake("study", Phrase(N_("This server does not have the study {key}."), key=key))
-    if kind.trusts_request:
-        raise Mistake("study", Phrase(N_("The study {key} starts from stored results, so it needs its own route."), key=key))
     return create_task_study(kind, Source(document), request, who, attempt)
 
 

@@ -8,7 +8,7 @@ from simulator.web.api.shared_routes import list_shared_urls
 from simulator.web.challenges import api as challenges
 from simulator.web.course import api as course
 from simulator.web.experiments import api as experiments, exports_api as experiment_exports, questions_api as questions, repeats_api as repeats
-from simulator.web.experiments import fix_api as fixes, studies_api as studies
+from simulator.web.experiments import fix_api as fixes
 from simulator.web.histories import api as histories
 from simulator.web.hunts import api as hunts
 from simulator.web.recordings import api as recordings, proxy_api
@@ -68,9 +68,6 @@ ROUTES = [
     path("fixes/<uuid:id>/patch/", fixes.Patch.as_view()),
     path("fixes/<uuid:id>/results.json", fixes.ResultsJSON.as_view()),
     path("fixes/<uuid:id>/report.html", fixes.Report.as_view()),
-    path("studies/", studies.Studies.as_view()),
-    path("studies/<uuid:id>/", studies.OneStudy.as_view()),
-    path("studies/<uuid:id>/results/", studies.Results.as_view()),
     path("judge/", histories.Judge.as_view(), name="api-judge"),
     path("challenges/", challenges.Challenges.as_view()),
     path("challenges/<slug:key>/", challenges.OneChallenge.as_view()),

@@ -20,20 +20,13 @@ from simulator.runs.privacy.redaction import redact
 from simulator.runs.scheduling.workers import unattended
 from simulator.runs.studies.creation import create_study
 from simulator.runs.studies.viewing import dump_results, needs_raw_results
+from simulator.studies.api_requests import NewStudy
 from simulator.web import lookup
-from simulator.web.api import shapes
-from simulator.web.api.base import Api, checked
+from simulator.web.api.base import Api
 from simulator.web.api.schema import operation
+from simulator.web.api.shared_routes import read_request
 from simulator.web.api.throttles import Heavy
 from simulator.web.experiments.api import KEY
-
-
-class NewStudy(s.Serializer):
-    """`study` is `experiment`, `hunt`, `stress`, `fix` or `question`. The scenario is studied exactly as `document` has it."""
-
-    study = s.SlugField(max_length=100)
-    document = shapes.Document(help_text=shapes.SCENARIO_DOCUMENT)
-    request = shapes.Document(default=dict)
 
 
 class StudyStatus(s.Serializer):
@@ -81,9 +74,9 @@ class Studies(Api):
     )
     def post(self, request: Request) -> Response:
         """Queue it."""
-        wanted = checked(NewStudy, request)
+        wanted = read_request(NewStudy, request)
         again = attempt(request.headers.get(KEY.name, ""), ["study", request.data], self.who)
-        return Response(show_status(create_study(wanted["study"], wanted["document"], wanted["request"], self.who, again), self.who), 201)
+        return Response(show_status(create_study(wanted.study, wanted.document, wanted.request, self.who, again), self.who), 201)
 
 
 class OneStudy(Api):
