@@ -15,7 +15,7 @@ from simulator.studies import registry
 from simulator.studies.stress.balancer.pool import describe_pool
 from simulator.studies.study import Limits, Performed, Stage, TaskStudy
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
-from tests.scenarios.questions import single
+from tests.studies.questions import single
 from tests.web.my_work import rows
 from tests.web.stress import POOL, SMALL, post
 

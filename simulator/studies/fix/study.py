@@ -160,34 +160,3 @@ class FixStudy(TaskStudy[Plan, Task, FixResult]):
     def _losses(self) -> Losses:
         """The search starts over for each stage, and computes each candidate's loss only once."""
         return {}
-
-
-# TRANSITION: to be deleted with their last callers.
-def plan_fix(document, request, inputs, limits=Limits()):  # noqa
-    return FixStudy.make_plan(document, request, inputs, limits)
-
-
-def find_next_stage(results, losses=None):  # noqa
-    from types import SimpleNamespace
-
-    return read_outcome(results, losses) if SETUP in results else SimpleNamespace(tasks=[SETUP], progress=0.0)
-
-
-def estimate_kernel_runs(plan):  # noqa
-    return plan["runs"] / KERNELS
-
-
-def perform_task(document, plan, task, setup, inputs, beat=lambda: None):  # noqa
-    return FixStudy(document, plan, inputs).perform(task, setup, beat)
-
-
-def describe_fix(document, plan, results):  # noqa
-    return FixStudy(document, plan).conclude(results)
-
-
-def watch_cell(document, plan, results, row, test):  # noqa
-    return FixStudy(document, plan).watch(results, row, test)
-
-
-def apply_fix(document, plan, results, key):  # noqa
-    return FixStudy(document, plan).apply(results, key)

@@ -75,24 +75,3 @@ class StressStudy(TaskStudy[Plan, Task, StressResult]):
     @property
     def _subject(self) -> Subject:
         return load_subject(self.plan["subject"])
-
-
-# TRANSITION: to be deleted with their last callers.
-def plan_stress(document, request, inputs, limits=Limits()):  # noqa
-    return StressStudy.make_plan(document, request, inputs, limits)
-
-
-def list_next_tasks(document, plan, results):  # noqa
-    return list(StressStudy(document, plan).list_tasks(results).tasks)
-
-
-def perform_task(document, plan, task, setup, inputs, beat=lambda: None):  # noqa
-    return StressStudy(document, plan, inputs).perform(task, setup, beat)
-
-
-def describe_stress(document, plan, results):  # noqa
-    return StressStudy(document, plan).conclude(results)
-
-
-def watch_cell(document, plan, results, row, test):  # noqa
-    return StressStudy(document, plan).watch(results, row, test)
