@@ -8,6 +8,7 @@ from simulator.routes.request import Request
 from simulator.routes.runs import SCENARIO_DOCUMENT
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.studies.registry import STUDIES, AnyStudy, load_study
+from simulator.studies.study import TaskStudy
 
 
 class NewStudy(Request):
@@ -29,6 +30,6 @@ def load_requested_study(key: str) -> type[AnyStudy]:
     if key not in STUDIES:
         raise Mistake("study", Phrase(N_("There is no study {key} in this version of distviz."), key=key[:100]))
     kind = load_study(key)
-    if kind.trusts_request:
+    if issubclass(kind, TaskStudy) and kind.trusts_request:
         raise Mistake("study", Phrase(N_("The study {key} starts from stored results, so it needs its own route."), key=key))
     return kind
