@@ -5,6 +5,7 @@ Each wall is proved by broken twins: a small house with one rule broken, which m
 
 import subprocess
 import sys
+from configparser import ConfigParser
 from pathlib import Path
 
 import pytest
@@ -17,9 +18,9 @@ pytestmark = pytest.mark.lint
 
 ROOT = Path(__file__).resolve().parent.parent
 CONTRACTS = ROOT / "tests" / "walls.ini"
-FLOORS = ("former", "terminal", "programs", "python_api", "web", "runs", "browser_engine", "course", "challenges", "exports", "stage",
-          "routes", "answers", "histories", "inputs", "custom_systems", "rendering", "reports", "importers", "scenarios", "maelstrom",
-          "systems", "judges", "parts", "engine")
+_CONFIG = ConfigParser()
+_CONFIG.read(CONTRACTS, encoding="utf-8")
+FLOORS = _CONFIG["importlinter:contract:floors"]["layers"].replace("|", " ").split()
 PURE = ("engine", "parts", "judges", "systems", "maelstrom")
 IGNORED_IN_CYCLES = {
     ("simulator.systems.architecture.run", f"simulator.systems.architecture.{part}")

@@ -7,8 +7,8 @@ from simulator.engine.findings import Count, Duration, Findings, FinishedRun, Ob
 from simulator.engine.words import N_
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.mechanisms import observe_mechanisms
-from simulator.systems.architecture.options.diagram import list_unconfirmed
 from simulator.systems.architecture.options.links import Link
+from simulator.systems.architecture.options.unconfirmed import list_unconfirmed
 from simulator.systems.architecture.options.unknown_limits import GROUPS, UNRECORDED, has_unrecorded_limits, unknown_limits
 from simulator.systems.architecture.results.result_types import read_summary
 

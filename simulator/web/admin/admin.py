@@ -14,9 +14,8 @@ from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as __
 
-from simulator.runs import Mistake
+from simulator.runs import Mistake, shelf
 from simulator.runs.runs.creation import create_run
-from simulator.runs.shelf import parsed_scenario, save_scenario
 from simulator.runs.gallery import search, versions
 from simulator.runs.models import Comparison, Experiment, Hunt, Recording, Run, Scenario
 from simulator.web.admin import accounts, challenges, courses, editor, home_page, revisions, version_history, work_actions  # noqa: F401  accounts register themselves
@@ -41,7 +40,7 @@ class DocumentField(CharField):
     def clean(self, value):
         """The document with every default spelled out."""
         try:
-            return parsed_scenario(json.loads(super().clean(value))).document()
+            return shelf.parsed_scenario(json.loads(super().clean(value))).document()
         except (ValueError, RecursionError) as trouble:
             raise ValidationError(trouble.say(_) if isinstance(trouble, Mistake) else _("This is not valid JSON.")) from trouble
 
@@ -187,7 +186,7 @@ class ScenarioAdmin(revisions.RevisionAdmin):
     def duplicate(self, request, queryset):
         """A private copy of each, of one's own."""
         for scenario in queryset:
-            copy = save_scenario(editor.build_copy(scenario), who_of(request), origin=scenario)
+            copy = shelf.save_scenario(editor.build_copy(scenario), who_of(request), origin=scenario)
             self.message_user(request, _("{key} is a copy of {original}.").format(key=copy.key, original=scenario.key))
         return redirect("admin:runs_scenario_change", copy.pk) if len(queryset) == 1 else None
 

@@ -15,7 +15,7 @@ from simulator.studies.question.guesses import AS_DRAWN, BETTER, KINDS, WORSE, G
 from simulator.studies.question.request import Question
 from simulator.studies.question.trials import get_diagram
 from simulator.studies.question.verdict.limits import grouped, is_unrecorded, limit_name, name_some
-from simulator.systems.architecture.options.diagram import list_unconfirmed
+from simulator.systems.architecture.options.unconfirmed import list_unconfirmed
 from simulator.systems.architecture.options.unknown_limits import Limit, by_option, unknown_limits
 
 GUESSES = {

@@ -24,7 +24,7 @@ from simulator.studies.stress.verdict.diagram.table import describe_components, 
 from simulator.studies.stress.verdict.model import StressResult
 from simulator.studies.stress.watched import Watched
 from simulator.studies.study import Beat, Inputs, Limits, Performed
-from simulator.systems.architecture.options.diagram import list_unconfirmed
+from simulator.systems.architecture.options.unconfirmed import list_unconfirmed
 from simulator.systems.architecture.options.unknown_limits import unknown_limits
 
 

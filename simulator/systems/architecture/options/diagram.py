@@ -1,6 +1,5 @@
 """The options of a diagram's components. Field and class names are released: the JSON Schema contains them."""
 
-from collections.abc import Iterable
 from typing import Annotated, Literal
 
 from pydantic import Field
@@ -10,7 +9,7 @@ from simulator.parts.balancing.choice import Balancing
 from simulator.parts.balancing.strategies import strategies
 from simulator.parts.load.options import Arrivals, DeterministicService, Exponential, Poisson, Service
 from simulator.parts.options import Option, quantity
-from simulator.systems.architecture.options.assumptions import Assumed, assumed_option, get_assumed
+from simulator.systems.architecture.options.assumptions import Assumed, assumed_option
 from simulator.systems.architecture.options.common_options import (
     cores_option,
     guessed_option,
@@ -389,16 +388,3 @@ def instance_count(component: Drawn) -> int:
     if component.kind == "service":  # in a deploy, every old instance may still be draining when the last new one starts
         return component.max_instances * (1 + bool(component.rollout))
     return 1 if component.kind == "clients" or component.kind == "queue" or component.kind == "function" else component.instances
-
-
-def list_unconfirmed(parts: Iterable[Drawn], subject: str = "") -> list[str]:
-    """The components whose made-up calls or existence can change a result. subject: the component that a question is about.
-
-    Clients and an assumed load balancer only pass on what the file states, so they matter only as the subject.
-    """
-    found: list[str] = []
-    for part in parts:
-        is_passive = part.kind in ("clients", "balancer") and part.name != subject
-        if get_assumed(part) == "calls" or (get_assumed(part) == "component" and not is_passive):
-            found.append(part.name)
-    return found
