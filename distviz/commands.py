@@ -51,7 +51,7 @@ def execute(argv: list[str]) -> None:
         os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "__all__")  # looking for them reads the metadata of every package
         _tune_garbage_collection()
         try:
-            import_module(f"simulator.terminal.commands.{argv[1]}").Command().run_from_argv(argv)
+            import_module(f"simulator.terminal.management.commands.{argv[1]}").Command().run_from_argv(argv)
         finally:
             gc.freeze()  # the interpreter then exits without collecting every module
         return

@@ -54,8 +54,6 @@ def house(tmp_path):
     write("simulator/systems/ring.py", "import numpy\n")
     write("simulator/runs/service.py", "import django\nfrom simulator import scenarios, systems\n")
     write("simulator/web/views.py", "import django\nfrom simulator.runs import service\nimport simulator.stage\n")
-    write("simulator/terminal/management/__init__.py", "")
-    write("simulator/terminal/management/bridge.py", "import django\n")
     return write
 
 
@@ -90,7 +88,6 @@ def test_a_sound_house_passes(house):
     ("simulator/reports/up.py", "import simulator.stage\n", "Imports point down only"),
     ("simulator/python_api/errors.py", "from django.core.management import CommandError\n", "Below runs"),
     ("simulator/terminal/simulate.py", "import django\n", "Below runs"),
-    ("simulator/terminal/simulate.py", "from simulator.terminal.management import bridge\n", "Only Django uses the bridge"),
     ("simulator/python_api/rows.py", "import simulator.runs\n", "The terminal and the Python API"),
     ("simulator/programs/page.py", "import simulator.web\n", "The terminal and the Python API"),
     ("simulator/parts/clock.py", "import time\n", "Time and chance"),

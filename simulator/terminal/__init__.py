@@ -1,7 +1,7 @@
 """The command line for people: verdicts, tables and progress bars on a terminal, and the commands built on the Python API.
 
-Each module in commands/ is one argparse class on the base in command.py, and runs without importing Django, which keeps startup short.
-management/ wraps the same classes as management commands, so each command has one parser.
+Each module in management/commands/ is one argparse class on the base in command.py. Django lists it as a management command, but it runs
+without importing Django, which keeps startup short.
 
 A command reads its inputs (arguments.py, inputs.py, lanes.py), has the layers below compute a result, and prints it. It decides no
 verdict itself: those come from `simulator.reports`. The output has two forms, and screen.py says which one a stream can show:

@@ -34,7 +34,7 @@ class CommandError(InputError):
 class TerminalCommand:
     """The base of every command here. While it runs, `options` has its command line and `progress` its bar.
 
-    Its methods are those that Django calls on a management command, so that management/bridge.py can offer it as one.
+    Its methods are those that Django calls on a management command, so that `help`, `--settings` and `call_command` work with it.
     """
 
     help = ""
@@ -42,9 +42,8 @@ class TerminalCommand:
     """The end of --help, with its line breaks. A command that has one is new, and also takes options between its arguments."""
     unknown_hint = ""
     """Follows the error about an unknown argument."""
-    error_class = CommandError
-    version = ""
-    """`distviz` and manage.py answer --version before they load a command."""
+    base_stealth_options, stealth_options = ("stdout", "stderr"), ()
+    """The keywords that `call_command` accepts besides the parser's options."""
     handle: Callable[..., None]
     """Does the work. It gets every option as a keyword."""
     options: Mapping[str, object]
@@ -60,14 +59,18 @@ class TerminalCommand:
         raise NotImplementedError
 
     def create_parser(self, prog_name: str, subcommand: str) -> ArgumentParser:
-        """The command's parser. Inside another program, it raises `error_class` instead of exiting."""
-        kind = parser_class(None if self._called_from_command_line else self.error_class, self.unknown_hint)
+        """The command's parser. Inside another program, it raises CommandError instead of exiting."""
+        kind = parser_class(None if self._called_from_command_line else CommandError, self.unknown_hint)
         parser = kind(f"{os.path.basename(prog_name)} {subcommand}", None, self.help, self.epilog or None, formatter_class=EpilogFormatter)
         self.add_arguments(parser)
-        add_standard_options(parser, self.version)
+        add_standard_options(parser)
         if self.epilog:
             parser.parse_args = parser.parse_intermixed_args  # type: ignore[method-assign]
         return parser
+
+    def print_help(self, prog_name: str, subcommand: str) -> None:
+        """Answer `help COMMAND`."""
+        self.create_parser(prog_name, subcommand).print_help()
 
     def run_from_argv(self, argv: list[str]) -> None:
         """Run as a process. It ends without a traceback on invalid input, on Ctrl-C, and when the reader of a pipe has gone."""
@@ -76,16 +79,16 @@ class TerminalCommand:
             options = vars(self.create_parser(argv[0], argv[1]).parse_args(argv[2:]))
             try:
                 self.execute(**options)
-            except self.error_class as error:
+            except CommandError as error:
                 if options["traceback"]:
                     raise
                 self.stderr.write(f"CommandError: {error}")
                 sys.exit(error.returncode)
 
     def execute(self, *args: object, stdout: TextIO | None = None, stderr: TextIO | None = None, **options: object) -> None:
-        """Run the command. Invalid input raises `error_class`, with a message that is shortened and made safe for a terminal."""
+        """Run the command. Invalid input raises CommandError, with a message that is shortened and made safe for a terminal."""
         if options.get("no_color") and options.get("force_color"):
-            raise self.error_class("The --no-color and --force-color options can't be used together.")
+            raise CommandError("The --no-color and --force-color options can't be used together.")
         no_color = options.get("no_color") or (wants_no_color() and not options.get("force_color"))
         self.options = options | {"no_color": no_color}
         self.stdout, errors = Output(stdout or self.stdout.stream), stderr or self.stderr.stream
@@ -99,7 +102,7 @@ class TerminalCommand:
             if screen.is_terminal:
                 message = "\n".join(map(screen.safe, self._shortened(message).split("\n")))
             returncode = error.returncode if isinstance(error, CommandError) else 1
-            raise self.error_class(message, returncode=returncode).with_traceback(error.__traceback__) from None
+            raise CommandError(message, returncode=returncode).with_traceback(error.__traceback__) from None
 
     def start(self) -> Progress:
         """Look at the streams, which `execute` has set by now. Returns the progress bar to enter."""

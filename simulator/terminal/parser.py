@@ -38,9 +38,9 @@ class EpilogFormatter(HelpFormatter):
         return text if "\n" in text else super()._fill_text(text, width, indent)
 
 
-def add_standard_options(parser: ArgumentParser, version: str) -> None:
-    """The options that every command shares with Django's. --settings and --pythonpath take effect before the command is loaded."""
-    parser.add_argument("--version", action="version", version=version, help="Show program's version number and exit.")
+def add_standard_options(parser: ArgumentParser) -> None:
+    """The options that every command shares with Django's. --version, --settings and --pythonpath take effect before it is loaded."""
+    parser.add_argument("--version", action="version", version="", help="Show program's version number and exit.")
     parser.add_argument(
         "--settings",
         help=(

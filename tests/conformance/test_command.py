@@ -5,8 +5,9 @@ import shlex
 from io import StringIO
 
 import pytest
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 
+from simulator.terminal.command import CommandError
 from tests.conformance.lease_lock import CORRECT, SCENARIO, at_top, changed, on_write
 from tests.own_folder import example
 from tests.terminal import processes

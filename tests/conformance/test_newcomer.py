@@ -6,7 +6,6 @@ import sys
 from zipfile import ZipFile
 
 import pytest
-from django.core.management import CommandError
 
 from simulator.custom_systems import folder
 from simulator.engine.custom.checked_declarations import SETTINGS
@@ -16,6 +15,7 @@ from simulator.engine.system import system_named
 from simulator.scenarios.json_lines import line_of_field
 from simulator.scenarios.play import prepare
 from simulator.studies.hunt.search import hunted
+from simulator.terminal.command import CommandError
 from tests.built_wheel import wheel  # noqa: F401  a fixture
 from tests.conformance.lease_lock import CORRECT, SCENARIO, UNCHECKED, changed, checked, in_begin, on_write
 from tests.own_folder import example

@@ -5,7 +5,7 @@ import re
 from dataclasses import replace
 
 import pytest
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 
 import distviz
 from simulator.browser_engine import interactive_file
@@ -20,6 +20,7 @@ from simulator.runs.runs.creation import create_run
 from simulator.scenarios import play
 from simulator.scenarios.library import builtin_scenario
 from simulator.scenarios.mistake import Mistake
+from simulator.terminal.command import CommandError
 from tests.in_browser.native import Worker
 from tests.web.conftest import client_of, no_broker, visitor, who_of  # noqa: F401  (fixtures)
 from tests.web.graded_challenges import stored

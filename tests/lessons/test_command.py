@@ -5,7 +5,7 @@ import re
 import pytest
 
 from simulator.course import library
-from simulator.terminal.commands.lesson import Command
+from simulator.terminal.management.commands.lesson import Command
 from tests.lessons.fixture import CHAPTER, CHINESE, TEXT, write_lesson
 
 pytestmark = pytest.mark.slow

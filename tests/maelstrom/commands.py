@@ -3,8 +3,8 @@
 import io
 
 from simulator.programs import store
-from simulator.terminal.commands.maelstrom import Command
 from simulator.terminal.maelstrom_report import results_document
+from simulator.terminal.management.commands.maelstrom import Command
 
 
 def saved(root, run):

@@ -7,10 +7,10 @@ import signal
 import subprocess
 
 import pytest
-from django.core.management.base import CommandError
 
 from simulator.programs.command import ProgramError
 from simulator.terminal import maelstrom_options
+from simulator.terminal.command import CommandError
 from simulator.terminal.management.commands.maelstrom import Command
 from tests.maelstrom.hosting import ECHO, GOSSIP, program
 from tests.terminal import processes

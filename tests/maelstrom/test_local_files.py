@@ -13,7 +13,7 @@ import pytest
 from simulator.maelstrom.results import CHANGED_FILES
 from simulator.programs import local_files, reaper, runner, store
 from simulator.programs.command import find_command
-from simulator.terminal.commands.maelstrom import Command
+from simulator.terminal.management.commands.maelstrom import Command
 from tests.maelstrom.commands import maelstrom
 from tests.maelstrom.hosting import ECHO, program, trial
 from tests.maelstrom.local_file_cases import CASES, CONFIG, OPTIONS, STATE, Case

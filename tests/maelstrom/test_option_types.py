@@ -3,8 +3,8 @@
 from types import UnionType
 from typing import get_origin, get_type_hints
 
-from simulator.terminal.commands.maelstrom import Command
 from simulator.terminal.maelstrom_options import Options
+from simulator.terminal.management.commands.maelstrom import Command
 
 COMMAND_LINES = (
     ["test", "--bin", "node", "--seed", "3", "--rate", "7", "--memory-limit", "64", "argument"],

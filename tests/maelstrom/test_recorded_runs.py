@@ -5,7 +5,7 @@ import subprocess
 from io import StringIO
 
 import pytest
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 
 import distviz
 from simulator.histories.program_verdicts import program_flags, program_verdicts
@@ -15,6 +15,7 @@ from simulator.maelstrom.definition import NO_PROGRAM
 from simulator.maelstrom.recording import FIXED
 from simulator.scenarios import play
 from simulator.scenarios.program_replay import NOT_INCLUDED
+from simulator.terminal.command import CommandError
 from tests.maelstrom.recorded_runs import VERDICTS, exported, forged, path_of
 from tests.web.html_files import content_of
 

@@ -12,7 +12,7 @@ from simulator.programs.store_browser import page
 from simulator.programs.store_browser.http_server import StoreServer
 from simulator.terminal import maelstrom_serve
 from simulator.terminal.command import CommandError
-from simulator.terminal.commands.maelstrom import Command
+from simulator.terminal.management.commands.maelstrom import Command
 from tests.maelstrom.commands import maelstrom, saved
 from tests.maelstrom.hosting import program, replayed
 

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from simulator.programs import landlock, writable_paths
-from simulator.terminal.commands.maelstrom import Command
 from simulator.terminal.maelstrom_files import DENIED_WRITE, MISSING_FILE
+from simulator.terminal.management.commands.maelstrom import Command
 from tests.maelstrom.commands import maelstrom
 from tests.maelstrom.hosting import program
 

@@ -2,7 +2,9 @@
 
 from io import StringIO
 
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
+
+from simulator.terminal.command import CommandError
 
 
 def exit_code(*words: str) -> int:

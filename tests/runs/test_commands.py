@@ -9,6 +9,7 @@ from django.core.management import CommandError, call_command
 
 from distviz.__main__ import COMMANDS, main
 from distviz.version import asks_for_version
+from simulator.inputs.errors import InputError
 from simulator.runs.models import Run
 from simulator.runs.scheduling import task_queue
 from simulator.scenarios.files import builtin_files
@@ -34,7 +35,7 @@ def test_keys_are_found_without_loading_the_scenarios():
 
 @pytest.mark.parametrize("command", ["simulate", "hunt"])
 def test_unknown_key_error_lists_known_keys(command):
-    with pytest.raises(CommandError, match=r"neither a file nor the key(?s:.*)Did you mean raft-first-election") as error:
+    with pytest.raises(InputError, match=r"neither a file nor the key(?s:.*)Did you mean raft-first-election") as error:
         call_command(command, "raft-frist-election")
     assert all(key in str(error.value) for key in builtin())
 

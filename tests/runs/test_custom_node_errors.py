@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 
 from simulator.engine.custom.node_warnings import NodeWarning
 from simulator.runs.models import State
@@ -12,6 +12,7 @@ from simulator.runs.runs.presentation import run_json
 from simulator.runs.runs.worker import execute
 from simulator.scenarios.document import parse
 from simulator.studies.hunt import search
+from simulator.terminal.command import CommandError
 from tests.own_folder import opened
 
 pytestmark = pytest.mark.slow

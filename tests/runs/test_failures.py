@@ -1,9 +1,10 @@
 """The command line reports an error in a system's code with its location first, then the traceback."""
 
 import pytest
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 
 from simulator.systems.raft import Server
+from simulator.terminal.command import CommandError
 
 
 @pytest.mark.parametrize("command", [("simulate", "--seed"), ("hunt", "--seeds=1", "--first-seed")])

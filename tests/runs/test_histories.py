@@ -9,11 +9,12 @@ import tarfile
 import zipfile
 
 import pytest
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 
 from simulator.histories.files import texts
 from simulator.histories.uploads import Hints, Text, histories
 from simulator.runs import Mistake
+from simulator.terminal.command import CommandError
 
 TOLD = "0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n"
 EDN = "{:type :invoke, :process 0, :f :write, :value 1}\n{:type :ok, :process 0, :f :write, :value 1}\n"

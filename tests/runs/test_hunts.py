@@ -5,7 +5,7 @@ import random
 from datetime import timedelta
 
 import pytest
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 from django.utils import timezone
 
 from simulator.runs import Forbidden, Mistake, reconcile, shelf
@@ -14,6 +14,7 @@ from simulator.runs.studies.admission import cancel_study
 from simulator.runs.owners.ownership import adopt
 from simulator.runs.scheduling import leased_work, task_queue
 from simulator.runs.access import BUDGETS, Who
+from simulator.terminal.command import CommandError
 from tests.runs.study_steps import step_hunt
 from simulator.runs.models import Chunk, Hunt, Run, Scenario
 from simulator.runs.studies import chunks, worker

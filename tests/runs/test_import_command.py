@@ -5,8 +5,8 @@ import re
 from pathlib import Path
 
 import pytest
-from django.core.management.base import CommandError
 
+from simulator.terminal.command import CommandError
 from tests.importers.kubernetes.written import SHOP
 from tests.runs.import_inputs import FILES, command
 

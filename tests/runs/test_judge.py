@@ -4,7 +4,7 @@ import io
 import json
 
 import pytest
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 
 from simulator.judges.consistency.history import of_rows
 from simulator.judges.consistency.judging import judge
@@ -12,6 +12,7 @@ from simulator.judges.consistency.reading import read
 from simulator.judges.telling import jepsen
 from simulator.scenarios import play
 from simulator.scenarios.library import builtin
+from simulator.terminal.command import CommandError
 from tests.judges.json_lines import json_lines
 
 RIGHT = '{"events": [[0, "inv", "write", 1], [0, "ok", "write", null], [1, "inv", "read", 1], [1, "ok", "read", null]]}'

@@ -4,9 +4,9 @@ import json
 from pathlib import Path
 
 import pytest
-from django.core.management.base import CommandError
 
 import distviz
+from simulator.terminal.command import CommandError
 from tests.importers.traces.sdk_output import as_json, bodies, framed, node_span, printed
 from tests.runs.import_inputs import command
 from tests.web.architecture_uploads import ARCHITECTURE, upload

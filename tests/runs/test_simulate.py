@@ -5,10 +5,11 @@ import json
 import sys
 
 import pytest
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
+from simulator.terminal.command import CommandError
 from tests.runs.conftest import DOCUMENT
 
 LOG = "time,work\n" + "".join(f"{number / 10},{number % 7 + 1}\n" for number in range(100))

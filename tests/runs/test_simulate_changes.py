@@ -6,9 +6,10 @@ import json
 import random
 
 import pytest
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 
 from simulator.inputs.simulation_inputs import Options, read_inputs
+from simulator.terminal.command import CommandError
 
 UPSTREAM = "events {}\nhttp {\nupstream shop {\n%s}\nserver { location / { proxy_pass http://shop; } }\n}\n"
 

@@ -5,9 +5,10 @@ import json
 import sys
 
 import pytest
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 
 from simulator.inputs.simulation_inputs import Options, read_inputs
+from simulator.terminal.command import CommandError
 from tests.runs.proxy_inputs import FILES, NGINX, REQUESTS, SCENARIO
 from tests.validation import store
 from tests.validation.cases import SETUPS

@@ -3,9 +3,9 @@
 import json
 
 import pytest
-from django.core.management import CommandError
 
 import distviz
+from simulator.terminal.command import CommandError
 from tests.studies.questions import single
 from tests.terminal.processes import run
 from tests.terminal.screens import as_json, flat, piped, shown, suggested

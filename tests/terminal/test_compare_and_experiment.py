@@ -4,9 +4,9 @@ import csv
 import json
 
 import pytest
-from django.core.management import CommandError
 
 import distviz
+from simulator.terminal.command import CommandError
 from tests.terminal.screens import as_json, flat, piped, row, shown, suggested, value
 
 pytestmark = pytest.mark.slow

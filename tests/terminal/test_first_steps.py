@@ -5,9 +5,9 @@ import subprocess
 import sys
 
 import pytest
-from django.core.management import CommandError
 
 import distviz
+from simulator.terminal.command import CommandError
 from tests.terminal.processes import ROOT
 from tests.terminal.screens import as_json, piped
 

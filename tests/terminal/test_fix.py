@@ -8,9 +8,9 @@ import signal
 import subprocess
 
 import pytest
-from django.core.management import CommandError
 
 import distviz
+from simulator.terminal.command import CommandError
 from simulator.terminal.example_files import read_example
 from tests.manual_pages import blocks, page
 from tests.python_api.fix_cases import SLO, apply_patch, write_proxy_files

@@ -3,8 +3,9 @@
 from io import StringIO
 
 import pytest
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 
+from simulator.terminal.command import CommandError
 from tests.terminal.screens import as_json, flat, piped, row, shown, suggested
 
 HUNT = ("hunt", "paxos-bug", "--set", "duration_s=6", "--seeds", "60")

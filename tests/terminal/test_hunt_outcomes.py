@@ -5,13 +5,14 @@ from io import StringIO
 from itertools import permutations
 
 import pytest
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 
 import distviz
 from simulator.python_api.hunts import Hunt
 from simulator.studies.hunt import minimization, search
 from simulator.studies.hunt import verdict as hunt
 from simulator.studies.hunt.rejection import checked
+from simulator.terminal.command import CommandError
 from simulator.terminal.progress import _count
 from tests.own_folder import example, opened
 from tests.terminal.screens import Terminal, as_json, flat, piped, shown, suggested

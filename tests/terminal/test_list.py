@@ -3,12 +3,12 @@
 import json
 
 import pytest
-from django.core.management import CommandError
 
 from simulator.engine.system import registered
 from simulator.inputs.overrides import overridden
 from simulator.parts.balancing.strategies import strategies
 from simulator.scenarios.library import builtin
+from simulator.terminal.command import CommandError
 from tests.terminal.screens import as_json, piped, row, shown
 
 

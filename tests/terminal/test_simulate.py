@@ -10,7 +10,6 @@ from django.core.management import call_command
 from rich.cells import cell_len
 
 from simulator.scenarios.files import BUILTIN
-from simulator.terminal.management.commands import simulate
 from tests.terminal.processes import run
 from tests.terminal.screens import as_json, figure, flat, piped, raw, row, shown, suggested, value
 
@@ -145,7 +144,7 @@ def test_other_encodings_get_replacements(tmp_path, encoding):
 @pytest.mark.parametrize("words", [("paxos-duel",), ("one-slow-server", "--preset", "nginx"), ("paxos-duel", "--json")])
 def test_only_json_is_the_same_on_a_terminal_and_in_a_pipe(words):
     released = StringIO()
-    call_command(simulate.Command(), *words, stdout=released)
+    call_command("simulate", *words, stdout=released)
     assert (raw("simulate", *words) == released.getvalue()) == ("--json" in words)
 
 

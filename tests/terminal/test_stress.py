@@ -4,9 +4,10 @@ import json
 from io import StringIO
 
 import pytest
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 
 import distviz
+from simulator.terminal.command import CommandError
 from tests.importers.logs import proxy_logs
 from tests.python_api.stress_cases import DIAGRAM, POOL, SMALL, SMALL_FLAGS
 from tests.terminal.processes import run

@@ -1,13 +1,13 @@
 """A misspelt key or value gets a suggestion, on the command line and in Python."""
 
 import pytest
-from django.core.management import CommandError
 
 import distviz
 from simulator.runs import Mistake
 from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.files import builtin_files
 from simulator.scenarios.spelling import similar
+from simulator.terminal.command import CommandError
 from tests.terminal.screens import piped
 
 pytestmark = pytest.mark.slow

@@ -1,5 +1,153 @@
-"""`stress` for Django."""
+"""Runs a suite of faults against a load balancer's strategies or a diagram's components, and exits with the verdict."""
 
-from simulator.terminal.management.bridge import django_command
+import json
+import sys
+from argparse import ArgumentParser
+from collections.abc import Iterator
+from pathlib import Path
+from typing import TYPE_CHECKING
 
-Command = django_command(__name__)
+from simulator.inputs.errors import InputError
+from simulator.scenarios.kernels import compile_on_demand
+from simulator.terminal.arguments import (
+    add_inputs,
+    add_output,
+    add_systems,
+    add_workers,
+    output_path,
+    use_systems,
+)
+from simulator.terminal.browser import add_open, show
+from simulator.terminal.command import CommandError, TerminalCommand
+from simulator.terminal.errors import reported_errors
+from simulator.terminal.process import FIND_A_FIX, command_line
+from simulator.terminal.suite_options import (
+    INVALID_INPUT,
+    NOT_PASSED,
+    add_suite,
+    fit_screen,
+    read_suite,
+    repeat_suite,
+    reworded_errors,
+    split_names,
+)
+
+if TYPE_CHECKING:
+    from simulator.python_api.stress_results import Stress
+
+SUFFIXES = (".csv", ".json", ".html")
+MEASURES = ("failed_or_late", "p99", "recovery")
+OWN_OPTIONS = ("strategies", "proxy", "measure")
+
+
+class Command(TerminalCommand):
+    """Runs a stress test."""
+
+    help = (
+        "Test a load balancer's setup and the other strategies against a suite of faults, or each component of a diagram. "
+        "The exit code is 0 if your setup passes every test, 1 if it does not or there is no verdict, and 2 for invalid input."
+    )
+    epilog = """examples:
+  distviz stress calm
+  distviz stress --proxy-config nginx.conf --recording access.log \\
+      --tests none,crash,deploy --objective "p99 <= 400 ms" --output stress.html
+
+exit codes:
+  0    your setup passes every test
+  1    it fails a test, or there is no verdict
+  2    invalid input or command line
+  130  interrupted"""
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        """See --help."""
+        add_suite(parser)
+        _add_rows(parser)
+        add_inputs(parser)
+        add_systems(parser)
+        add_workers(parser)
+        parser.add_argument("--measure", choices=MEASURES, help="the numbers that the table shows (default: failed_or_late)")
+        add_output(parser, "save a row per cell (.csv), all results (.json) or the report (.html)")
+        parser.add_argument("--json", action="store_true", help="print all results as JSON")
+        add_open(parser, "the table with each cell's cause")
+
+    def handle(
+        self, *args: object, scenario: str | None = None, systems: Path | None = None, proxy: str | None = None, **options: object
+    ) -> None:
+        """Print the result, save and open it, and exit with its verdict."""
+        try:
+            found = self._report(scenario, systems, proxy)
+        except InputError as error:  # CI must be able to tell a broken file from a failed test
+            raise CommandError(str(error), returncode=INVALID_INPUT) from None
+        if not found.ok:
+            self.stdout.flush()
+            sys.exit(NOT_PASSED)
+
+    def _report(self, name: str | None, systems: Path | None, proxy: str | None) -> "Stress":
+        path = output_path(self.options)
+        if path and path.suffix.lower() not in SUFFIXES:
+            raise CommandError(f"--output must end in {', '.join(SUFFIXES[:-1])} or {SUFFIXES[-1]}.")
+        with reported_errors(self), compile_on_demand():  # reading a log also simulates
+            use_systems(systems, self.stderr)
+            with self.start():
+                found = self._run(name, proxy)
+            self.stdout.write(json.dumps(found.summary, indent=1, ensure_ascii=False) if self.options["json"] else self._format(found))
+            if self.options["json"] and found.passed is None:
+                self.say("There is no verdict on your setup, so the exit code is 1.")
+            if found.url:
+                self.say(f"The stress test on the server: {found.url}")
+            if path:
+                found.save(path)
+                self.say(f"Saved the results as {path}.")
+        if self.options["open"]:
+            show(self, found.html, "stress")
+        return found
+
+    def _run(self, name: str | None, proxy: str | None) -> "Stress":
+        from simulator.python_api.stress_tests import stress
+        from simulator.terminal.inputs import read_scenario
+
+        options, arguments = self.options, read_suite(self.options)
+        scenario, _plain = read_scenario(name, {**options, "objective": None})
+        with reworded_errors(), self.forking():
+            return stress(
+                scenario,
+                **arguments,
+                strategies=split_names(options, "strategies"),
+                all_strategies=bool(options["all_strategies"]),
+                proxy=proxy,
+                progress=self.progress.step("Testing"),
+            )
+
+    def _format(self, found: "Stress") -> str:
+        from simulator.terminal.page import Page
+        from simulator.terminal.stress_report import write_outcome, write_stress
+
+        page, result = Page(fit_screen(self.screen)), found.result
+        measure = next((known for known in result.measures if known.key == self.options["measure"]), result.measures[0])
+        write_stress(page, result, measure)
+        page.section("Next")
+        for purpose, command in self._suggest(found) if self.screen.is_terminal else ():
+            page.command(purpose, command)
+        write_outcome(page, result)
+        return page.render()
+
+    def _suggest(self, found: "Stress") -> Iterator[tuple[str, str]]:
+        def repeat(*added: str, without: str = "") -> str:
+            words = repeat_suite(self.options, *OWN_OPTIONS, without=without)
+            return command_line(["stress", *words, *["--all-strategies"] * bool(self.options["all_strategies"]), *added])
+
+        if found.passed is False:
+            yield FIND_A_FIX, command_line(["fix", *repeat_suite(self.options)])
+        offer, more = found.result.offer, found.result.more
+        if offer and set(offer.change) == {"load"}:
+            yield f"{offer.label}:", repeat("--load", str(offer.change["load"]), without="load")
+        if more and set(more.change) == {"all_strategies"}:
+            yield f"{more.label}:", repeat("--all-strategies")
+        if not self.options["open"]:
+            yield "See each cell's cause and chart in the browser:", repeat("--open")
+
+
+def _add_rows(parser: ArgumentParser) -> None:
+    parser.add_argument("--strategies", action="append", metavar="A,B,C", help="strategies to test besides the usual ones")
+    parser.add_argument("--all-strategies", action="store_true", help="also test near-duplicates and ideal baselines")
+    parser.add_argument("--proxy", metavar="KEY", help="recommend only what this proxy offers, e.g. nginx (default: the scenario's)")
