@@ -190,7 +190,16 @@ def test_no_child_process_outlives_the_command(tmp_path, ending):
                 os.execve(sys.executable, [sys.executable, '-S', '-c', 'import signal; signal.pause()'], {{}})
             signal.pause()
     """
-    words = ["maelstrom", "test", "--bin", program(tmp_path, ECHO, setup), *SHORT, "--no-store", *["--time-limit=100"] * bool(ending)]
+    words = [
+        "maelstrom",
+        "test",
+        "--bin",
+        program(tmp_path, ECHO, setup),
+        *SHORT,
+        "--no-store",
+        "--shared-dir",
+        *["--time-limit=100"] * bool(ending),
+    ]
     process = processes.start(words, subprocess.DEVNULL, subprocess.DEVNULL)
     with fifo.open("rb", buffering=0) as alive:
         assert alive.read(1) + alive.read(1) + alive.read(1) == b"..."
