@@ -24,6 +24,10 @@ LISTS = ["/", "/runs/", "/hunts/", "/experiments/", "/recordings/", "/judge/", "
 REBUILT = ("django_migrations", "django_content_type", "auth_permission", "sqlite_sequence")
 """Django and SQLite tables that hold no user data."""
 
+CHUNKS = ("runs_huntchunk", "runs_experimentchunk")
+HUNT_LEASES = ("attempts", "turn_until", "seed_s")
+"""Former tables and columns that only scheduled unfinished work. That restarts under another engine."""
+
 SIMULATED_AGAIN = ("requests.", "messages.", "shiviz.", "chrome-trace.", "why/", "file.html")
 """Operations that simulate a run again instead of reading what is stored."""
 
@@ -69,6 +73,8 @@ def lasting_columns(table: str, row: dict, reloaded: set[int]) -> dict:
         return {}
     if row.get("builtin"):
         return {"key": row["key"]}
+    if table == "runs_hunt":
+        row = {column: value for column, value in row.items() if column not in HUNT_LEASES}
     if table == "runs_workitem":  # rows of My work that only shared a title come apart: see test_my_work.py
         row = {column: value for column, value in row.items() if column not in ("row", "category")}
     return {column: value for column, value in row.items() if not (column == "scenario_id" and value in reloaded)}
@@ -76,7 +82,8 @@ def lasting_columns(table: str, row: dict, reloaded: set[int]) -> dict:
 
 @copies()
 def test_every_stored_row_survives_the_upgrade(release, upgraded):
-    tables = [row["name"] for row in release.rows("SELECT name FROM sqlite_master WHERE type = 'table'") if row["name"] not in REBUILT]
+    names = [row["name"] for row in release.rows("SELECT name FROM sqlite_master WHERE type = 'table'")]
+    tables = [name for name in names if name not in (*REBUILT, *CHUNKS)]
     assert "runs_segment" in tables
     own_systems = {file.stem for file in (release.folder / "extensions").glob("*.py")}
     scenarios = release.rows("SELECT id, json_extract(document, '$.system') AS system FROM runs_scenario WHERE builtin")
