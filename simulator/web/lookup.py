@@ -62,6 +62,11 @@ def experiment(key, who) -> Experiment:
     return found(Experiment.objects.select_related("scenario"), who, pk=key)
 
 
+def task_study(kind, key, who) -> Experiment:
+    """The experiment with this uuid, if it is a study of this class."""
+    return found(Experiment.objects.select_related("scenario").filter(plan__kind=kind.key), who, pk=key)
+
+
 def grid_or_sizing(key, who) -> Experiment:
     """The experiment with this uuid, if it has configurations to export or to edit."""
     return found(Experiment.objects.select_related("scenario").filter(plan__kind__in=["grid", "sizing"]), who, pk=key)

@@ -41,12 +41,12 @@ def test_results_escape_axis_values(visitor, url):
 
 
 def test_replications_escape_headers_and_cells_but_not_numbers(visitor, url, monkeypatch):
-    monkeypatch.setattr("simulator.web.experiments.exports_api.replication_rows", lambda row: [[{"=a": "+b", "n": -1.5}]] * 2)
+    monkeypatch.setattr("simulator.studies.experiment.exports.tables.replication_rows", lambda row: [[{"=a": "+b", "n": -1.5}]] * 2)
     assert rows(visitor.get(f"{url}replications.csv")) == [{"'=a": "'+b", "n": "-1.5"}] * 2
 
 
 def test_the_notebook_reads_the_original_values(visitor, url, monkeypatch):
-    monkeypatch.setattr("simulator.web.experiments.exports_api.replication_rows", lambda row: [[{"=a": "+b"}]])
+    monkeypatch.setattr("simulator.studies.experiment.exports.tables.replication_rows", lambda row: [[{"=a": "+b"}]])
     monkeypatch.setattr("urllib.request.urlopen", lambda request: io.BytesIO(visitor.get(request.full_url).content))
     monkeypatch.setitem(sys.modules, "pandas", None)
     script = {"__name__": "notebook"}

@@ -20,7 +20,7 @@ from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.worker import execute
 from simulator.runs.scheduling import task_queue
 from simulator.runs.shelf import parsed, save_scenario
-from simulator.runs.studies.viewing import Opened
+from simulator.studies.stress.watched import Watched
 from simulator.web.my_work import entries
 from tests.runs.challenge_actions import SOLVES
 from tests.runs.files import store_recording
@@ -119,8 +119,8 @@ def test_a_row_opens_the_diagram_and_not_a_cell_of_its_stress_test(visitor):
     stress = post(visitor, "stress-tests", {"run": drawn["id"], "seeds": 2}, drawn["url"])
     visitor.get(stress["url"])
     cell = create_run(diagram("api") | {"duration_s": 9}, who_of(visitor))
-    opened = mock.patch("simulator.web.experiments.task_routes.open_watched", return_value=Opened(cell, 0))
-    with opened, mock.patch("simulator.studies.stress.study.StressStudy.watch"):
+    created = mock.patch("simulator.web.experiments.tables_api.create_run", return_value=cell)
+    with created, mock.patch("simulator.studies.stress.study.StressStudy.watch", return_value=Watched({}, [], 0)):
         watched = post(visitor, f"stress-tests/{stress['id']}/watch", {"row": "api", "test": "crash"})
     visitor.get(watched["url"])
     crash(visitor, {"id": cell.pk}, "api-0", 1)

@@ -11,7 +11,6 @@ from simulator.runs.privacy.redaction import redact
 from simulator.runs.studies.stores.opening import name_task_study
 from simulator.studies.experiment.exports.presentation import axes_json  # noqa: F401
 from simulator.studies.experiment.exports.presentation import answer_of, results_json, settings_json, whole_cell_json
-from simulator.studies.experiment.tasks import probes
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import traffic_of
@@ -20,7 +19,6 @@ from simulator.advice.imported import calibration_of, import_warnings
 from simulator.rendering.told import said, told, told_reading
 from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.studies.experiment import sizing
 from simulator.studies.experiment.plan import needs_pilot
 
 PARTLY = 100
@@ -91,14 +89,8 @@ def _remaining(row: Experiment) -> float | None:
     seconds = _seconds(row)
     if not row.unfinished or not row.done or not seconds:
         return None
-    left = row.total - row.done
-    if row.plan["kind"] == "sizing":
-        left = web_jobs.call(_probes_left, row, small=row.done <= SMALL_REPLICATIONS)
-    return round(seconds / row.done * left, 1)
-
-
-def _probes_left(row: Experiment) -> int:
-    return sizing.remaining(row.plan, needs_pilot(row.plan), probes(row))
+    done, total = row.count_progress()
+    return round(seconds / row.done * (total - done), 1)
 
 
 def _seconds(row: Experiment) -> float | None:

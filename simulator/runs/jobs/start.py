@@ -11,7 +11,7 @@ import django
 PRELOADED = (
     "challenges.guarded",
     "experiments.creation",
-    "experiments.exports",
+    "experiments.presentation",
     "histories.verdicts",
     "hunts.creation",
     "recordings.uploads",

@@ -1,28 +1,19 @@
-"""Reads a stored study: its results, the study that is paired with it, and the runs behind its cells."""
+"""Reads a stored study: its results, and the study that is paired with it."""
 
 import json
-from typing import Any, NamedTuple, TypeVar, cast
+from typing import Any, TypeVar, cast
 
 from simulator.engine.words import N_
 from simulator.runs import Forbidden
 from simulator.runs.access import Who, mine, needs_change
-from simulator.runs.models import Comparison, Experiment, Run, StudyRow
-from simulator.runs.privacy.redaction import hidden_from, known_scenario, redacted_document
-from simulator.runs.runs.creation import create_comparison, create_run
+from simulator.runs.models import Experiment, StudyRow
+from simulator.runs.privacy.redaction import hidden_from, redacted_document
 from simulator.runs.studies.stores.opening import open_store
 from simulator.scenarios.document import parse
 from simulator.studies.registry import AnyTaskStudy
-from simulator.studies.stress.watched import Watched
 from simulator.studies.study import TaskResult
 
 KindT = TypeVar("KindT", bound=AnyTaskStudy)
-
-
-class Opened(NamedTuple):
-    """A new run or comparison, and the moment at which to open it."""
-
-    stage: Run | Comparison
-    at_ns: int
 
 
 def open_study(kind: type[KindT], row: Experiment, who: Who | None = None) -> tuple[KindT, dict[Any, TaskResult]]:
@@ -51,11 +42,3 @@ def find_counterpart(key: str, conditions: str, who: Who) -> Experiment | None:
     """The viewer's own latest study of this key with these conditions. Sharing one of a pair does not share the other."""
     rows = mine(who, Experiment.objects.filter(plan__kind=key, plan__conditions=conditions))
     return cast(Experiment | None, rows.only("pk").order_by("-created").first())
-
-
-def open_watched(watched: Watched, row: Experiment, who: Who) -> Opened:
-    """Create the run or comparison that shows a cell of `row`."""
-    scenario = known_scenario(row, who)
-    if watched.lanes:
-        return Opened(create_comparison(dict(watched.document), [*map(dict, watched.lanes)], who, scenario), watched.at_ns)
-    return Opened(create_run(dict(watched.document), who, scenario=scenario), watched.at_ns)

@@ -7,20 +7,15 @@ from simulator.engine.clock import ns_from_s
 from simulator.scenarios import replication
 from simulator.scenarios.document import ScenarioDocument
 from simulator.studies.experiment import sizing
-from simulator.studies.experiment.data import CellData, ExperimentData
+from simulator.studies.experiment.data import CellData
 from simulator.studies.experiment.plan import cells, needs_pilot, slot, warm_ups
 from simulator.studies.experiment.results import Plan, SizingTarget
 from simulator.studies.experiment.sizing import PILOT
 from simulator.studies.study import Stage
 
 
-def probes(experiment: ExperimentData) -> dict[tuple[int, ...], dict[int, dict[str, object]]]:
-    """The cells of a sizing by position and server count, each as {"number", "records", "warm_ns"}."""
-    return probes_among(experiment.read_cells("records"))
-
-
 def probes_among(cells: Iterable[CellData]) -> dict[tuple[int, ...], dict[int, dict[str, object]]]:
-    """`probes` of cells that were read with their records."""
+    """The cells of a sizing, read with their records, by position and server count. Each is {"number", "records", "warm_ns"}."""
     found: dict[tuple[int, ...], dict[int, dict[str, object]]] = {}
     for cell in cells:
         assert cell.servers is not None, "every cell of a sizing has a server count"

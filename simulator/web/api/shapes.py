@@ -174,6 +174,21 @@ class RunShape(s.Serializer):
     url = s.CharField(help_text=N_("URL of the stage."))
 
 
+class StudyFields(s.Serializer):
+    """What every stored study shows."""
+
+    id = s.UUIDField()
+    url = s.CharField()
+    state = s.ChoiceField(choices=("queued", "running", "done", "cancelled", "failed", "budget"))
+    unattended = s.BooleanField(help_text=N_("Whether the job is queued and no worker is responding."))
+    title = s.CharField()
+    done = s.IntegerField()
+    events = s.IntegerField()
+    error = s.CharField(allow_null=True)
+    visibility = s.ChoiceField(choices=VISIBILITIES)
+    mine = s.BooleanField()
+
+
 class SegmentShape(s.Serializer):
     """The position of a segment in its run."""
 

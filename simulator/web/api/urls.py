@@ -7,8 +7,8 @@ from simulator.web.api.keyed_routes import share_with_keys
 from simulator.web.api.shared_routes import list_shared_urls
 from simulator.web.challenges import api as challenges
 from simulator.web.course import api as course
-from simulator.web.experiments import api as experiments, exports_api as experiment_exports, questions_api as questions, repeats_api as repeats
-from simulator.web.experiments import fix_api as fixes
+from simulator.web.experiments import api as experiments, downloads, questions_api as questions, repeats_api as repeats
+from simulator.web.experiments import tables_api as tables
 from simulator.web.histories import api as histories
 from simulator.web.hunts import api as hunts
 from simulator.web.recordings import api as recordings, proxy_api
@@ -45,14 +45,7 @@ ROUTES = [
     path("experiments/<uuid:id>/cancel/", experiments.Cancel.as_view()),
     path("experiments/<uuid:id>/cells/<int:number>/", experiments.OneCell.as_view()),
     path("experiments/<uuid:id>/cells/<int:number>/run/", experiments.RunCell.as_view()),
-    path("experiments/<uuid:id>/results.csv", experiment_exports.ResultsCSV.as_view()),
-    path("experiments/<uuid:id>/results.json", experiment_exports.ResultsJSON.as_view()),
-    path("experiments/<uuid:id>/results.parquet", experiment_exports.ResultsParquet.as_view()),
-    path("experiments/<uuid:id>/replications.csv", experiment_exports.ReplicationsCSV.as_view()),
-    path("experiments/<uuid:id>/replications.parquet", experiment_exports.ReplicationsParquet.as_view()),
-    path("experiments/<uuid:id>/records.json", experiment_exports.RecordsJSON.as_view()),
-    path("experiments/<uuid:id>/report.html", experiment_exports.Report.as_view()),
-    path("experiments/<uuid:id>/notebook.py", experiment_exports.Notebook.as_view()),
+    *downloads.URLS,
     path("repeats/", repeats.Repeats.as_view()),
     path("repeats/<uuid:id>/", repeats.OneRepeats.as_view()),
     path("questions/", questions.Questions.as_view()),
@@ -61,13 +54,13 @@ ROUTES = [
     path("questions/<uuid:id>/compare/", questions.Compare.as_view()),
     path("questions/<uuid:id>/apply/", questions.Apply.as_view()),
     path("questions/<uuid:id>/results.csv", questions.ResultsCSV.as_view()),
-    path("fixes/", fixes.Searches.as_view()),
-    path("fixes/<uuid:id>/", fixes.OneSearch.as_view()),
-    path("fixes/<uuid:id>/watch/", fixes.Watch.as_view()),
-    path("fixes/<uuid:id>/scenario/", fixes.FixedScenario.as_view()),
-    path("fixes/<uuid:id>/patch/", fixes.Patch.as_view()),
-    path("fixes/<uuid:id>/results.json", fixes.ResultsJSON.as_view()),
-    path("fixes/<uuid:id>/report.html", fixes.Report.as_view()),
+    path("fixes/", tables.Searches.as_view()),
+    path("fixes/<uuid:id>/", tables.OneSearch.as_view()),
+    path("fixes/<uuid:id>/watch/", tables.WatchFix.as_view()),
+    path("fixes/<uuid:id>/scenario/", tables.FixedScenario.as_view()),
+    path("fixes/<uuid:id>/patch/", tables.Patch.as_view()),
+    path("fixes/<uuid:id>/results.json", tables.FixJSON.as_view()),
+    path("fixes/<uuid:id>/report.html", tables.FixReport.as_view()),
     path("judge/", histories.Judge.as_view(), name="api-judge"),
     path("challenges/", challenges.Challenges.as_view()),
     path("challenges/<slug:key>/", challenges.OneChallenge.as_view()),

@@ -48,11 +48,10 @@ from simulator.studies.stress.study import StressStudy
 from simulator.web import lookup, shown
 from simulator.web.catalogue import choices
 from simulator.web.experiments import presentation as experiment_presentation
-from simulator.web.experiments.fix_api import show_suite
 from simulator.web.experiments.page_data import facts_of
 from simulator.web.experiments.questions_api import shown_question
 from simulator.web.experiments.repeats_api import shown_repeats
-from simulator.web.experiments.task_routes import show_table
+from simulator.web.experiments.tables_api import show_suite, show_table
 from simulator.web.new_scenario import blank_document
 from simulator.web.page import page
 from simulator.web.pages import data_of

@@ -8,7 +8,7 @@ says what is in them.
 from collections.abc import Iterable
 
 import orjson
-from django.urls import NoReverseMatch, reverse
+from django.urls import reverse
 from django.utils.translation import gettext
 
 from simulator.runs.experiments.creation import proposed_experiment, run_cell
@@ -17,6 +17,7 @@ from simulator.runs.privacy.redaction import redact
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.web import shown
+from simulator.web.experiments.question_serializers import TaskExperiment
 
 S = 1_000_000_000
 SMALL_DOCUMENT = 16 * 1024
@@ -30,6 +31,12 @@ def experiment(row: Experiment, who, since: int = -1) -> dict:
 def entry(row: Experiment, who) -> dict:
     """An ENTRY."""
     return experiment_entry(row, who) | _beside(row, who)
+
+
+def task_entry(row: Experiment, who, report) -> dict:
+    """The fields of a TaskExperiment: what the route of a TaskStudy shows besides its result."""
+    found = entry(row, who) | {"report": report}
+    return {name: found[name] for name in TaskExperiment().fields}
 
 
 def entries(rows: Iterable[Experiment], who) -> list[dict]:
@@ -65,11 +72,4 @@ def _path(option: dict) -> dict:
 
 
 def _beside(row: Experiment, who) -> dict:
-    return {"url": _url(row), "scenario": shown.scenario_key(row, who)}
-
-
-def _url(row: Experiment) -> str:
-    try:
-        return reverse("experiment", args=[row.pk])
-    except NoReverseMatch:
-        return reverse("api-experiment", args=[row.pk])
+    return {"url": reverse("experiment", args=[row.pk]), "scenario": shown.scenario_key(row, who)}

@@ -6,6 +6,7 @@ from rest_framework import serializers as s
 from simulator.runs import Mistake
 from simulator.web.api import shapes
 from simulator.web.api.schema import REPORT
+from simulator.web.api.shapes import StudyFields
 
 QUESTIONS = ("slower", "down", "size", "warm", "capacity", "recovery")
 MITIGATIONS = ("retry_budget", "load_shedding")
@@ -118,23 +119,13 @@ class RecoveryMap(s.Serializer):
     definitions = s.ListField(child=shapes.Free())
 
 
-class TaskExperiment(s.Serializer):
+class TaskExperiment(StudyFields):
     """What questions, repeats, stress tests and searches for a fix have in common."""
 
-    id = s.UUIDField()
-    url = s.CharField()
-    state = s.ChoiceField(choices=("queued", "running", "done", "cancelled", "failed", "budget"))
     heading = s.CharField()
-    title = s.CharField()
-    done = s.IntegerField()
     total = s.IntegerField()
     compiled = s.FloatField(allow_null=True)
-    unattended = s.BooleanField()
-    events = s.IntegerField()
     seconds = s.FloatField(allow_null=True)
-    error = s.CharField(allow_null=True)
-    visibility = s.ChoiceField(choices=shapes.VISIBILITIES)
-    mine = s.BooleanField()
     report = REPORT(allow_null=True)
 
 

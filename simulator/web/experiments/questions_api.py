@@ -2,7 +2,7 @@
 
 from uuid import UUID
 
-from django.http import HttpResponse
+from django.http.response import HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext_noop as N_
 from drf_spectacular.types import OpenApiTypes
@@ -25,16 +25,16 @@ from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import Api, checked
 from simulator.web.api.schema import operation
-from simulator.web.experiments.exports_api import named
+from simulator.web.experiments.downloads import attach
+from simulator.web.experiments.presentation import task_entry
 from simulator.web.experiments.question_serializers import MapPosition, NewQuestion, QuestionRun, QuestionShape
 from simulator.web.experiments.shapes import RunAtMoment
-from simulator.web.experiments.task_routes import find_study, show_entry
 
 
 def shown_question(row: Experiment, who: Who) -> dict[str, object]:
     """A question as its page and the API show it."""
     answer = redact(dict(_conclude(row)), row, who)
-    return show_entry(row, who, answer["report"]) | answer
+    return task_entry(row, who, answer["report"]) | answer
 
 
 def _conclude(row: Experiment) -> QuestionJson:
@@ -43,7 +43,7 @@ def _conclude(row: Experiment) -> QuestionJson:
 
 
 def _find_runs(key: UUID, who: Who) -> AnswerRuns:
-    study, results = open_study(QuestionStudy, find_study(QuestionStudy, key, who))
+    study, results = open_study(QuestionStudy, lookup.task_study(QuestionStudy, key, who))
     return AnswerRuns(study.document, study.plan, restore_results(results))
 
 
@@ -69,7 +69,7 @@ class Questions(Api):
         wanted = checked(NewQuestion, request)
         scenario = lookup.scenario(wanted["scenario"], self.who) if "scenario" in wanted else None
         if "like" in wanted:
-            document = redacted_document(find_study(QuestionStudy, wanted["like"], self.who), self.who)
+            document = redacted_document(lookup.task_study(QuestionStudy, wanted["like"], self.who), self.who)
         else:
             document = scenario.document if scenario else wanted["document"]
         asked = {"key": wanted["question"], "component": wanted.get("component") or "", "mitigation": wanted.get("mitigation") or ""}
@@ -83,7 +83,7 @@ class OneQuestion(Api):
     @operation(N_("Get a question with its answer or its recovery map so far."), QuestionShape)
     def get(self, request: Request, id: UUID) -> Response:
         """Its current state."""
-        return Response(shown_question(find_study(QuestionStudy, id, self.who), self.who))
+        return Response(shown_question(lookup.task_study(QuestionStudy, id, self.who), self.who))
 
 
 class OpenRun(Api):
@@ -140,8 +140,8 @@ class ResultsCSV(Api):
     """An answer as a table."""
 
     @operation(N_("Download the cells of the recovery map, or the cases of the answer, as CSV."), OpenApiTypes.STR, media="text/csv")
-    def get(self, request: Request, id: UUID) -> HttpResponse:
+    def get(self, request: Request, id: UUID) -> HttpResponseBase:
         """The finished rows."""
-        row = find_study(QuestionStudy, id, self.who)
+        row = lookup.task_study(QuestionStudy, id, self.who)
         rows = redact({"rows": list_rows(_conclude(row))}, row, self.who)["rows"]
-        return named(HttpResponse("".join(as_csv(rows[:1], iter(rows[1:]))), content_type="text/csv; charset=utf-8"), id, "results", "csv")
+        return attach("".join(as_csv(rows[:1], iter(rows[1:]))), row, "results.csv")

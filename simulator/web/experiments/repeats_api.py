@@ -16,8 +16,8 @@ from simulator.web import lookup
 from simulator.web.api import shapes
 from simulator.web.api.base import PAGING, Api, checked, paged
 from simulator.web.api.schema import operation
+from simulator.web.experiments.presentation import task_entry
 from simulator.web.experiments.question_serializers import TaskExperiment
-from simulator.web.experiments.task_routes import find_study, show_entry
 
 
 class Repeated(s.Serializer):
@@ -39,7 +39,7 @@ class RepeatsShape(TaskExperiment):
 
 def shown_repeats(row: Experiment, who: Who) -> dict[str, object]:
     """Repeats as their page and the API show them."""
-    return show_entry(row, who, show_report(row, who))
+    return task_entry(row, who, show_report(row, who))
 
 
 class Repeats(Api):
@@ -83,4 +83,4 @@ class OneRepeats(Api):
     @operation(N_("Get the progress of the repeats, and their report."), RepeatsShape)
     def get(self, request: Request, id: UUID) -> Response:
         """Their current state."""
-        return Response(shown_repeats(find_study(RepeatsStudy, id, self.who), self.who))
+        return Response(shown_repeats(lookup.task_study(RepeatsStudy, id, self.who), self.who))

@@ -260,17 +260,12 @@ class AxisShape(s.Serializer):
     values = Choice(many=True)
 
 
-class EntryShape(s.Serializer):
+class EntryShape(shapes.StudyFields):
     """An experiment as it appears in a list."""
 
-    id = s.UUIDField()
-    url = s.CharField()
-    state = s.ChoiceField(choices=("queued", "running", "done", "cancelled", "failed", "budget"))
     phase = s.ChoiceField(choices=("warm_up", "replications", "probes"), allow_null=True)
-    unattended = s.BooleanField(help_text=N_("Whether the job is queued and no worker is responding."))
     kind = s.ChoiceField(choices=KINDS)
     heading = s.CharField(required=False, help_text=N_("For a question, its text. Its answer is at `/api/questions/{id}/`."))
-    title = s.CharField()
     system = s.CharField()
     scenario = s.CharField(allow_null=True)
     config = shapes.Free()
@@ -285,15 +280,11 @@ class EntryShape(s.Serializer):
     done = s.IntegerField(help_text=N_("Completed replications, including pilot runs."))
     total = s.IntegerField(help_text=N_("For a sizing: the replications scheduled so far."))
     engine_version = s.CharField()
-    events = s.IntegerField()
     requests = s.IntegerField()
     seconds = s.FloatField(allow_null=True, help_text=N_("Elapsed time."))
     stamp = s.IntegerField(help_text=N_("A counter that increases whenever the experiment changes. Pass it as `since` in your next "
                                         "request to get only the changes."))
     remaining_s = s.FloatField(allow_null=True, required=False, help_text=N_("Estimated time remaining while the experiment is running."))
-    error = s.CharField(allow_null=True)
-    visibility = s.ChoiceField(choices=shapes.VISIBILITIES)
-    mine = s.BooleanField()
     created = s.CharField()
 
 

@@ -54,14 +54,10 @@ class ShrunkShape(s.Serializer):
     sentence = s.CharField()
 
 
-class HuntShape(s.Serializer):
+class HuntShape(shapes.StudyFields):
     """A search over seeds for an invariant violation."""
 
-    id = s.UUIDField()
-    state = s.ChoiceField(choices=("queued", "running", "done", "cancelled", "failed", "budget"))
     phase = s.ChoiceField(choices=("searching", "shrinking"), allow_null=True)
-    unattended = s.BooleanField(help_text=N_("Whether the job is queued and no worker is responding."))
-    title = s.CharField()
     system = s.CharField()
     scenario = s.CharField(allow_null=True)
     config = shapes.Free()
@@ -72,9 +68,7 @@ class HuntShape(s.Serializer):
     duration_ns = s.IntegerField()
     first_seed = s.IntegerField()
     seeds = s.IntegerField()
-    done = s.IntegerField()
     engine_version = s.CharField()
-    events = s.IntegerField()
     violations = s.IntegerField(help_text=N_("Seeds that violated an invariant."))
     unchecked = s.IntegerField(help_text=N_("Seeds that could not be checked: the history is empty or undecided, or no invariant applies."))
     rate = s.FloatField(allow_null=True, help_text=N_("The fraction of searched seeds that violate an invariant; null until the first "
@@ -89,13 +83,9 @@ class HuntShape(s.Serializer):
     worst_run = s.CharField(allow_null=True, help_text=N_("URL of the run with the failing seed, opened at the time of the violation."))
     shrunk = ShrunkShape(allow_null=True)
     run = s.CharField(allow_null=True, help_text=N_("URL of the run with the minimal fault schedule, opened at the time of the violation."))
-    error = s.CharField(allow_null=True)
-    visibility = s.ChoiceField(choices=shapes.VISIBILITIES)
-    mine = s.BooleanField()
     created = s.CharField()
-    url = s.CharField()
     report = REPORT(allow_null=True)
-    raw = shapes.Free(required=False, help_text=N_("With `?raw=true`: the stored results, which the Python API reads."))
+    raw = shapes.Free(required=False, help_text=N_("With `?raw=true`: the stored results."))
 
 
 class Reason(s.Serializer):

@@ -40,7 +40,7 @@ from simulator.stage.lane_titles import lane_title
 from simulator.web import shown
 from simulator.web.experiments.questions_api import shown_question
 from simulator.web.experiments.repeats_api import shown_repeats
-from simulator.web.experiments.task_routes import TABLES, show_table
+from simulator.web.experiments.tables_api import TABLES, show_table
 
 REPORTS_S = 1.0
 """One request makes reports for about this long. The page asks again for the rest."""

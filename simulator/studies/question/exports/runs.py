@@ -22,7 +22,7 @@ from simulator.studies.question.verdict.report import FinalAnswer, final_answer
 
 NOT_YET = N_("This part of the answer has not been computed.")
 
-Json = dict[str, JsonValue]
+Json = dict[str, object]
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +48,7 @@ class AnswerRuns:
         """The scenario and the lanes that show both variants of a cell of a recovery map, with the seed of the first."""
         drawn, mitigated = (self._find_trial(load, length_s, is_mitigated) for is_mitigated in (False, True))
         titles = recovery.titles(drawn.config, get_setup(self.results))
-        configs = ({}, mitigated.config.model_dump(mode="json", include={"parts", "links"}))
+        configs: tuple[Json, Json] = ({}, mitigated.config.model_dump(mode="json", include={"parts", "links"}))
         lanes: list[Json] = [{"title": said(title), "config": config} for title, config in zip(titles, configs, strict=True)]
         longer = replace(drawn, duration_s=max(drawn.duration_s or 0, mitigated.duration_s or 0))
         return trial_document(self.document.document(), longer.overrides()), lanes
