@@ -1,11 +1,13 @@
 """Explains a YAML syntax error. The parser's own message is not shown, because it quotes the file, which may hold secrets."""
 
 import re
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 
 import yaml
 
 from simulator.engine.words import N_
-from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.mistake import Mistake, Phrase
 
 _UNCLOSED = (
     ("quoted scalar.*(?:end of stream|document separator)", N_("A quotation mark is not closed.")),
@@ -31,14 +33,37 @@ _CAUSES = (
 )
 
 
-def explained(error: yaml.MarkedYAMLError) -> Phrase:
+@contextmanager
+def refusing_invalid(explain: Callable[[yaml.MarkedYAMLError], Mistake]) -> Iterator[None]:
+    """Turn the errors of parsing YAML into Mistake."""
+    try:
+        yield
+    except yaml.MarkedYAMLError as error:
+        raise explain(error) from None
+    except Mistake:
+        raise
+    except (yaml.YAMLError, ValueError, OverflowError):
+        raise Mistake("file", N_("The file contains a character or value that is not valid in YAML.")) from None
+
+
+def explain_cause(error: yaml.MarkedYAMLError) -> Mistake:
     """The line and the cause of the error."""
     message = f"{error.context} {error.problem}"
     unclosed = next((cause for pattern, cause in _UNCLOSED if re.search(pattern, message)), None)
     mark = error.context_mark if unclosed else error.problem_mark
     line = mark.line + 1 if mark else 1
-    if "'\\t'" in message:
-        return Phrase(N_("Line {line:,} is indented with a tab. YAML allows only spaces for indentation."), line=line)
-    if cause := unclosed or next((cause for pattern, cause in _CAUSES if re.search(pattern, message)), None):
-        return Phrase(N_("Invalid YAML at line {line:,}. {cause}"), line=line, cause=Phrase(cause))
-    return Phrase(N_("Invalid YAML at line {line:,}."), line=line)
+    cause = unclosed or next((cause for pattern, cause in _CAUSES if re.search(pattern, message)), None)
+    if cause and not has_tab(error):
+        return Mistake("file", Phrase(N_("Invalid YAML at line {line:,}. {cause}"), line=line, cause=Phrase(cause)))
+    return explain_briefly(error, line)
+
+
+def explain_briefly(error: yaml.MarkedYAMLError, line: int) -> Mistake:
+    """The error at a line, without a cause unless that is a tab."""
+    tab = N_("Line {line:,} is indented with a tab. YAML allows only spaces for indentation.")
+    return Mistake("file", Phrase(tab if has_tab(error) else N_("Invalid YAML at line {line:,}."), line=line))
+
+
+def has_tab(error: yaml.MarkedYAMLError) -> bool:
+    """Whether the parser stopped at a tab."""
+    return "'\\t'" in str(error.problem)

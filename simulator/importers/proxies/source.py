@@ -15,6 +15,11 @@ MAX_BYTES = 2 << 20
 LIMITS = Limits(max_bytes=MAX_BYTES, max_text_bytes=MAX_BYTES, max_ratio=2000)
 HEAD_LENGTH = 1 << 18
 
+TEMPLATE = N_("this is a template. Use the rendered configuration.")
+TEMPLATE_TAG = re.compile(r"\{[{%]|<%")
+PLACEHOLDER = re.compile(r"\$[{(]?[A-Za-z_]|%%?\w+%|@@?\w+@|__\w+__|<<?\w+>|\[\[|\[%")
+"""The start of what envsubst, sed and similar tools replace with whole directives. No directive's name starts like that."""
+
 _FENCE = re.compile(r"^```.*$", re.M)
 _COMMENT = re.compile(r"^[ \t]*#.*$", re.M)
 _SIGNS: dict[ProductKey, re.Pattern[str]] = {

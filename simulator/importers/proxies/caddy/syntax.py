@@ -6,8 +6,7 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from simulator.engine.words import N_
-from simulator.importers.proxies.source import syntax_error
-from simulator.importers.proxies.templates import TEMPLATE
+from simulator.importers.proxies.source import TEMPLATE, TEMPLATE_TAG, syntax_error
 
 MAX_DEPTH = 40
 MAX_LINES = 50_000
@@ -18,7 +17,6 @@ _TOKEN = re.compile(
     re.X | re.S,
 )
 _VARIABLE = re.compile(r"\{\$[^:{}\n]{1,200}:([^{}\n]{0,500})\}")
-_TEMPLATE = re.compile(r"\{%|\{\{|<%")
 
 
 class Token(NamedTuple):
@@ -70,7 +68,7 @@ def parse(text: str, label: str = "", path: str = "") -> list[Node]:
         starts[line] = start
         if count == MAX_LINES:
             raise syntax_error(label, line, N_("the file has too many directives."))
-        if _TEMPLATE.match(written[0]):
+        if TEMPLATE_TAG.match(written[0]):
             raise syntax_error(label, line, TEMPLATE)
         closes = next((index for index, word in enumerate(reversed(written)) if word != "}"), len(written))
         words = written[: len(written) - closes]

@@ -3,10 +3,10 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from simulator.importers.proxies.envoy.document import Value
 from simulator.importers.proxies.envoy.unread import filter_name
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.route_signs import are_side_paths, find_host, is_credential, mentions_upgrade
+from simulator.importers.proxies.tree import Value
 from simulator.scenarios.proxy_origin import Finding
 
 _REWRITES = ("prefix_rewrite", "regex_rewrite", "path_rewrite_policy", "path_rewrite")

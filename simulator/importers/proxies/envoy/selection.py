@@ -8,13 +8,14 @@ from pathlib import Path
 from simulator.engine.words import N_
 from simulator.importers.proxies import redaction
 from simulator.importers.proxies.envoy import vocabulary
-from simulator.importers.proxies.envoy.document import Value, is_json, load
+from simulator.importers.proxies.envoy.document import load
 from simulator.importers.proxies.envoy.routes import Route, describe_requests, find_check_host
 from simulator.importers.proxies.envoy.unread import filter_name, unread, unread_filters
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS, OMITTED, UNREADABLE
 from simulator.importers.proxies.role_checks import Setting, find_role_checks
 from simulator.importers.proxies.selection import DataPath, Original, Selection, Words, choose
+from simulator.importers.proxies.tree import Value, is_json
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import Finding, Scope
 

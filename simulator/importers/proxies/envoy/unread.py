@@ -4,9 +4,9 @@ import re
 from collections.abc import Collection, Iterator
 
 from simulator.importers.proxies import redaction
-from simulator.importers.proxies.envoy.document import Value
 from simulator.importers.proxies.envoy.vocabulary import UNRELATED
 from simulator.importers.proxies.reasons import finding
+from simulator.importers.proxies.tree import Value
 from simulator.scenarios.proxy_origin import Finding
 
 _HARMLESS_FILTERS = re.compile(

@@ -4,10 +4,10 @@ import re
 from collections.abc import Iterator
 
 from simulator.importers.proxies import redaction
-from simulator.importers.proxies.envoy.document import Value
 from simulator.importers.proxies.methods import METHODS
 from simulator.importers.proxies.redaction import OMITTED, UNREADABLE
 from simulator.importers.proxies.selection import Words
+from simulator.importers.proxies.tree import Value
 
 POLICIES = (
     "ROUND_ROBIN",

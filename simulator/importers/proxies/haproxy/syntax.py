@@ -6,8 +6,7 @@ from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.reasons import finding
-from simulator.importers.proxies.source import syntax_error
-from simulator.importers.proxies.templates import PLACEHOLDER, TEMPLATE
+from simulator.importers.proxies.source import PLACEHOLDER, TEMPLATE, TEMPLATE_TAG, syntax_error
 from simulator.scenarios.proxy_origin import Finding
 
 PROXIES = ("frontend", "backend", "listen")
@@ -36,7 +35,6 @@ _SECTIONS = {
 _TOKEN = re.compile(r"""(?P<word>(?>[^\s"'\\\#]++|\\.?|"(?>[^"\\]|\\.)*+"|'[^']*+')++)|\#.*|(?P<quote>["'])""")
 _PIECE = re.compile(r"""\\(.)|"((?>[^"\\]|\\.)*+)"|'([^']*+)'""")
 _VARIABLE = re.compile(r"\$(?:(\w+)|\{([\w.]++)(?:\[\*\])?(?::?-([^}$]*+))?\})")
-_TEMPLATE = re.compile(r"\{[{%]|<%")
 
 
 class Line(NamedTuple):
@@ -113,7 +111,7 @@ def _line(source: str, number: int, variables: dict[str, str]) -> Line:
         if token["word"]:
             raw.append(token["word"])
             end = token.end()
-    if raw and (_TEMPLATE.match(raw[0]) or (raw[0].startswith("server") and _TEMPLATE.search(source, 0, end))):
+    if raw and (TEMPLATE_TAG.match(raw[0]) or (raw[0].startswith("server") and TEMPLATE_TAG.search(source, 0, end))):
         raise syntax_error("", number, TEMPLATE)
     return Line([_value(word, variables) for word in raw], raw, number, source[:end].strip())
 

@@ -4,8 +4,7 @@ import re
 from dataclasses import dataclass, field
 
 from simulator.engine.words import N_
-from simulator.importers.proxies.source import syntax_error
-from simulator.importers.proxies.templates import PLACEHOLDER, TEMPLATE
+from simulator.importers.proxies.source import PLACEHOLDER, TEMPLATE, TEMPLATE_TAG, syntax_error
 from simulator.scenarios.mistake import Mistake
 
 MAX_DEPTH = 50
@@ -16,7 +15,6 @@ _TOKEN = re.compile(
     re.S | re.X,
 )
 _LUA = re.compile(r"""--(?!\[=*\[)[^\n]*+ | \[(?P<level>=*+)\[ | "(?>[^"\\\n]|\\.)*+"? | '(?>[^'\\\n]|\\.)*+'? | [{}]""", re.S | re.X)
-_TEMPLATE = re.compile(r"\{[{%]|<%")
 _LINE_END = re.compile(r"[ \t]*+(?:\n|\Z)")
 _STARTS_DIRECTIVE = re.compile(
     r"server|least_conn|ip_hash|hash|random|zone|keepalive|include|worker_processes|limit_req|"
@@ -135,6 +133,6 @@ class _Parser:
         return self.line
 
     def _error(self, position: int, cause: str) -> Mistake:
-        if template := _TEMPLATE.search(self.text, max(0, min(position, self.start) - 1), self.position + 1):
+        if template := TEMPLATE_TAG.search(self.text, max(0, min(position, self.start) - 1), self.position + 1):
             position, cause = template.start(), TEMPLATE
         return syntax_error(self.label, self.text.count("\n", 0, position) + 1, cause)

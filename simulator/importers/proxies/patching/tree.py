@@ -9,6 +9,7 @@ import yaml
 from pydantic import JsonValue
 
 from simulator.importers.proxies.patching.text import Splice
+from simulator.importers.proxies.tree import is_json
 
 _MERGE = "tag:yaml.org,2002:merge"
 _PLAIN = re.compile(
@@ -34,7 +35,7 @@ class Tree:
     """The documents of a file that is known to be valid. Each line of `text` ends with LF."""
 
     def __init__(self, text: str) -> None:
-        self._text, self._is_json = text, text.lstrip().startswith(("{", "["))
+        self._text, self._is_json = text, is_json(text)
         readable = re.sub("[\ud800-\udfff\x7f-\x9f\u2028\u2029]", "?", text.replace("\t", " ") if self._is_json else text)
         self._documents: list[yaml.Node] = list(yaml.compose_all(readable, yaml.SafeLoader))
         indented = re.search(r"^[ \t]+(?=[^\s#])", text, re.M)

@@ -3,13 +3,13 @@
 import re
 
 from simulator.engine.words import N_
-from simulator.importers.proxies.source import syntax_error
-from simulator.importers.proxies.templates import TEMPLATE
+from simulator.importers.proxies.source import TEMPLATE, syntax_error
 from simulator.importers.proxies.traefik import toml_tree, yaml_tree
-from simulator.importers.proxies.traefik.tree import TEMPLATE_MARK, Value
+from simulator.importers.proxies.tree import MAX_CHARACTERS, Value
 from simulator.scenarios.mistake import Mistake, Phrase
 
-MAX_CHARACTERS = 512 << 10
+_TEMPLATE_MARK = "$"
+"""Replaces the characters of a template expression, so that the rest of the file can be parsed."""
 
 _TOML = re.compile(r"""\A(?>\s+|#[^\n]*)*+(?:\[|[\w."'-]+[ \t]*=)""")
 _EXPRESSION = re.compile(r"\{\{[^{}\n]{0,500}\}\}")
@@ -27,7 +27,7 @@ def load(text: str) -> Value:
         raise Mistake("file", Phrase(N_("A Traefik configuration must be at most {size} kB."), size=MAX_CHARACTERS >> 10), status=413)
     if statement := _STATEMENT.search(text):
         raise syntax_error("", text.count("\n", 0, statement.start()) + 1, TEMPLATE)
-    masked = _EXPRESSION.sub(lambda found: TEMPLATE_MARK * len(found[0]), text)
+    masked = _EXPRESSION.sub(lambda found: _TEMPLATE_MARK * len(found[0]), text)
     try:
         return (toml_tree if is_toml(text) else yaml_tree).load(masked, text)
     except Mistake as error:

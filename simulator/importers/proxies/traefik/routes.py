@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import OMITTED
 from simulator.importers.proxies.route_signs import find_host, is_credential, mentions_upgrade
-from simulator.importers.proxies.traefik.tree import Value
+from simulator.importers.proxies.tree import Value
 from simulator.scenarios.proxy_origin import Finding
 
 Middleware = tuple[str, str, Value]

@@ -14,7 +14,7 @@ from simulator.importers.proxies.source import syntax_error
 from simulator.importers.proxies.traefik import document, vocabulary
 from simulator.importers.proxies.traefik.routes import Middleware, describe_requests, describe_transport, find_check_host
 from simulator.importers.proxies.traefik.services import MAX_DEPTH, MAX_REFERENCES, Leaf, Resolution, children, named, record
-from simulator.importers.proxies.traefik.tree import Value
+from simulator.importers.proxies.tree import Value
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import Scope
 

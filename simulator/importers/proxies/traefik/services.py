@@ -9,7 +9,7 @@ from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import OMITTED, number
 from simulator.importers.proxies.source import syntax_error
 from simulator.importers.proxies.traefik import vocabulary
-from simulator.importers.proxies.traefik.tree import Value
+from simulator.importers.proxies.tree import Value
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import Finding
 

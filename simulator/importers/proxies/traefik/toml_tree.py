@@ -9,7 +9,7 @@ from bisect import bisect
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.selection import Layout
-from simulator.importers.proxies.traefik.tree import COMMA, Value
+from simulator.importers.proxies.tree import COMMA, Value
 from simulator.scenarios.mistake import Mistake, Phrase
 
 MAX_DEPTH = 40

@@ -9,7 +9,7 @@ from simulator.importers.proxies import redaction
 from simulator.importers.proxies.reasons import by_name
 from simulator.importers.proxies.redaction import OMITTED, UNREADABLE
 from simulator.importers.proxies.selection import Words
-from simulator.importers.proxies.traefik.tree import Value
+from simulator.importers.proxies.tree import Value
 
 STRATEGIES = ("wrr", "p2c", "hrw", "leasttime")
 SIMULATED_MIDDLEWARES = ("retry", "inFlightReq", "rateLimit")

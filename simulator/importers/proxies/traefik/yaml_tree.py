@@ -1,14 +1,15 @@
 """Reads Traefik's YAML, within the limits of the Compose loader."""
 
 import re
+from functools import partial
 
 import yaml
 
 from simulator.importers.compose.expansion import too_many_values
 from simulator.importers.compose.loader import Loader
-from simulator.importers.proxies.envoy.document import yaml_errors
+from simulator.importers.compose.syntax import refusing_invalid
 from simulator.importers.proxies.selection import Layout
-from simulator.importers.proxies.traefik.tree import COMMA, Value
+from simulator.importers.proxies.tree import COMMA, Value, explain_error
 
 _MAX_COPIED = 32_000_000
 _ALIAS = re.compile(r"\s{0,200}:\s{0,200}\*[^\s,\]}]+")
@@ -16,7 +17,7 @@ _ALIAS = re.compile(r"\s{0,200}:\s{0,200}\*[^\s,\]}]+")
 
 def load(masked: str, text: str) -> Value:
     """The first document, as in Traefik. `masked` is `text` without its template expressions. Raises Mistake."""
-    with yaml_errors(masked):
+    with refusing_invalid(partial(explain_error, masked)):
         loader = Loader(masked)
         node = loader.get_node() if loader.check_node() else None
         return _Builder(loader, text).value(node, None)[0] if node else Value()
