@@ -1,5 +1,8 @@
 """Applies planned fields to the data of the user's file."""
 
+import json
+import re
+from collections.abc import Iterable
 from copy import deepcopy
 
 from pydantic import JsonValue
@@ -7,12 +10,23 @@ from pydantic import JsonValue
 from simulator.importers.proxies.derivation import Json, assignments
 from simulator.importers.proxies.envoy import vocabulary
 from simulator.importers.proxies.envoy.document import snake_case
-from simulator.importers.proxies.envoy.edits import make_endpoint, make_value
 from simulator.importers.proxies.plan import Plan, Step
+from simulator.importers.proxies.redaction import OMITTED
 from simulator.importers.proxies.selection import DataPath, Words
 from simulator.scenarios.proxy_origin import Scope
 
 _HEADERS = ("cluster", "route", "tcp_proxy", "virtual_host", "stateful_session")
+_PREVIOUS_HOSTS: Json = {
+    "name": "envoy.retry_host_predicates.previous_hosts",
+    "typed_config": {"@type": "type.googleapis.com/envoy.extensions.retry.host.previous_hosts.v3.PreviousHostsPredicate"},
+}
+_LITERALS: dict[str, JsonValue] = {
+    "true": True,
+    "false": False,
+    "{}": {},
+    "previous_hosts": _PREVIOUS_HOSTS,
+    "source_ip": {"connection_properties": {"source_ip": True}},
+}
 
 
 def change_data(documents: list[JsonValue], plan: Plan) -> None:
@@ -26,6 +40,22 @@ def change_data(documents: list[JsonValue], plan: Plan) -> None:
         _change_fields(_find_blocks(documents, sibling), [step for step in fields if step.directive.scope != "pool"], written)
     for step in reversed([step for step in changed if step not in fields]):
         _change_entry(documents, step, blocks["pool"])
+
+
+def nest_fields(directives: Iterable[Words]) -> Json:
+    """The data of a block that has only these fields."""
+    block: Json = {}
+    for words in directives:
+        _set(block, words)
+    return block
+
+
+def make_endpoint(words: Words) -> Json:
+    """An entry of lb_endpoints."""
+    host, _, port = "".join(words[1:2]).rpartition(":")
+    address: Json = {"socket_address": {"address": host.strip("[]"), "port_value": int(port) if port.isdecimal() else port}}
+    fields = nest_fields(field for field in assignments(words[2:]).items() if field[0] != "priority")
+    return {"endpoint": {"address": address if host else {"pipe": {"path": port}}}, **fields}
 
 
 def _find_blocks(documents: list[JsonValue], plan: Plan) -> dict[Scope, Json]:
@@ -86,7 +116,17 @@ def _set(block: Json, words: Words) -> None:
     *parents, name = words[0].split(".")
     for parent in parents:
         block = _enter(block, parent)
-    block[_find_key(block, name)] = deepcopy(make_value(name, words[-1]))
+    block[_find_key(block, name)] = deepcopy(_make_value(name, words[-1]))  # YAML would write shared objects as aliases
+
+
+def _make_value(name: str, word: str) -> JsonValue:
+    """The value of a field, from its word in a directive."""
+    if name == "retriable_status_codes":
+        return [_make_value("", code) for code in word.split(",")]
+    if name == "retriable_request_headers" and word != OMITTED:
+        return [{"name": ":method", "string_match": {"safe_regex": {"regex": word.replace(",", "|")}}}]
+    value = _LITERALS.get(word, json.loads(word) if re.fullmatch(r"(?:0|[1-9][0-9]*)(?:\.[0-9]+)?", word) else word)
+    return [value] if name in vocabulary.LISTS else value
 
 
 def _remove(block: Json, path: str, written: set[str]) -> None:
