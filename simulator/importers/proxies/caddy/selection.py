@@ -24,7 +24,7 @@ _PORT_RANGE = re.compile(r"(.*:)([0-9]{1,5})-([0-9]{1,5})")
 class Configuration:
     """A parsed Caddyfile. An upstream is a list of addresses, and is named after its first."""
 
-    def __init__(self, text: str, include_root: Path | None, files: dict[str, bytes] | None = None) -> None:
+    def __init__(self, text: str, include_root: Path | None, files: dict[str, bytes]) -> None:
         self._imports = Imports(include_root, files)
         top = self._imports.expanded(parse(text))
         self._global = [node for node in top if node.text == OPEN]

@@ -33,7 +33,7 @@ _ROUTES_COMPARED = 50
 class Configuration:
     """A whole configuration, the output of `nginx -T`, or a snippet of any level."""
 
-    def __init__(self, text: str, include_root: Path | None, files: dict[str, bytes] | None = None) -> None:
+    def __init__(self, text: str, include_root: Path | None, files: dict[str, bytes]) -> None:
         self._includes = Includes(text, include_root, files)
         self._top = self._includes.tree()
         self._locations = Locations(self._top)
