@@ -7,7 +7,7 @@ from typing import BinaryIO, Literal, NamedTuple
 from simulator.importers import archives, otlp_wire, proxies, trace_signs
 from simulator.importers.compression import peek
 from simulator.importers.kubernetes.manifests import WORKLOADS
-from simulator.importers.logs.lines import CHUNK, decode_chunks
+from simulator.importers.logs.lines import CHUNK, decode_head
 from simulator.importers.unsupported import KINDS, unsupported_kind
 from simulator.scenarios.mistake import Mistake
 
@@ -74,11 +74,7 @@ def supported_kind(file: BinaryIO, filename: str) -> Kind | None:
 def _head(file: BinaryIO) -> _Head:
     content = peek(file, CHUNK)
     file.seek(0)
-    try:
-        text = next(decode_chunks(iter([content])))
-    except Mistake:
-        text = ""
-    return _Head(content, text.replace("\xa0", " ").replace("\ufeff", "").replace("\r\n", "\n"))
+    return _Head(content, decode_head(content).replace("\xa0", " ").replace("\ufeff", "").replace("\r\n", "\n"))
 
 
 def _kind_of_head(head: _Head) -> Kind | None:

@@ -95,6 +95,14 @@ def decode_chunks(chunks: Iterator[bytes], otherwise: str = _NO_LOG) -> Iterator
     yield decoder.decode(b"", final=True)
 
 
+def decode_head(head: bytes) -> str:
+    """The text at the start of a file, to recognise its kind by. Empty for a binary file, which its reader reports."""
+    try:
+        return next(decode_chunks(iter([head])), "")
+    except Mistake:
+        return ""
+
+
 def _check_text(head: str, otherwise: str) -> None:
     odd = len(re.findall(r"[\x00-\x08\x0b\x0e-\x1a\x1c-\x1f]", head))
     if odd > len(head) * 0.02 or head.count("\ufffd") > len(head) * 0.2:

@@ -3,6 +3,7 @@
 setup.py has source.py read the file and recognise the product, which products.py maps to a subpackage such as nginx/. That subpackage
 parses the file, selects and redacts the directives of one upstream (selection.py, redaction.py), and derives options from those alone
 (derivation.py). scenario.py applies the options to a scenario, and report.py lists each directive as used, approximated or ignored.
+Envoy and Traefik share the tree of tree.py. NGINX and Caddy reach the disk only through included_files.py.
 
 In the other direction, changes.py turns different options into edits of the user's file (plan.py). It reads the result back and reports
 any remaining difference (comparison.py). For the search for a fix, read_back.py gives the options that such edits would result in,

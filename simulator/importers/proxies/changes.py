@@ -22,7 +22,7 @@ from simulator.importers.proxies.setup import ProxySetup
 from simulator.importers.proxies.source import place_of
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.proxy_origin import ProductKey, ProxyOrigin
+from simulator.scenarios.proxy_origin import PRODUCT_NAMES, ProductKey, ProxyOrigin
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.ignored import ignores_weights
 
@@ -196,12 +196,12 @@ def _differences(origin: ProxyOrigin, plan: Plan, goal: Goal, in_file: Config, h
     notes = []
     if "strategy" in paths:
         paths.remove("strategy")
-        notes.append(_explain_strategy(product.name, goal, result, has_strategy))
+        notes.append(_explain_strategy(PRODUCT_NAMES[origin.product], goal, result, has_strategy))
     names = _name_differences(paths, behaviour(goal.wanted), after) + without_directive(goal.today, goal.wanted)
     if names:
         listed = names if len(names) <= _OPTIONS_LISTED else [*names[:_OPTIONS_LISTED], "…"]
         sentence = N_("With these lines, {product} still differs from the simulated setup in: {options}.")
-        notes.append(Phrase(sentence, product=product.name, options=", ".join(listed)))
+        notes.append(Phrase(sentence, product=PRODUCT_NAMES[origin.product], options=", ".join(listed)))
     return notes + _explain_retries(names, goal, after)
 
 

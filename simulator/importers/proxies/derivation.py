@@ -12,6 +12,7 @@ from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.selection import Words
 from simulator.scenarios.proxy_origin import Directive, Finding
 from simulator.systems.load_balancer.config import Retries
+from simulator.systems.load_balancer.config.keep_alive import MAX_POOL_SIZE, MAX_POOLED_PER_SERVER
 from simulator.systems.load_balancer.config.resilience import STATUSES
 
 DAY_MS = 86_400_000
@@ -73,7 +74,8 @@ class Reader:
     """Hands out directives and records what became of each. `clients` is the scenario's number of sources, 0 for unlimited."""
 
     def __init__(self, directives: Sequence[Directive], key: Callable[[Words], str], clients: int) -> None:
-        self.directives, self.clients, self.derived = directives, clients, Derived()
+        self.directives, self.clients = directives, clients
+        self.derived = Derived({"equal_weights": True, "detection_ms": None})  # no proxy knows a server's capacity or state by itself
         self._by_key: dict[str, list[Directive]] = {}
         self._noted: set[int] = set()
         self._key = key
@@ -165,6 +167,19 @@ class Reader:
             timeout_ms = bounds.parse(default)
         self.set({"retries.connect_timeout_ms": max(timeout_ms, 1) if timeout_ms else None})
         return timeout_ms or None
+
+    def reuse_connections(self, idle_timeout_ms: float | None, pool_size: int = MAX_POOL_SIZE, order: str = "lifo") -> None:
+        """Call it once the number of balancers is set. The pool size is per server."""
+        balancers = int(str(self.derived.options.get("balancers.count", 1)))
+        self.assume("keep-alive timeout", "server_keep_alive")
+        self.set(
+            {
+                "keep_alive.on": True,
+                "keep_alive.idle_timeout_s": idle_timeout_ms / 1000 if idle_timeout_ms else None,
+                "keep_alive.pool_size": min(pool_size, MAX_POOL_SIZE, MAX_POOLED_PER_SERVER // balancers),
+                "keep_alive.reuse": order,
+            }
+        )
 
     def finish(self, ignored: Callable[[str], str]) -> Derived:
         """Report every remaining directive with the reason that `ignored` gives for its key."""

@@ -1,14 +1,12 @@
 """What Caddy and Traefik share: Go's durations, health checks that behave alike, and how their servers' addresses are reported."""
 
-import ipaddress
 import re
 
 from simulator.importers.durations import duration_ms
 from simulator.importers.proxies.derivation import DAY_MS, Json, Range, Reader
-from simulator.importers.proxies.keep_alive import reuse_connections
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS
-from simulator.importers.proxies.selection import Selection
+from simulator.importers.proxies.selection import Selection, is_ip_address
 from simulator.systems.load_balancer.config import Config
 
 CHECK_INTERVAL_MS, CHECK_TIMEOUT_MS = 30_000, 5000
@@ -51,7 +49,7 @@ def passive_checks(failures: float, duration_ms: float, check_unejects: bool = F
 
 def pool_connections(reader: Reader, idle_timeout_ms: float, pool_size: float) -> None:
     """The connection pool of Go's HTTP client."""
-    reuse_connections(reader, max(idle_timeout_ms, 1) if idle_timeout_ms else None, int(pool_size), "lifo")
+    reader.reuse_connections(max(idle_timeout_ms, 1) if idle_timeout_ms else None, int(pool_size), "lifo")
     reader.assume("keep-alive", "resends")
 
 
@@ -76,13 +74,5 @@ def add_address(selection: Selection, address: str, keyword: str, place: tuple[s
     host = selection.logged_as[-1].rpartition(":")[0].strip("[]")
     if authority.startswith(("{", "$")):
         selection.findings.append(finding(f"{keyword} {ADDRESS}", "variable_address", *place))
-    elif not is_socket and host not in ("", "localhost") and not _is_ip_address(host):
+    elif not is_socket and host not in ("", "localhost") and not is_ip_address(host):
         selection.findings.append(finding(f"{keyword} {ADDRESS}", "host_name", *place))
-
-
-def _is_ip_address(host: str) -> bool:
-    try:
-        ipaddress.ip_address(host)
-    except ValueError:
-        return False
-    return True

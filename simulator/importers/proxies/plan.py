@@ -6,7 +6,7 @@ from itertools import count
 from typing import NamedTuple
 
 from simulator.importers.proxies.derivation import Server
-from simulator.importers.proxies.redaction import OMITTED
+from simulator.importers.proxies.redaction import OMITTED, example_address
 from simulator.importers.proxies.selection import Original, Selection, Words
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.proxy_origin import Directive, Finding, Scope
@@ -127,6 +127,12 @@ class Plan:
         for step in self.find(*keys):
             step.change = lambda _: []
 
+    def remove_below(self, *paths: str) -> None:
+        """Remove the fields at these dotted paths, with all that they contain."""
+        for step in self.steps:
+            if f"{step.directive.words[0]}.".startswith(tuple(f"{path}." for path in paths)):
+                step.change = lambda _: []
+
     def set(self, scope: Scope, *words: object) -> None:
         """Replace the directive in `scope`, or add it there. An inherited one stays, since other upstreams may rely on it."""
         texts = [str(word) for word in words]
@@ -137,6 +143,12 @@ class Plan:
             own[-1].change = lambda _: [texts]
         else:
             self.add(scope, texts)
+
+    def list_servers(self, key: str, goal: Goal) -> Iterator[tuple[Step, Server, list[Server], list[str]]]:
+        """The directive of each server, with its settings today, its fate, and example addresses for the new servers in that."""
+        addresses = map(example_address, count(len(goal.servers)))
+        for step, today, fate in zip(self.find(key), goal.servers, goal.fates, strict=False):
+            yield step, today, fate, [next(addresses) for _ in fate[1:]]
 
     def directives(self) -> list[Directive]:
         """The redacted directives after the changes."""

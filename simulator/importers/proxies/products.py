@@ -45,7 +45,6 @@ class Configuration(Protocol):
 class Product(NamedTuple):
     """`strategies` are those that a comparison offers, by directive. `example` stands in for a line that was not stored."""
 
-    name: str
     max_weight: int
     strategies: dict[str, Json]
     parse: Callable[[str, Path | None, dict[str, bytes]], Configuration]
@@ -70,7 +69,6 @@ _TRAEFIK = {f"strategy: {name}": traefik_options.STRATEGIES[name] for name in ("
 
 PRODUCTS: dict[ProductKey, Product] = {
     "nginx": Product(
-        "NGINX",
         MAX_COUNT,
         _NGINX,
         nginx_selection.Configuration,
@@ -81,7 +79,6 @@ PRODUCTS: dict[ProductKey, Product] = {
         nginx_writing.edits,
     ),
     "haproxy": Product(
-        "HAProxy",
         haproxy_options.MAX_WEIGHT,
         _HAPROXY,
         haproxy_selection.Configuration,
@@ -92,7 +89,6 @@ PRODUCTS: dict[ProductKey, Product] = {
         haproxy_writing.edits,
     ),
     "envoy": Product(
-        "Envoy",
         MAX_COUNT,
         _ENVOY,
         envoy_selection.Configuration,
@@ -103,7 +99,6 @@ PRODUCTS: dict[ProductKey, Product] = {
         envoy_edits.edits,
     ),
     "caddy": Product(
-        "Caddy",
         MAX_COUNT,
         _CADDY,
         caddy_selection.Configuration,
@@ -114,7 +109,6 @@ PRODUCTS: dict[ProductKey, Product] = {
         caddy_writing.edits,
     ),
     "traefik": Product(
-        "Traefik",
         MAX_COUNT,
         _TRAEFIK,
         traefik_selection.Configuration,

@@ -13,13 +13,14 @@ from simulator.importers.proxies.nginx.selection import server_hash
 from simulator.importers.proxies.plan import Goal, Plan
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.redaction import example_address
+from simulator.importers.proxies.releases import find_requirement
 from simulator.importers.proxies.responsibility import without_directive
 from simulator.importers.proxies.returning_clients import count_clients
 from simulator.importers.proxies.scenario import Clients, combine, config_of
 from simulator.importers.proxies.setup import ProxySetup
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.proxy_origin import ProxyOrigin
+from simulator.scenarios.proxy_origin import PRODUCT_NAMES, ProxyOrigin
 from simulator.scenarios.withheld import Withheld
 from simulator.systems.load_balancer.config import STORED_NEVER_MS, Config
 
@@ -42,7 +43,18 @@ def read_back(document: ScenarioDocument, wanted: Mapping[str, object]) -> dict[
                 plan_patch(document, config, adds_servers=False)
             return result.model_dump(mode="json")
         config = result
-    raise Mistake("config", Phrase(N_("These options cannot be written as a configuration of {product}."), product=product.name))
+    sentence = N_("These options cannot be written as a configuration of {product}.")
+    raise Mistake("config", Phrase(sentence, product=PRODUCT_NAMES[origin.product]))
+
+
+def find_needed_version(document: ScenarioDocument, config: Config) -> str:
+    """Such as "3.6" for a patch towards `config`. Raises Mistake if there is no such patch.
+
+    Empty if common releases handle the patch rightly, or if the file already has a directive of the release that it needs.
+    """
+    plan, goal = plan_patch(document, config)
+    needed = find_requirement(origin_of(document), plan, goal)
+    return needed.version if needed else ""
 
 
 def origin_of(document: ScenarioDocument) -> ProxyOrigin:

@@ -4,13 +4,12 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import Generic, TypedDict, TypeVar
 
 from simulator.engine.words import N_
-from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.reasons import REASONS, finding
 from simulator.importers.proxies.source import place_of
 from simulator.importers.report import rows as shared
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, MAX_FINDINGS, Finding, ProxyOrigin
+from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, MAX_FINDINGS, PRODUCT_NAMES, Finding, ProxyOrigin
 
 Text = TypeVar("Text")
 MAX_WARNINGS = 12
@@ -104,7 +103,7 @@ def report_on(origin: ProxyOrigin, render: Callable[[Phrase], Text]) -> Report[T
     ]
     return {
         "product": origin.product,
-        "product_name": PRODUCTS[origin.product].name,
+        "product_name": PRODUCT_NAMES[origin.product],
         "upstream": origin.upstream,
         "servers": origin.servers,
         "strategy": origin.strategy,

@@ -22,7 +22,7 @@ from simulator.parts.balancing.strategies import strategies
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, parse
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.proxy_origin import Finding
+from simulator.scenarios.proxy_origin import PRODUCT_NAMES, Finding
 from simulator.scenarios.recordings.recording import Recording
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.presets import PRESETS
@@ -108,7 +108,7 @@ def _example(setup: ProxySetup) -> Json:
         for weight, run in groupby(server.weight for server in servers)
     ]
     _check_groups(len(groups))
-    name = PRODUCTS[setup.product].name
+    name = PRODUCT_NAMES[setup.product]
     return {
         "format": FORMAT,
         "system": "load_balancer",

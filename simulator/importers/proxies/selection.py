@@ -1,5 +1,6 @@
 """The part of a configuration that concerns one upstream, and how that upstream is chosen."""
 
+import ipaddress
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 from typing import Literal, NamedTuple
@@ -83,6 +84,15 @@ def check_server_count(count: int) -> None:
     """Raise Mistake (413) for more servers than can be simulated."""
     if count > SERVERS_AT_MOST:
         raise Mistake("file", N_("The total number of servers is limited to 1,000."), status=413)
+
+
+def is_ip_address(host: str) -> bool:
+    """Unlike a host name, which may stand for several servers."""
+    try:
+        ipaddress.ip_address(host)
+    except ValueError:
+        return False
+    return True
 
 
 def choose(names: Sequence[str], wanted: str | None, likely: Collection[str] = ()) -> str:

@@ -6,7 +6,7 @@ from typing import BinaryIO
 from simulator.engine.words import N_
 from simulator.importers.compression import peek
 from simulator.importers.encoding import storable
-from simulator.importers.logs.lines import CHUNK, Limits, decode_chunks, decoded
+from simulator.importers.logs.lines import CHUNK, Limits, decode_head, decoded
 from simulator.importers.unsupported import unsupported_kind
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import ProductKey
@@ -71,13 +71,9 @@ def product_in(text: str) -> ProductKey | None:
 
 def product_of(file: BinaryIO, filename: str = "") -> ProductKey | None:
     """Classify a file by its first bytes and rewind it. None for anything else, such as a log. The name is not needed."""
-    try:
-        head = _tidied(next(decode_chunks(iter([peek(file, CHUNK)])), "")[:HEAD_LENGTH])
-    except Mistake:
-        return None
-    finally:
-        file.seek(0)
-    return product_in(head)
+    head = decode_head(peek(file, CHUNK))
+    file.seek(0)
+    return product_in(_tidied(head[:HEAD_LENGTH]))
 
 
 def syntax_error(file: str, line: int, cause: str) -> Mistake:

@@ -3,9 +3,8 @@
 import pytest
 
 from simulator.importers.proxies.listing import list_notes
-from simulator.importers.proxies.read_back import read_back
+from simulator.importers.proxies.read_back import find_needed_version, read_back
 from simulator.importers.proxies.scenario import config_of
-from simulator.importers.proxies.versions import find_needed_version
 from simulator.scenarios.document import merged
 from tests.importers.proxies.patching import fix_config, import_file
 from tests.importers.proxies.reading import SAMPLES

@@ -37,7 +37,6 @@ def derive(directives: Sequence[Directive], clients: int) -> Derived:
         each.model_copy(update={"words": [word for word in each.words if word != vocabulary.OPEN] or each.words}) for each in directives
     ]
     reader = Reader(bare, vocabulary.key, clients)
-    reader.set({"equal_weights": True, "detection_ms": None})
     for directive in reader.all("handler"):
         reader.note(directive, "selects")
     for directive in reader.all("transport"):

@@ -17,7 +17,6 @@ from simulator.importers.proxies.derivation import (
 from simulator.importers.proxies.envoy import vocabulary
 from simulator.importers.proxies.envoy.failures import derive_outliers, derive_retries
 from simulator.importers.proxies.envoy.values import PERCENT, POSITIVE_TIMES, SWITCH, TIMES, below, milliseconds, present, real
-from simulator.importers.proxies.keep_alive import reuse_connections
 from simulator.importers.proxies.redaction import UNREADABLE
 from simulator.scenarios.proxy_origin import Directive
 from simulator.systems.load_balancer.config.resilience import HealthChecks
@@ -103,8 +102,6 @@ def _defaults(reader: Reader) -> None:
     is_tcp = bool(reader.all("tcp_proxy"))
     reader.set(
         {
-            "equal_weights": True,
-            "detection_ms": None,
             "panic_share": 0.5,
             "breakers.max_requests": DEFAULT_LIMIT,
             "breakers.max_retries": 3,
@@ -231,7 +228,7 @@ def _keep_alive(reader: Reader) -> None:
     is_single_use = any(directive.words[-1] == "1" for directive in reader.all("max_requests_per_connection"))
     if reader.all(vocabulary.IDLE_TIMEOUT) and not (is_single_use or reader.all("http2") or reader.all("tcp_proxy")):
         timeout_ms = reader.setting(vocabulary.IDLE_TIMEOUT, TIMES, "keep_alive.idle_timeout_s")
-        reuse_connections(reader, IDLE_TIMEOUT_MS if timeout_ms is None else timeout_ms and max(timeout_ms, 1))
+        reader.reuse_connections(IDLE_TIMEOUT_MS if timeout_ms is None else timeout_ms and max(timeout_ms, 1))
 
 
 def _connections(reader: Reader) -> None:

@@ -1,6 +1,5 @@
 """Finds the clusters of a bootstrap file, an xDS file or a config dump, and collects the fields that apply to one of them."""
 
-import ipaddress
 import re
 from collections.abc import Iterator
 from pathlib import Path
@@ -14,7 +13,7 @@ from simulator.importers.proxies.envoy.unread import filter_name, unread, unread
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS, OMITTED, UNREADABLE
 from simulator.importers.proxies.role_checks import Setting, find_role_checks
-from simulator.importers.proxies.selection import DataPath, Original, Selection, Words, choose
+from simulator.importers.proxies.selection import DataPath, Original, Selection, Words, choose, is_ip_address
 from simulator.importers.proxies.tree import Value, is_json
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import Finding, Scope
@@ -264,9 +263,7 @@ def _add_endpoint(selection: Selection, entry: Value, address: Value, parameters
     selection.add_server(written, written)
     original = Original(["endpoint", written, *parameters], "", path=entry.path)
     selection.add("pool", ["endpoint", ADDRESS, *parameters], ("", entry.line), original)
-    try:
-        ipaddress.ip_address(host or "::")
-    except ValueError:
+    if host and not is_ip_address(host):
         selection.findings.append(finding(f"endpoint {ADDRESS}", "host_name", "", entry.line))
 
 

@@ -1,7 +1,6 @@
 """Writes load balancer options as Envoy fields. edits.py turns them into YAML or JSON."""
 
 from functools import partial, reduce
-from itertools import count
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Server, retried
@@ -10,7 +9,7 @@ from simulator.importers.proxies.envoy.failures import CODES, GATEWAY_STATUSES, 
 from simulator.importers.proxies.envoy.options import PLAIN_FIELDS, THRESHOLDS, plain_fields
 from simulator.importers.proxies.methods import IDEMPOTENT
 from simulator.importers.proxies.plan import Goal, Plan, with_assignments
-from simulator.importers.proxies.redaction import UNREADABLE, example_address
+from simulator.importers.proxies.redaction import UNREADABLE
 from simulator.importers.proxies.selection import Words
 from simulator.importers.proxies.withholding import choose_check_path, require_equal_routes, require_listed_servers, withhold
 from simulator.scenarios.proxy_origin import Scope
@@ -41,9 +40,8 @@ _BALANCE_FACTOR = "common_lb_config.consistent_hashing_lb_config.hash_balance_fa
 def write(plan: Plan, goal: Goal) -> bool:
     """Plan the changes. False if Envoy has nothing like the wanted strategy."""
     has_strategy = _strategy(plan, goal)
-    numbers = count(len(goal.servers))
-    for step, today, fate in zip(plan.find("endpoint"), goal.servers, goal.fates, strict=False):
-        step.change = partial(_endpoint_lines, today, fate, [example_address(next(numbers)) for _ in fate[1:]])
+    for step, today, fate, addresses in plan.list_servers("endpoint", goal):
+        step.change = partial(_endpoint_lines, today, fate, addresses)
     _plain_fields(plan, goal)
     _checks(plan, goal)
     _intervals(plan, goal)
@@ -73,12 +71,6 @@ def _number(value: float) -> str:
     return f"{value:.6f}".rstrip("0").rstrip(".")
 
 
-def _remove_below(plan: Plan, *paths: str) -> None:
-    for step in plan.steps:
-        if f"{step.directive.words[0]}.".startswith(tuple(f"{path}." for path in paths)):
-            step.change = lambda _: []
-
-
 def _strategy(plan: Plan, goal: Goal) -> bool:
     """The options of the old policy go, since Envoy rejects those that do not match `lb_policy`."""
     wanted, ramp = goal.wanted.strategy.model_dump(), goal.wanted.slow_start
@@ -91,7 +83,7 @@ def _strategy(plan: Plan, goal: Goal) -> bool:
         return False
     if goal.wanted.strategy == goal.today.strategy and policy not in ("ROUND_ROBIN", "LEAST_REQUEST"):  # it has no slow start
         return True
-    _remove_below(plan, *vocabulary.LB_CONFIGS, _BALANCE_FACTOR)
+    plan.remove_below(*vocabulary.LB_CONFIGS, _BALANCE_FACTOR)
     if policy != "ROUND_ROBIN" or plan.find("lb_policy"):
         plan.set("pool", "lb_policy", policy)
     if goal.today.strategy.name == "sticky_cookie" and not is_sticky:
@@ -156,7 +148,7 @@ def _plain_fields(plan: Plan, goal: Goal) -> None:
         elif option == "timeout_ms" or group == "breakers":
             plan.set(_scope(plan, path), path, "0s" if option == "timeout_ms" else 10**6)
         else:
-            _remove_below(plan, path.removesuffix(".budget_percent.value"))
+            plan.remove_below(path.removesuffix(".budget_percent.value"))
 
 
 def _is_required(goal: Goal, option: str) -> bool:
@@ -169,9 +161,9 @@ def _checks(plan: Plan, goal: Goal) -> None:
     today, wanted = goal.today, goal.wanted
     for group, path in _GROUPS.items():
         if _option(today, f"{group}.on") and not _option(wanted, f"{group}.on"):
-            _remove_below(plan, path)
+            plan.remove_below(path)
     if wanted.health.on and (not today.health.on or wanted.health.connect_only != today.health.connect_only):
-        _remove_below(plan, *(f"health_checks.{kind}_health_check" for kind in ("http", "tcp", "grpc", "custom")))
+        plan.remove_below(*(f"health_checks.{kind}_health_check" for kind in ("http", "tcp", "grpc", "custom")))
         is_tcp = wanted.health.connect_only or (plan.is_patch and bool(plan.find("tcp_proxy")))  # a database would fail every HTTP check
         if is_tcp:
             plan.add("pool", ["health_checks.tcp_health_check", "{}"])

@@ -21,7 +21,6 @@ from simulator.importers.proxies.haproxy import versions, vocabulary
 from simulator.importers.proxies.haproxy.observing import derive_observation
 from simulator.importers.proxies.haproxy.retries import derive_retries
 from simulator.importers.proxies.haproxy.values import POSITIVE_TIMES, TIMES, Member, enabled, milliseconds, number, shared, signed
-from simulator.importers.proxies.keep_alive import reuse_connections
 from simulator.importers.proxies.redaction import NAME, UNREADABLE
 from simulator.importers.proxies.selection import Words, check_server_count
 from simulator.scenarios.proxy_origin import Directive
@@ -206,7 +205,7 @@ def _servers(reader: Reader, members: list[Member]) -> None:
                 unchecked=any_checked and not member.is_checked,
             )
         )
-    reader.set({"equal_weights": True, "first_backup_only": not enabled(reader, "option allbackups", "first_backup_only")})
+    reader.set({"first_backup_only": not enabled(reader, "option allbackups", "first_backup_only")})
     if any("slowstart" in member.parameters for member in members):
         reader.set({"slow_start.window_ms": shared(reader, members, "slowstart", TIMES), "slow_start.least_weight": 0.001})
         reader.note(members[0].directive, "nearest", "slowstart", option="slow_start")
@@ -222,7 +221,7 @@ def _order(reader: Reader) -> None:
 
 
 def _health(reader: Reader, checked: list[Member]) -> None:
-    reader.set({"detection_ms": None, "health.connect_only": True, "health.fail_on_refusal": True, "health.after_result": True})
+    reader.set({"health.connect_only": True, "health.fail_on_refusal": True, "health.after_result": True})
     if not checked:
         reader.assume("no-check")
         return
@@ -302,4 +301,4 @@ def _keep_alive(reader: Reader, members: list[Member], is_http: bool) -> None:
     if size and delay:
         reader.note(reuse, "reuse_order")
         reader.assume(f"pool-purge-delay {delay:.0f}ms", "purged")
-        reuse_connections(reader, max(2 * delay, 1), int(size) if size > 0 else MAX_COUNT, "fifo")
+        reader.reuse_connections(max(2 * delay, 1), int(size) if size > 0 else MAX_COUNT, "fifo")

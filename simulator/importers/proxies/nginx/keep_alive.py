@@ -1,7 +1,6 @@
 """Derives the reuse of upstream connections from `keepalive`. Source: ngx_http_upstream_module, keepalive."""
 
 from simulator.importers.proxies.derivation import DAY_MS, Parser, Range, Reader, counts
-from simulator.importers.proxies.keep_alive import reuse_connections
 
 IDLE_TIMEOUT_MS = 60_000
 
@@ -27,7 +26,7 @@ def derive_keep_alive(reader: Reader, milliseconds: Parser) -> None:
     timeout_ms = reader.setting("keepalive_timeout", Range(milliseconds, 1, DAY_MS), "keep_alive.idle_timeout_s")
     if timeout_ms is None:
         reader.assume("keepalive_timeout 60s")
-    reuse_connections(reader, timeout_ms or IDLE_TIMEOUT_MS, -(-int(size) // max(1, len(reader.derived.servers))))
+    reader.reuse_connections(timeout_ms or IDLE_TIMEOUT_MS, -(-int(size) // max(1, len(reader.derived.servers))))
 
 
 def _sends_keep_alive(reader: Reader, module: str) -> bool:

@@ -65,7 +65,6 @@ def derive(directives: Sequence[Directive], clients: int) -> Derived:
     """The options, the servers and the report."""
     reader = Reader(outline.drop_outline(directives), vocabulary.key, clients)
     reader.derived.routes = outline.list_settings(directives)
-    reader.set({"equal_weights": True, "detection_ms": None})
     for header in (*reader.all("events"), *reader.all("server_block"), *reader.all("location"), *reader.all("upstream")):
         reader.skip(header)
     for directive in reader.all("*_pass"):

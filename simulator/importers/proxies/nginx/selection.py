@@ -1,6 +1,5 @@
 """Finds the upstreams of an NGINX configuration, and collects the directives that apply to one of them."""
 
-import ipaddress
 import re
 import zlib
 from collections.abc import Iterator, Mapping
@@ -19,7 +18,7 @@ from simulator.importers.proxies.nginx.unread import unread
 from simulator.importers.proxies.nginx.variables import Variables
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS, NAME, OMITTED
-from simulator.importers.proxies.selection import Original, Selection, Words, choose
+from simulator.importers.proxies.selection import Original, Selection, Words, choose, is_ip_address
 from simulator.importers.proxies.source import syntax_error
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, Scope
@@ -359,8 +358,6 @@ def _with_port(address: str, default_port: int) -> str:
 
 def _add_address(selection: Selection, node: Node, address: str, default_port: int) -> None:
     selection.add_server(address, _with_port(address, default_port))
-    try:
-        ipaddress.ip_address(selection.logged_as[-1].rpartition(":")[0].strip("[]"))
-    except ValueError:
-        if not address.startswith("unix:"):
-            selection.findings.append(finding(f"server {ADDRESS}", "host_name", node.label, node.line))
+    host = selection.logged_as[-1].rpartition(":")[0].strip("[]")
+    if not address.startswith("unix:") and not is_ip_address(host):
+        selection.findings.append(finding(f"server {ADDRESS}", "host_name", node.label, node.line))

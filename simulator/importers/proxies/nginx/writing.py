@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Iterator
 from functools import partial
-from itertools import count
 from math import inf, isclose
 
 from simulator.engine.words import N_
@@ -151,15 +150,14 @@ def _strategy(plan: Plan, goal: Goal) -> bool:
 
 
 def _servers(plan: Plan, goal: Goal) -> None:
-    numbers = count(len(goal.servers))
     has_backups = any(server.backup for fate in goal.fates for server in fate)
     method = next((directive.words[0] for directive in reversed(plan.directives()) if vocabulary.key(directive.words) == "method"), "")
     no_backups = has_backups and method in ("hash", "ip_hash", "random")
     if no_backups and not any(server.backup for server in goal.servers):
         plan.notes.append(Phrase(N_("NGINX does not allow backup servers with hash, ip_hash or random.")))
-    for step, today, fate in zip(plan.find("server"), goal.servers, goal.fates, strict=False):
+    for step, today, fate, addresses in plan.list_servers("server", goal):
         servers = [server._replace(backup=server.backup and (today.backup or not no_backups)) for server in fate]
-        step.change = partial(_server_lines, today, servers, [example_address(next(numbers)) for _ in fate[1:]])
+        step.change = partial(_server_lines, today, servers, addresses)
 
 
 def _server_lines(today: Server, fate: list[Server], addresses: list[str], words: Words) -> list[Words]:

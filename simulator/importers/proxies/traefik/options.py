@@ -57,7 +57,6 @@ _SWITCH = Range({"true": 1.0, "false": 0.0}.get, 0, 1)
 def derive(directives: Sequence[Directive], clients: int) -> Derived:
     """The options, the servers and the report."""
     reader = Reader(directives, vocabulary.key, clients)
-    reader.set({"equal_weights": True, "detection_ms": None})
     for directive in (directive for key in (*_STRUCTURE, "serversTransport", "router.middlewares") for directive in reader.all(key)):
         reader.skip(directive)
     for directive in reader.all("router.service"):

@@ -2,14 +2,12 @@
 
 from fractions import Fraction
 from functools import partial
-from itertools import count
 from math import ceil
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Json, Server, retried
 from simulator.importers.proxies.go_proxies import ejection_ms, find_scheme
 from simulator.importers.proxies.plan import Goal, Plan, time_text, with_assignments
-from simulator.importers.proxies.redaction import example_address
 from simulator.importers.proxies.selection import Words
 from simulator.importers.proxies.traefik import vocabulary
 from simulator.importers.proxies.traefik.edits import owner_of
@@ -91,10 +89,6 @@ def _set(plan: Plan, path: str, *values: object) -> None:
         plan.set(scope, path, *values)
 
 
-def _remove(plan: Plan, path: str) -> None:
-    plan.remove(*(key for step in plan.steps if f"{(key := step.directive.words[0])}.".startswith(f"{path}.")))
-
-
 def _duration(plan: Plan, path: str, today: float | None, wanted: float | None) -> None:
     if wanted != today:
         _set(plan, path, time_text(wanted or 0))
@@ -107,19 +101,17 @@ def _strategy(plan: Plan, goal: Goal) -> bool:
     if name != "wrr" or plan.find("strategy"):
         _set(plan, "strategy", name)
     if goal.today.strategy.name == "sticky_cookie" != goal.wanted.strategy.name:
-        _remove(plan, "sticky")
+        plan.remove_below("sticky")
     elif goal.wanted.strategy.name == "sticky_cookie" and not plan.find("sticky.cookie"):
         _set(plan, "sticky.cookie.httpOnly", "true")
     return True
 
 
 def _servers(plan: Plan, goal: Goal, has_weights: bool) -> None:
-    numbers = count(len(goal.servers))
     has_weights &= not any(directive.words == ["strategy", "p2c"] for directive in plan.directives())
-    for step, today, fate in zip(plan.find("server"), goal.servers, goal.fates, strict=False):
+    for step, today, fate, addresses in plan.list_servers("server", goal):
         scheme = "" if plan.find("tcp") else find_scheme(step.original.words[1]) or "http://"
-        addresses = [f'"{scheme}{example_address(next(numbers))}"' for _ in fate[1:]]
-        step.change = partial(_server_entries, today, fate, addresses, has_weights)
+        step.change = partial(_server_entries, today, fate, [f'"{scheme}{address}"' for address in addresses], has_weights)
 
 
 def _server_entries(today: Server, fate: list[Server], addresses: list[str], has_weights: bool, words: Words) -> list[Words]:
@@ -136,7 +128,7 @@ def _server_entries(today: Server, fate: list[Server], addresses: list[str], has
 def _active_checks(plan: Plan, goal: Goal, is_http: bool) -> None:
     today, wanted = goal.today.health, goal.wanted.health
     if today.on and not wanted.on:
-        _remove(plan, "healthCheck")
+        plan.remove_below("healthCheck")
     elif wanted.on:
         if not today.on and is_http:
             _set(plan, "healthCheck.path", choose_check_path(plan, goal))
@@ -148,13 +140,13 @@ def _active_checks(plan: Plan, goal: Goal, is_http: bool) -> None:
         if wanted.down_interval_ms:
             _duration(plan, "healthCheck.unhealthyInterval", today.down_interval_ms, wanted.down_interval_ms)
         elif today.down_interval_ms:
-            _remove(plan, "healthCheck.unhealthyInterval")
+            plan.remove_below("healthCheck.unhealthyInterval")
 
 
 def _passive_checks(plan: Plan, goal: Goal) -> None:
     today, wanted = goal.today.outliers, goal.wanted.outliers
     if today.on and not wanted.on:
-        _remove(plan, "passiveHealthCheck")
+        plan.remove_below("passiveHealthCheck")
     elif wanted.on:
         if not (plan.is_patch and goal.wanted.health.on):  # then a successful check ends the ejection
             _duration(plan, "passiveHealthCheck.failureWindow", ejection_ms(goal.today) if today.on else None, ejection_ms(goal.wanted))
@@ -195,15 +187,14 @@ def _retry_statuses(plan: Plan, wanted: Retries) -> None:
     if codes and needs_list:
         _set(plan, "retry.status", *codes)
     else:
-        _remove(plan, "retry.status")
-        _remove(plan, "retry.disableRetryOnNetworkError")
+        plan.remove_below("retry.status", "retry.disableRetryOnNetworkError")
 
 
 def _limits(plan: Plan, goal: Goal) -> None:
     most, limit = goal.wanted.breakers.max_requests, goal.wanted.rate_limit
     if most != goal.today.breakers.max_requests:
         if most is None:
-            _remove(plan, "inFlightReq")
+            plan.remove_below("inFlightReq")
         elif goal.today.breakers.max_requests is not None or not plan.find("inFlightReq"):  # a limit for each client stays
             _set(plan, "inFlightReq.amount", most)
     today = goal.today.rate_limit

@@ -105,6 +105,6 @@ class _ImportedFile:
         return read_back(self._document, wanted)
 
     def find_needed_version(self, config: Config) -> str:
-        from simulator.importers.proxies.versions import find_needed_version
+        from simulator.importers.proxies.read_back import find_needed_version
 
         return find_needed_version(self._document, config)
