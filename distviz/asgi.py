@@ -19,7 +19,6 @@ from simulator.engine import system
 from simulator.runs.course import lesson_cache  # noqa: E402
 from simulator.web.bodies import BodyLimit  # noqa: E402
 from simulator.web.clients import Clients  # noqa: E402
-from simulator.web.full_disk import FullDisk  # noqa: E402
 from simulator.web.monitoring import Operators  # noqa: E402
 from simulator.web.recordings.budget import UploadBudget  # noqa: E402
 from simulator.web.socket.routing import websocket  # noqa: E402
@@ -36,7 +35,7 @@ if settings.DISTVIZ_SYSTEMS:  # a reload replaces the registry, and would lose a
 import_module(settings.ROOT_URLCONF)  # all pages, while the garbage collector is off
 lesson_cache.log_folder_problems()
 
-limited = BodyLimit(UploadBudget(FullDisk(Clients(pages))), settings.DISTVIZ_BODY_BYTES)
+limited = BodyLimit(UploadBudget(Clients(pages)), settings.DISTVIZ_BODY_BYTES)
 application = Operators(ProtocolTypeRouter({
     "http": StaticFiles(limited) if settings.DISTVIZ_OPEN else limited,
     "websocket": Clients(websocket),

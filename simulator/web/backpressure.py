@@ -7,6 +7,7 @@ server in this process. tests/web/test_backpressure.py pins the internals that t
 import asyncio
 from typing import Any, Protocol, cast
 
+from asgiref.typing import ASGI3Application, ASGIReceiveCallable, ASGIReceiveEvent, ASGISendCallable, ASGISendEvent, Scope
 from daphne.cli import CommandLineInterface  # first: it installs the asyncio reactor
 
 from daphne import http_protocol, ws_protocol  # isort: skip
@@ -15,7 +16,6 @@ from autobahn.twisted import websocket as transport  # isort: skip
 from autobahn.websocket import protocol  # isort: skip
 
 from simulator.web.access_log import in_configured_format
-from simulator.web.asgi_types import Application, Message, Receive, Scope, Send
 from simulator.web.socket.daphne_protocol import QuickProtocol
 
 AHEAD_BYTES = 256 * 1024
@@ -63,7 +63,7 @@ class Body:
         self.taken = True
         self.arrived.set()
 
-    async def message(self) -> Message | None:
+    async def message(self) -> ASGIReceiveEvent | None:
         """The next ASGI message with the buffered data, or None after the end."""
         await self.arrived.wait()
         if self.taken:
@@ -117,7 +117,7 @@ class StreamedRequest(http_protocol.WebRequest):
 
     # Daphne's response handling
 
-    def handle_reply(self, message: Message) -> None:
+    def handle_reply(self, message: ASGISendEvent) -> None:
         """Handle a message from the application."""
         if message["type"] == "http.response.start" and not self.finished and self.channel:
             self.registerProducer(self, True)
@@ -163,27 +163,27 @@ class StreamedRequest(http_protocol.WebRequest):
 class StreamingServer(Server):
     """A Daphne server that streams request bodies and blocks `send` on slow clients."""
 
-    def __init__(self, application: Application, **options: Any):
+    def __init__(self, application: ASGI3Application, **options: Any):
         super().__init__(_streamed(application), **options | {"action_logger": in_configured_format(options.get("action_logger"))})
 
-    def create_application(self, protocol: object, scope: Scope) -> asyncio.Queue[Message] | None:
+    def create_application(self, protocol: object, scope: Scope) -> asyncio.Queue[ASGIReceiveEvent] | None:
         """Start the application for `protocol`, a request or a websocket."""
         return super().create_application(protocol, {**scope, BODY: getattr(protocol, "body", None)})
 
-    async def handle_reply(self, protocol: object, message: Message) -> None:
+    async def handle_reply(self, protocol: object, message: ASGISendEvent) -> None:
         """The implementation of the application's `send`."""
         await super().handle_reply(protocol, message)
         if isinstance(protocol, StreamedRequest):
             await protocol.drained()
 
 
-def _streamed(application: Application) -> Application:
+def _streamed(application: ASGI3Application) -> ASGI3Application:
     """Wrap `application` so that it receives the streamed Body instead of the empty one that Daphne saw."""
 
-    async def with_body(scope: Scope, receive: Receive, send: Send) -> None:
+    async def with_body(scope: Scope, receive: ASGIReceiveCallable, send: ASGISendCallable) -> None:
         body = cast("dict[str, Body]", scope).pop(BODY)
 
-        async def part() -> Message:
+        async def part() -> ASGIReceiveEvent:
             if message := await body.message():
                 return message
             while (event := await receive())["type"] == "http.request":

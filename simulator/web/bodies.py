@@ -32,7 +32,7 @@ SENTENCE = "The request body exceeds this endpoint's limit of {limit:,} bytes."
 
 
 class BodyLimit:
-    """ASGI middleware: 413 for a body larger than the address accepts, by Content-Length or as it arrives."""
+    """ASGI middleware: 413 for a body larger than the address accepts, by Content-Length or as it arrives. It answers every Refused."""
 
     def __init__(self, application, upload_bytes: int):
         self.application = application
@@ -50,20 +50,14 @@ class BodyLimit:
         if scope["type"] != "http":
             return await self.application(scope, receive, send)
         limit = self.limit(scope["path"])
-        if declared(scope["headers"]) > limit:
-            return await refuse(receive, send, too_large(limit))
-        return await self.counted(scope, receive, send, limit)
-
-    async def counted(self, scope, receive, send, limit: int) -> None:
-        """Run the application upon a body that is counted as it arrives."""
-        seen, started = 0, False
+        seen, more_body, started = 0, True, False
 
         async def counting():
-            nonlocal seen
+            nonlocal seen, more_body
             message = await receive()
             seen += len(message.get("body", b""))
-            if seen > limit:
-                raise TooLarge()
+            more_body = message.get("more_body", False)
+            check_size(seen, limit)
             return message
 
         async def watching(message):
@@ -72,15 +66,20 @@ class BodyLimit:
             await send(message)
 
         try:
+            check_size(declared(scope["headers"]), limit)
             await self.application(scope, counting, watching)
-        except TooLarge:
+        except Refused as refusal:
             if started:
                 raise  # too late for an answer: the server closes the connection
-            await refuse(receive, send, too_large(limit))
+            await refuse(receive, send, refusal, more_body)
 
 
-class TooLarge(Exception):
-    """The body went over the limit while it was read."""
+class Refused(Exception):
+    """Ends a request below BodyLimit with `error` as JSON, although its body may not have been read."""
+
+    def __init__(self, error: dict, status: int):
+        super().__init__(error, status)
+        self.error, self.status = error, status
 
 
 def declared(headers) -> int:
@@ -91,20 +90,21 @@ def declared(headers) -> int:
     return 0
 
 
-def too_large(limit: int) -> dict:
-    """The answer to a body of more than `limit` bytes."""
-    return {"error": SENTENCE.format(limit=limit), "field": ""}
+def check_size(size: int, limit: int) -> None:
+    """Refuse a body of more than `limit` bytes."""
+    if size > limit:
+        raise Refused({"error": SENTENCE.format(limit=limit), "field": ""}, 413)
 
 
-async def refuse(receive, send, error: dict, status: int = 413) -> None:
-    """Answer with `error` and close; what still comes of the body is thrown away, so that its sender gets to read the answer."""
-    body = json.dumps(error).encode()
+async def refuse(receive, send, refusal: Refused, more_body: bool) -> None:
+    """Answer and close; what still comes of the body is thrown away, so that its sender gets to read the answer."""
+    body = json.dumps(refusal.error).encode()
     headers = [(b"content-type", b"application/json"), (b"content-length", str(len(body)).encode()),
                (b"connection", b"close")]
-    await send({"type": "http.response.start", "status": status, "headers": headers})
+    await send({"type": "http.response.start", "status": refusal.status, "headers": headers})
     await send({"type": "http.response.body", "body": body, "more_body": True})
     with contextlib.suppress(TimeoutError):
         async with asyncio.timeout(DRAIN_S):
-            while (await receive()).get("more_body"):
-                pass
+            while more_body:
+                more_body = (await receive()).get("more_body", False)
     await send({"type": "http.response.body"})

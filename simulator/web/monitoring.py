@@ -8,11 +8,11 @@ import hmac
 import json
 from urllib.parse import parse_qs
 
+from asgiref.typing import ASGI3Application, ASGIReceiveCallable, ASGISendCallable, ASGISendEvent, HTTPScope, WWWScope
 from django.conf import settings
 from prometheus_client import CONTENT_TYPE_LATEST, Counter
 
 from simulator.web import health, metrics
-from simulator.web.asgi_types import Application, Message, Receive, Scope, Send
 
 JSON = "application/json"
 
@@ -20,25 +20,25 @@ JSON = "application/json"
 class Operators:
     """ASGI middleware that serves both endpoints and counts the bytes sent by all others."""
 
-    def __init__(self, application: Application) -> None:
+    def __init__(self, application: ASGI3Application) -> None:
         self.application = application
         self.parts = health.probes()
         self.numbers = health.Probe(metrics.text, metrics.TIMEOUT_S)
 
-    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+    async def __call__(self, scope: WWWScope, receive: ASGIReceiveCallable, send: ASGISendCallable) -> None:
         """Serve a monitoring endpoint, or call the application."""
         if scope["type"] == "http" and scope["path"] in ("/healthz", "/metrics"):
             answer = self._health if scope["path"] == "/healthz" else self._metrics
             status, kind, body = await answer(scope) if scope["method"] in ("GET", "HEAD") else (405, JSON, b"{}")
             headers = [(b"content-type", kind.encode()), (b"content-length", b"%d" % len(body)), (b"cache-control", b"no-store")]
-            await send({"type": "http.response.start", "status": status, "headers": headers})
-            await send({"type": "http.response.body", "body": b"" if scope["method"] == "HEAD" else body})
+            await send({"type": "http.response.start", "status": status, "headers": headers, "trailers": False})
+            await send({"type": "http.response.body", "body": b"" if scope["method"] == "HEAD" else body, "more_body": False})
         elif scope["type"] == "websocket":
             await self._counted_socket(scope, receive, send)
         else:
             await self.application(scope, receive, _counting(send, metrics.SENT.labels("http")))
 
-    async def _health(self, scope: Scope) -> tuple[int, str, bytes]:
+    async def _health(self, scope: HTTPScope) -> tuple[int, str, bytes]:
         """The health of all dependencies, or of those named by ?part=. The status is 503 if any is down.
 
         The disk is always reported, but counts only if it is named: a site that is taken offline cannot be used to delete anything.
@@ -52,7 +52,7 @@ class Operators:
         found = dict(zip(reported, map(bool, answers), strict=True))
         return 200 if all(found[name] for name in named) else 503, JSON, json.dumps(found).encode()
 
-    async def _metrics(self, scope: Scope) -> tuple[int, str, bytes]:
+    async def _metrics(self, scope: HTTPScope) -> tuple[int, str, bytes]:
         """The metrics. They require the bearer token, except in open mode."""
         authorization, token = dict(scope["headers"]).get(b"authorization", b""), settings.DISTVIZ_METRICS_TOKEN
         if not settings.DISTVIZ_OPEN and not (token and hmac.compare_digest(authorization, f"Bearer {token}".encode())):
@@ -60,7 +60,7 @@ class Operators:
         found = await self.numbers.result()
         return (503, JSON, b"{}") if found is None else (200, CONTENT_TYPE_LATEST, found)
 
-    async def _counted_socket(self, scope: Scope, receive: Receive, send: Send) -> None:
+    async def _counted_socket(self, scope: WWWScope, receive: ASGIReceiveCallable, send: ASGISendCallable) -> None:
         metrics.SOCKETS.inc()
         try:
             await self.application(scope, receive, _counting(send, metrics.SENT.labels("socket")))
@@ -68,10 +68,10 @@ class Operators:
             metrics.SOCKETS.dec()
 
 
-def _counting(send: Send, bytes_sent: Counter) -> Send:
-    async def counted(message: Message) -> None:
-        body = message.get("body") or message.get("bytes") or (message.get("text") or "").encode()
-        if body:
+def _counting(send: ASGISendCallable, bytes_sent: Counter) -> ASGISendCallable:
+    async def counted(message: ASGISendEvent) -> None:
+        body = message.get("body") or message.get("bytes") or str(message.get("text") or "").encode()
+        if body and isinstance(body, bytes):
             bytes_sent.inc(len(body))
         await send(message)
 

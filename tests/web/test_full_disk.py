@@ -17,7 +17,8 @@ from simulator.runs.disk.reserve import Disk
 from simulator.runs.models import Run
 from simulator.web import health
 from simulator.web.api import errors
-from simulator.web.full_disk import FullDisk
+from simulator.web.bodies import BodyLimit
+from simulator.web.recordings.budget import UploadBudget
 from tests.runs.conftest import valkey  # noqa: F401
 from tests.runs.simulated_disk import leave  # noqa: F401
 from tests.web.conftest import DOCUMENT
@@ -103,7 +104,8 @@ def test_body_that_does_not_fit_gives_507(number):
         raise OSError(number, "no room")
 
     async def post():
-        request = ApplicationCommunicator(FullDisk(spool), {"type": "http", "method": "POST", "path": "/api/recordings/", "headers": []})
+        scope = {"type": "http", "method": "POST", "path": "/api/recordings/", "headers": []}
+        request = ApplicationCommunicator(BodyLimit(UploadBudget(spool), 1000), scope)
         await request.send_input({"type": "http.request", "body": b"log"})
         return [await request.receive_output(60) for _part in range(3)]
 

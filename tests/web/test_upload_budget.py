@@ -7,6 +7,7 @@ from asgiref.sync import async_to_sync
 
 from simulator.runs.access import BUDGETS
 from simulator.web.accounts.models import Token
+from simulator.web.bodies import BodyLimit
 from simulator.web.recordings.budget import UploadBudget
 
 pytestmark = pytest.mark.django_db
@@ -39,7 +40,7 @@ def answered(
     headers += [(b"host", host.encode())]
     headers += [(b"authorization", f"Bearer {token}".encode())] if token else []
     scope = {"type": "http", "method": "POST", "path": path, "query_string": b"", "headers": headers}
-    async_to_sync(UploadBudget(application))(scope, receive, send)
+    async_to_sync(BodyLimit(UploadBudget(application), 2**40))(scope, receive, send)
     return said[0]["status"], json.loads(said[1]["body"] or b'{"error": ""}')[field]
 
 
@@ -77,7 +78,7 @@ def test_token_upload_needs_write_scope_and_has_owner_limit(person, settings):
 
 
 def test_other_paths_skip_the_upload_budget():
-    assert answered(200_000_000, path="/admin/") == (200, "")
+    assert answered(30_000_000, path="/admin/") == (200, "")
 
 
 def test_upload_from_unidentified_sender_passes_through():

@@ -1,9 +1,9 @@
-"""Rejects an upload that exceeds its sender's limit before the body is read."""
+"""Rejects an upload that exceeds its sender's limit before the body is read, and any body that does not fit on the disk."""
 
-from collections.abc import Awaitable, Callable, Mapping
 from io import BytesIO
-from typing import TypedDict
 
+from asgiref.sync import sync_to_async
+from asgiref.typing import ASGI3Application, ASGIReceiveCallable, ASGISendCallable, HTTPScope
 from channels.db import database_sync_to_async
 from django.conf import settings
 from django.contrib.auth.middleware import AuthenticationMiddleware
@@ -12,44 +12,35 @@ from django.core.handlers.asgi import ASGIRequest
 from django.db import DatabaseError
 from django.utils import translation
 from django.utils.translation import gettext_noop as N_
-from rest_framework.response import Response
 
 from simulator.runs import Forbidden, Mistake, Phrase, access
+from simulator.runs.disk.failures import is_disk_full
 from simulator.runs.disk.space import needs_space
 from simulator.web.accounts.access import TokenAccess
 from simulator.web.api.errors import answer
-from simulator.web.bodies import IMPORT_PATH, JSON_BYTES, UPLOAD_PATH, declared, refuse
+from simulator.web.bodies import IMPORT_PATH, JSON_BYTES, UPLOAD_PATH, Refused, declared
 from simulator.web.who import who_of
 
 MULTIPART_OVERHEAD_BYTES = 64 * 1024
 """The allowance for multipart headers and fields besides the file."""
 
-Receive = Callable[[], Awaitable[Mapping[str, object]]]
-Send = Callable[[Mapping[str, object]], Awaitable[None]]
-
-
-class HttpScope(TypedDict):
-    """The fields of an ASGI HTTP scope that this module reads."""
-
-    path: str
-    headers: list[tuple[bytes, bytes]]
-
 
 class UploadBudget:
-    """ASGI middleware that authenticates the sender of a large upload. Small uploads skip the check."""
+    """ASGI middleware below BodyLimit that authenticates the sender of a large upload. Small uploads skip the check."""
 
-    def __init__(self, application: Callable[[HttpScope, Receive, Send], Awaitable[None]]):
+    def __init__(self, application: ASGI3Application):
         self.application = application
 
-    async def __call__(self, scope: HttpScope, receive: Receive, send: Send) -> None:
-        """Handle a request."""
-        refusal = None
+    async def __call__(self, scope: HTTPScope, receive: ASGIReceiveCallable, send: ASGISendCallable) -> None:
+        """Handle a request, or raise Refused."""
         if scope["path"].startswith((UPLOAD_PATH, IMPORT_PATH)) and declared(scope["headers"]) > JSON_BYTES:
-            refusal = await database_sync_to_async(_refusal)(scope)
-        if refusal:
-            await refuse(receive, send, refusal.data, refusal.status_code)
-        else:
+            await database_sync_to_async(_check_sender)(scope)
+        try:
             await self.application(scope, receive, send)
+        except OSError as error:  # Django writes the body to a temporary file before any view or middleware
+            if not is_disk_full(error):
+                raise
+            raise await sync_to_async(_describe_refusal, thread_sensitive=False)(error, ASGIRequest(scope, BytesIO())) from error
 
 
 def check(who: access.Who, length: int) -> None:
@@ -59,7 +50,7 @@ def check(who: access.Who, length: int) -> None:
         raise Mistake("file", Phrase(N_("file must not exceed {most:,} bytes."), most=most), status=413)
 
 
-def _refusal(scope: HttpScope) -> Response | None:
+def _check_sender(scope: HTTPScope) -> None:
     request = ASGIRequest(scope, BytesIO())
     try:
         for middleware in (SessionMiddleware, AuthenticationMiddleware):
@@ -74,6 +65,12 @@ def _refusal(scope: HttpScope) -> Response | None:
         if scope["path"] in (UPLOAD_PATH, IMPORT_PATH):  # a preview stores nothing
             needs_space()
     except (Mistake, Forbidden, DatabaseError) as error:
-        with translation.override(translation.get_language_from_request(request)):
-            return answer(error, {"request": request})
-    return None
+        raise _describe_refusal(error, request) from None
+
+
+def _describe_refusal(error: Exception, request: ASGIRequest) -> Refused:
+    with translation.override(translation.get_language_from_request(request)):
+        response = answer(error, {"request": request})
+    if response is None:  # a database error that is no outage
+        raise error
+    return Refused(response.data, response.status_code)
