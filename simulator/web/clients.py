@@ -3,7 +3,7 @@
 from asgiref.typing import ASGI3Application, ASGIReceiveCallable, ASGIReceiveEvent, ASGISendCallable, WWWScope
 
 from simulator.runs.jobs.web_jobs import Client, serving
-from simulator.web.throttling import address_of
+from simulator.web.throttling import scope_address
 
 
 class Clients:
@@ -14,7 +14,7 @@ class Clients:
 
     async def __call__(self, scope: WWWScope, receive: ASGIReceiveCallable, send: ASGISendCallable) -> None:
         """Serve a request."""
-        with serving(Client(_address(scope))) as client:
+        with serving(Client(scope_address(scope))) as client:
 
             async def watched() -> ASGIReceiveEvent:
                 message = await receive()
@@ -23,8 +23,3 @@ class Clients:
                 return message
 
             await self.application(scope, watched, send)
-
-
-def _address(scope: WWWScope) -> str:
-    peer, headers = scope.get("client") or ("", 0), scope["headers"]
-    return address_of(peer[0], dict(headers).get(b"x-forwarded-for", b"").decode("latin1"))

@@ -13,6 +13,7 @@ from math import ceil
 from threading import Lock
 from typing import NamedTuple
 
+from asgiref.typing import WWWScope
 from django.conf import settings
 from django.core.cache import cache
 from django.http import HttpRequest
@@ -84,17 +85,6 @@ class Sender(NamedTuple):
         return [bucket for bucket in buckets if bucket.times]
 
 
-def wait_s(scope: str, who: Who, address: str) -> int:
-    """0 and one more counted, or how many whole seconds to wait. Visitors are told apart by their sessions, if they have any."""
-    return Sender(who, address, who.session_key).wait_s(scope)
-
-
-def throttle(scope: str, who: Who, address: str) -> None:
-    """One more counted; RateLimited where it is one too many."""
-    if wait := wait_s(scope, who, address):
-        raise RateLimited(wait)
-
-
 def sender(request: HttpRequest, who: Who) -> Sender:
     """The sender of an HTTP request. On a deployment visitors have no session, but every page gives them a CSRF cookie."""
     return Sender(who, asker(request), request.META.get("CSRF_COOKIE", ""))
@@ -124,3 +114,9 @@ def address_of(peer: str, forwarded: str) -> str:
 def asker(request) -> str:
     """The address behind an HTTP request."""
     return address_of(request.META.get("REMOTE_ADDR", ""), request.META.get("HTTP_X_FORWARDED_FOR", ""))
+
+
+def scope_address(scope: WWWScope) -> str:
+    """The address behind an ASGI connection."""
+    peer, _port = scope.get("client") or ("", 0)
+    return address_of(peer, dict(scope["headers"]).get(b"x-forwarded-for", b"").decode("latin1"))

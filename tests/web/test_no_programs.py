@@ -17,6 +17,7 @@ from simulator.maelstrom.recording import FIXED, MAGIC
 from simulator.runs import Mistake
 from simulator.runs.models import Run
 from simulator.web.socket import actions, messages
+from simulator.web.throttling import Sender
 from tests.maelstrom.recorded_runs import digest_today, exported, path_of, recording_in
 from tests.web.conftest import who_of
 from tests.web.program_runs import imported, post  # noqa: F401  (a fixture)
@@ -105,7 +106,7 @@ def test_a_socket_message_cannot_restart_a_recorded_program(visitor, imported):
     action = {"kind": "restart", "target": "n0", "params": {"bin": "./node"}}
     message = messages.read(json.dumps({"do": "act", "runs": [str(run.pk)], "at_ns": 10**9, "action": action}))
     with pytest.raises(Mistake) as refusal:
-        actions.act(message, who_of(visitor), "", "en")
+        actions.act(message, Sender(who_of(visitor), ""), "en")
     assert str(refusal.value) == FIXED and Run.objects.count() == 1
 
 

@@ -15,7 +15,7 @@ from simulator.runs.histories import verdicts
 from simulator.runs.models import CourseClass
 from simulator.studies.single_flight import SingleFlight
 from simulator.web import urls
-from simulator.web.throttling import Sender, wait_s
+from simulator.web.throttling import Sender
 from tests.stack import ROOT
 from tests.web.conftest import who_of
 
@@ -52,7 +52,7 @@ def deployed(settings, monkeypatch):
 @pytest.mark.parametrize(("method", "scope"), [("get", "read"), ("post", "write")])
 def test_every_route_is_limited(client, settings, method, scope):
     settings.DISTVIZ_THROTTLES = {f"{scope}-visitor": (1, 3600)}
-    wait_s(scope, Who(), "127.0.0.1")
+    Sender(Who(), "127.0.0.1").wait_s(scope)
     found = set(routes(urls.urlpatterns)) - UNLIMITED
     assert {"classes/<uuid:id>/join/", "api/course/answers/", "admin/auth/user/"} <= found
     for route in sorted(found):
@@ -94,7 +94,7 @@ def test_pages_and_rest_tell_browsers_apart_and_count_members_by_account(setting
 
 def test_an_ipv6_network_is_one_address(settings):
     settings.DISTVIZ_THROTTLES = {"read-visitor": (1, 3600)}
-    assert [bool(wait_s("read", Who(), one)) for one in ("2001:db8::1", "2001:db8::2", "2001:db8:1::1")] == [False, True, False]
+    assert [bool(Sender(Who(), one).wait_s("read")) for one in ("2001:db8::1", "2001:db8::2", "2001:db8:1::1")] == [False, True, False]
 
 
 def test_concurrent_requests_do_not_exceed_the_limit(settings):
@@ -103,7 +103,7 @@ def test_concurrent_requests_do_not_exceed_the_limit(settings):
     sys.setswitchinterval(1e-6)
     try:
         with ThreadPoolExecutor(4) as pool:
-            assert sum(pool.map(lambda _: sum(not wait_s("read", Who(), HALL) for _ in range(150)), range(4))) == 300
+            assert sum(pool.map(lambda _: sum(not Sender(Who(), HALL).wait_s("read") for _ in range(150)), range(4))) == 300
     finally:
         sys.setswitchinterval(interval)
 
@@ -122,7 +122,7 @@ def test_only_a_trace_that_must_be_computed_is_heavy(settings, client, monkeypat
 def test_cached_verdicts_are_not_heavy(settings, visitor, run_of, monkeypatch):
     run = run_of(who_of(visitor))
     settings.DISTVIZ_THROTTLES = {"heavy-visitor": (1, 3600)}
-    wait_s("heavy", Who(), "127.0.0.1")
+    Sender(Who(), "127.0.0.1").wait_s("heavy")
     monkeypatch.setattr(verdicts, "_kept", SingleFlight(1))
     assert visitor.get(f"/api/runs/{run.pk}/verdicts/").status_code == 429
     verdicts._kept.do(run.pk, dict)
@@ -134,7 +134,7 @@ def test_tables_of_a_class_and_saving_a_challenge_are_heavy(settings, client_of,
     key = CourseClass.objects.create(title="Monday", owner=user, visibility="unlisted").pk
     settings.DISTVIZ_THROTTLES = {"heavy-member": (1, 3600)}
     for account in (user, other):
-        wait_s("heavy", Who(account), HALL)
+        Sender(Who(account), HALL).wait_s("heavy")
     for url in (f"/classes/{key}/", f"/api/classes/{key}/progress.csv", f"/api/classes/{key}/programs.csv"):
         assert teacher.get(url).status_code == 429
     assert teacher.post("/challenges/new/").status_code == 429

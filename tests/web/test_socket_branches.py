@@ -18,6 +18,7 @@ from simulator.runs.runs.presentation import segment_payload
 from simulator.runs.shelf import save_scenario
 from simulator.web.socket import action_batches, actions, consumer, shared_state, subscription
 from simulator.web.socket.messages import Message
+from simulator.web.throttling import Sender
 from tests.runs.stub_runs import payloads
 from tests.web.browser import PATIENCE_S, Browser, announced, opened, story
 from tests.web.conftest import DOCUMENT, who_of
@@ -172,7 +173,8 @@ def at_once(parents: list[Run], asked: list[tuple[Who, str]]) -> list:
 
     async def one(who: Who, target: str) -> list[Run]:
         message = Message("act", keys, at_ns=parents[0].duration_ns // 2, action=CRASH | {"target": target})
-        made = await shared_state.live().actions.submit(keys, actions.key_of(message, who), partial(actions.act, message, who, "", "en"))
+        branch = partial(actions.act, message, Sender(who, ""), "en")
+        made = await shared_state.live().actions.submit(keys, actions.key_of(message, who), branch)
         return [snapshot.run for snapshot in made]
 
     async def whole():

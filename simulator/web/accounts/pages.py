@@ -30,7 +30,7 @@ from django.utils.translation import gettext_lazy as __
 from simulator.web.accounts import failures
 from simulator.web.accounts.models import Scope, Token
 from simulator.web.page import page, too_many_requests
-from simulator.web.throttling import RateLimited, asker, wait_s
+from simulator.web.throttling import RateLimited, sender
 from simulator.web.who import who_of
 
 MAX_TOKENS = 50
@@ -124,7 +124,7 @@ class ForgottenPassword(views.PasswordResetView):
         """Send the link, with a rate limit against mail flooding."""
         if not settings.EMAIL_HOST:
             return redirect("forgotten")
-        wait = wait_s("mail", who_of(request), asker(request))
+        wait = sender(request, who_of(request)).wait_s("mail")
         if wait:
             return too_many_requests(request, RateLimited(wait))
         return super().post(request, *arguments, **named)

@@ -15,7 +15,6 @@ from contextlib import suppress
 from django.utils.translation import gettext_noop as N_
 
 from simulator.runs import Mistake, Phrase
-from simulator.runs.access import Who
 from simulator.runs.presentations import storage
 from simulator.runs.presentations.messages import parse_lead
 from simulator.web.presentations.room import Seat, take_seat
@@ -28,11 +27,10 @@ Work = Callable[[Coroutine[object, None, None]], Coroutine[object, None, None]]
 class Attendance:
     """The lesson state of one websocket. `work` wraps a task so that its failure is reported."""
 
-    def __init__(self, send: Send, work: Work, who: Who, address: str, browser: str = ""):
+    def __init__(self, send: Send, work: Work, sender: Sender):
         self._send = send
         self._work = work
-        self._who = who
-        self._sender = Sender(who, address, browser)
+        self._sender = sender
         self._tried: str | None = None
         self._seat: Seat | None = None
         self._forwarding: asyncio.Task[None] | None = None
@@ -49,15 +47,15 @@ class Attendance:
         update = parse_lead(message)
         if update.lesson:
             code, key = update.lesson, update.key
-            followers = await asyncio.to_thread(storage.lead, update, self._who)
+            followers = await asyncio.to_thread(storage.lead, update, self._sender.who)
         else:
             self._sender.throttle("write")
-            code, key = await asyncio.to_thread(storage.begin, update, self._who)
+            code, key = await asyncio.to_thread(storage.begin, update, self._sender.who)
             followers = 0
         await self._send({"is": "led", "lesson": code, "key": key, "followers": followers})
 
     async def _end(self, message: dict[str, object]) -> None:
-        await asyncio.to_thread(storage.end, _text(message, "lesson"), _text(message, "key"), self._who)
+        await asyncio.to_thread(storage.end, _text(message, "lesson"), _text(message, "key"), self._sender.who)
         await self._send({"is": "ended"})
 
     async def _follow(self, message: dict[str, object]) -> None:

@@ -20,13 +20,14 @@ from simulator.web import lookup
 from simulator.web.socket.action_batches import Batch
 from simulator.web.socket.messages import Message
 from simulator.web.socket.snapshots import Snapshot, loaded
-from simulator.web.throttling import throttle
+from simulator.web.throttling import Sender
 
 
-def act(message: Message, who, address: str, language: str, batch: Batch | None = None) -> list[Snapshot]:
+def act(message: Message, sender: Sender, language: str, batch: Batch | None = None) -> list[Snapshot]:
     """Branch the Runs of an "act" message: one Run, or all lanes of one Comparison. The new Runs."""
+    who = sender.who
     with translation.override(language):
-        throttle("write", who, address)
+        sender.throttle("write")
         folder.refresh(settings.DISTVIZ_SYSTEMS)
         runs, examples = batch or Batch(loaded(message.runs), {})
         if len(runs) < len(message.runs) or not all(can_see(who, run) or can_see(who, with_teachers(run)) for run in runs):
@@ -48,10 +49,10 @@ def key_of(message: Message, who) -> tuple[int, str, str]:
     return message.at_ns, repr(message.action), who.role
 
 
-def cancel(run: UUID, who, address: str) -> None:
+def cancel(run: UUID, sender: Sender) -> None:
     """Stop computing a Run."""
-    throttle("write", who, address)
-    creation.cancel(lookup.run(run, who), who)
+    sender.throttle("write")
+    creation.cancel(lookup.run(run, sender.who), sender.who)
 
 
 def _shared(runs: list):

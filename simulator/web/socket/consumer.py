@@ -31,7 +31,7 @@ from simulator.web.socket.send_window import Window
 from simulator.web.socket.shared_state import live
 from simulator.web.socket.snapshots import Snapshot
 from simulator.web.socket.subscription import HELD_BACK_NEWS_S, HELD_BACK_S, Bucket, Watch, held_back_pace
-from simulator.web.throttling import address_of, browser_of
+from simulator.web.throttling import Sender, browser_of, scope_address
 from simulator.web.who import who_of_socket
 
 RUNS_AT_MOST = 8
@@ -79,14 +79,13 @@ class Socket:
         self.live = live()
         self.who = who_of_socket(scope)
         self.language = spoken(scope)
-        forwarded = dict(scope["headers"]).get(b"x-forwarded-for", b"").decode("latin1")
-        self.address = address_of((scope.get("client") or [""])[0], forwarded)
+        self.sender = Sender(self.who, scope_address(scope), browser_of(scope.get("cookies", {})))
         self.watches: dict[UUID, Watch] = {}
         self.branched: dict[UUID, float] = {}  # when the Runs of the latest "act" were made
         self.early: dict[UUID, Pointer | None] = {}  # announcements that came while "watch" was being answered
         self.bucket = Bucket()
         self.wake = asyncio.Event()
-        self.attendance = Attendance(self._say, self.work, self.who, self.address, browser_of(scope.get("cookies", {})))
+        self.attendance = Attendance(self._say, self.work, self.sender)
 
     async def emit(self, event: dict) -> None:
         """Hand one event to the server, unless the connection is closed."""
@@ -164,7 +163,7 @@ class Socket:
 
     async def do_act(self, message: Message):
         """Branch."""
-        branch = partial(actions.act, message, self.who, self.address, self.language)
+        branch = partial(actions.act, message, self.sender, self.language)
         made = await self.live.actions.submit(message.runs, actions.key_of(message, self.who), branch)
         for snapshot in made:
             self.live.snapshots.add(snapshot)
@@ -175,7 +174,7 @@ class Socket:
 
     async def do_cancel(self, message: Message):
         """Stop computing; those who watch hear of it."""
-        await self.live.do(actions.cancel, message.run, self.who, self.address)
+        await self.live.do(actions.cancel, message.run, self.sender)
 
     async def do_lead(self, message: Message):
         """Lead a lesson, or follow one."""
