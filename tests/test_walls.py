@@ -49,6 +49,9 @@ def house(tmp_path):
     write("simulator/__init__.py", "")
     for floor in FLOORS:
         write(f"simulator/{floor}/__init__.py", "")
+    for module in _CONFIG["importlinter:contract:reports"]["source_modules"].split():
+        for package in (path := Path(module.replace(".", "/")), path.parent):
+            write(f"{package}/__init__.py", "")
     write("simulator/engine/chance.py", "import random\n")
     write("simulator/systems/paxos/__init__.py", "from simulator.engine import chance\n")
     write("simulator/systems/ring.py", "import numpy\n")

@@ -1,14 +1,12 @@
 """Rows as CSV or JSON, some thousands at a time."""
 
-import csv
-import io
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 
 from pydantic_core import to_json
 
 from simulator.engine.tracing.fast_json import HAS_ORJSON
-from simulator.rendering.spreadsheet import cell
+from simulator.rendering.spreadsheet import write_csv
 
 if HAS_ORJSON:
     import orjson
@@ -35,9 +33,9 @@ def as_csv(first: Sequence[Row], rest: Iterator[Row]) -> Iterator[str]:
     """CSV, with a header if there is a row."""
     if not first:
         return
-    yield _lines([first[0].keys(), first[0].values()])
+    yield write_csv([first[0].keys(), first[0].values()], "\n")
     while chunk := list(islice(rest, ROWS_A_CHUNK)):
-        yield _lines([row.values() for row in chunk])
+        yield write_csv([row.values() for row in chunk], "\n")
 
 
 def as_json(first: Sequence[Row], rest: Iterator[Row]) -> Iterator[str]:
@@ -46,9 +44,3 @@ def as_json(first: Sequence[Row], rest: Iterator[Row]) -> Iterator[str]:
     while chunk := list(islice(rest, ROWS_A_CHUNK)):
         yield ",\n" + ",\n".join(map(compact_json, chunk))
     yield "]\n"
-
-
-def _lines(rows: Iterable[Iterable[object]]) -> str:
-    text = io.StringIO()
-    csv.writer(text, lineterminator="\n").writerows(map(cell, row) for row in rows)
-    return text.getvalue()

@@ -1,7 +1,5 @@
 """`Experiment`, the result of `experiment`."""
 
-import csv
-import io
 import json
 import os
 from dataclasses import replace
@@ -17,6 +15,7 @@ from simulator.python_api.runs import Run, simulate
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.tables import Table
 from simulator.rendering.charts import BarChart, LineChart, render_image
+from simulator.rendering.spreadsheet import write_csv
 from simulator.reports.model import Report
 from simulator.studies.experiment.data import LocalExperiment
 from simulator.studies.experiment.exports import page, tables
@@ -125,11 +124,7 @@ class Experiment:
         display.save_as(path, writers, refusal)
 
     def _csv(self) -> str:
-        from simulator.rendering.spreadsheet import cell
-
-        text = io.StringIO()
-        csv.writer(text).writerows(map(cell, row) for row in [self.cells.columns, *(row.values() for row in self.cells)])
-        return text.getvalue()
+        return write_csv([self.cells.columns, *(row.values() for row in self.cells)])
 
     def __repr__(self) -> str:
         return "\n".join([display.report_text(self.report), repr(self.overview), self.report.tables[0].note])

@@ -1,9 +1,9 @@
-"""Guards user text in CSV files against formula injection: a spreadsheet must show it, not evaluate it."""
+"""Writes CSV, and guards its user text against formula injection: a spreadsheet must show it, not evaluate it."""
 
+import csv
+import io
 import re
-from typing import TypeVar
-
-Value = TypeVar("Value")
+from collections.abc import Iterable
 
 FORMULAS = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠", "﹦", "﹢", "﹣", "﹫")
 
@@ -26,9 +26,12 @@ def plain(text: str) -> str:
     return f"'{text}" if _NEEDS_GUARD.match(text) else text
 
 
-def cell(value: Value) -> Value | str:
-    """Guard a CSV cell or header. Values other than strings are unchanged."""
-    return plain(value) if isinstance(value, str) else value
+def write_csv(rows: Iterable[Iterable[object]], line_end: str = "\r\n", quotes_texts: bool = False) -> str:
+    """The rows as CSV, with every text guarded."""
+    text = io.StringIO()
+    writer = csv.writer(text, lineterminator=line_end, quoting=csv.QUOTE_NONNUMERIC if quotes_texts else csv.QUOTE_MINIMAL)
+    writer.writerows([plain(value) if isinstance(value, str) else value for value in row] for row in rows)
+    return text.getvalue()
 
 
 def unguarded(text: str) -> str:

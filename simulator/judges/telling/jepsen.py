@@ -33,12 +33,15 @@ def entries(operations: Iterable[dict]) -> list[dict]:
 def edn_lines(operations: Iterable[dict]) -> Iterator[str]:
     """The history in EDN, an entry a line, as in Jepsen's history.edn."""
     for entry in entries(operations):
-        keywords = entry | {"type": Keyword(entry["type"]), "f": Keyword(entry["f"])}
-        if entry["f"] == "txn":
-            keywords["value"] = [[Keyword(f), key, value] for f, key, value in entry["value"]]
-        elif entry["f"] in ("send", "poll"):
-            keywords["value"] = [[Keyword(step[0]), *step[1:]] for step in entry["value"]]
-        yield edn({Keyword(name): value for name, value in keywords.items()}) + "\n"
+        yield edn(with_keywords(entry)) + "\n"
+
+
+def with_keywords(entry: dict) -> dict:
+    """An entry whose type, function and micro-operations are named by Keywords."""
+    keywords = entry | {"type": Keyword(entry["type"]), "f": Keyword(entry["f"])}
+    if entry["f"] in ("txn", "send", "poll"):
+        keywords["value"] = [[Keyword(f), *rest] for f, *rest in entry["value"]]
+    return keywords
 
 
 class Keyword(str):

@@ -3,9 +3,8 @@
 from collections.abc import Iterator
 from heapq import merge
 from operator import itemgetter
-from typing import cast
 
-from simulator.judges.telling.jepsen import Keyword, edn, entries
+from simulator.judges.telling.jepsen import edn, entries, with_keywords
 from simulator.programs.jepsen_files.layout import Map, Raw, flat, keyword
 from simulator.programs.jepsen_files.nemesis import nemesis_operations
 from simulator.programs.replay import Replayed
@@ -26,10 +25,7 @@ def text_line(entry: Map) -> str:
 
 
 def _of_client(entry: dict[str, object]) -> Map:
-    value = entry["value"]
-    if entry["f"] in ("txn", "send", "poll"):
-        value = [[Keyword(f), *rest] for f, *rest in cast(list[list[object]], value)]
-    fields = entry | {"type": Keyword(entry["type"]), "f": Keyword(entry["f"]), "value": value}
+    fields = with_keywords(entry)
     return {
         f":{name}": Raw(edn(item)) if name in ("type", "f", "value", "group") else item for name, item in fields.items() if name != "index"
     }

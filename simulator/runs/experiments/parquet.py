@@ -26,7 +26,7 @@ def parquet(rows: Iterable[Row], like: Row | None = None) -> bytes:
     arrays = {name: _to_array(columns.pop(name)) for name in list(columns)}  # each list is freed once it is converted
     empty = {name: _to_array([value]).slice(0, 0) for name, value in (like or {}).items()}
     file = io.BytesIO()
-    write_parquet(Table.from_pydict(arrays or empty), file)
+    write_parquet(Table.from_pydict(arrays or empty), file)  # type: ignore[arg-type]  # its stub wants an invariant dict
     return file.getvalue()
 
 

@@ -1,8 +1,5 @@
 """A stress test as records and as a CSV table for spreadsheets. Texts are in the active language."""
 
-import csv
-import io
-from collections.abc import Sequence
 from typing import cast
 
 from simulator.rendering import spreadsheet
@@ -32,10 +29,7 @@ def list_columns(result: StressResult) -> list[str]:
 
 def as_csv(result: StressResult) -> str:
     """The records of `list_cells`, below a header."""
-    lines: list[Sequence[object]] = [list_columns(result), *(list(record.values()) for record in list_cells(result))]
-    text = io.StringIO()
-    csv.writer(text).writerows(map(spreadsheet.cell, line) for line in lines)
-    return text.getvalue()
+    return spreadsheet.write_csv([list_columns(result), *(record.values() for record in list_cells(result))])
 
 
 def _describe_cell(result: StressResult, row: StressRow, test: StressTest, cell: StressCell) -> dict[str, object]:
