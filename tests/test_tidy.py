@@ -23,7 +23,7 @@ FILE_AT_MOST = 400
 FORMATTED_FUNCTION_AT_MOST = 100
 FORMATTED_FILE_AT_MOST = 500
 """For the JavaScript that Prettier formats at 100 columns, which takes two thirds more lines for the same code."""
-EXEMPT = 638
+EXEMPT = 631
 """Files that `make lint` leaves as they are. One that goes lowers the number; it never rises: what is new is checked."""
 
 SKIPPED_PARTS = {".git", ".venv", "var", "node_modules", "__pycache__", "vendor", "migrations", "staticfiles",
@@ -332,7 +332,7 @@ def test_requirements_are_pinned_exactly(listed):
 CALLED = {"djangorestframework": "rest_framework", "drf-spectacular": "drf_spectacular", "django-filter": "django_filters",
           "django-csp": "csp", "django-rest-knox": "knox", "pyjwt": "jwt", "pyyaml": "yaml", "psycopg": "django.db.backends.postgresql",
           "import-linter": "importlinter", "python-json-logger": "pythonjsonlogger", "markdown-it-py": "markdown_it",
-          "opentelemetry-proto": "opentelemetry.proto"}
+          "opentelemetry-proto": "opentelemetry.proto", "arro3-core": "arro3.core", "arro3-io": "arro3.io"}
 # Used without being named: redis-py takes hiredis up by itself; Django takes psycopg by DATABASE_URL.
 # Plugins of the tests act by being there. cryptography is listed only for its upper bound on Intel Macs.
 UNNAMED = {"pytest-split", "pytest-random-order",
