@@ -3,13 +3,11 @@
 A hundred small NumPy operations would cost as much as simulating its requests. It is an entry point of the kernel.
 """
 
-from collections.abc import Sequence
-from typing import Protocol
-
 import numpy as np
 from numpy.typing import NDArray
 
 from simulator.parts.load.buckets import bucket_of
+from simulator.systems.load_balancer.kernel.state_types import Kernel
 from simulator.systems.load_balancer.layout import COUNTED, IN_SYSTEM, NOWHERE, OK, OUTCOMES_AT_MOST
 
 # Indices into the result of `measure`. The first seven count from the start of the run.
@@ -32,51 +30,8 @@ NO_BUCKETS = np.zeros((3, 0), np.int64)
 """Pass as `buckets` to read only the counters that cover the whole run."""
 
 
-class Cells(Protocol):
-    """The kernel's counters."""
-
-    next_k: int
-    others: int
-    events: int
-    attempts: int
-    retries: int
-    hedges: int
-    warm: int
-    latency_min: int
-    latency_max: int
-
-
-class Server(Protocol):
-    """A server's record."""
-
-    left: int
-    busy_area: int
-    slots: int
-    free: int
-    queued: int
-
-
-class Request(Protocol):
-    """A request's record."""
-
-    stage: int
-    attempt: int
-    outcome: int
-    sent: int
-
-
-class MeasuredState(Protocol):
-    """The fields of layout.State that `measure` reads, as compiled code sees them."""
-
-    cells: Sequence[Cells]
-    nodes: Sequence[Server]
-    pool: Sequence[Request]
-    outcomes: NDArray[np.int64]
-    histogram: NDArray[np.int64]
-
-
 def measure(
-    s: MeasuredState, now: int, stuck_factor: int, thresholds: NDArray[np.float64], buckets: NDArray[np.int64], counts: NDArray[np.int64]
+    s: Kernel, now: int, stuck_factor: int, thresholds: NDArray[np.float64], buckets: NDArray[np.int64], counts: NDArray[np.int64]
 ) -> None:
     """Write the counters into `counts`, int64[COUNTERS], and the index, count and sum of each non-empty bucket into `buckets`, int64[3, i].
 

@@ -1,30 +1,20 @@
 """The action that changes the load."""
 
 from collections.abc import Mapping
-from typing import Protocol
 
 import numpy as np
 from numpy.typing import NDArray
 
 from simulator.engine.action import ActionRefused
 from simulator.engine.clock import NEVER, S
-from simulator.engine.trace import Trace
 from simulator.parts.load import laws
 from simulator.parts.load.options import CLOSED_RATE
 from simulator.parts.load.rate_curve import expected_until, reached_at
-from simulator.systems.load_balancer.layout import AHEAD, State
+from simulator.systems.load_balancer.layout import AHEAD
+from simulator.systems.load_balancer.simulation import LoadBalancer
 
 
-class Run(Protocol):
-    """What this action needs of a LoadBalancer."""
-
-    state: State
-    cells: np.void
-    trace: Trace
-    now_ns: int
-
-
-def apply(run: Run, _server: int, params: Mapping[str, float]) -> None:
+def apply(run: LoadBalancer, _server: int, params: Mapping[str, float]) -> None:
     """From now on the nominal clock of the arrivals runs `factor` times as fast as simulated time."""
     cells, factor = run.cells, params["factor"]
     if run.state.rules["closed"][0]:
@@ -41,7 +31,7 @@ def apply(run: Run, _server: int, params: Mapping[str, float]) -> None:
     run.trace.row("rates", {"at_ns": run.now_ns, "factor": factor})
 
 
-def _nominal_since(run: Run) -> int:
+def _nominal_since(run: LoadBalancer) -> int:
     """By how much the nominal clock has moved since the load last changed."""
     cells = run.cells
     if not run.state.rules["curved"][0]:
@@ -51,7 +41,7 @@ def _nominal_since(run: Run) -> int:
     return laws.whole(since * float(cells["factor"]) * S)
 
 
-def _arrival(run: Run, ahead: int) -> int:
+def _arrival(run: LoadBalancer, ahead: int) -> int:
     """When the next request is sent, which is `ahead` on the nominal clock."""
     cells = run.cells
     if not run.state.rules["curved"][0]:
@@ -60,5 +50,5 @@ def _arrival(run: Run, ahead: int) -> int:
     return max(run.now_ns, laws.whole(at_ns)) if at_ns >= 0.0 else NEVER
 
 
-def _curve(run: Run) -> tuple[NDArray[np.float64], float, float]:
+def _curve(run: LoadBalancer) -> tuple[NDArray[np.float64], float, float]:
     return run.state.curve, float(run.state.rules["curve_repeat"][0]), float(run.state.rules["curve_each"][0])

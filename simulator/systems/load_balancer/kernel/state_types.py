@@ -43,6 +43,12 @@ class Cells(Protocol):
     in_system: int
     next_k: int
     others: int
+    events: int
+    attempts: int
+    retries: int
+    hedges: int
+    latency_min: int
+    latency_max: int
 
 
 class Rules(Protocol):
@@ -113,6 +119,7 @@ class Attempt(Protocol):
     route: int
     stage: int
     answer: int
+    outcome: int
     attempt: int
     made: int
     next: int
@@ -162,6 +169,8 @@ class Node(Protocol):
     after_work: int
     oldest_check: int
     checks_until: int
+    left: int
+    busy_area: int
 
 
 class Slot(Protocol):
@@ -293,6 +302,7 @@ class Kernel(Protocol):
     links: Grid[Link]
     table: Grid[int]
     outcomes: Grid[int]
+    histogram: Grid[int]
     session_ends: MutableSequence[int]
     server_caches: Array[ServerCache]
     cache_entries: Grid[CacheEntry]

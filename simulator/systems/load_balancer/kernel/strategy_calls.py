@@ -5,29 +5,14 @@ from types import FunctionType
 from typing import Any, Protocol, cast
 
 import numpy as np
-from numpy.typing import NDArray
 
-Integers = NDArray[np.int64]
-Floats = NDArray[np.float64]
+from simulator.parts.jit.tables import Floats, Ints
+from simulator.systems.load_balancer.kernel.state_types import Cells, Rules
 
 # parts/balancing/strategies/__init__.py documents the arguments.
-Pick = Callable[[int, int, int, Integers, int, Integers, Floats, Floats, Integers, Floats, Floats, Floats, int], int]
-Observe = Callable[[int, int, int, int, Integers, Floats, Floats, Floats, Floats], None]
+Pick = Callable[[int, int, int, Ints, int, Ints, Floats, Floats, Ints, Floats, Floats, Floats, int], int]
+Observe = Callable[[int, int, int, int, Ints, Floats, Floats, Floats, Floats], None]
 Served = Callable[[int, int, int, int, int, Floats, Floats, Floats, int], None]
-
-
-class Cells(Protocol):
-    """The kernel's counters."""
-
-    now: int
-
-
-class Rules(Protocol):
-    """The constants of a run."""
-
-    tables: int
-    narrows: int
-    strategy_key: int
 
 
 class StrategyState(Protocol):
@@ -35,10 +20,10 @@ class StrategyState(Protocol):
 
     cells: Sequence[Cells]
     rules: Sequence[Rules]
-    pooled: Integers
-    eligible: Integers
-    in_flight: Integers
-    table: Integers
+    pooled: Ints
+    eligible: Ints
+    in_flight: Ints
+    table: Ints
     weight: Floats
     truth: Floats
     memory: Floats
