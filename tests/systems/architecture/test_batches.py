@@ -10,6 +10,8 @@ from simulator.scenarios.mistake import Mistake
 from simulator.stage import codec
 from simulator.systems.architecture import invariants
 from simulator.systems.architecture.kernel.layout import TRACKED_REQUESTS
+from simulator.systems.architecture.results.backlog import current_backlog
+from simulator.systems.architecture.results.queues import pending
 from simulator.systems.architecture.tracing import segment_writer
 from tests.builtin import builtin
 from tests.systems.architecture.diagrams import ROUGH, built, chain, clients, go, service, shop
@@ -68,11 +70,13 @@ def test_segments_before_a_refused_action_are_yielded():
 
 
 @pytest.mark.parametrize("config", [SMALL, shop() | {"nemesis": ROUGH}], ids=["without a queue", "shop"])
-def test_gauge_columns_equal_the_gauges_at_each_sample(config):
+def test_gauge_columns_equal_the_state_at_each_sample(config):
     run, rows = built(config, seconds=100), []
     for number in range(1, 101):
         run.advance(number * run.cut.sample_ns)
-        rows.append([measure(run.cluster) for _title, _unit, measure in run.facts.reporting.gauges.values()])
+        nodes, recent = run.state.nodes, run.recording.recent
+        messages = [nodes["dead_letters"].sum(), pending(nodes).sum()] if recent.has_queue else [np.nan, np.nan]
+        rows.append([current_backlog(run.state).length.sum(), 100 * recent.findings(1)[0].highest, *messages])
     samples = run.tables()["samples"]
     np.testing.assert_array_equal([samples[name] for name in run.facts.reporting.gauges], np.array(rows, "f4").T)
 

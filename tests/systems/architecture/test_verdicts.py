@@ -7,7 +7,6 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.replication import record
 from simulator.studies.experiment import cell
 from simulator.studies.experiment.verdict import verdicts
-from simulator.systems.architecture.measures import queued_requests
 from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link, service
 from tests.systems.architecture.overloads import (
     APP,
@@ -111,7 +110,7 @@ def test_hung_requests_at_instance_without_new_traffic_are_not_a_growing_queue()
 def test_calls_that_time_out_at_a_paused_instance_stay_in_its_queue():
     run = go(built(in_a_row(clients(50), store(1000), timeout_ms=100)), 20, (10, "pause", "db-0"))
     found, db = run.summary(), run.keyframe()["nodes"][1]["fields"]
-    assert queued_requests(run.cluster) == db["waiting"]
+    assert run.recording.recent.backlog.length.sum() == db["waiting"]
     assert db["waiting"] == found["parts"][1]["longest_queue"] == found["operations"]["fail"] + found["operations"]["open"] > 400
 
 

@@ -14,7 +14,6 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 import numpy as np
-from numpy.typing import NDArray
 
 from simulator.engine.clock import MS, S
 from simulator.parts.jit.tables import Bools, Floats, Ints
@@ -32,10 +31,9 @@ from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.tracing.call_totals import KernelTotals
 from simulator.systems.architecture.tracing.pool_figures import PoolFigures
 from simulator.systems.architecture.tracing.sample_buffer import Samples
-from simulator.systems.architecture.tracing.sample_columns import flattened
+from simulator.systems.architecture.tracing.sample_columns import Columns, flattened
 from simulator.systems.architecture.tracing.sliding_window import SlidingWindow, window_for
 
-Columns = dict[str, NDArray[np.number]]
 Values = dict[str, Floats | Ints | Bools]
 
 FULL = 0.9
@@ -215,7 +213,7 @@ class LiveFigures:
             "primary": (state.components["leader"] + 1) * self._is_database,  # 0: none
             "dead_letters": self._sum(nodes["dead_letters"]),
             "threat_accepted": state.threats["accepted"],
-            "duplicates": samples.duplicates @ self._applied_by,
+            "duplicates": state.duplicates @ self._applied_by,
             "backlog": self._sum(pending(nodes)),
             "busy": self._of(self._is_function, pools["busy"]) - starting,
             "starting": starting,

@@ -1,7 +1,9 @@
 """Utilisation and the bottleneck over the last two seconds, for each sample that the viewer gets."""
 
 from collections import deque
+from collections.abc import Callable
 from math import nan
+from operator import attrgetter
 from typing import NamedTuple
 
 import numpy as np
@@ -22,17 +24,18 @@ SAMPLES_PER_DIAGNOSIS = 5
 """A diagnosis costs as much as several samples. After an action there is one at the next sample."""
 SAMPLES_PER_CALM_DIAGNOSIS = 40
 """While nothing is saturated, a diagnosis only names what would saturate first, and the utilisation needs none."""
-COLUMNS = {
-    "bottleneck": "i4",
-    "bottleneck_resource": "u1",
-    "bottleneck_utilisation": "f4",
-    "saturated": "u1",
-    "queued_at": "i4",
-    "queued": "u4",
-    "refused_at": "i4",
-    "refused_share": "f4",
-    "bottleneck_target": "i4",  # only in diagrams with connection pools
+COLUMNS: dict[str, tuple[str, Callable[[Bottleneck], float]]] = {
+    "bottleneck": ("i4", attrgetter("component")),
+    "bottleneck_resource": ("u1", lambda bottleneck: RESOURCES.index(bottleneck.resource)),
+    "bottleneck_utilisation": ("f4", attrgetter("utilisation")),
+    "saturated": ("u1", attrgetter("saturated")),
+    "queued_at": ("i4", attrgetter("queued_at")),
+    "queued": ("u4", attrgetter("queued")),
+    "refused_at": ("i4", attrgetter("refused_at")),
+    "refused_share": ("f4", attrgetter("refused_share")),
+    "bottleneck_target": ("i4", attrgetter("target")),  # only in diagrams with connection pools
 }
+"""The type of each column, and its value for a Bottleneck."""
 NONE = Bottleneck(-1, RESOURCES[0], nan, False)
 DIAGNOSED = (*SNAPSHOT_ARRAYS, "components")
 """The arrays of the state that a diagnosis reads."""
@@ -72,12 +75,6 @@ class Recent:
         self._finding_of_sample: list[int] = []
         self._queues: list[Ints] = []  # Backlog.total of the samples since the last `take`
 
-    @property
-    def highest(self) -> float:
-        """The highest utilisation of a component at the last diagnosis."""
-        self._diagnose_pending()
-        return self._findings[-1].highest
-
     def sample(self, backlog: Backlog) -> None:
         """Add a row for this moment."""
         state, self.backlog = self._run.state, backlog
@@ -99,8 +96,7 @@ class Recent:
     def take(self) -> dict[str, NDArray[np.number]]:
         """The columns of the samples since the last call; `utilisation` has a value for each sample and component."""
         state, findings = self._run.state, self.findings(len(self._queues))
-        rows = np.array([_row(finding.bottleneck) for finding in findings], float).reshape(-1, len(COLUMNS))
-        columns = {name: rows[:, column].astype(kind) for column, (name, kind) in enumerate(COLUMNS.items())}
+        columns = {name: np.array([read(finding.bottleneck) for finding in findings], kind) for name, (kind, read) in COLUMNS.items()}
         queues, self._queues = np.array(self._queues).reshape(-1, len(state.nodes)), []
         columns["queued"][:] = queues.sum(axis=1, where=state.nodes["component"] == columns["queued_at"][:, None])
         if not len(state.connection_pools):
@@ -132,18 +128,3 @@ class Recent:
             earlier.popleft()
         earlier.append(end)
         return earlier[0]
-
-
-def _row(bottleneck: Bottleneck) -> tuple[float, ...]:
-    """The COLUMNS at the time of its diagnosis."""
-    return (
-        bottleneck.component,
-        RESOURCES.index(bottleneck.resource),
-        bottleneck.utilisation,
-        bottleneck.saturated,
-        bottleneck.queued_at,
-        bottleneck.queued,
-        bottleneck.refused_at,
-        bottleneck.refused_share,
-        bottleneck.target,
-    )

@@ -46,7 +46,6 @@ class Samples(NamedTuple):
     attack_open: Ints  # [sample, link]: unfinished attempts of hostile clients
     attack_retries_open: Ints  # [sample, link]: the retries among them
     attack_threads: Ints  # [sample, node]: threads or connections that they hold
-    duplicates: Ints  # [sample, side effect]: State.duplicates
 
 
 class SampleBuffer:
@@ -85,7 +84,6 @@ class SampleBuffer:
             attack_open=_table(attempts, links),
             attack_retries_open=_table(retries, links),
             attack_threads=_table(threads, nodes),
-            duplicates=stacked.duplicates,
         )
 
 

@@ -63,7 +63,7 @@ def latency_columns(extract: Ints, sample_of_call: Ints, samples: int) -> Column
 
 
 def gauge_columns(samples: Samples, recent: Recent) -> Columns:
-    """The values that the functions of measures.GAUGES had at each sample."""
+    """The measures.GAUGES at each sample. Those of messages are NaN without a queue."""
     nodes, count = samples.state.nodes[1:], len(samples.t_ns) - 1
     unknown = np.full(count, np.nan)
     gauges = {

@@ -5,7 +5,6 @@ from functools import cached_property
 from typing import NamedTuple
 
 import numpy as np
-from numpy.typing import NDArray
 
 from simulator.engine.clock import NEVER
 from simulator.engine.simulation import Plan
@@ -28,6 +27,7 @@ from simulator.systems.architecture.tracing.figures import FigureTables, LiveFig
 from simulator.systems.architecture.tracing.recent import Recent
 from simulator.systems.architecture.tracing.sample_buffer import SampleBuffer
 from simulator.systems.architecture.tracing.sample_columns import (
+    Columns,
     busy,
     count_columns,
     flattened,
@@ -35,8 +35,6 @@ from simulator.systems.architecture.tracing.sample_columns import (
     latency_columns,
     level_columns,
 )
-
-Columns = dict[str, NDArray[np.number]]
 
 MAX_MESSAGES, MAX_REQUESTS = 800, 50
 """In a segment. Beyond the first limit, only every second, fourth, ... request is kept, with all its calls."""
