@@ -79,6 +79,11 @@ def calls(steps: Iterable[Step]) -> Iterator[Call | SagaStep]:
             yield from (Call(part=step.part, endpoint="write"), Call(part=step.queue, endpoint="put"))
 
 
+def call_steps(component: Drawn) -> list[Call]:
+    """The call steps of all its endpoints, including those in branches."""
+    return [step for _endpoint, _path, steps in programs(component) for _path, step in located_steps(steps) if isinstance(step, Call)]
+
+
 class Wiring:
     """The endpoints of a diagram whose routes lead to existing components and form no loop."""
 

@@ -1,7 +1,5 @@
 """The kernel's initial arrays for circuit breakers, and their results."""
 
-from typing import TypedDict
-
 import numpy as np
 
 from simulator.engine.clock import S
@@ -15,15 +13,8 @@ from simulator.systems.architecture.results.result_types import Metric, metric
 from simulator.systems.architecture.translation.program import Program
 
 
-class BreakerArrays(TypedDict):
-    """The fields of State that describe circuit breakers."""
-
-    breakers: Table[Breaker]
-    breaker_windows: Ints
-
-
-def breaker_arrays(program: Program) -> BreakerArrays:
-    """A row for each link, or no rows if no link has a breaker."""
+def breaker_arrays(program: Program) -> tuple[Table[Breaker], Ints]:
+    """(breakers, their windows): a row for each link, or no rows if no link has a breaker."""
     by_ends = {(link.source, link.target): link.circuit_breaker for link in program.config.links}
     breakers, slots = [], 0
     for ends in program.links:
@@ -42,7 +33,7 @@ def breaker_arrays(program: Program) -> BreakerArrays:
             slots += max(options.window, options.half_open_calls)
         else:
             breakers.append(Breaker())
-    return BreakerArrays(breakers=table_of(Breaker, breakers if slots else []), breaker_windows=np.zeros(slots, np.int64))
+    return table_of(Breaker, breakers if slots else []), np.zeros(slots, np.int64)
 
 
 def breaker_metrics(state: State) -> list[Metric]:

@@ -1,7 +1,5 @@
 """The kernel's initial records for caches, and the entries of those that start warm."""
 
-from typing import TypedDict
-
 import numpy as np
 
 from simulator.engine.chance import key
@@ -12,19 +10,11 @@ from simulator.parts.load import laws
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.kernel.feature_records import Cache, CacheEntry
 from simulator.systems.architecture.options.diagram import CachePart, Clients
-from simulator.systems.architecture.options.steps import Call
-from simulator.systems.architecture.options.wiring import calls, programs
+from simulator.systems.architecture.options.wiring import call_steps
 
 
-class CacheArrays(TypedDict):
-    """The fields of State that describe caches."""
-
-    caches: Table[Cache]
-    cache_entries: Grid[CacheEntry]
-
-
-def cache_arrays(config: Config, seed: int, keys: int) -> CacheArrays:
-    """A row for each instance of a cache, or one unused row."""
+def cache_arrays(config: Config, seed: int, keys: int) -> tuple[Table[Cache], Grid[CacheEntry]]:
+    """(caches, their entries): a row for each instance of a cache, or one unused row."""
     instances = [(part, number) for part in config.parts if part.kind == "cache" for number in range(part.instances)]
     caches = [_cache(part, key(seed, f"ttl/{part.name}/{number}")) for part, number in instances] or [Cache()]
     entries = new_grid(CacheEntry, len(caches), keys)
@@ -33,7 +23,7 @@ def cache_arrays(config: Config, seed: int, keys: int) -> CacheArrays:
             clients = max(config.clients, key=lambda clients: (not clients.hostile, clients.things))
             _fill(caches[cache_id], entries, cache_id, *_warm_entries(part, number, clients, key(seed, f"warm/{part.name}/{number}")))
             entries["version"][cache_id] = _unwritten_version(config, part)
-    return CacheArrays(caches=table_of(Cache, caches), cache_entries=entries)
+    return table_of(Cache, caches), entries
 
 
 def _cache(cache: CachePart, jitter_key: int) -> Cache:
@@ -73,7 +63,7 @@ def _warm_entries(cache: CachePart, number: int, clients: Clients, stream: int) 
 
 def _unwritten_version(config: Config, cache: CachePart) -> int:
     """The version of a key that nobody has written, which is the number of its database; -1 unless the cache has exactly one."""
-    steps = [step for part in config.parts for _name, _path, steps in programs(part) for step in calls(steps) if isinstance(step, Call)]
+    steps = [step for part in config.parts for step in call_steps(part)]
     sources = {cache.target} if cache.target else {step.part for step in steps if step.cache == cache.name}
     return next((number for number, part in enumerate(config.parts) if part.kind == "store" and sources == {part.name}), -1)
 

@@ -1,11 +1,11 @@
 """Finds a diagram's write-and-publish steps and names their endpoints. outbox.py emits them."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from simulator.systems.architecture.options.diagram import Drawn
-from simulator.systems.architecture.options.steps import Publish, Step
-from simulator.systems.architecture.options.wiring import programs
+from simulator.systems.architecture.options.steps import Publish
+from simulator.systems.architecture.options.wiring import located_steps, programs
 
 ROW, MESSAGE, RELAY = "write", "put", "relay"
 """The roles of a publication's endpoints: the database writes the row, the queue accepts the message, the database relays it."""
@@ -36,18 +36,9 @@ def publications(components: Iterable[Drawn]) -> list[Publication]:
         for endpoint, _path, steps in programs(component):
             stem = component.name if component.kind == "function" else f"{component.name}.{endpoint}"
             name, number = stem, 0
-            for step in _publish_steps(steps):
+            for step in (step for _path, step in located_steps(steps) if isinstance(step, Publish)):
                 while name in found:
                     number += 1
                     name = f"{stem} {number}"
                 found[name] = Publication(step, name)
     return list(found.values())
-
-
-def _publish_steps(steps: Iterable[Step]) -> Iterator[Publish]:
-    for step in steps:
-        if step.do == "publish":
-            yield step
-        elif step.do == "together":
-            for branch in step.branches:
-                yield from _publish_steps(branch)

@@ -1,6 +1,6 @@
 """Lays out the samples of empirical.py for the kernel (kernel/samples.py), and emits tasks that nobody waits for."""
 
-from collections.abc import Callable, Container, Iterable
+from collections.abc import Callable, Iterable
 from itertools import accumulate
 
 import numpy as np
@@ -11,7 +11,8 @@ from simulator.systems.architecture.kernel.enums import Opcode, ThreadUse
 from simulator.systems.architecture.kernel.records import Op, RequestType
 from simulator.systems.architecture.options.diagram import Ask, Drawn
 from simulator.systems.architecture.options.empirical import numbers
-from simulator.systems.architecture.options.steps import Call, Step
+from simulator.systems.architecture.options.steps import Call
+from simulator.systems.architecture.options.wiring import call_steps
 from simulator.systems.architecture.translation.assembler import Assembler, add_samples
 
 BACKGROUND = "(async call)"
@@ -36,25 +37,12 @@ def decks(program: Assembler, request_types: Table[RequestType]) -> Ints:
     return np.array([*found, 0], np.int64)
 
 
-def background_endpoints(component: Drawn, parts: Iterable[Drawn] = ()) -> list[str]:
+def background_endpoints(component: Drawn, parts: Iterable[Drawn]) -> list[str]:
     """[BACKGROUND] if the component makes an asynchronous call, or refreshes the stale entries of a cache among `parts`."""
-    programs = [endpoint.steps for endpoint in component.endpoints] if component.kind == "service" else []
-    programs += [component.steps] if component.kind == "function" else []
     stale = {part.name: part for part in parts if part.kind == "cache" and part.serves_stale}
-    refreshes = (component.name in stale and stale[component.name].target) or any(_uses_cache(steps, stale) for steps in programs)
-    return [BACKGROUND] if refreshes or any(map(has_async_call, programs)) else []
-
-
-def _uses_cache(steps: Iterable[Step], names: Container[str]) -> bool:
-    return any(
-        any(_uses_cache(branch, names) for branch in step.branches) if step.do == "together" else step.do == "call" and step.cache in names
-        for step in steps
-    )
-
-
-def has_async_call(steps: Iterable[Step]) -> bool:
-    """Whether any of the steps, or of their branches, is a call that the caller does not wait for."""
-    return any(any(map(has_async_call, step.branches)) if step.do == "together" else step.do == "call" and not step.wait for step in steps)
+    made = call_steps(component)
+    refreshes = (component.name in stale and stale[component.name].target) or any(call.cache in stale for call in made)
+    return [BACKGROUND] if refreshes or not all(call.wait for call in made) else []
 
 
 def emit_background(program: Assembler, emit_task: Callable[[], None], only_to_refresh: bool = False) -> None:

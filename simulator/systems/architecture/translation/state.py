@@ -56,6 +56,8 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
     addresses, extra_delay = ANONYMOUS + 1 + users, _cross_zone_delays(config, nodes)
     has_database = any(part.kind == "store" for part in config.parts)
     load, balancing = _load_arrays(program, seed), _balancing_arrays(program, seed, nodes, users)
+    breakers, breaker_windows = breaker_arrays(program)
+    caches, cache_entries = cache_arrays(config, seed, keys)
     state = State(
         cells=table_of(Cells, [_cells(config, warm_ns, logs_calls, bool(extra_delay.any()))]),
         tasks=free_tasks(0, INITIAL_TASKS),
@@ -92,10 +94,12 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
         call_log=np.zeros((CALL_LOG_ROWS if logs_calls else 0, len(LogColumn)), np.int64),
         log_extract=np.zeros((len(ExtractColumn), CALL_LOG_ROWS if logs_calls else 0), np.int64),
         violations=new_table(Violation, MAX_VIOLATIONS),
+        breakers=breakers,
+        breaker_windows=breaker_windows,
+        caches=caches,
+        cache_entries=cache_entries,
         **load,
-        **breaker_arrays(program),
         **balancing,
-        **cache_arrays(config, seed, keys),
         **function_arrays(config, seed, keys),
     )
     for component_id in range(len(components)):
