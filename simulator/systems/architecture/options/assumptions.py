@@ -11,14 +11,13 @@ Assumed = Literal["", "instances", "calls", "component"]
 
 def assumed_option() -> Assumed:
     """The option in which an import records it."""
-    field: Assumed = quantity(
+    return quantity(
         "",
         N_("Assumed by the import"),
         only_set=True,
         labels={"": N_("Nothing"), "instances": N_("Number of instances"), "calls": N_("Calls to it"), "component": N_("Component")},
         about=N_("What the imported file does not show. Results leave it out or state it as a condition, until you empty this option."),
     )
-    return field
 
 
 def get_assumed(part: Option) -> Assumed:

@@ -30,7 +30,7 @@ def cores_option(default: int = 1) -> int:
 
 def time_slice_option() -> float | None:
     """The option that makes calls share the cores."""
-    field: float | None = quantity(
+    return quantity(
         None,
         N_("Time slice"),
         "ms",
@@ -39,7 +39,6 @@ def time_slice_option() -> float | None:
         only_set=True,
         about=N_("Calls take turns on the cores for this long, as threads and processes do. Empty: work runs to its end, in FIFO order."),
     )
-    return field
 
 
 def price_option() -> float:

@@ -59,7 +59,7 @@ Time = Annotated[
 
 def first_sample() -> int:
     """The option with which a caller selects its callee's samples."""
-    field: int = quantity(
+    return quantity(
         0,
         N_("First sample"),
         ge=0,
@@ -67,4 +67,3 @@ def first_sample() -> int:
         only_set=True,
         about=N_("Position of the first of the callee's samples that these calls use."),
     )
-    return field

@@ -2,6 +2,7 @@
 
 from simulator.engine.words import N_
 from simulator.parts.options import Option, quantity
+from simulator.systems.architecture.options.policies import startup_option
 
 PROBE = "Kubernetes, Probe"
 
@@ -10,14 +11,7 @@ class ManualScaling(Option, title=N_("Manual scaling")):
     __doc__ = N_("Lets actions add and remove instances while the system runs.")
 
     max_instances: int = quantity(10, N_("Maximum instances"), ge=1, le=1000)
-    startup_s: float = quantity(
-        5.0,
-        N_("Startup time"),
-        "s",
-        ge=0,
-        le=86_400,
-        about=N_("Time from creating an instance until it is ready. It is billed during this time, but gets no calls."),
-    )
+    startup_s: float = startup_option(5.0)
 
 
 class InstanceWarmUp(Option, title=N_("Warm-up")):

@@ -13,9 +13,10 @@ DEFAULT_ROLLOUT_SHARE = 0.25
 _WITHOUT_POLICIES = "!scale_up.policies & scale_up.select!=disabled"
 
 
-def _startup_s() -> float:
+def startup_option(default: float = 30.0) -> float:
+    """The option for the time that a new instance takes to start."""
     return quantity(
-        30.0,
+        default,
         N_("Startup time"),
         "s",
         ge=0,
@@ -95,7 +96,7 @@ class Autoscaling(Option, title=N_("Autoscaling")):
         le=1000,
         about=N_("The number of cores per instance that counts as 100 % utilisation. Empty: all cores of the instance."),
     )
-    startup_s: float = _startup_s()
+    startup_s: float = startup_option()
     sync_s: float = quantity(
         15.0, N_("Sync period"), "s", ge=1, le=3600, source=f"{HPA}, sync-period", about=N_("Time between two decisions of the autoscaler.")
     )
@@ -190,7 +191,7 @@ class Rollout(Option, title=N_("Rolling deploys")):
         when="!recreate",
         about=N_("How many fewer instances than desired may be ready during a deploy. Empty: 25 %, rounded down."),
     )
-    startup_s: float = _startup_s()
+    startup_s: float = startup_option()
     min_ready_s: float = quantity(
         0.0,
         N_("Minimum ready time"),

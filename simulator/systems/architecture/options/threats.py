@@ -9,32 +9,26 @@ from simulator.parts.options import Option, quantity
 from simulator.systems.architecture.options.diagram import Drawn
 
 
-def _component(title: str) -> str:
-    return quantity("", title, max_length=40)
+class LinkAttack(Option):
+    """What the attacks on the calls of a link have."""
+
+    source: str = quantity("", N_("From"), max_length=40)
+    target: str = quantity("", N_("To"), max_length=40)
+    share: float = quantity(0.0, N_("Fraction"), ge=0, le=1, about=N_("Fraction of the calls on this link that are attacked. 0: none."))
 
 
-def _share() -> float:
-    return quantity(0.0, N_("Fraction"), ge=0, le=1, about=N_("Fraction of the calls on this link that are attacked. 0: none."))
-
-
-class Forgery(Option, title=N_("Spoofed responses")):
+class Forgery(LinkAttack, title=N_("Spoofed responses")):
     __doc__ = N_("An attacker impersonates the called component and responds in its place. The real component never receives the call.")
 
-    source: str = _component(N_("From"))
-    target: str = _component(N_("To"))
-    share: float = _share()
     authenticated: bool = quantity(
         False, N_("Authenticate responses"), about=N_("The caller rejects a spoofed response and gets the genuine response instead.")
     )
     check_ms: float = quantity(0.05, N_("Verification time"), "ms", when="authenticated", ge=0, le=60_000, about=N_("Per call."))
 
 
-class Alteration(Option, title=N_("Message tampering")):
+class Alteration(LinkAttack, title=N_("Message tampering")):
     __doc__ = N_("An attacker modifies a call in transit, for example the amount of a payment.")
 
-    source: str = _component(N_("From"))
-    target: str = _component(N_("To"))
-    share: float = _share()
     coded: bool = quantity(
         False, N_("Sign messages (HMAC)"), about=N_("A tampered message fails verification. The receiver rejects it, and it is resent.")
     )
@@ -49,12 +43,9 @@ class Alteration(Option, title=N_("Message tampering")):
     )
 
 
-class Replay(Option, title=N_("Replay attack")):
+class Replay(LinkAttack, title=N_("Replay attack")):
     __doc__ = N_("An attacker captures a call and sends it again. A service with idempotency keys executes it only once.")
 
-    source: str = _component(N_("From"))
-    target: str = _component(N_("To"))
-    share: float = _share()
     after_s: float = quantity(1.0, N_("Replay delay"), "s", when="share", ge=0, le=86_400)
 
 

@@ -6,19 +6,18 @@ from simulator.parts.options import quantity
 
 def inferred_option() -> list[str]:
     """The option that lists the limits which an import inferred from queueing."""
-    field: list[str] = quantity(
+    return quantity(
         [],
         N_("Inferred values"),
         max_length=20,
         only_set=True,
         about=N_("Names of the options whose values an import inferred from queueing in the traces, such as “threads”."),
     )
-    return field
 
 
 def lower_bound_option(title: str, when: str) -> int | None:
     """The option that marks a limit as unknown."""
-    field: int | None = quantity(
+    return quantity(
         None,
         title,
         when=when,
@@ -27,7 +26,6 @@ def lower_bound_option(title: str, when: str) -> int | None:
         only_set=True,
         about=N_("The real limit is unknown, but the traces show that it is at least this. Results that depend on it say so."),
     )
-    return field
 
 
 def min_cores_option() -> int | None:
@@ -42,7 +40,7 @@ def min_total_cores_option() -> int | None:
 
 def processes_option(limit: str) -> int | None:
     """The option that keeps a `limit` recognisable which was given for each of an instance's processes."""
-    field: int | None = quantity(
+    return quantity(
         None,
         N_("Traced processes"),
         when=limit,
@@ -51,12 +49,11 @@ def processes_option(limit: str) -> int | None:
         only_set=True,
         about=N_("The worker processes of an instance, if the limit was given for each of them."),
     )
-    return field
 
 
 def speed_bound_option(title: str) -> float | None:
     """One end of the range of a guessed speed."""
-    field: float | None = quantity(
+    return quantity(
         None,
         title,
         when="guessed",
@@ -65,4 +62,3 @@ def speed_bound_option(title: str) -> float | None:
         only_set=True,
         about=N_("Spans do not show all CPU time. While the speed is guessed, questions also try this multiple of it."),
     )
-    return field

@@ -1,6 +1,6 @@
 """The limits of an imported diagram that its traces did not show, and those that were inferred from queueing."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from simulator.engine.words import N_
@@ -31,20 +31,16 @@ class Limit(NamedTuple):
 
 def unknown_limits(config: Config) -> list[Limit]:
     """The limits of which only a lower bound is known."""
-    return [*_unknown(config)]
-
-
-def _unknown(config: Config) -> Iterator[Limit]:
-    for part in config.parts:
-        if part.kind == "service" and part.min_threads and not part.threads:
-            yield Limit("threads", part.name, "", part.min_threads)
+    services = [part for part in config.parts if part.kind == "service"]
+    limits = [Limit("threads", part.name, "", part.min_threads) for part in services if part.min_threads and not part.threads]
     callers = {part.name for part in config.parts if part.kind in POOLING_KINDS}
     for link in config.links:
         if link.min_pool_size and not link.pool_size and link.source in callers:
-            yield Limit("pool_size", link.source, link.target, link.min_pool_size)
+            limits.append(Limit("pool_size", link.source, link.target, link.min_pool_size))
     for part in config.parts:
         if (bound := getattr(part, "min_cores", None)) and "cores" in part.guessed:
-            yield Limit("cores", part.name, "", bound)
+            limits.append(Limit("cores", part.name, "", bound))
+    return limits
 
 
 def inferred_limits(config: Config) -> list[Limit]:
