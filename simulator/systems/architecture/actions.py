@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
 from typing import TYPE_CHECKING
 
 from simulator.engine.action import ActionRefused, ActionSpec, Param
@@ -38,45 +39,33 @@ OWN_ACTIONS = (
         "slower",
         N_("Slow down"),
         "node",
-        (),
-        "",
-        (Param("factor", N_("Slowdown factor"), 4.0, 0.01, 1000.0),),
-        "s",
-        N_("{target} now takes {factor}× as long"),
+        params=(Param("factor", N_("Slowdown factor"), 4.0, 0.01, 1000.0),),
+        shortcut="s",
+        done=N_("{target} now takes {factor}× as long"),
     ),
-    ActionSpec("flush", N_("Flush caches"), "", (), "", (), "f", N_("all caches flushed")),
-    ActionSpec("hand_over", N_("Fail over databases"), "", (), "", (), "", N_("databases failed over to new primaries")),
+    ActionSpec("flush", N_("Flush caches"), shortcut="f", done=N_("all caches flushed")),
+    ActionSpec("hand_over", N_("Fail over databases"), done=N_("databases failed over to new primaries")),
     ActionSpec(
         "attack",
         N_("Change the attack rate"),
-        "",
-        (),
-        "",
-        (Param("factor", N_("Multiple of initial attack rate"), 2.0, 0.0, 1000.0),),
-        "",
-        N_("attack traffic is now {factor}× the initial rate"),
+        params=(Param("factor", N_("Multiple of initial attack rate"), 2.0, 0.0, 1000.0),),
+        done=N_("attack traffic is now {factor}× the initial rate"),
     ),
     ActionSpec(
         "rate",
         N_("Change the load"),
-        "",
-        (),
-        "",
-        (Param("factor", N_("Multiple of initial load"), 2.0, 0.0, 1000.0),),
-        "l",
-        N_("client traffic is now {factor}× the initial rate"),
+        params=(Param("factor", N_("Multiple of initial load"), 2.0, 0.0, 1000.0),),
+        shortcut="l",
+        done=N_("client traffic is now {factor}× the initial rate"),
     ),
-    ActionSpec("zone_fails", N_("Crash a zone"), "", (), "", (ZONE,), "", N_("zone {zone} is down")),
-    ActionSpec("zone_returns", N_("Restart a zone"), "", (), "", (ZONE,), "", N_("zone {zone} is back up")),
+    ActionSpec("zone_fails", N_("Crash a zone"), params=(ZONE,), done=N_("zone {zone} is down")),
+    ActionSpec("zone_returns", N_("Restart a zone"), params=(ZONE,), done=N_("zone {zone} is back up")),
     ActionSpec(
         "deploy",
         N_("Deploy a new version"),
         "node",
-        (),
-        "",
-        (Param("factor", N_("Slowdown factor of the new version"), 1.0, 0.01, 1000.0),),
-        "",
-        N_("began a rolling deploy of {service}"),
+        params=(Param("factor", N_("Slowdown factor of the new version"), 1.0, 0.01, 1000.0),),
+        done=N_("began a rolling deploy of {service}"),
     ),
     ActionSpec(
         "errors",
@@ -165,17 +154,8 @@ def transfer_leadership(world: World) -> None:
         raise ActionRefused("kind", N_("No database has a replica that can be promoted right now."))
 
 
-def scale_load(world: World, factor: float) -> None:
-    """Set the rate of all non-hostile clients to `factor` times the initial one."""
-    _scale(world, factor, hostile=False)
-
-
-def scale_attack(world: World, factor: float) -> None:
-    """Set the rate of all hostile clients to `factor` times the initial one."""
-    _scale(world, factor, hostile=True)
-
-
-def _scale(world: World, factor: float, hostile: bool) -> None:
+def scale_load(world: World, factor: float, hostile: bool = False) -> None:
+    """Set the rate of all non-hostile clients, or of all hostile ones, to `factor` times the initial one."""
     clients = world.options.clients
     if {client.arrivals.law for client in clients if client.hostile == hostile} == {"closed"}:
         raise ActionRefused("kind", CLOSED_RATE)
@@ -216,7 +196,7 @@ def _in_zone(world: World, zone: int, *states: str, may_be_empty: bool = False) 
 
 
 PERFORMS: dict[str, Callable[..., dict[str, str] | None]] = {  # each takes the parameters of its ActionSpec
-    "attack": scale_attack,
+    "attack": partial(scale_load, hostile=True),
     "slower": slow_down,
     "flush": flush_caches,
     "rate": scale_load,

@@ -11,7 +11,7 @@ from simulator.engine.replication import Order
 from simulator.judges import load as loads
 from simulator.judges.objective import RequestCounts
 from simulator.judges.service import Users
-from simulator.systems.architecture.bottlenecks.diagnosis import describe, diagnose
+from simulator.systems.architecture.bottlenecks.diagnosis import diagnose
 from simulator.systems.architecture.bottlenecks.usage import Snapshot, snapshot
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.invariants import INVARIANTS, violations
@@ -106,7 +106,7 @@ class FaultProbe(Probe):
         """(a snapshot, and the requests that were sent, have succeeded and have failed)."""
         state, requests = self._run.state, Requests(self._run)
         sent = int(state.clients["sent"][state.clients["hostile"] == 0].sum())
-        return snapshot(state, current_backlog(state)), sent, requests.ok, requests.failed
+        return snapshot(state), sent, requests.ok, requests.failed
 
     def _open_window(self) -> None:
         self._opened = self._read_counters()
@@ -117,10 +117,7 @@ class FaultProbe(Probe):
         hanging = Requests(run).open_longer_than(now.at_ns - before.at_ns) if not ok else 0  # the users of a closed loop send no more
         piled_up = sent - ok - failed if ok + failed < 0.9 * sent else 0
         unserved = failed + max(piled_up, hanging)
-        limiter = None
-        if found := diagnose(run, before, now)[1].bottleneck():
-            name = run.config.parts[found.component].name
-            limiter = Limiter(name, found.resource, found.utilisation, found.saturated, *describe(run, found))
+        limiter = self._name_limiter(diagnose(run, before, now)[1])
         self.window = Window(unserved / max(1, ok + unserved), limiter)
 
     def _take_totals(self) -> None:

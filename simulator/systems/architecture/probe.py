@@ -11,9 +11,10 @@ from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MS, S
 from simulator.engine.replication import Order
 from simulator.engine.simulation import Plan
+from simulator.systems.architecture.bottlenecks.bottleneck import Diagnosis
 from simulator.systems.architecture.bottlenecks.diagnosis import describe, diagnose
 from simulator.systems.architecture.bottlenecks.pool_usage import PoolUsage, pool_usage
-from simulator.systems.architecture.bottlenecks.usage import Snapshot, Usage, calls, snapshot
+from simulator.systems.architecture.bottlenecks.usage import Snapshot, Usage, snapshot
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.facts import ARCHITECTURE
 from simulator.systems.architecture.kernel.layout import nodes_of
@@ -55,7 +56,6 @@ class Measurement:
     unprocessed: int  # messages that are dead letters, lost or pending
     limiter: Limiter | None
     pools: dict[tuple[str, str], PoolUsage] = field(default_factory=dict)  # by the ends of each pooled link
-    in_progress: dict[tuple[str, str], float] = field(default_factory=dict)  # the mean calls on each link; see also `Usage.present`
     longest_ms: tuple[float, ...] = ()  # the highest latency of each request type
     critical: dict[str, str] = field(default_factory=dict)  # see `Probe.find_critical_instances`
 
@@ -128,13 +128,13 @@ class Probe:
         """Run to the end."""
         run, order = self._run, self._order
         step = max(1, order.duration_ns // order.samples)
-        before = snapshot(run.state, current_backlog(run.state))
+        before = snapshot(run.state)
         for stop in sorted({*range(step, order.duration_ns, step), order.warm_ns, order.duration_ns} - {0}):
             self._advance(stop, run.apply)
             run.evidence.observe(stop, run.state)
             if stop == order.warm_ns:
-                before = snapshot(run.state, current_backlog(run.state))
-        return self._measurement(before, snapshot(run.state, current_backlog(run.state)))
+                before = snapshot(run.state)
+        return self._measurement(before, snapshot(run.state))
 
     def find_critical_instances(self) -> dict[str, str]:
         """By component, the instance whose loss hurts most: the primary of a database, or else the one that has responded most often."""
@@ -146,6 +146,13 @@ class Probe:
             found[part.name] = f"{part.name}-{index}"
         return found
 
+    def _name_limiter(self, diagnosis: Diagnosis) -> Limiter | None:
+        found, names = diagnosis.bottleneck(), self._run.program.names
+        if found is None:
+            return None
+        target = names[found.target] if found.target >= 0 else None
+        return Limiter(names[found.component], found.resource, found.utilisation, found.saturated, *describe(self._run, found), target)
+
     def _measurement(self, before: Snapshot, now: Snapshot) -> Measurement:
         run, nodes = self._run, self._run.state.nodes
         usage, diagnosis = diagnose(run, before, now)
@@ -153,10 +160,6 @@ class Probe:
         ended, latencies, names = requests.ok + requests.failed, requests.latencies(), [part.name for part in run.config.parts]
         missed = requests.failed + (result["overdue"] if result["stable"] or not requests.ok else 0)
         p99_ns = latencies.quantile(0.99) if latencies.count and result["stable"] else None
-        limiter = None
-        if found := diagnosis.bottleneck():
-            target = names[found.target] if found.target >= 0 else None
-            limiter = Limiter(names[found.component], found.resource, found.utilisation, found.saturated, *describe(run, found), target)
         return Measurement(
             stable=result["stable"],
             meets_slo=result["served"] and (result["objective"] is None or bool(result["objective"]["met"])),
@@ -171,11 +174,8 @@ class Probe:
                 for function, pool in zip(run.config.functions, run.state.pools, strict=False)
             },
             unprocessed=int((nodes["accepted"] - nodes["processed"]).sum()),
-            limiter=limiter,
+            limiter=self._name_limiter(diagnosis),
             pools={(names[pool.source], names[pool.target]): pool for pool in pool_usage(run.state, before, now)},
-            in_progress={
-                (names[call.source], names[call.target]): call.awaited for call in calls(run.state, run.config.parts, before, now)
-            },
             longest_ms=tuple((run.state.request_types["latency_max"] / MS).tolist()),
             critical=self.find_critical_instances(),
         )

@@ -16,7 +16,7 @@ from simulator.engine.simulation import Plan
 from simulator.engine.system import System
 from simulator.judges.load import account
 from simulator.judges.messages import Messages, Queues
-from simulator.judges.tail import NOTHING
+from simulator.judges.tail import NOTHING, counted
 from simulator.parts.jit.tables import Floats, Ints
 from simulator.systems.architecture.actions import applies_to
 from simulator.systems.architecture.bottlenecks.usage import busy_ns, function_shares, functions_ns, presence, unready_ns
@@ -27,7 +27,7 @@ from simulator.systems.architecture.invariants import violations
 from simulator.systems.architecture.kernel.enums import FAILURES, OUTCOME_NAMES, Outcome
 from simulator.systems.architecture.kernel.layout import State, nodes_of
 from simulator.systems.architecture.results.summary import cost_per_h, mean_instances
-from simulator.systems.architecture.results.verdicts import Requests, assess, hanging_users, message_results, results_by_type, unanswered
+from simulator.systems.architecture.results.verdicts import Requests, assess, hanging_users, message_results, unanswered
 from simulator.systems.architecture.simulation import Architecture
 from simulator.systems.architecture.translation.attacks import threat_metrics
 
@@ -201,9 +201,18 @@ def _extras(run: Architecture, requests: Requests, now: Counts, before: Counts, 
         extras["retries_per_request"] = (now.retries - before.retries) / (now.sent - before.sent)
     if now.cache_lookups > before.cache_lookups:
         extras["cache_hits"] = (now.cache_hits - before.cache_hits) / (now.cache_lookups - before.cache_lookups)
-    for result in results_by_type(run, requests) if int(requests.is_measured.sum()) > 1 else ():
-        if result.latencies.count:
-            extras[f"{result.name}_p99_ms"] = (result.latencies.quantile(0.99) or 0.0) / MS
-        if result.ok + result.failed:
-            extras[f"{result.name}_failed"] = result.failed / (result.ok + result.failed)
+    return extras | _describe_request_types(run, requests) if int(requests.is_measured.sum()) > 1 else extras
+
+
+def _describe_request_types(run: Architecture, requests: Requests) -> dict[str, float]:
+    """The p99 and the share of failures of each measured type. Two clients that call the same endpoint have separate types."""
+    extras, names = {}, run.program.request_names
+    for type_id in np.flatnonzero(requests.is_measured).tolist():
+        outcomes, record = run.state.outcomes[type_id], run.state.request_types[type_id]
+        ok, finished = int(outcomes[Outcome.OK]), int(outcomes.sum())
+        if ok:
+            latencies = counted(run.state.histogram[type_id], int(record.latency_min), int(record.latency_max))
+            extras[f"{names[type_id]}_p99_ms"] = (latencies.quantile(0.99) or 0.0) / MS
+        if finished:
+            extras[f"{names[type_id]}_failed"] = (finished - ok) / finished
     return extras

@@ -73,8 +73,7 @@ class Architecture:
         self.step_ns = cut.sample_ns if self.interpreted else cut.step_ns(expected_events)
         self.cluster: World = World(self)
         self._specs = {spec.kind: spec for spec in facts.actions}
-        kinds = [kind for kind in self._specs if kind not in facts.actors.refuses]
-        self.nemesis = nemesis_for(config.nemesis, seed, cut.duration_ns, kinds)
+        self.nemesis = nemesis_for(config.nemesis, seed, cut.duration_ns, list(self._specs))
         self.recording: SegmentWriter = SegmentWriter(self, cut)
         self.trace.settle = self.recording.drain
         self._callbacks: list[tuple[int, int, Callable[[], None]]] = []  # a heap of (time, order, callback)
@@ -115,13 +114,11 @@ class Architecture:
             while self._callbacks and self._callbacks[0][0] == stop:
                 _time, _order, callback = heappop(self._callbacks)
                 callback()
-            if self.recording.next_ns == stop and not self._has_verdicts:
+            if self.recording.next_ns == stop:
                 self.recording.sample(self._backlog)
-            elif self.recording.next_ns == stop:
-                self.recording.sample(self._backlog)
-                if stop % (SAMPLES_PER_OBSERVATION * self.cut.sample_ns) == 0 or stop == self.cut.duration_ns:
+                if self._has_verdicts and (stop % (SAMPLES_PER_OBSERVATION * self.cut.sample_ns) == 0 or stop == self.cut.duration_ns):
                     self.evidence.observe(stop, self.state, self._backlog())
-                if stop % self.cut.window_ns == 0 or stop == self.cut.duration_ns:
+                if self._has_verdicts and (stop % self.cut.window_ns == 0 or stop == self.cut.duration_ns):
                     take_account(self)
             while self.nemesis.next_ns == stop:
                 self._inject_nemesis_fault()
@@ -252,12 +249,11 @@ class Architecture:
         """(kind, target, reason) of every action on an instance or on the whole system. The reason is empty if it would have an effect."""
         actions = []
         for spec in self.facts.actions:
-            reason = self.facts.actors.refuses.get(spec.kind, "")
             if spec.role == "":
-                actions.append((spec.kind, "", reason))
+                actions.append((spec.kind, "", ""))
             for node in self.cluster.ordered:
                 if spec.suits(node.role) and applies_to(spec.kind, self.program.components[node.role]):
-                    actions.append((spec.kind, node.id, reason or spec.refused(node.id, node.state)))
+                    actions.append((spec.kind, node.id, spec.refused(node.id, node.state)))
         return actions
 
     # Output

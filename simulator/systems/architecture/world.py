@@ -4,7 +4,7 @@ Most public names here, such as `judge` and `action_row`, are given by those mod
 """
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field, fields
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, NamedTuple, cast
 
@@ -28,6 +28,7 @@ class Disk:
     fsync_ns: int = 0
 
 
+@dataclass(slots=True, eq=False)
 class Instance:
     """An instance of a component. index: its row of the kernel's nodes. role: the component's name.
 
@@ -37,33 +38,22 @@ class Instance:
     error_share: of the action `errors`, which also stays.
     """
 
-    __slots__ = (
-        "cold_factor",
-        "disk",
-        "drift_ppm",
-        "error_share",
-        "handling_ns",
-        "id",
-        "index",
-        "is_ready",
-        "is_registered",
-        "links",
-        "role",
-        "skew_ns",
-        "slow_factor",
-        "state",
-        "version_factor",
-    )
-
-    def __init__(self, index: int, id: str, role: str, exists: bool = True) -> None:
-        self.index, self.id, self.role = index, id, role
-        self.state, self.is_registered = "up" if exists else "off", exists
-        self.handling_ns = self.skew_ns = 0
-        self.is_ready = True
-        self.drift_ppm = self.error_share = 0.0
-        self.slow_factor = self.version_factor = self.cold_factor = 1.0
-        self.disk = Disk()
-        self.links: dict[str, Wire] = {}
+    index: int
+    id: str
+    role: str
+    state: str
+    is_registered: bool
+    is_ready: bool = True
+    slow_factor: float = 1.0
+    version_factor: float = 1.0
+    cold_factor: float = 1.0
+    error_share: float = 0.0
+    # The engine reads these, and no fault of an architecture changes them.
+    handling_ns: int = 0
+    skew_ns: int = 0
+    drift_ppm: float = 0.0
+    disk: Disk = field(default_factory=Disk)
+    links: dict[str, "Wire"] = field(default_factory=dict)
 
     @property
     def is_running(self) -> bool:
@@ -130,7 +120,8 @@ class World:
         self.run, self.facts, self.options = run, run.facts, run.config
         self.telling = Telling(run.trace if run.keep else None, (), {})
         exists = (run.state.nodes["phase"] != Phase.OFF.value).tolist()
-        self.ordered = [Instance(index, id, role, exists[index]) for index, (id, role) in enumerate(run.config.instance_roles.items())]
+        roles = enumerate(run.config.instance_roles.items())
+        self.ordered = [Instance(index, id, role, "up" if exists[index] else "off", exists[index]) for index, (id, role) in roles]
         self.nodes = {node.id: node for node in self.ordered}
         self.cut: set[tuple[str, str]] = set()
         self.altered: dict[tuple[str, str], Wire] = {}
@@ -231,7 +222,7 @@ class World:
 
     def report_health(self, node: Instance) -> None:
         """Write an instance's state to the trace."""
-        shown = SimpleNamespace(engine_state=node.state, **{name: getattr(node, name) for name in Instance.__slots__})
+        shown = SimpleNamespace(engine_state=node.state, **{own.name: getattr(node, own.name) for own in fields(node)})
         self.telling.health(self._as_cluster, cast("Node[object]", shown))
 
     def report_note(self, node: Instance, template: str, **values: float) -> None:

@@ -86,7 +86,7 @@ def test_probe_names_the_link_and_counts_its_queue():
     config, order = Config.model_validate_json(json.dumps(shop(40, 2))), Order(20 * S, 0, 40)
     measured, sample = Probe(config, 1, order).measure(), Probe(config, 1, order).sample(20)
     assert (measured.limiter.component, measured.limiter.target, measured.limiter.resource) == ("orders", "db", "connection_pool")
-    assert (measured.pools["orders", "db"].utilisation, measured.in_progress["orders", "db"]) == pytest.approx((1, 2), rel=0.02)
+    assert (measured.pools["orders", "db"].utilisation, measured.pools["orders", "db"].used) == pytest.approx((1, 2), rel=0.02)
     assert sample.queued == pytest.approx(sample.sent - sample.ok - 2, abs=1)
 
 

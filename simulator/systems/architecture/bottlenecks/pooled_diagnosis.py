@@ -109,15 +109,8 @@ def _as_component(pool: PoolUsage, incoming: Call) -> Usage:
         refusals=pool.timeouts,
         honest=ended,
         rejected=pool.timeouts,
-        throttled=0,
-        throttled_by_scaling=0,
-        throttled_by_streams=0,
         expired=pool.expired,
-        errors=0,
         waiting=pool.waiting,
-        deferred=0,
-        paused=0,
-        unreachable=0,
     )
 
 

@@ -16,7 +16,7 @@ from simulator.parts.jit.tables import Bools, Floats, Ints
 from simulator.systems.architecture.kernel.enums import NodeState, Phase
 from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.options.diagram import Drawn
-from simulator.systems.architecture.results.backlog import Backlog
+from simulator.systems.architecture.results.backlog import Backlog, current_backlog
 
 COUNTS = (
     "responses",
@@ -128,15 +128,15 @@ class Usage:
     refusals: int
     honest: int
     rejected: int
-    throttled: int
-    throttled_by_scaling: int
-    throttled_by_streams: int
-    expired: int
-    errors: int
-    waiting: int
-    deferred: int
-    paused: int
-    unreachable: int
+    throttled: int = 0
+    throttled_by_scaling: int = 0
+    throttled_by_streams: int = 0
+    expired: int = 0
+    errors: int = 0
+    waiting: int = 0
+    deferred: int = 0
+    paused: int = 0
+    unreachable: int = 0
 
     @property
     def utilisation(self) -> float:
@@ -191,10 +191,10 @@ def billed(state: State) -> Floats:
     return np.array([functions_ns(state)[0] / S, provisioned / S, pools["cold"] + pools["waited"] + pools["warm"]], float)
 
 
-def snapshot(state: State, backlog: Backlog) -> Snapshot:
-    """The counters now."""
+def snapshot(state: State, backlog: Backlog | None = None) -> Snapshot:
+    """The counters now. Pass the backlog if it is already known."""
     areas, counts, links, failed, pools = _counters(state)
-    return Snapshot(state.cells["now"].item(), areas, counts, links, int(failed), backlog, pools)
+    return Snapshot(state.cells["now"].item(), areas, counts, links, int(failed), backlog or current_backlog(state), pools)
 
 
 def snapshots(stacked: State, backlogs: Sequence[Backlog]) -> list[Snapshot]:

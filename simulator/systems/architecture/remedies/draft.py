@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from functools import cached_property
 from typing import TypedDict, Unpack
 
@@ -52,18 +53,8 @@ class Draft:
         if not edits or (spared and not names):
             return
         where = ", ".join(names[:MAX_NAMED]) + (", …" if names[MAX_NAMED:] else "")
-        yield Remedy(
-            key,
-            traits.get("phrase", title),
-            self._override(edits),
-            {"where": where, **traits.get("values", {})},
-            kind=kind,
-            setting=traits.get("setting", key),
-            title=title,
-            companions=traits.get("companions", ()),
-            needs=traits.get("needs"),
-            added=traits.get("added", 0),
-        )
+        traits["values"] = {"where": where, **traits.get("values", {})}
+        yield replace(Remedy(key, title, self._override(edits), kind=kind, setting=key, title=title), **traits)
 
     def _is_spared(self, name: str, options: Mapping[str, object]) -> bool:
         if self._assumed.get(name) == "instances":

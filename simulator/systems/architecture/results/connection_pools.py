@@ -3,7 +3,6 @@
 from simulator.engine.clock import MS
 from simulator.systems.architecture.bottlenecks.pool_usage import pool_usage
 from simulator.systems.architecture.bottlenecks.usage import snapshot
-from simulator.systems.architecture.results.backlog import current_backlog
 from simulator.systems.architecture.results.result_types import PoolsReport, PoolSummary
 from simulator.systems.architecture.run import Run
 
@@ -12,7 +11,7 @@ def pools_report(run: Run) -> PoolsReport:
     """The use of each pooled link since time 0, like that of the components; empty if there is none."""
     if not len(run.state.connection_pools):
         return {}
-    names, now = run.program.names, snapshot(run.state, current_backlog(run.state))
+    names, now = run.program.names, snapshot(run.state)
     return {
         "connection_pools": [
             PoolSummary(

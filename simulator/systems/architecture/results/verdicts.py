@@ -3,7 +3,6 @@
 The outcomes of hostile clients' requests do not count. A queue that keeps growing does, whoever fills it.
 """
 
-from dataclasses import dataclass
 from typing import NamedTuple
 
 import numpy as np
@@ -127,27 +126,6 @@ class Requests:
         """The number of open requests that have waited for a response for longer than this."""
         rows = open_requests(self._run.state) if self._open_rows is None else self._open_rows
         return int((self._run.state.tasks["sent"][rows] < self._run.now_ns - ns).sum())
-
-
-@dataclass(frozen=True, slots=True)
-class RequestTypeResult:
-    """The finished requests of one type."""
-
-    name: str
-    ok: int
-    failed: int
-    latencies: Tail
-
-
-def results_by_type(run: Run, requests: Requests) -> list[RequestTypeResult]:
-    """The results of each measured request type. Two clients that call the same endpoint have separate types."""
-    results, names = [], run.program.request_names
-    for type_id in np.flatnonzero(requests.is_measured).tolist():
-        outcomes, record = run.state.outcomes[type_id], run.state.request_types[type_id]
-        ok = int(outcomes[Outcome.OK])
-        latencies = counted(run.state.histogram[type_id], int(record.latency_min), int(record.latency_max)) if ok else Tail(NOTHING)
-        results.append(RequestTypeResult(names[type_id], ok, int(outcomes.sum()) - ok, latencies))
-    return results
 
 
 def unanswered(run: Run, requests: Requests, work: Unfinished) -> int:
