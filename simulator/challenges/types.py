@@ -1,6 +1,8 @@
 """The JSON representations of challenges and verdicts. Texts are in the active language."""
 
-from typing import TypedDict
+from typing import Annotated, Literal, TypedDict
+
+from simulator.engine.words import N_
 
 
 class ChoiceJson(TypedDict):
@@ -18,7 +20,7 @@ class OptionJson(TypedDict):
     choices: list[ChoiceJson]
     least: float | None
     most: float | None
-    value: object
+    value: Annotated[object, N_("The option's initial value in this challenge.")]
 
 
 class AnswerJson(TypedDict):
@@ -29,19 +31,19 @@ class AnswerJson(TypedDict):
 
 
 class ChallengeJson(TypedDict):
-    """A challenge as players see it. `level` is 1 to 3, `goals` are sentences, and `actions` are the titles of the allowed actions."""
+    """A challenge as players see it. `goals` are sentences, and `actions` are the titles of the allowed actions."""
 
     key: str
     title: str
     text: str
     hints: list[str]
-    level: int
+    level: Annotated[int, N_("From 1 (beginner) to 3 (advanced).")]
     system: str
     system_title: str
-    goals: list[str]
-    actions: list[str]
-    faults: int
-    until_s: float | None
+    goals: Annotated[list[str], N_("All goals must be met.")]
+    actions: Annotated[list[str], N_("The actions that players may apply.")]
+    faults: Annotated[int, N_("Maximum number of faults that players may inject.")]
+    until_s: Annotated[float | None, N_("Actions are only allowed before this simulated time.")]
     options: list[OptionJson]
     answers: list[AnswerJson]
     builtin: bool
@@ -49,9 +51,9 @@ class ChallengeJson(TypedDict):
 
 
 class FindingJson(TypedDict):
-    """The result for one goal or rule. `about` is "goal" or "rule"."""
+    """The result for one goal or rule."""
 
-    about: str
+    about: Literal["goal", "rule"]
     met: bool
     sentence: str
 
@@ -59,8 +61,8 @@ class FindingJson(TypedDict):
 class VerdictJson(TypedDict):
     """The result of checking a run. `lesson` is empty unless the challenge is solved."""
 
-    met: bool
+    met: Annotated[bool, N_("Whether the challenge is solved.")]
     faults: int
-    untouched: bool
+    untouched: Annotated[bool, N_("Whether the player has yet to act or give an answer.")]
     findings: list[FindingJson]
     lesson: str

@@ -3,7 +3,9 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 from math import isfinite
-from typing import TypedDict
+from typing import Annotated, TypedDict
+
+from simulator.engine.words import N_
 
 OF_SYSTEM = "metrics."
 """The prefix of `Measure.at` for a value from the system's own `metrics`; the metric's key follows."""
@@ -28,12 +30,12 @@ class Measure:
 
 
 class MeasureChange(TypedDict):
-    """A measure with its values in two summaries."""
+    """A metric of two runs that differ in one action or option."""
 
     key: str
     title: str
     unit: str
-    better: int
+    better: Annotated[int, N_("1: higher is better; -1: lower is better; 0: neither.")]
     before: float | None
     after: float | None
 

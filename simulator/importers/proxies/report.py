@@ -1,7 +1,7 @@
 """The report on a configuration: each relevant directive as used, approximated or ignored."""
 
 from collections.abc import Callable, Iterable, Sequence
-from typing import Generic, TypedDict, TypeVar
+from typing import Annotated, Generic, TypedDict, TypeVar
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.reasons import REASONS, finding
@@ -16,19 +16,19 @@ MAX_WARNINGS = 12
 
 
 class Row(TypedDict, Generic[Text]):
-    """A directive. Equal ones share a row: `line` is the first of `lines`, and None for a default."""
+    """A directive. Equal ones share a row: `line` is the first of `lines`."""
 
     directive: str
     file: str
-    line: int | None
+    line: Annotated[int | None, N_("Null for a default of the product.")]
     lines: list[int]
-    status: str
+    status: Annotated[str, N_("used, approximated or ignored.")]
     important: bool
     note: Text
 
 
 class Report(TypedDict, Generic[Text]):
-    """The report as JSON."""
+    """The directive report of a proxy configuration."""
 
     product: str
     product_name: str

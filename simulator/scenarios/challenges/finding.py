@@ -1,6 +1,7 @@
 """The result of checking one goal or rule, and number formats for its message."""
 
 from dataclasses import dataclass
+from typing import Literal
 
 from simulator.engine.clock import S
 from simulator.scenarios.mistake import Phrase
@@ -8,9 +9,9 @@ from simulator.scenarios.mistake import Phrase
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """The result of one check. about: "goal" or "rule". met: False if it prevents the run from being a solution."""
+    """The result of one check. met: False if it prevents the run from being a solution."""
 
-    about: str
+    about: Literal["goal", "rule"]
     met: bool
     sentence: Phrase
 

@@ -1,9 +1,10 @@
 """The types of an experiment's plan, stored records and results. All are JSON, and their keys are part of the released formats."""
 
-from typing import Literal, NotRequired, TypedDict, final
+from typing import Annotated, Literal, NotRequired, TypedDict, final
 
 from pydantic import JsonValue
 
+from simulator.engine.words import N_
 from simulator.reports.replayed_log import LogFacts
 
 Position = list[int | None]
@@ -45,34 +46,32 @@ class Plan(TypedDict):
     log: NotRequired[LogFacts]
 
 
-class OptionChoice(TypedDict):
-    """One value of an enumeration, or one alternative of a union."""
+class AxisValue(TypedDict):
+    """A value and its label."""
 
     value: JsonValue
     label: str
+    setting: NotRequired[
+        Annotated[
+            str, N_("The value's label, with the option's name added where needed. Only for parameter sweeps over a system's own metrics.")
+        ]
+    ]
+    current: NotRequired[Annotated[bool, N_("Marks the strategy of the proxy configuration and the scenario's load.")]]
 
 
 class AxisOption(TypedDict):
-    """An option that can be an axis, as axes.options lists it."""
+    """A config option that can be used as an axis."""
 
     path: str
     title: str
     unit: str
-    value: JsonValue
-    input: Literal["options", "choice", "number", "whole", "switch"]
-    choices: list[OptionChoice] | None
+    value: Annotated[JsonValue, N_("The value in the scenario.")]
+    input: Literal["number", "whole", "choice", "switch", "options"]
+    choices: list[AxisValue] | None
     minimum: float | None
     maximum: float | None
-    load: bool
+    load: Annotated[bool, N_("Whether this option sets the load.")]
     nullable: bool
-
-
-class AxisValue(TypedDict):
-    """A value with its label. `setting` also names the option; only metric experiments have it."""
-
-    value: JsonValue
-    label: str
-    setting: NotRequired[str]
 
 
 class LabelledAxis(TypedDict):

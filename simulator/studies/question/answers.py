@@ -19,8 +19,8 @@ Tone = Literal["good", "warning", "bad"]
 NOW = Phrase(N_("Now"))
 
 
-class Case(TypedDict):
-    """A row of the table. `trial`: the fields that make the scenario document of its run."""
+class ShownCase(TypedDict):
+    """One run that an answer compares."""
 
     title: str
     stable: bool
@@ -28,6 +28,11 @@ class Case(TypedDict):
     p99_ms: float | None
     errors: float
     cost_per_h: float
+
+
+class Case(ShownCase):
+    """A row of the table. `trial`: the fields that make the scenario document of its run."""
+
     trial: Overrides
 
 

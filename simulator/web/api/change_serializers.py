@@ -3,21 +3,11 @@
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
-LONGEST_NS = 90 * 24 * 3600 * 10**9
-"""The maximum duration of a run: 90 simulated days."""
+from simulator.engine.clock import MAX_NS
+from simulator.engine.measure import MeasureChange
+from simulator.web.api.typed_shapes import shape_of
 
-NANOSECONDS = {"min_value": 0, "max_value": LONGEST_NS}
-
-
-class MeasureShape(s.Serializer):
-    """A metric of two runs that differ in one action or option."""
-
-    key = s.CharField()
-    title = s.CharField()
-    unit = s.CharField(allow_blank=True)
-    better = s.IntegerField(help_text=N_("1: higher is better; -1: lower is better; 0: neither."))
-    before = s.FloatField(allow_null=True)
-    after = s.FloatField(allow_null=True)
+MeasureShape = shape_of(MeasureChange)
 
 
 class EndedShape(s.Serializer):
@@ -40,7 +30,7 @@ class KindShape(s.Serializer):
 class ChangeShape(s.Serializer):
     """The effect of a branch's action: metrics from that time on, without it (before) and with it (after)."""
 
-    from_ns = s.IntegerField(**NANOSECONDS)
+    from_ns = s.IntegerField(min_value=0, max_value=MAX_NS)
     disturbed = s.BooleanField(
         help_text=N_("Whether the action raised the failures, more than doubled the requests in flight, or made a queue grow or stall.")
     )

@@ -4,6 +4,7 @@ from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
 from simulator.routes import runs
+from simulator.runs.models import State
 from simulator.routes.runs import OBJECTIVE, SCENARIO_DOCUMENT, SCENARIO_KEY  # noqa: F401  for other modules' shapes
 from simulator.web.api.change_serializers import ChangeShape, MeasureShape
 from simulator.web.recordings.architecture_serializers import TraceFields
@@ -14,10 +15,7 @@ from simulator.web.api.request_serializers import serializer_of
 VISIBILITIES = ("private", "unlisted", "public")
 
 JournalAction = serializer_of(runs.JournalAction)
-NewRun = serializer_of(runs.NewRun)
-Branching = serializer_of(runs.Branching)
-DocumentOnly = serializer_of(runs.DocumentOnly)
-NewComparison = serializer_of(runs.NewComparison)
+FromScenario = serializer_of(runs.FromScenario)
 REVISION = N_("Identifies this version of the document; null if you cannot change it.")
 SEEN_REVISION = N_("The revision that you read. If a newer one is stored, the response is 409 and nothing changes.")
 
@@ -82,12 +80,17 @@ class Checked(s.Serializer):
 TODAY = N_("Number of servers that currently handle these requests; used to separate service time from queueing time.")
 
 
-class NewRecording(LogSetupFields):
-    """A file and its column mapping, as a JSON string."""
+class PreviewRecording(LogSetupFields):
+    """A file and an optional column mapping."""
 
     file = s.FileField()
     mapping = s.CharField(required=False, max_length=10_000)
     servers = s.IntegerField(required=False, min_value=1, max_value=1000, help_text=TODAY)
+
+
+class NewRecording(PreviewRecording):
+    """A file and its column mapping, as a JSON string."""
+
     name = s.CharField(required=False, max_length=200)
     visibility = s.ChoiceField(choices=VISIBILITIES, default="private")
 
@@ -97,14 +100,6 @@ class NewArchitecture(TraceFields):
 
     file = s.FileField()
     visibility = s.ChoiceField(choices=VISIBILITIES, default="private")
-
-
-class PreviewRecording(LogSetupFields):
-    """A file and an optional column mapping."""
-
-    file = s.FileField()
-    mapping = s.CharField(required=False, max_length=10_000)
-    servers = s.IntegerField(required=False, min_value=1, max_value=1000, help_text=TODAY)
 
 
 class Row(s.Serializer):
@@ -129,26 +124,47 @@ class OlderShape(s.Serializer):
     measures = MeasureShape(many=True, help_text=N_("The earlier run's metrics (`before`) next to this run's (`after`)."))
 
 
-class RunShape(s.Serializer):
-    """A run. The websocket sends the same representation."""
+class OwnedFields(s.Serializer):
+    """The fields of everything that has an owner and a page."""
+
+    url = s.CharField()
+    visibility = s.ChoiceField(choices=VISIBILITIES)
+    mine = s.BooleanField()
+
+
+class JobFields(OwnedFields):
+    """The fields of everything that workers compute."""
 
     id = s.UUIDField()
-    state = s.ChoiceField(choices=("queued", "running", "done", "cancelled", "failed", "budget"))
     title = s.CharField()
+    state = s.ChoiceField(choices=State.values)
+    unattended = s.BooleanField(help_text=N_("Whether the job is queued and no worker is responding."))
+    error = s.CharField(allow_null=True)
+
+
+class SimulationFields(JobFields):
+    """The fields that runs, hunts and experiments share."""
+
     system = s.CharField()
-    seed = s.IntegerField()
+    config = Free()
     duration_ns = s.IntegerField()
+    engine_version = s.CharField()
+    created = s.CharField()
+
+
+class RunShape(SimulationFields):
+    """A run. The websocket sends the same representation."""
+
+    seed = s.IntegerField()
     window_ns = s.IntegerField()
     sample_ns = s.IntegerField()
     segments = s.IntegerField(help_text=N_("Segments stored so far, including those shared with the parent run."))
     progress_ns = s.IntegerField()
     compiled = s.FloatField(allow_null=True, help_text=N_("Always null. Kept for compatibility."))
-    unattended = s.BooleanField(help_text=N_("Whether the job is queued and no worker is responding."))
     parent = s.UUIDField(allow_null=True)
     branch_at_ns = s.IntegerField(allow_null=True)
     journal = JournalAction(many=True)
     actions = JournalAction(many=True)
-    config = Free()
     positions = Free(allow_null=True, help_text=N_("The position [x, y] of each component on the canvas, by name."))
     calibration = Free(allow_null=True, help_text=N_("Measured and simulated latencies, if the diagram was imported from traces."))
     import_report = s.ListField(child=Free(), allow_null=True, help_text=N_("What became of each field, if the diagram was imported from files."))
@@ -164,29 +180,17 @@ class RunShape(s.Serializer):
                                            "branches are recomputed from the start."))
     older = OlderShape(allow_null=True)
     change = ChangeShape(allow_null=True)
-    error = s.CharField(allow_null=True)
-    visibility = s.ChoiceField(choices=VISIBILITIES)
     kept = s.BooleanField(help_text=N_("Whether this item is exempt from automatic deletion."))
-    mine = s.BooleanField()
     can_act = s.BooleanField()
     recorded = s.BooleanField(help_text=N_("Whether the run replays an unverified recording of a program. It cannot be varied."))
-    created = s.CharField()
     url = s.CharField(help_text=N_("URL of the stage."))
 
 
-class StudyFields(s.Serializer):
+class StudyFields(JobFields):
     """What every stored study shows."""
 
-    id = s.UUIDField()
-    url = s.CharField()
-    state = s.ChoiceField(choices=("queued", "running", "done", "cancelled", "failed", "budget"))
-    unattended = s.BooleanField(help_text=N_("Whether the job is queued and no worker is responding."))
-    title = s.CharField()
     done = s.IntegerField()
     events = s.IntegerField()
-    error = s.CharField(allow_null=True)
-    visibility = s.ChoiceField(choices=VISIBILITIES)
-    mine = s.BooleanField()
 
 
 class SegmentShape(s.Serializer):
@@ -198,7 +202,7 @@ class SegmentShape(s.Serializer):
     url = s.CharField()
 
 
-class ScenarioShape(s.Serializer):
+class ScenarioShape(OwnedFields):
     """A saved scenario, without its document."""
 
     key = s.CharField()
@@ -210,10 +214,7 @@ class ScenarioShape(s.Serializer):
     seed = s.IntegerField()
     duration_s = s.FloatField()
     builtin = s.BooleanField()
-    mine = s.BooleanField()
-    visibility = s.ChoiceField(choices=VISIBILITIES)
     needs = s.CharField(allow_null=True, help_text=N_("The key of a required recording that is missing."))
-    url = s.CharField()
     compare_url = s.CharField()
     hunt_url = s.CharField(allow_null=True, help_text=N_("Null if the system has no invariants."))
 
@@ -227,23 +228,20 @@ class WholeScenario(ScenarioShape):
     revision = s.CharField(allow_null=True, help_text=REVISION)
 
 
-class ComparisonShape(AdviceFields):
+class ComparisonShape(OwnedFields, AdviceFields):
     """Runs of one scenario with different options."""
 
     id = s.UUIDField()
     title = s.CharField()
     parent = s.UUIDField(allow_null=True)
     branch_at_ns = s.IntegerField(allow_null=True)
-    visibility = s.ChoiceField(choices=VISIBILITIES)
     kept = s.BooleanField(help_text=N_("Whether this item is exempt from automatic deletion."))
-    mine = s.BooleanField()
     can_act = s.BooleanField()
     created = s.CharField()
-    url = s.CharField()
     runs = RunShape(many=True)
 
 
-class RecordingShape(s.Serializer):
+class RecordingShape(OwnedFields):
     """Recorded traffic."""
 
     key = s.CharField()
@@ -254,10 +252,7 @@ class RecordingShape(s.Serializer):
     endpoints = s.ListField(child=s.CharField(), help_text=N_("The endpoints that appear in the recording, most frequent first."))
     warnings = s.ListField(child=s.CharField())
     refused_total = s.IntegerField()
-    visibility = s.ChoiceField(choices=VISIBILITIES)
-    mine = s.BooleanField()
     created = s.CharField()
-    url = s.CharField()
 
 
 class SavedRecording(RecordingShape):

@@ -19,7 +19,8 @@ assignment.html     GET /assignments/<uuid>/         the challenges, and for the
     loopback    whether its URL only works on this machine
     POST        deletes it
 
-presentation.py defines CHALLENGE, ASSIGNMENT and SUBMISSION. Texts are in the page's language.
+CHALLENGE, ASSIGNMENT and SUBMISSION are LinkedChallenge, AssignmentJson and SubmissionJson of presentation.py.
+Texts are in the page's language.
 """
 
 from django.contrib import messages

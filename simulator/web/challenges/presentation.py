@@ -2,10 +2,12 @@
 
 import logging
 from collections.abc import Iterable, Sequence
-from typing import TypedDict
+from typing import Annotated, TypedDict
+from uuid import UUID
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop as N_
 
 from simulator.challenges.types import ChallengeJson
 from simulator.rendering import told
@@ -21,7 +23,7 @@ log = logging.getLogger(__name__)
 
 
 class LinkedChallenge(ChallengeJson):
-    """CHALLENGE in the templates."""
+    """A challenge: a setup, the allowed actions and options, and the goals."""
 
     url: str
 
@@ -35,19 +37,19 @@ class ListedChallenge(LinkedChallenge):
 
 
 class AssignmentJson(TypedDict):
-    """ASSIGNMENT in the templates. `name` is the name on the viewer's latest submission."""
+    """An assignment. Anyone with its link can take part."""
 
-    id: str
+    id: Annotated[str, UUID]
     title: str
     due: str | None
     url: str
     mine: bool
-    name: str
+    name: Annotated[str, N_("The name you used for your last submission.")]
     created: str
 
 
 class SubmissionJson(TypedDict):
-    """SUBMISSION in the templates. `missing` has the messages of the unmet goals and rules. A deleted run leaves `run` and `url` null."""
+    """A submitted run. `missing` has the messages of the unmet goals and rules."""
 
     challenge: str
     name: str
@@ -56,7 +58,7 @@ class SubmissionJson(TypedDict):
     tries: int
     late: bool
     created: str
-    run: str | None
+    run: Annotated[Annotated[str, UUID] | None, N_("Null if the run's owner has deleted the run.")]
     url: str | None
     missing: list[str]
 

@@ -30,16 +30,21 @@ class BrokenPromise(s.Serializer):
     seeds = s.IntegerField()
 
 
-class MetricCell(s.Serializer):
-    """One configuration of a metric experiment."""
+class CellFields(s.Serializer):
+    """The fields of every configuration."""
 
     number = s.IntegerField()
     at = s.ListField(child=s.IntegerField(), help_text=N_("The configuration's index on each axis."))
     stamp = s.IntegerField(help_text=N_("The value of the experiment's stamp (its change counter) when this configuration last changed."))
     done = s.IntegerField(help_text=N_("Number of seeds completed."))
     seeds = s.IntegerField(help_text=N_("Number of seeds requested."))
-    metrics = s.DictField(child=Estimate(allow_null=True), help_text=N_("Indexed by metric key; null if there is no value."))
     broken = s.IntegerField(help_text=N_("Seeds that violated an invariant."))
+
+
+class MetricCell(CellFields):
+    """One configuration of a metric experiment."""
+
+    metrics = s.DictField(child=Estimate(allow_null=True), help_text=N_("Indexed by metric key; null if there is no value."))
     breaches = BrokenPromise(many=True)
     worst = WorstSeed(allow_null=True)
 

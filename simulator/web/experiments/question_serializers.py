@@ -4,14 +4,14 @@ from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
 from simulator.runs import Mistake
+from simulator.studies.question.exports.question_json import AnswerJson, MapJson, Range
 from simulator.web.api import shapes
 from simulator.web.api.schema import REPORT
-from simulator.web.api.shapes import StudyFields
+from simulator.web.api.typed_shapes import shape_of
 
 QUESTIONS = ("slower", "down", "size", "warm", "capacity", "recovery")
 MITIGATIONS = ("retry_budget", "load_shedding")
-DISTURBANCES = ("slower", "pause", "crash", "zone_fails", "isolate", "partition", "cut", "delay_link", "lose", "rate", "attack", "flush")
-TONES = ("good", "warning", "bad")
+QuestionRange, QuestionAnswer, RecoveryMap = (shape_of(kind, "Question") for kind in (Range, AnswerJson, MapJson))
 
 
 class NewQuestion(s.Serializer):
@@ -60,66 +60,7 @@ class QuestionRun(s.Serializer):
         return attrs
 
 
-class QuestionCase(s.Serializer):
-    """One run that an answer compares."""
-
-    title = s.CharField()
-    stable = s.BooleanField()
-    meets_slo = s.BooleanField()
-    p99_ms = s.FloatField(allow_null=True)
-    errors = s.FloatField()
-    cost_per_h = s.FloatField()
-
-
-class QuestionAnswer(s.Serializer):
-    """`result.value` is the number in the answer. `change.config` is the diagram with the recommendation applied."""
-
-    sentence = s.CharField()
-    tone = s.ChoiceField(choices=TONES)
-    result = shapes.Free()
-    cases = QuestionCase(many=True)
-    notes = s.ListField(child=s.CharField())
-    guesses = s.CharField(allow_null=True)
-    assumptions = s.ListField(child=s.CharField())
-    change = shapes.Free(allow_null=True)
-    certain = s.BooleanField()
-
-
-class QuestionRange(s.Serializer):
-    """The result of the diagram itself, and the worst and the best of it and of the variants of its guesses and unknown limits."""
-
-    as_drawn = shapes.Free()
-    pessimistic = shapes.Free()
-    optimistic = shapes.Free()
-
-
-class RecoveryMap(s.Serializer):
-    """`drawn.rows` and `mitigated.rows` have a list of cells for each of `loads`, or null until it has been computed."""
-
-    component = s.CharField(allow_blank=True)
-    components = s.ListField(child=s.CharField())
-    disturbance = s.ChoiceField(choices=DISTURBANCES)
-    fault = s.CharField(allow_null=True)
-    slowdown = s.FloatField()
-    mitigation = s.ChoiceField(choices=MITIGATIONS)
-    mitigations = s.ListField(child=s.CharField())
-    load = s.FloatField()
-    unit = s.ChoiceField(choices=("requests", "users"))
-    capacity = s.FloatField(allow_null=True)
-    loads = s.ListField(child=s.FloatField())
-    lengths_s = s.ListField(child=s.FloatField())
-    typical_length_s = s.FloatField()
-    time_unit_s = s.FloatField()
-    horizon_s = s.FloatField()
-    seeds = s.IntegerField()
-    drawn = shapes.Free()
-    mitigated = shapes.Free()
-    verdict = shapes.Free(allow_null=True)
-    guesses = s.CharField(allow_null=True)
-    definitions = s.ListField(child=shapes.Free())
-
-
-class TaskExperiment(StudyFields):
+class TaskExperiment(shapes.StudyFields):
     """What questions, repeats, stress tests and searches for a fix have in common."""
 
     heading = s.CharField()

@@ -3,16 +3,19 @@
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
+from simulator.runs.experiments.speed import Pace
 from simulator.studies.experiment.data import LATENCIES, result_types as results
 from simulator.studies.registry import STUDIES
 from simulator.web.api import shapes
 from simulator.web.api.schema import REPORT
-from simulator.web.experiments.metric_serializers import Estimate, MetricCell, MetricPoint, MetricShape, WholeMetricCell, either, typed
+from simulator.web.api.typed_shapes import shape_of
+from simulator.web.experiments.metric_serializers import CellFields, Estimate, MetricCell, MetricPoint, MetricShape, WholeMetricCell, either, typed
 from simulator.web.recordings.proxy_serializers import AdviceFields
 
 KINDS = ("grid", "sizing", *(key for key in STUDIES if key not in ("experiment", "hunt")))
 
 PoolShape, PointShape, LoadShape, SizeShape = map(typed, (results.PoolSize, results.LatencyPoint, results.LoadLimit, results.Size))
+AxisShape, PathShape, PaceShape = map(shape_of, (results.LabelledAxis, results.AxisOption, Pace))
 
 
 class AxisWanted(s.Serializer):
@@ -39,11 +42,9 @@ class SizingWanted(s.Serializer):
                                                           "server count."))
 
 
-class NewExperiment(s.Serializer):
+class NewExperiment(shapes.FromScenario):
     """Give exactly one of `scenario` (a key) and `document`. `config` and `duration_s` are applied before the axes."""
 
-    scenario = s.SlugField(max_length=100, required=False, help_text=shapes.SCENARIO_KEY)
-    document = shapes.Document(required=False, help_text=shapes.SCENARIO_DOCUMENT)
     kind = s.ChoiceField(choices=("grid", "sizing"), default="grid")
     config = shapes.Document(required=False, help_text=N_("Overrides of the scenario's settings, applied to all configurations."))
     duration_s = s.FloatField(required=False, allow_null=True, help_text=N_(
@@ -57,8 +58,6 @@ class NewExperiment(s.Serializer):
     sizing = SizingWanted(required=False, allow_null=True)
     objective = shapes.Document(required=False, allow_null=True, help_text=shapes.OBJECTIVE)
 
-    validate = shapes.NewRun.validate
-
 
 class CellRun(s.Serializer):
     """The seed to run. Defaults to the cell's worst seed."""
@@ -71,31 +70,6 @@ class RunAtMoment(s.Serializer):
 
     run = shapes.RunShape()
     url = s.CharField()
-
-
-class Choice(s.Serializer):
-    """A value and its label."""
-
-    value = s.JSONField(allow_null=True)
-    label = s.CharField()
-    setting = s.CharField(required=False, help_text=N_("The value's label, with the option's name added where needed. Only for "
-                                                       "parameter sweeps over a system's own metrics."))
-    current = s.BooleanField(required=False, help_text=N_("Marks the strategy of the proxy configuration and the scenario's load."))
-
-
-class PathShape(s.Serializer):
-    """A config option that can be used as an axis."""
-
-    path = s.CharField()
-    title = s.CharField()
-    unit = s.CharField(allow_blank=True)
-    value = s.JSONField(allow_null=True, help_text=N_("The value in the scenario."))
-    input = s.ChoiceField(choices=("number", "whole", "choice", "switch", "options"))
-    choices = Choice(many=True, allow_null=True)
-    minimum = s.FloatField(allow_null=True)
-    maximum = s.FloatField(allow_null=True)
-    load = s.BooleanField(help_text=N_("Whether this option sets the load."))
-    nullable = s.BooleanField()
 
 
 class ObjectiveShape(s.Serializer):
@@ -122,14 +96,6 @@ class ExperimentBudget(s.Serializer):
     cells = s.IntegerField()
     replications = s.IntegerField()
     requests = s.IntegerField()
-
-
-class PaceShape(s.Serializer):
-    """The estimated computing time in seconds: at the start, per replication and per request."""
-
-    start_s = s.FloatField()
-    replication_s = s.FloatField()
-    request_s = s.FloatField()
 
 
 class ProposalShape(s.Serializer):
@@ -162,16 +128,11 @@ class WorstMoment(s.Serializer):
     in_system = s.IntegerField()
 
 
-class CellShape(s.Serializer):
+class CellShape(CellFields):
     """One configuration of a grid, or one server count of a sizing. All numbers are null before the first seed."""
 
-    number = s.IntegerField()
-    at = s.ListField(child=s.IntegerField(), help_text=N_("The configuration's index on each axis."))
     pool = PoolShape(required=False)
     servers = s.IntegerField(allow_null=True, help_text=N_("Sizing only."))
-    stamp = s.IntegerField(help_text=N_("The value of the experiment's stamp (its change counter) when this configuration last changed."))
-    done = s.IntegerField(help_text=N_("Number of seeds completed."))
-    seeds = s.IntegerField(help_text=N_("Number of seeds requested."))
     stable = s.BooleanField(allow_null=True, help_text=N_("False if queues keep growing in at least two seeds and at least a fifth of "
                                                           "all seeds. No latency is then reported."))
     unstable = s.IntegerField(help_text=N_("Number of seeds in which a queue keeps growing."))
@@ -179,7 +140,6 @@ class CellShape(s.Serializer):
     served = s.BooleanField(allow_null=True, help_text=N_("True if the configuration is stable and the success rate is at least 99.9 %, "
                                                           "or the SLO's target if it sets one."))
     service = s.CharField(allow_null=True, help_text=N_("The verdict, written out as a sentence."))
-    broken = s.IntegerField(help_text=N_("Seeds that violated an invariant."))
     objective = HeldShape(allow_null=True, help_text=N_("Null if there is no SLO."))
     warm_up_s = s.FloatField(allow_null=True)
     latency_ms = Latency(allow_null=True)
@@ -250,26 +210,13 @@ class AnswerShape(s.Serializer):
     sizes = SizeShape(many=True, required=False)
 
 
-class AxisShape(s.Serializer):
-    """An axis with its title and the labels of its values."""
-
-    path = s.CharField()
-    title = s.CharField()
-    unit = s.CharField(allow_blank=True)
-    load = s.BooleanField()
-    values = Choice(many=True)
-
-
-class EntryShape(shapes.StudyFields):
+class EntryShape(shapes.StudyFields, shapes.SimulationFields):
     """An experiment as it appears in a list."""
 
     phase = s.ChoiceField(choices=("warm_up", "replications", "probes"), allow_null=True)
     kind = s.ChoiceField(choices=KINDS)
     heading = s.CharField(required=False, help_text=N_("For a question, its text. Its answer is at `/api/questions/{id}/`."))
-    system = s.CharField()
     scenario = s.CharField(allow_null=True)
-    config = shapes.Free()
-    duration_ns = s.IntegerField()
     warm_up_s = s.FloatField(allow_null=True)
     first_seed = s.IntegerField()
     seeds = s.IntegerField()
@@ -279,13 +226,11 @@ class EntryShape(shapes.StudyFields):
     cells_total = s.IntegerField()
     done = s.IntegerField(help_text=N_("Completed replications, including pilot runs."))
     total = s.IntegerField(help_text=N_("For a sizing: the replications scheduled so far."))
-    engine_version = s.CharField()
     requests = s.IntegerField()
     seconds = s.FloatField(allow_null=True, help_text=N_("Elapsed time."))
     stamp = s.IntegerField(help_text=N_("A counter that increases whenever the experiment changes. Pass it as `since` in your next "
                                         "request to get only the changes."))
     remaining_s = s.FloatField(allow_null=True, required=False, help_text=N_("Estimated time remaining while the experiment is running."))
-    created = s.CharField()
 
 
 class ExperimentShape(EntryShape, AdviceFields):

@@ -3,23 +3,19 @@
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
+from simulator.judges.consistency.verdict import MODELS
 from simulator.web.api import shapes
 from simulator.web.api.schema import REPORT
-from simulator.web.histories.shapes import MODELS
 
 
-class NewHunt(s.Serializer):
+class NewHunt(shapes.FromScenario):
     """Exactly one of `scenario` (a key) and `document`. `config` overrides its options, for example `{"faulty": ...}`."""
 
-    scenario = s.SlugField(max_length=100, required=False, help_text=shapes.SCENARIO_KEY)
-    document = shapes.Document(required=False, help_text=shapes.SCENARIO_DOCUMENT)
     config = shapes.Document(required=False, help_text=N_("Overrides for the scenario's Config, such as the planted bug or the nemesis."))
     seeds = s.IntegerField(min_value=1, max_value=2**31 - 1, default=1000)
     first_seed = s.IntegerField(min_value=0, max_value=2**53 - 1, default=1)
     model = s.ChoiceField(choices=("", *MODELS), default="", help_text=N_(
         "Check the client history against this consistency model instead of checking the system's invariants."))
-
-    validate = shapes.NewRun.validate
 
 
 class SaidAction(shapes.JournalAction):
@@ -54,21 +50,17 @@ class ShrunkShape(s.Serializer):
     sentence = s.CharField()
 
 
-class HuntShape(shapes.StudyFields):
+class HuntShape(shapes.StudyFields, shapes.SimulationFields):
     """A search over seeds for an invariant violation."""
 
     phase = s.ChoiceField(choices=("searching", "shrinking"), allow_null=True)
-    system = s.CharField()
     scenario = s.CharField(allow_null=True)
-    config = shapes.Free()
     model = s.CharField(allow_blank=True, help_text=N_("The consistency model that histories are checked against; empty if the system's "
                                                        "invariants are checked."))
     wanted = s.CharField(help_text=N_("A description of what is being checked."))
     faulty = s.CharField(help_text=N_("The planted bug that was enabled, or none."))
-    duration_ns = s.IntegerField()
     first_seed = s.IntegerField()
     seeds = s.IntegerField()
-    engine_version = s.CharField()
     violations = s.IntegerField(help_text=N_("Seeds that violated an invariant."))
     unchecked = s.IntegerField(help_text=N_("Seeds that could not be checked: the history is empty or undecided, or no invariant applies."))
     rate = s.FloatField(allow_null=True, help_text=N_("The fraction of searched seeds that violate an invariant; null until the first "
@@ -83,7 +75,6 @@ class HuntShape(shapes.StudyFields):
     worst_run = s.CharField(allow_null=True, help_text=N_("URL of the run with the failing seed, opened at the time of the violation."))
     shrunk = ShrunkShape(allow_null=True)
     run = s.CharField(allow_null=True, help_text=N_("URL of the run with the minimal fault schedule, opened at the time of the violation."))
-    created = s.CharField()
     report = REPORT(allow_null=True)
     raw = shapes.Free(required=False, help_text=N_("With `?raw=true`: the stored results."))
 

@@ -3,6 +3,10 @@
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
+from simulator.importers.proxies.report import Report
+from simulator.web.api.typed_shapes import shape_of
+
+ProxyReportShape = shape_of(Report)
 UPSTREAM = N_("The upstream, backend or cluster to simulate. Required if the configuration has several.")
 WARNINGS = N_("Warnings about the log, the proxy configuration and settings that the strategy ignores.")
 
@@ -34,24 +38,6 @@ class LogSetupFields(s.Serializer):
     strategy = s.CharField(required=False, max_length=100, help_text=N_("The name of the current load balancing strategy."))
     proxy_config = s.FileField(required=False, help_text=N_("The configuration of the proxy that wrote the log. It is not stored."))
     upstream = s.CharField(required=False, max_length=1000, help_text=UPSTREAM)
-
-
-class DirectiveShape(s.Serializer):
-    """How one directive was treated."""
-
-    directive = s.CharField()
-    line = s.IntegerField(allow_null=True, help_text=N_("Null for a default of the product."))
-    status = s.CharField(help_text=N_("used, approximated or ignored."))
-    note = s.CharField(allow_blank=True)
-
-
-class ProxyReportShape(s.Serializer):
-    """The directive report of a proxy configuration."""
-
-    product = s.CharField()
-    product_name = s.CharField()
-    directives = DirectiveShape(many=True)
-    warnings = s.ListField(child=s.CharField())
 
 
 class ProxyPreviewShape(s.Serializer):

@@ -1,7 +1,7 @@
 """A question's answer as JSON and as rows, for the web application, the terminal and Python. It decides nothing."""
 
 from collections.abc import Mapping
-from typing import TypedDict, cast
+from typing import Literal, TypedDict, cast
 
 from simulator.engine.words import N_
 from simulator.reports.assumptions import fault_names
@@ -11,7 +11,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.question import mitigations
 from simulator.studies.question import request as questions
-from simulator.studies.question.answers import Change, Result, Tone
+from simulator.studies.question.answers import Change, Result, ShownCase, Tone
 from simulator.studies.question.guesses import AS_DRAWN
 from simulator.studies.question.plan import Task
 from simulator.studies.question.recovery import Cell
@@ -33,26 +33,12 @@ from simulator.studies.question.verdict.report import (
 
 Json = dict[str, object]
 
-SETUP_FIELDS = (
-    "component",
-    "disturbance",
-    "slowdown",
-    "mitigation",
-    "load",
-    "unit",
-    "capacity",
-    "loads",
-    "lengths_s",
-    "time_unit_s",
-    "horizon_s",
-    "seeds",
-)
 HIGHER_IS_BETTER = ("load", "never")
 """The kinds of result whose value is a capacity, or the shortest disturbance without a recovery."""
 
 
 class Range(TypedDict):
-    """The result of the diagram itself, and the worst and the best of it and its variants."""
+    """The result of the diagram itself, and the worst and the best of it and of the variants of its guesses and unknown limits."""
 
     as_drawn: Result
     pessimistic: Result
@@ -67,28 +53,40 @@ class Grid(TypedDict):
 
 
 class MapJson(TypedDict):
-    """The fields of `map` that tables are made from."""
+    """`drawn.rows` and `mitigated.rows` have a list of cells for each of `loads`, or null until it has been computed."""
 
     component: str
-    mitigation: str
+    components: list[str]
+    disturbance: Literal[
+        "slower", "pause", "crash", "zone_fails", "isolate", "partition", "cut", "delay_link", "lose", "rate", "attack", "flush"
+    ]
+    fault: str | None
+    slowdown: float
+    mitigation: Literal["retry_budget", "load_shedding"]
+    mitigations: list[str]
     load: float
-    unit: str
+    unit: Literal["requests", "users"]
+    capacity: float | None
     loads: list[float]
     lengths_s: list[float]
+    typical_length_s: float
+    time_unit_s: float
     horizon_s: float
     seeds: int
     drawn: Grid
     mitigated: Grid
+    verdict: Json | None
+    guesses: str | None
     definitions: list[dict[str, str]]
 
 
 class AnswerJson(TypedDict):
-    """A FinalAnswer whose cases have no `trial`. guesses: the sentence on guessed values and unknown limits, if there are any."""
+    """`result.value` is the number in the answer. `guesses` is the sentence on guessed values and unknown limits, if there are any."""
 
     sentence: str
     tone: Tone
     result: Result
-    cases: list[Json]
+    cases: list[ShownCase]
     notes: list[str]
     assumptions: list[str]
     change: Change | None
@@ -139,7 +137,7 @@ def _find_range(results: Mapping[int, Result], is_map: bool) -> Range:
 
 def _describe_answer(answer: FinalAnswer, guessed: str | None) -> AnswerJson:
     cases = [{name: value for name, value in case.items() if name != "trial"} for case in answer["cases"]]
-    return {**answer, "cases": cases, "guesses": guessed}
+    return {**answer, "cases": cast(list[ShownCase], cases), "guesses": guessed}
 
 
 def _describe_map(document: ScenarioDocument, found: RecoveryMap, report: Report | None) -> Json:
@@ -154,7 +152,7 @@ def _describe_map(document: ScenarioDocument, found: RecoveryMap, report: Report
     }
     own_s, names = setup.get("own_length_s"), fault_names(document, on_screen(document).fault) if "fault" in setup else []
     typical_s = setup["lengths_s"][-1] if names else TYPICAL_LENGTH * setup["time_unit_s"]  # the headline is about the longest fault
-    return {name: value for name, value in setup.items() if name in SETUP_FIELDS} | {
+    return {name: value for name, value in setup.items() if name in MapJson.__annotations__} | {
         "fault": listed(names) or None,
         "typical_length_s": typical_s if own_s is None else own_s,
         "components": [part.name for part in config.parts if part.kind != "clients"],
@@ -170,7 +168,7 @@ def list_rows(content: QuestionJson) -> list[Json]:
     """A table with a row for each finished cell of a recovery map, or for each case of another answer."""
     found = content["map"]
     if found is None:
-        return content["answer"]["cases"] if content["answer"] else []
+        return [dict(case) for case in content["answer"]["cases"]] if content["answer"] else []
     load = "load_per_s" if found["unit"] == "requests" else "users"
     return [
         {
