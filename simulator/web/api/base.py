@@ -2,7 +2,6 @@
 
 import orjson
 from django.conf import settings
-from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.utils.translation import gettext_noop as N_
 from drf_spectacular.utils import OpenApiParameter
@@ -119,9 +118,6 @@ def confirmed(request: HttpRequest) -> bool:
     return request.query_params.get("confirm") == "true"
 
 
-PAGING = [OpenApiParameter("limit", int, description=N_("At most 200.")), OpenApiParameter("offset", int)]
-
-
 PAGE_BYTES, ROWS_AT_ONCE = 8 * 1024 * 1024, 10
 """One run may take megabytes: it lists all its nodes."""
 
@@ -133,14 +129,19 @@ class Pages(LimitOffsetPagination):
     max_limit = 200
 
 
-def paged(view: Api, queryset, shown):
-    """One page of `queryset` (ordered), each `readable` row as `shown(row)`. It ends early at PAGE_BYTES; `next` goes on from there."""
+def paged(view: Api, queryset, shown, **filters: str):
+    """One page of `queryset` (ordered), each `readable` row as `shown(row)`. It ends early at PAGE_BYTES; `next` goes on from there.
+
+    filters: the lookup for each query parameter that narrows the list.
+    """
+    asked = view.request.query_params
+    queryset = queryset.filter(**{lookup: asked[name] for name, lookup in filters.items() if asked.get(name)})
     pages = Pages()
     pages.request, pages.count = view.request, pages.get_count(queryset)
     pages.limit, pages.offset = pages.get_limit(view.request), pages.get_offset(view.request)
-    rows = queryset[pages.offset:pages.offset + pages.limit] if pages.offset < pages.count else []
+    rows = queryset[pages.offset:pages.offset + pages.limit] if pages.offset < pages.count else queryset.none()
     found, size = [], 0
-    for taken, row in enumerate(rows.iterator(ROWS_AT_ONCE) if isinstance(rows, QuerySet) else rows, 1):
+    for taken, row in enumerate(rows.iterator(ROWS_AT_ONCE), 1):
         found += (entries := readable([row], shown))
         size += len(orjson.dumps(entries, default=str, option=orjson.OPT_NON_STR_KEYS))
         if size > PAGE_BYTES:

@@ -10,26 +10,22 @@ from simulator.advice.warnings import scenario_notes
 from simulator.runs.models import Scenario
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
-from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
-from simulator.web.api.schema import operation
+from simulator.web.api.base import CONFIRM, Api, checked, confirmed, paged
+from simulator.web.api.schema import list_operation, operation
 from simulator.web.api.shared_routes import read_request
 
 
 class Scenarios(Api):
     """The scenarios visible to the caller."""
 
-    @operation(
-        N_("List scenarios, sorted by key. Filter with `?system=`."),
-        shapes.page_of(shapes.ScenarioShape), 400, operation_id="scenarios_list", parameters=[OpenApiParameter("system", str), *PAGING])
+    @list_operation(
+        "scenarios_list", N_("List scenarios, sorted by key. Filter with `?system=`."),
+        shapes.ScenarioShape, OpenApiParameter("system", str))
     def get(self, request):
         rows = access.visible(self.who, Scenario.objects.order_by("key"))
-        if request.query_params.get("system"):
-            rows = rows.filter(document__system=request.query_params["system"])
-        return paged(self, rows, lambda row: shown.card(row, self.who))
+        return paged(self, rows, lambda row: shown.card(row, self.who), system="document__system")
 
-    @operation(
-        N_("Create a custom scenario."),
-        shapes.WholeScenario, 400, 409, 413, 415, status=201, body=shapes.NewScenario, parameters=CONFIRM)
+    @operation(N_("Create a custom scenario."), shapes.WholeScenario, status=201, body=shapes.NewScenario, parameters=CONFIRM)
     def post(self, request):
         wanted = checked(shapes.NewScenario, request)
         made = shelf.save_scenario(wanted["document"], self.who, wanted.get("key"), wanted["visibility"], confirmed=confirmed(request))
@@ -39,9 +35,7 @@ class Scenarios(Api):
 class Check(Api):
     """Validates a document without saving it."""
 
-    @operation(
-        N_("Validate a document. Returns it with all defaults filled in, or a validation error."),
-        shapes.Checked, 400, 413, 415, body=DocumentOnly)
+    @operation(N_("Validate a document. Returns it with all defaults filled in, or a validation error."), shapes.Checked, body=DocumentOnly)
     def post(self, request):
         document = shelf.parsed_scenario(read_request(DocumentOnly, request).document)
         return Response({"document": document.document(), "needs": shown.missing(document, self.who),
@@ -57,7 +51,7 @@ class OneScenario(Api):
 
     @operation(
         N_("Replace the document, change its visibility, or both."),
-        shapes.WholeScenario, 400, 409, 413, 415, body=shapes.ChangedScenario, parameters=CONFIRM)
+        shapes.WholeScenario, body=shapes.ChangedScenario, parameters=CONFIRM)
     def patch(self, request, key):
         scenario = lookup.scenario(key, self.who)
         wanted = checked(shapes.ChangedScenario, request)

@@ -19,9 +19,9 @@ from simulator.runs.models import Assignment, Challenge
 from simulator.runs.revisions import revision_of
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
-from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
+from simulator.web.api.base import CONFIRM, Api, checked, confirmed, paged
 from simulator.web.api.keyed_routes import check_key_is_free
-from simulator.web.api.schema import operation
+from simulator.web.api.schema import list_operation, operation
 from simulator.web.api.shared_routes import read_request
 from simulator.web.api.throttles import Heavy
 from simulator.web.challenges import presentation
@@ -40,26 +40,20 @@ class Played(Api):
 class Challenges(Played):
     """The challenges visible to the caller."""
 
-    @operation(
+    @list_operation(
+        "challenges_list",
         N_("List challenges, sorted by key. Filter with `?system=`."),
-        shapes.page_of(challenge_serializers.ChallengeShape),
-        400,
-        operation_id="challenges_list",
-        parameters=[OpenApiParameter("system", str), *PAGING],
+        challenge_serializers.ChallengeShape,
+        OpenApiParameter("system", str),
     )
     def get(self, request: Request) -> Response:
         rows = access.visible(self.who, Challenge.objects.order_by("key"))
-        if request.query_params.get("system"):
-            rows = rows.filter(document__scenario__system=request.query_params["system"])
-        return paged(self, rows, lambda row: presentation.challenge(row, self.who))
+        return paged(self, rows, lambda row: presentation.challenge(row, self.who), system="document__scenario__system")
 
     @operation(
         N_("Create a custom challenge. The challenge is rejected unless the included solution meets its goals and rules."),
         challenge_serializers.ChallengeShape,
-        400,
         409,
-        413,
-        415,
         status=201,
         body=challenge_serializers.NewChallenge,
     )
@@ -81,10 +75,7 @@ class OneChallenge(Played):
     @operation(
         N_("Replace the document. Existing submissions keep their results."),
         challenge_serializers.ChallengeWithRevision,
-        400,
         409,
-        413,
-        415,
         body=challenge_serializers.ChallengeDocumentOnly,
     )
     def patch(self, request: Request, key: str) -> Response:
@@ -117,7 +108,7 @@ class ChallengeFile(Api):
 class Beginning(Api):
     """Starts an attempt."""
 
-    @operation(N_("Start a run with the challenge's setup."), shapes.RunShape, 400, 413, 415, status=201, body=Begin)
+    @operation(N_("Start a run with the challenge's setup."), shapes.RunShape, status=201, body=Begin)
     def post(self, request: Request, key: str) -> Response:
         wanted = read_request(Begin, request)
         assignment = lookup.assignment(wanted.assignment, self.who) if wanted.assignment else None
@@ -129,12 +120,7 @@ class Judge(Api):
     """Checks whether a run solves the challenge."""
 
     @operation(
-        N_("Check a finished run. Checking your own run counts as an attempt."),
-        challenge_serializers.ChallengeVerdict,
-        400,
-        409,
-        415,
-        body=Judging,
+        N_("Check a finished run. Checking your own run counts as an attempt."), challenge_serializers.ChallengeVerdict, 409, body=Judging
     )
     def post(self, request: Request, key: str) -> Response:
         wanted = read_request(Judging, request)
@@ -145,13 +131,7 @@ class Judge(Api):
 class Assignments(Api):
     """The caller's assignments."""
 
-    @operation(
-        N_("List your assignments, newest first."),
-        shapes.page_of(challenge_serializers.AssignmentShape),
-        400,
-        operation_id="assignments_list",
-        parameters=PAGING,
-    )
+    @list_operation("assignments_list", N_("List your assignments, newest first."), challenge_serializers.AssignmentShape)
     def get(self, request: Request) -> Response:
         rows = access.mine(self.who, Assignment.objects.order_by("-created"))
         name = presentation.last_name(self.who)
@@ -160,8 +140,6 @@ class Assignments(Api):
     @operation(
         N_("Assign challenges to a class. Anyone with the link can take part."),
         challenge_serializers.AssignmentShape,
-        400,
-        415,
         status=201,
         body=challenge_serializers.NewAssignment,
     )
@@ -195,9 +173,6 @@ class HandIns(Api):
     @operation(
         N_("Submit one of your runs. The server checks it."),
         challenge_serializers.HandInShape,
-        400,
-        409,
-        415,
         status=201,
         body=challenge_serializers.NewHandIn,
         parameters=CONFIRM,

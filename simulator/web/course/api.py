@@ -67,7 +67,7 @@ class OwnProgress(Api):
 class Answers(Api):
     """The caller's answers."""
 
-    @operation(N_("Answer the question of a concept page. Only your first answer is kept."), CourseAnswer, 400, 415, body=NewCourseAnswer)
+    @operation(N_("Answer the question of a concept page. Only your first answer is kept."), CourseAnswer, body=NewCourseAnswer)
     def post(self, request: Request) -> Response:
         body = checked(NewCourseAnswer, request)
         choice = learners.record_answer(self.who, body["concept"], body["choice"])
@@ -77,7 +77,7 @@ class Answers(Api):
 class Stories(Api):
     """The caller's finished stories."""
 
-    @operation(N_("Record that you have finished the story of a built-in scenario."), FinishedScenario, 400, 415, body=FinishedScenario)
+    @operation(N_("Record that you have finished the story of a built-in scenario."), FinishedScenario, body=FinishedScenario)
     def post(self, request: Request) -> Response:
         body = checked(FinishedScenario, request)
         learners.record_story(self.who, body["scenario"])

@@ -10,11 +10,11 @@ from simulator.runs.experiments.creation import create_experiment
 from simulator.runs.studies.admission import cancel_study
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.deduplication.idempotency import attempt
-from simulator.runs.models import Experiment, ExperimentCell, State
+from simulator.runs.models import Experiment, ExperimentCell
 from simulator.web import lookup
 from simulator.web.api import shapes
-from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
-from simulator.web.api.schema import operation
+from simulator.web.api.base import CONFIRM, Api, checked, confirmed, paged
+from simulator.web.api.schema import STATE_FILTER, list_operation, operation
 from simulator.web.experiments import presentation as experiment_presentation, shapes as experiment_shapes
 
 DIGITS = 9
@@ -26,16 +26,16 @@ KEY = OpenApiParameter("Idempotency-Key", str, OpenApiParameter.HEADER, descript
 class Experiments(Api):
     """Your experiments."""
 
-    @operation(N_("List your experiments, newest first. Filter with `?state=`."), shapes.page_of(experiment_shapes.EntryShape), 400,
-               operation_id="experiments_list", parameters=[OpenApiParameter("state", str, enum=State.values), *PAGING])
+    @list_operation(
+        "experiments_list", N_("List your experiments, newest first. Filter with `?state=`."),
+        experiment_shapes.EntryShape, STATE_FILTER)
     def get(self, request):
         rows = access.mine(self.who, Experiment.objects.select_related("scenario").order_by("-created"))
-        if request.query_params.get("state"):
-            rows = rows.filter(state=request.query_params["state"])
-        return paged(self, rows, lambda row: experiment_presentation.entry(row, self.who))
+        return paged(self, rows, lambda row: experiment_presentation.entry(row, self.who), state="state")
 
-    @operation(N_("Start an experiment: run a scenario or scenario document with many seeds for every combination of axis values."),
-               experiment_shapes.ExperimentShape, 400, 413, 415, 422, status=201, body=experiment_shapes.NewExperiment, parameters=[KEY])
+    @operation(
+        N_("Start an experiment: run a scenario or scenario document with many seeds for every combination of axis values."),
+        experiment_shapes.ExperimentShape, status=201, body=experiment_shapes.NewExperiment, parameters=[KEY])
     def post(self, request):
         again = attempt(request.headers.get(KEY.name, ""), request.data, self.who)
         wanted = checked(experiment_shapes.NewExperiment, request)
@@ -67,8 +67,7 @@ class OneExperiment(Api):
             raise Mistake("since", N_("since must be an integer: the stamp value from an earlier response for this experiment."))
         return Response(experiment_presentation.experiment(lookup.experiment(id, self.who), self.who, int(since) if since else -1))
 
-    @operation(N_("Change its visibility."), experiment_shapes.ExperimentShape, 400, 409, 415, body=shapes.VisibilityOnly,
-               parameters=CONFIRM)
+    @operation(N_("Change its visibility."), experiment_shapes.ExperimentShape, body=shapes.VisibilityOnly, parameters=CONFIRM)
     def patch(self, request, id):
         row = lookup.experiment(id, self.who)
         shelf.set_visibility(row, checked(shapes.VisibilityOnly, request)["visibility"], self.who, confirmed(request))
@@ -100,9 +99,10 @@ class OneCell(Api):
 class RunCell(Api):
     """Open a cell as a run."""
 
-    @operation(N_("Rerun a configuration with one seed (by default, the seed with the worst result) and open the run at its worst "
-                  "moment."), experiment_shapes.RunAtMoment,
-               400, 413, 415, status=201, body=experiment_shapes.CellRun)
+    @operation(
+        N_("Rerun a configuration with one seed (by default, the seed with the worst result) and open the run at its worst "
+                  "moment."),
+        experiment_shapes.RunAtMoment, status=201, body=experiment_shapes.CellRun)
     def post(self, request, id, number):
         wanted = checked(experiment_shapes.CellRun, request)
         return Response(experiment_presentation.ran(cell_of(id, number, self.who), self.who, wanted.get("seed")), status=201)

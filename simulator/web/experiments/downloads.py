@@ -14,7 +14,6 @@ from django.urls import path
 from django.utils.translation import gettext_noop as N_
 from drf_spectacular.types import OpenApiTypes
 from rest_framework.request import Request
-from rest_framework.throttling import BaseThrottle
 
 from simulator.exports.tables import as_csv
 from simulator.runs.access import Who
@@ -33,7 +32,6 @@ from simulator.studies.experiment.preparation import requested_fields
 from simulator.web import lookup, shown
 from simulator.web.api.base import CONFIRM, Api, confirmed
 from simulator.web.api.schema import BINARY, operation
-from simulator.web.api.throttles import Heavy
 from simulator.web.experiments import notebook
 from simulator.web.runs.exports_api import WHOLE_BYTES, download
 from simulator.web.sharing.display import ANONYMOUS
@@ -62,10 +60,9 @@ def make_download(find: Callable[[UUID, Who], Experiment], file: str, write: Wri
     is_report, media = suffix == "html", MEDIA[suffix].partition(";")[0]
 
     class Download(Api):
-        def get_throttles(self) -> list[BaseThrottle]:
-            return [*super().get_throttles(), Heavy()]
+        is_heavy = True
 
-        @operation(summary, shape, *[409] * is_report, media=media, parameters=CONFIRM * is_report)
+        @operation(summary, shape, media=media, parameters=CONFIRM * is_report)
         def get(self, request: Request, id: UUID) -> HttpResponseBase:
             row = find(id, self.who)
             if is_report:

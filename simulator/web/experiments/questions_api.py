@@ -58,9 +58,6 @@ class Questions(Api):
     @operation(
         N_("Ask a question about an architecture: a what-if, a size, its capacity, or whether it recovers."),
         QuestionShape,
-        400,
-        413,
-        415,
         status=201,
         body=NewQuestion,
     )
@@ -89,16 +86,7 @@ class OneQuestion(Api):
 class OpenRun(Api):
     """The runs behind an answer."""
 
-    @operation(
-        N_("Open a case of the answer, or a cell of the recovery map, as a run."),
-        RunAtMoment,
-        400,
-        409,
-        413,
-        415,
-        status=201,
-        body=QuestionRun,
-    )
+    @operation(N_("Open a case of the answer, or a cell of the recovery map, as a run."), RunAtMoment, 409, status=201, body=QuestionRun)
     def post(self, request: Request, id: UUID) -> Response:
         """Create the run."""
         runs, wanted = _find_runs(id, self.who), checked(QuestionRun, request)
@@ -111,14 +99,7 @@ class Compare(Api):
     """A cell of both maps."""
 
     @operation(
-        N_("Compare a cell of the recovery map with and without the mitigation."),
-        shapes.ComparisonShape,
-        400,
-        409,
-        413,
-        415,
-        status=201,
-        body=MapPosition,
+        N_("Compare a cell of the recovery map with and without the mitigation."), shapes.ComparisonShape, 409, status=201, body=MapPosition
     )
     def post(self, request: Request, id: UUID) -> Response:
         """Create the comparison."""

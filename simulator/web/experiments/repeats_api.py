@@ -13,9 +13,8 @@ from simulator.runs.models import Experiment
 from simulator.runs.studies.repeats import create_repeats, show_report
 from simulator.studies.repeats.study import RepeatsStudy
 from simulator.web import lookup
-from simulator.web.api import shapes
-from simulator.web.api.base import PAGING, Api, checked, paged
-from simulator.web.api.schema import operation
+from simulator.web.api.base import Api, checked, paged
+from simulator.web.api.schema import list_operation, operation
 from simulator.web.experiments.presentation import task_entry
 from simulator.web.experiments.question_serializers import TaskExperiment
 
@@ -45,13 +44,7 @@ def shown_repeats(row: Experiment, who: Who) -> dict[str, object]:
 class Repeats(Api):
     """Your repeats."""
 
-    @operation(
-        N_("List your repeats of a run or comparison, newest first."),
-        shapes.page_of(RepeatsShape),
-        400,
-        operation_id="repeats_list",
-        parameters=[Repeated, *PAGING],
-    )
+    @list_operation("repeats_list", N_("List your repeats of a run or comparison, newest first."), RepeatsShape, Repeated)
     def get(self, request: Request) -> Response:
         """The original need not exist any more."""
         wanted = Repeated(data=request.query_params.dict())
@@ -63,10 +56,7 @@ class Repeats(Api):
     @operation(
         N_("Repeat a run or comparison with 10 other seeds, to see whether its verdict holds."),
         RepeatsShape,
-        400,
         409,
-        413,
-        415,
         status=201,
         body=Repeated,
     )

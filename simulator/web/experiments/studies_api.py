@@ -69,9 +69,7 @@ def show_status(row: StudyRow, who: Who) -> dict[str, object]:
 class Studies(Api):
     """New studies."""
 
-    @operation(
-        N_("Start any study of a scenario document."), StudyStatus, 400, 409, 413, 415, 422, status=201, body=NewStudy, parameters=[KEY]
-    )
+    @operation(N_("Start any study of a scenario document."), StudyStatus, 409, status=201, body=NewStudy, parameters=[KEY])
     def post(self, request: Request) -> Response:
         """Queue it."""
         wanted = read_request(NewStudy, request)

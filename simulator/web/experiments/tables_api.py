@@ -79,7 +79,7 @@ def show_suite(row: Experiment, who: Who) -> Mapping[str, object] | None:
 
 def _make_start(kind: Table, summary: str, body: type, shape: type) -> type[Api]:
     class Start(Api):
-        @operation(summary, shape, 400, 409, 413, 415, 422, status=201, body=body, parameters=[KEY])
+        @operation(summary, shape, 409, status=201, body=body, parameters=[KEY])
         def post(self, request: Request) -> Response:
             needs_create(self.who)
             sent, wanted = whole(request), read_request(StressSource, request)
@@ -104,7 +104,7 @@ def _make_watch(kind: Table, summary: str) -> type[Api]:
     """Its view creates the run or comparison behind a cell, and returns its page at the cell's moment."""
 
     class Watch(Api):
-        @operation(summary, tables.StageAtMoment, 400, 409, 413, 415, status=201, body=StressPosition)
+        @operation(summary, tables.StageAtMoment, 409, status=201, body=StressPosition)
         def post(self, request: Request, id: UUID) -> Response:
             row, wanted = lookup.task_study(kind, id, self.who), read_request(StressPosition, request)
             study, results = open_study(kind, row, self.who)
@@ -186,9 +186,7 @@ class FixedScenario(Api):
         study, results = open_study(FixStudy, row, self.who)
         return attach(write_json(study.apply(results, wanted.validated_data["key"])), row, "scenario.json")
 
-    @operation(
-        N_("Save the scenario with a fix as a new scenario."), shapes.WholeScenario, 400, 409, 413, 415, status=201, body=tables.ChosenFix
-    )
+    @operation(N_("Save the scenario with a fix as a new scenario."), shapes.WholeScenario, 409, status=201, body=tables.ChosenFix)
     def post(self, request: Request, id: UUID) -> Response:
         """The original stays as it is."""
         row, wanted = lookup.task_study(FixStudy, id, self.who), checked(tables.ChosenFix, request)
@@ -203,10 +201,7 @@ class Patch(Upload):
     @operation(
         N_("Get a confirmed fix as a unified diff against your proxy configuration. The file is not stored."),
         OpenApiTypes.STR,
-        400,
         409,
-        413,
-        415,
         media="text/x-diff",
         body=PatchedProxyConfig,
     )

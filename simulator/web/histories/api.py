@@ -32,8 +32,7 @@ class Judge(Api):
     @operation(
         N_("Checks which consistency models a history satisfies, and returns a valid order or a minimal counterexample for each. "
            "Nothing is stored."),
-        history_shapes.JudgedHistories, 400, 413, 415,
-        body={"application/json": history_shapes.NewJudgement, "multipart/form-data": history_shapes.JudgedFile})
+        history_shapes.JudgedHistories, body={"application/json": history_shapes.NewJudgement, "multipart/form-data": history_shapes.JudgedFile})
     def post(self, request):
         access.needs_create(self.who)
         if isinstance(request.data, Spooled):

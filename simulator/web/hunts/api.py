@@ -8,29 +8,26 @@ from simulator.runs import access, shelf
 from simulator.runs.hunts.creation import create_hunt
 from simulator.runs.studies.admission import cancel_study
 from simulator.runs.privacy.redaction import redact
-from simulator.runs.models import Hunt, State
+from simulator.runs.models import Hunt
 from simulator.web import lookup
 from simulator.web.api import shapes
-from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
-from simulator.web.api.schema import operation
+from simulator.web.api.base import CONFIRM, Api, checked, confirmed, paged
+from simulator.web.api.schema import STATE_FILTER, list_operation, operation
 from simulator.web.hunts import presentation as hunt_presentation, shapes as hunt_shapes
 
 
 class Hunts(Api):
     """The caller's hunts."""
 
-    @operation(N_("List your hunts, newest first. Filter with `?state=`."), shapes.page_of(hunt_shapes.HuntShape), 400,
-               operation_id="hunts_list", parameters=[OpenApiParameter("state", str, enum=State.values), *PAGING])
+    @list_operation("hunts_list", N_("List your hunts, newest first. Filter with `?state=`."), hunt_shapes.HuntShape, STATE_FILTER)
     def get(self, request):
         rows = access.mine(self.who, Hunt.objects.select_related("scenario").order_by("-created"))
-        if request.query_params.get("state"):
-            rows = rows.filter(state=request.query_params["state"])
-        return paged(self, rows, lambda row: hunt_presentation.hunt(row, self.who))
+        return paged(self, rows, lambda row: hunt_presentation.hunt(row, self.who), state="state")
 
     @operation(
         N_("Start a hunt, which runs a saved scenario or an inline scenario document with many seeds. The nemesis is enabled "
            "automatically."),
-        hunt_shapes.HuntShape, 400, 413, 415, status=201, body=hunt_shapes.NewHunt)
+        hunt_shapes.HuntShape, status=201, body=hunt_shapes.NewHunt)
     def post(self, request):
         wanted = checked(hunt_shapes.NewHunt, request)
         scenario = lookup.scenario(wanted["scenario"], self.who) if "scenario" in wanted else None
@@ -49,8 +46,7 @@ class OneHunt(Api):
         raw = {"raw": {"tally": hunt.tally, "shrinking": hunt.shrinking}} if request.query_params.get("raw") == "true" else {}
         return Response(hunt_presentation.hunt(hunt, self.who) | redact(raw, hunt, self.who))
 
-    @operation(N_("Change the visibility of the hunt and its runs."), hunt_shapes.HuntShape, 400, 409, 415, body=shapes.VisibilityOnly,
-               parameters=CONFIRM)
+    @operation(N_("Change the visibility of the hunt and its runs."), hunt_shapes.HuntShape, body=shapes.VisibilityOnly, parameters=CONFIRM)
     def patch(self, request, id):
         hunt = lookup.hunt(id, self.who)
         shelf.set_visibility(hunt, checked(shapes.VisibilityOnly, request)["visibility"], self.who, confirmed(request))

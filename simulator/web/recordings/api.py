@@ -11,9 +11,9 @@ from simulator.runs.recordings.proxy_config import LogSetup, proxy_file
 from simulator.runs.recordings.uploads import ACCEPTED_FIELDS, import_architecture, store_replay
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
-from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
+from simulator.web.api.base import CONFIRM, Api, checked, confirmed, paged
 from simulator.web.api.parsers import parse
-from simulator.web.api.schema import operation
+from simulator.web.api.schema import list_operation, operation
 from simulator.web.api.throttles import Heavy
 from simulator.web.bodies import declared
 from simulator.web.recordings import budget
@@ -38,16 +38,12 @@ class Upload(Api):
 class Recordings(Upload):
     """The recordings that the caller may list."""
 
-    @operation(
-        N_("List your recordings and the public recordings, newest first."),
-        shapes.page_of(shapes.RecordingShape), 400, operation_id="recordings_list", parameters=PAGING)
+    @list_operation("recordings_list", N_("List your recordings and the public recordings, newest first."), shapes.RecordingShape)
     def get(self, request):
         rows = access.visible(self.who, Recording.objects.defer("arrays").order_by("-created"))
         return paged(self, rows, lambda row: shown.recording(row, self.who))
 
-    @operation(
-        N_("Save a file as a recording."),
-        shapes.SavedRecording, 400, 413, 415, status=201, body=shapes.NewRecording)
+    @operation(N_("Save a file as a recording."), shapes.SavedRecording, status=201, body=shapes.NewRecording)
     def post(self, request):
         access.needs_create(self.who)
         wanted = checked(shapes.NewRecording, request)
@@ -64,7 +60,7 @@ class Preview(Upload):
 
     @operation(
         N_("Preview the recording that a file would produce, using the given column mapping or an auto-detected one."),
-        shapes.PreviewShape, 400, 413, 415, body=shapes.PreviewRecording)
+        shapes.PreviewShape, body=shapes.PreviewRecording)
     def post(self, request):
         access.needs_create(self.who)
         wanted = checked(shapes.PreviewRecording, request)
@@ -80,7 +76,7 @@ class Architecture(Upload):
 
     @operation(
         N_("Create a custom scenario from traces, a Compose file or Kubernetes manifests."),
-        ImportedArchitecture, 400, 413, 415, status=201, body=shapes.NewArchitecture)
+        ImportedArchitecture, status=201, body=shapes.NewArchitecture)
     def post(self, request):
         access.needs_create(self.who)
         wanted = checked(shapes.NewArchitecture, request)
@@ -97,13 +93,13 @@ class OneRecording(Api):
     def get(self, request, key):
         return Response(shown.whole_recording(lookup.recording(key, self.who), self.who))
 
-    @operation(N_("Change its visibility."), shapes.RecordingShape, 400, 415, body=shapes.VisibilityOnly)
+    @operation(N_("Change its visibility."), shapes.RecordingShape, body=shapes.VisibilityOnly)
     def patch(self, request, key):
         recording = lookup.recording(key, self.who)
         shelf.set_visibility(recording, checked(shapes.VisibilityOnly, request)["visibility"], self.who)
         return Response(shown.recording(recording, self.who))
 
-    @operation(N_("Delete one of your recordings."), None, 409, status=204, parameters=CONFIRM)
+    @operation(N_("Delete one of your recordings."), None, status=204, parameters=CONFIRM)
     def delete(self, request, key):
         shelf.delete(lookup.recording(key, self.who), self.who, confirmed(request))
         return Response(status=204)

@@ -22,10 +22,6 @@ class ProxyConfig(Upload):
     @operation(
         N_("Create a custom scenario from an NGINX, HAProxy, Envoy, Caddy or Traefik configuration."),
         shapes.WholeScenario,
-        400,
-        409,
-        413,
-        415,
         status=201,
         body=NewProxyConfig,
         parameters=CONFIRM,
@@ -45,9 +41,6 @@ class ProxyPreview(Upload):
     @operation(
         N_("List the upstreams of a proxy configuration, and which directives would be used, approximated or ignored."),
         ProxyPreviewShape,
-        400,
-        413,
-        415,
         body=PreviewProxyConfig,
     )
     def post(self, request: Request) -> Response:

@@ -19,11 +19,11 @@ from simulator.runs.runs.presentation import segment_payload
 from simulator.stage import run_json
 from simulator.stage.codec import version as version_of_segment, written_out
 from simulator.runs.jobs import web_jobs
-from simulator.runs.models import Run, State
+from simulator.runs.models import Run
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
-from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged, whole
-from simulator.web.api.schema import BINARY, operation
+from simulator.web.api.base import CONFIRM, Api, checked, confirmed, paged, whole
+from simulator.web.api.schema import BINARY, STATE_FILTER, list_operation, operation
 from simulator.web.api.shared_routes import read_request
 from simulator.web.api.spooled import Spooled, SpooledJSON
 from simulator.web.api.throttles import Heavy
@@ -36,17 +36,12 @@ DIGITS = 15
 class Runs(Api):
     """The caller's runs."""
 
-    @operation(N_("List your runs, newest first. Filter with `?state=`."), shapes.page_of(shapes.RunShape), 400, operation_id="runs_list",
-               parameters=[OpenApiParameter("state", str, enum=State.values), *PAGING])
+    @list_operation("runs_list", N_("List your runs, newest first. Filter with `?state=`."), shapes.RunShape, STATE_FILTER)
     def get(self, request):
         rows = access.mine(self.who, Run.objects.select_related("scenario").order_by("-created", "lane"))
-        if request.query_params.get("state"):
-            rows = rows.filter(state=request.query_params["state"])
-        return paged(self, rows, lambda row: shown.run(row, self.who))
+        return paged(self, rows, lambda row: shown.run(row, self.who), state="state")
 
-    @operation(
-        N_("Start a run from a scenario or a full document."),
-        shapes.RunShape, 400, 413, 415, status=201, body=NewRun)
+    @operation(N_("Start a run from a scenario or a full document."), shapes.RunShape, status=201, body=NewRun)
     def post(self, request):
         wanted = read_request(NewRun, request)
         scenario = lookup.scenario(wanted.scenario, self.who) if wanted.scenario else None
@@ -64,7 +59,7 @@ class Import(Api):
 
     @operation(
         N_("Start a run from the output of /api/runs/<id>/document.json. The new run has the same digest as the original."),
-        shapes.RunShape, 400, 413, 415, status=201, body=OpenApiTypes.OBJECT)
+        shapes.RunShape, status=201, body=OpenApiTypes.OBJECT)
     def post(self, request):
         access.needs_create(self.who)
         if not isinstance(request.data, Spooled):  # there is no body
@@ -81,13 +76,15 @@ class OneRun(Api):
     def get(self, request, id):
         return Response(shown.run(lookup.run(id, self.who), self.who))
 
-    @operation(N_("Change the run's visibility and whether it is exempt from automatic deletion."), shapes.RunShape, 400, 409, 415, body=shapes.Kept, parameters=CONFIRM)
+    @operation(
+        N_("Change the run's visibility and whether it is exempt from automatic deletion."),
+        shapes.RunShape, body=shapes.Kept, parameters=CONFIRM)
     def patch(self, request, id):
         run = lookup.run(id, self.who)
         change(run, checked(shapes.Kept, request), self.who, confirmed(request))
         return Response(shown.run(run, self.who))
 
-    @operation(N_("Delete one of your runs. Its branches are kept."), None, 409, status=204, parameters=CONFIRM)
+    @operation(N_("Delete one of your runs. Its branches are kept."), None, status=204, parameters=CONFIRM)
     def delete(self, request, id):
         shelf.delete(lookup.run(id, self.who), self.who, confirmed(request))
         return Response(status=204)
@@ -106,7 +103,7 @@ class Branch(Api):
 
     @operation(
         N_("Create a branch: a new run that is identical to this one until `at_ns`, when the action is applied."),
-        shapes.RunShape, 400, 413, 415, status=201, body=Branching)
+        shapes.RunShape, status=201, body=Branching)
     def post(self, request, id):
         run = lookup.run(id, self.who)
         wanted = read_request(Branching, request)
@@ -178,7 +175,7 @@ class Why(Api):
 
     @operation(
         N_("The minimal causal history of a protocol event: at most 20 events, each described in one sentence."),
-        hunt_shapes.WhyShape, 400, 409, 413, query=ChosenEvent)
+        hunt_shapes.WhyShape, 409, 413, query=ChosenEvent)
     def get(self, request, id):
         run = lookup.run(id, self.who)
         return Response(guarded.why(run, read_request(ChosenEvent, request).event, self.who))

@@ -51,10 +51,7 @@ class CompareCause(Api):
     @operation(
         N_("Start a comparison of the run with one of the alternatives in its causes."),
         shapes.ComparisonShape,
-        400,
         409,
-        413,
-        415,
         status=201,
         body=ChosenAlternative,
     )

@@ -12,8 +12,8 @@ from simulator.runs.runs.creation import branch_comparison, change_lanes, create
 from simulator.runs.models import Comparison
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
-from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
-from simulator.web.api.schema import operation
+from simulator.web.api.base import CONFIRM, Api, checked, confirmed, paged
+from simulator.web.api.schema import list_operation, operation
 from simulator.web.api.shared_routes import read_request
 from simulator.web.runs.api import change
 
@@ -21,16 +21,14 @@ from simulator.web.runs.api import change
 class Comparisons(Api):
     """The caller's comparisons."""
 
-    @operation(
-        N_("List your comparisons, newest first."),
-        shapes.page_of(shapes.ComparisonShape), 400, operation_id="comparisons_list", parameters=PAGING)
+    @list_operation("comparisons_list", N_("List your comparisons, newest first."), shapes.ComparisonShape)
     def get(self, request):
         rows = access.mine(self.who, Comparison.objects.prefetch_related("runs").order_by("-created"))
         return paged(self, rows, lambda row: shown.comparison(row, self.who))
 
     @operation(
         N_("Start two to four runs of one scenario. Each lane specifies its Config overrides."),
-        shapes.ComparisonShape, 400, 413, 415, status=201, body=declared.NewComparison)
+        shapes.ComparisonShape, status=201, body=declared.NewComparison)
     def post(self, request):
         wanted = read_request(declared.NewComparison, request)
         scenario = lookup.scenario(wanted.scenario, self.who) if wanted.scenario else None
@@ -46,13 +44,15 @@ class OneComparison(Api):
     def get(self, request, id):
         return Response(shown.comparison(lookup.comparison(id, self.who), self.who))
 
-    @operation(N_("Change the visibility of the comparison and its runs, and whether it is exempt from automatic deletion."), shapes.ComparisonShape, 400, 409, 415, body=shapes.Kept, parameters=CONFIRM)
+    @operation(
+        N_("Change the visibility of the comparison and its runs, and whether it is exempt from automatic deletion."),
+        shapes.ComparisonShape, body=shapes.Kept, parameters=CONFIRM)
     def patch(self, request, id):
         comparison = lookup.comparison(id, self.who)
         change(comparison, checked(shapes.Kept, request), self.who, confirmed(request))
         return Response(shown.comparison(lookup.comparison(id, self.who), self.who))
 
-    @operation(N_("Delete the comparison and its runs. Branches created from those runs are kept."), None, 409, status=204, parameters=CONFIRM)
+    @operation(N_("Delete the comparison and its runs. Branches created from those runs are kept."), None, status=204, parameters=CONFIRM)
     def delete(self, request, id):
         shelf.delete(lookup.comparison(id, self.who), self.who, confirmed(request))
         return Response(status=204)
@@ -64,7 +64,7 @@ class Branch(Api):
     @operation(
         N_("Branch the comparison: each new run is identical to its parent until `at_ns`, when the action is applied to all of the new "
            "runs."),
-        shapes.ComparisonShape, 400, 413, 415, status=201, body=declared.Branching)
+        shapes.ComparisonShape, status=201, body=declared.Branching)
     def post(self, request, id):
         wanted = read_request(declared.Branching, request)
         comparison = lookup.comparison(id, self.who)
@@ -78,7 +78,7 @@ class Lanes(Api):
     @operation(
         N_("Start a new comparison with the same scenario, seed and actions. Each lane copies an existing lane and may override its "
            "options."),
-        shapes.ComparisonShape, 400, 413, 415, status=201, body=declared.NewLanes)
+        shapes.ComparisonShape, status=201, body=declared.NewLanes)
     def post(self, request: Request, id: UUID) -> Response:
         lanes = [lane.model_dump(exclude_none=True) for lane in read_request(declared.NewLanes, request).lanes]
         made = change_lanes(lookup.comparison(id, self.who), lanes, self.who)

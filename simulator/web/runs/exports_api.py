@@ -24,31 +24,53 @@ from simulator.web.api.schema import operation
 from simulator.web.runs import document_export
 
 WHOLE_BYTES = 4 * 1024 * 1024
+JSON, ROWS = MEDIA_TYPES["json"], shapes.Row(many=True)
+
+TEXT_FORMS = {"history.edn": "edn", "shiviz.log": "shiviz", "chrome-trace.json": "chrome-trace"}
+"""The files that are a text for another tool. All others are tables."""
 
 
-class Export(Api):
-    """The base of the exports."""
+def export_view(file: str, summary: str, media: str, answer=OpenApiTypes.STR) -> type[Api]:
+    """The view that downloads `file`, such as requests.csv. answer: its schema."""
+    name, suffix = file.split(".")
+    content_type = f"{media}; charset=utf-8" if file in TEXT_FORMS else MEDIA_TYPES[suffix]
 
-    name = ""
-    media = "text/csv"
-    is_heavy = True  # an export computes the run again
+    class Export(Api):
+        is_heavy = True  # an export computes the run again
 
-    def rows(self, run) -> Iterator[dict]:
-        """The rows; dicts with the same keys in the same order."""
-        raise NotImplementedError
+        @operation(summary, answer, 400, 409, 413, media=media)
+        def get(self, request, id):
+            run = lookup.run(id, self.who)
+            return named(download(request, content_type, _pieces, run, file), run, name, suffix)
 
-    def stream(self, request, id, suffix: str) -> StreamingHttpResponse:
-        """The rows as a download."""
-        run = lookup.run(id, self.who)
-        return named(download(request, MEDIA_TYPES[suffix], _table, type(self), run, suffix), run, self.name, suffix)
-
-
-def _table(view: type[Export], run: Run, suffix: str) -> Iterator[str]:
-    yield from table(view().rows(run), suffix)
+    return Export
 
 
-def _text(run: Run, form: str) -> Iterator[str]:
-    yield from gathered(iter(export_text(run, form)))
+def _pieces(run: Run, file: str) -> Iterator[str]:
+    if file in TEXT_FORMS:
+        yield from gathered(iter(export_text(run, TEXT_FORMS[file])))
+        return
+    name, suffix = file.split(".")
+    rows = {"requests": export_requests, "messages": export_messages, "history": export_history, "series": export_series}[name](run)
+    yield from table(flat_messages(rows) if file == "messages.csv" else rows, suffix)
+
+
+REQUESTS = N_("Every request: times in ns, server, outcome.")
+MESSAGES = N_("Every protocol message: times in ns, sender, receiver, outcome, cause, values.")
+SERIES = N_("Every sample: rates, queues, latency.")
+
+RequestsCSV = export_view("requests.csv", REQUESTS, "text/csv")
+RequestsJSON = export_view("requests.json", REQUESTS, JSON, ROWS)
+MessagesCSV = export_view("messages.csv", MESSAGES, "text/csv")
+MessagesJSON = export_view("messages.json", MESSAGES, JSON, ROWS)
+SeriesCSV = export_view("series.csv", SERIES, "text/csv")
+SeriesJSON = export_view("series.json", SERIES, JSON, ROWS)
+HistoryJSON = export_view("history.json", N_("The client history, in Jepsen's format."), JSON, ROWS)
+HistoryEDN = export_view("history.edn", N_("The client history as EDN, like Jepsen's history.edn."), "text/plain")
+ShiViz = export_view(
+    "shiviz.log", N_("Every event with its vector clock, as a log that ShiViz opens with its default parser."), "text/plain")
+ChromeTrace = export_view(
+    "chrome-trace.json", N_("Nodes, messages and faults in the Trace Event Format: opens in Perfetto."), JSON, OpenApiTypes.OBJECT)
 
 
 def download(request, media: str, function, *arguments, whole_up_to: int = 0) -> HttpResponse | StreamingHttpResponse:
@@ -64,136 +86,10 @@ def download(request, media: str, function, *arguments, whole_up_to: int = 0) ->
     return StreamingHttpResponse(streamed(chain(first, pieces), request), content_type=media)
 
 
-class RequestsCSV(Export):
-    """All requests as CSV."""
-
-    name = "requests"
-
-    def rows(self, run):
-        """Every request, computed again, none left out."""
-        return export_requests(run)
-
-    @operation(N_("Every request: times in ns, server, outcome."), OpenApiTypes.STR, 400, 409, 413, media="text/csv")
-    def get(self, request, id):
-        return self.stream(request, id, "csv")
-
-
-class RequestsJSON(RequestsCSV):
-    """All requests as JSON."""
-
-    @operation(N_("Every request: times in ns, server, outcome."), shapes.Row(many=True), 400, 409, 413, media="application/json")
-    def get(self, request, id):
-        return self.stream(request, id, "json")
-
-
-class MessagesCSV(Export):
-    """All messages as CSV."""
-
-    name = "messages"
-
-    def rows(self, run):
-        """Every message, computed again, none left out; its fields as JSON text."""
-        return flat_messages(export_messages(run))
-
-    @operation(N_("Every protocol message: times in ns, sender, receiver, outcome, cause, values."), OpenApiTypes.STR, 400, 409, 413, media="text/csv")
-    def get(self, request, id):
-        return self.stream(request, id, "csv")
-
-
-class MessagesJSON(Export):
-    """All messages as JSON."""
-
-    name = "messages"
-
-    def rows(self, run):
-        """Every message, computed again, none left out."""
-        return export_messages(run)
-
-    @operation(N_("Every protocol message: times in ns, sender, receiver, outcome, cause, values."), shapes.Row(many=True), 400, 409, 413, media="application/json")
-    def get(self, request, id):
-        return self.stream(request, id, "json")
-
-
-class HistoryJSON(Export):
-    """The clients' history as JSON."""
-
-    name = "history"
-
-    def rows(self, run):
-        """Every invocation and every end."""
-        return export_history(run)
-
-    @operation(N_("The client history, in Jepsen's format."), shapes.Row(many=True), 400, 409, 413, media="application/json")
-    def get(self, request, id):
-        return self.stream(request, id, "json")
-
-
-class Text(Export):
-    """The base of exports that are a text for another tool."""
-
-    form, suffix = "", "txt"
-
-    def text(self, request, id) -> StreamingHttpResponse:
-        """The text as a download, some thousand lines at a time."""
-        run = lookup.run(id, self.who)
-        answer = download(request, f"{self.media}; charset=utf-8", _text, run, self.form)
-        return named(answer, run, self.name, self.suffix)
-
-
-class HistoryEDN(Text):
-    """The clients' history in EDN."""
-
-    name, form, suffix, media = "history", "edn", "edn", "text/plain"
-
-    @operation(N_("The client history as EDN, like Jepsen's history.edn."), OpenApiTypes.STR, 400, 409, 413, media="text/plain")
-    def get(self, request, id):
-        return self.text(request, id)
-
-
-class ShiViz(Text):
-    """The run as a ShiViz log."""
-
-    name, form, suffix, media = "shiviz", "shiviz", "log", "text/plain"
-
-    @operation(N_("Every event with its vector clock, as a log that ShiViz opens with its default parser."), OpenApiTypes.STR, 400, 409, 413, media="text/plain")
-    def get(self, request, id):
-        return self.text(request, id)
-
-
-class ChromeTrace(Text):
-    """The run in the Trace Event Format."""
-
-    name, form, suffix, media = "chrome-trace", "chrome-trace", "json", "application/json"
-
-    @operation(N_("Nodes, messages and faults in the Trace Event Format: opens in Perfetto."), OpenApiTypes.OBJECT, 400, 409, 413, media="application/json")
-    def get(self, request, id):
-        return self.text(request, id)
-
-
-class SeriesCSV(Export):
-    """The series as CSV."""
-
-    name = "series"
-
-    def rows(self, run):
-        """Every sample."""
-        return export_series(run)
-
-    @operation(N_("Every sample: rates, queues, latency."), OpenApiTypes.STR, 400, 409, 413, media="text/csv")
-    def get(self, request, id):
-        return self.stream(request, id, "csv")
-
-
-class SeriesJSON(SeriesCSV):
-    """The series as JSON."""
-
-    @operation(N_("Every sample: rates, queues, latency."), shapes.Row(many=True), 400, 409, 413, media="application/json")
-    def get(self, request, id):
-        return self.stream(request, id, "json")
-
-
-class WholeDocument(Export):
+class WholeDocument(Api):
     """The complete run as one document."""
+
+    is_heavy = True
 
     @operation(N_("The run as a single document. Posting it to /api/runs/import/ reproduces the same digest."), OpenApiTypes.OBJECT, 409, 413)
     def get(self, request, id):

@@ -50,12 +50,7 @@ class RunFile(HTMLFile):
     """A run as an HTML file."""
 
     @operation(
-        N_("The run as one HTML file that plays without a server."),
-        OpenApiTypes.STR,
-        409,
-        413,
-        media=HTML,
-        parameters=[*CONFIRM, INTERACTIVE],
+        N_("The run as one HTML file that plays without a server."), OpenApiTypes.STR, 413, media=HTML, parameters=[*CONFIRM, INTERACTIVE]
     )
     def get(self, request: HttpRequest, id: UUID) -> HttpResponse:
         """Download the file."""
@@ -68,9 +63,7 @@ class RunFile(HTMLFile):
 class ComparisonFile(HTMLFile):
     """A comparison as an HTML file."""
 
-    @operation(
-        N_("The comparison as one HTML file that plays without a server."), OpenApiTypes.STR, 409, 413, media=HTML, parameters=CONFIRM
-    )
+    @operation(N_("The comparison as one HTML file that plays without a server."), OpenApiTypes.STR, 413, media=HTML, parameters=CONFIRM)
     def get(self, request: HttpRequest, id: UUID) -> HttpResponse:
         """Download the file."""
         return self.file(lookup.comparison(id, self.who), reverse("compare", args=[id]))

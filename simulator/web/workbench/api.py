@@ -25,9 +25,7 @@ class Layout(Api):
     @operation(
         N_("Rename one of your runs, or move the components of its diagram. The results do not change."),
         shapes.RunShape,
-        400,
         409,
-        415,
         body=workbench.LayoutChange,
     )
     def patch(self, request: Request, id: UUID) -> Response:
