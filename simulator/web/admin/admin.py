@@ -20,7 +20,7 @@ from simulator.runs.gallery import search, versions
 from simulator.runs.models import Comparison, Experiment, Hunt, Recording, Run, Scenario
 from simulator.web.admin import accounts, challenges, courses, editor, home_page, revisions, version_history, work_actions  # noqa: F401  accounts register themselves
 from simulator.web.admin.admin_import import documents
-from simulator.web.admin.lists import ByMaker, BySystem, maker, system_of, titled
+from simulator.web.admin.lists import ByMaker, BySystem, Listed, system_of, titled
 from simulator.rendering.slo_text import format_slo
 from simulator.web.who import who_of
 
@@ -221,51 +221,21 @@ class ScenarioAdmin(revisions.RevisionAdmin):
         return render(request, "admin_import.html", context)
 
 
-class LookedAt(work_actions.DeletesWithReserve):
-    """Read-only, with a link to its page; its own page here says what its list does, and `more`."""
-
-    address = ""
-    deletable = False
-    more = ()
-    show_facets = admin.ShowFacets.NEVER
-
-    def get_fields(self, request, obj=None):
-        """Without what only workers read."""
-        return (*self.list_display, *self.more)
-
-    def get_readonly_fields(self, request, obj=None):
-        """All of them."""
-        return self.get_fields(request, obj)
-
-    def has_add_permission(self, request):
-        """Made elsewhere."""
-        return False
-
-    def has_change_permission(self, request, obj=None):
-        """Never changed."""
-        return False
-
-    def has_delete_permission(self, request, obj=None):
-        """Only where nothing else hangs on it."""
-        return self.deletable and super().has_delete_permission(request, obj)
+class LookedAt(work_actions.DeletesWithReserve, Listed):
+    """Read-only, but it can be deleted."""
 
     def get_deleted_objects(self, objs, request):
         """What would go, without its parts: a Run may have thousands."""
         going = work_actions.deletion_summary(objs, who_of(request))
         return going, {self.opts.verbose_name_plural: len(objs)}, set(), work_actions.blocking_links(objs)
 
-    @admin.display(description=__("page"))
-    def link(self, thing):
-        """Where it is shown."""
-        key = thing.key if isinstance(thing, Recording) else thing.pk
-        return format_html('<a href="{}">{}</a>', reverse(self.address, args=[key]), _("open"))
-
 
 class WorkAdmin(LookedAt):
     """What workers compute can be stopped, and removed."""
 
-    deletable = True
     actions = ("stop",)
+    more = ("identity", "begun_with", "engine_version")
+    list_select_related = ("scenario", "owner")
     search_fields = ("id", "owner__username", "scenario__key")
 
     def get_search_results(self, request, queryset, search_term):
@@ -275,11 +245,6 @@ class WorkAdmin(LookedAt):
     def render_change_form(self, request, context, *rest, obj=None, **more):
         """Under the title that it has elsewhere."""
         return super().render_change_form(request, {**context, "title": titled(obj), "subtitle": None}, *rest, obj=obj, **more)
-
-    @admin.display(description=__("title"))
-    def titled(self, thing):
-        """The title in the language in force."""
-        return titled(thing)
 
     @admin.display(description="ID")
     def identity(self, thing):
@@ -295,11 +260,6 @@ class WorkAdmin(LookedAt):
     def branch_of(self, thing):
         """What it branches from."""
         return work_actions.linked(thing.parent)
-
-    @admin.display(description=__("creator"))
-    def maker(self, thing):
-        """Who made it."""
-        return maker(thing)
 
     @admin.action(description=__("Stop"), permissions=["delete"])
     def stop(self, request, queryset):
@@ -324,7 +284,6 @@ class RunAdmin(WorkAdmin):
     address = "run"
     list_display = ("titled", "link", "state", "served", "objective_met", "seed", "maker", "visibility", "created")
     list_filter = ("state", ByMaker, "visibility")
-    list_select_related = ("scenario", "owner")
     search_fields = (*WorkAdmin.search_fields, "digest")
     more = ("identity", "begun_with", "branch_of", "lane_of", "digest", "engine_version")
 
@@ -349,7 +308,6 @@ class RecordingAdmin(LookedAt):
     """Recordings."""
 
     address = "recording"
-    deletable = True
     list_display = ("key", "link", "name", "rows", "owner", "visibility", "created")
     search_fields = ("key", "name")
 
@@ -365,8 +323,6 @@ class HuntAdmin(WorkAdmin):
     address = "hunt"
     list_display = ("titled", "link", "state", "seeds", "done", "violations", "maker", "visibility", "created")
     list_filter = ("state", "visibility")
-    list_select_related = ("scenario", "owner")
-    more = ("identity", "begun_with", "engine_version")
 
     @admin.display(description=__("seeds completed"))
     def done(self, hunt):
@@ -386,8 +342,6 @@ class ExperimentAdmin(WorkAdmin):
     address = "experiment"
     list_display = ("titled", "link", "state", "done", "total", "maker", "visibility", "created")
     list_filter = ("state", "visibility")
-    list_select_related = ("scenario", "owner")
-    more = ("identity", "begun_with", "engine_version")
 
 
 @admin.register(Comparison)
@@ -397,4 +351,3 @@ class ComparisonAdmin(WorkAdmin):
     address = "compare"
     list_display = ("titled", "link", "maker", "visibility", "created")
     more = ("identity", "begun_with", "branch_of")
-    list_select_related = ("scenario", "owner")

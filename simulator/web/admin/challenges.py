@@ -1,56 +1,11 @@
 """The admin for challenges and assignments: search, view and delete. They are created and edited on the main site."""
 
-from collections.abc import Sequence
-
 from django.contrib import admin
 from django.http import HttpRequest
-from django.urls import reverse
-from django.utils.html import format_html
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as __
 
 from simulator.runs.models import Assignment, Challenge
-from simulator.web.admin.lists import maker, titled
-
-
-class Listed(admin.ModelAdmin):
-    """A read-only admin that links to each object's page."""
-
-    address = ""
-    show_facets = admin.ShowFacets.NEVER
-    list_select_related: tuple[str, ...] = ("owner",)
-
-    def get_fields(self, request: HttpRequest, obj: Challenge | Assignment | None = None) -> Sequence[str]:
-        """The same fields as the list."""
-        return self.list_display
-
-    def get_readonly_fields(self, request: HttpRequest, obj: Challenge | Assignment | None = None) -> Sequence[str]:
-        """All fields are read-only."""
-        return self.list_display
-
-    def has_add_permission(self, request: HttpRequest) -> bool:
-        """Objects are created on the main site."""
-        return False
-
-    def has_change_permission(self, request: HttpRequest, obj: Challenge | Assignment | None = None) -> bool:
-        """Objects are edited on the main site."""
-        return False
-
-    @admin.display(description=__("title"))
-    def titled(self, item: Challenge | Assignment) -> str:
-        """The title in the active language."""
-        return titled(item)
-
-    @admin.display(description=__("creator"))
-    def maker(self, item: Challenge | Assignment) -> str:
-        """The creator's name."""
-        return maker(item)
-
-    @admin.display(description=__("page"))
-    def link(self, item: Challenge | Assignment) -> str:
-        """A link to the object's page."""
-        key = item.key if isinstance(item, Challenge) else item.pk
-        return format_html('<a href="{}">{}</a>', reverse(self.address, args=[key]), _("open"))
+from simulator.web.admin.lists import Listed
 
 
 @admin.register(Challenge)

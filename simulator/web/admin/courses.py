@@ -18,7 +18,7 @@ from simulator.runs.course import class_changes, content, courses, outlines
 from simulator.runs.course.classes import with_learner_count
 from simulator.runs.course.courses import ChapterEntry
 from simulator.runs.models import Course, CourseClass
-from simulator.web.admin.challenges import Listed
+from simulator.web.admin.lists import Listed
 from simulator.web.admin.revisions import RevisionAdmin
 
 

@@ -1,13 +1,18 @@
-"""Columns and filters shared by the admin's lists."""
+"""The read-only list, columns and filters that the admin's lists share."""
 
+from collections.abc import Sequence
+
+from django.contrib import admin
 from django.contrib.admin import ModelAdmin, SimpleListFilter
 from django.db.models import Q, QuerySet
 from django.http import HttpRequest
+from django.urls import reverse
+from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as __
 
 from simulator.rendering.told import in_language
-from simulator.runs.models import Owned, Scenario
+from simulator.runs.models import Challenge, Owned, Recording, Scenario
 from simulator.stage.systems import systems
 
 
@@ -21,6 +26,47 @@ def maker(item: Owned) -> str:
     if item.owner:
         return item.owner.get_username()
     return _("a visitor") if item.session_key else "distviz"
+
+
+class Listed(ModelAdmin):
+    """A read-only admin that links to each object's page."""
+
+    address = ""
+    more: tuple[str, ...] = ()
+    show_facets = admin.ShowFacets.NEVER
+    list_select_related: tuple[str, ...] = ("owner",)
+
+    def get_fields(self, request: HttpRequest, obj: Owned | None = None) -> Sequence[str]:
+        """The same fields as the list, and `more`."""
+        return (*self.list_display, *self.more)
+
+    def get_readonly_fields(self, request: HttpRequest, obj: Owned | None = None) -> Sequence[str]:
+        """All fields are read-only."""
+        return self.get_fields(request, obj)
+
+    def has_add_permission(self, request: HttpRequest) -> bool:
+        """Objects are created on the main site."""
+        return False
+
+    def has_change_permission(self, request: HttpRequest, obj: Owned | None = None) -> bool:
+        """Objects are edited on the main site."""
+        return False
+
+    @admin.display(description=__("title"))
+    def titled(self, item: Owned) -> str:
+        """The title in the active language."""
+        return titled(item)
+
+    @admin.display(description=__("creator"))
+    def maker(self, item: Owned) -> str:
+        """The creator's name."""
+        return maker(item)
+
+    @admin.display(description=__("page"))
+    def link(self, item: Owned) -> str:
+        """A link to the object's page."""
+        key = item.key if isinstance(item, Challenge | Recording) else item.pk
+        return format_html('<a href="{}">{}</a>', reverse(self.address, args=[key]), _("open"))
 
 
 class ByMaker(SimpleListFilter):
