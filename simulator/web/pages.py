@@ -110,7 +110,7 @@ from simulator.stage.concept_links import with_concepts
 from simulator.stage.page_data import description, stage_data
 from simulator.stage.proposed_lanes import LANES_AT_MOST
 from simulator.stage.system_modules import system_file
-from simulator.runs.models import Comparison, Recording, Scenario
+from simulator.runs.models import Comparison, Scenario
 from simulator.runs.my_work.listing import mark_opened
 from simulator.stage.systems import strategy_titles
 from simulator.rendering.told import in_language, told_each
@@ -129,7 +129,7 @@ from simulator.web.system_modules import system_module
 from simulator.web.who import remembered
 
 
-RECORDINGS_SHOWN = 200
+SCENARIOS_SHOWN = 200
 FORMATS = ["csv", "jsonl", "combined", "gz"]
 IN_PLACE = "Distviz-In-Place"
 """The header of a script that shows the answer in place of the page that is open (static/distviz/lib/run_form.js)."""
@@ -168,7 +168,7 @@ def _setup_form(request: HttpRequest, card: dict, who, **more):
     inherited = [] if card["builtin"] else inherited_texts(card["document"])
     return render(request, "scenario.html", {
         "scenario": card, "system": system, "tags": card["document"].get("concepts", []),
-        "page_data": data_of(request, scenario=card, system=system, recordings=_recordings(who), inherited=inherited, **more),
+        "page_data": data_of(request, scenario=card, system=system, recordings=shown.recordings(who), inherited=inherited, **more),
     })
 
 
@@ -246,7 +246,7 @@ def compare_new(request: HttpRequest):
     return render(request, "compare_new.html", {
         "scenario": card, "choices": None if document else choices(who, "compare-new"),
         "page_data": data_of(
-            request, scenario=card, document=document, system=system, recordings=_recordings(who),
+            request, scenario=card, document=document, system=system, recordings=shown.recordings(who),
             lanes=proposed(document, system) if document else [], lanes_at_most=LANES_AT_MOST,
             inherited=inherited_texts(document) if card and not card["builtin"] else []),
     })
@@ -256,7 +256,7 @@ def compare_new(request: HttpRequest):
 def recordings(request: HttpRequest):
     """Import a log; what was imported."""
     who = remembered(request)
-    rows = _recordings(who)
+    rows = shown.recordings(who)
     return render(request, "recordings.html", {
         "recordings": rows,
         "page_data": data_of(request, recordings=rows, upload_bytes_at_most=who.budget.upload_bytes, formats=FORMATS,
@@ -309,9 +309,4 @@ def data_of(request: HttpRequest, **more) -> dict:
 def _traffic_choices(who) -> list[dict]:
     """The load balancer scenarios that can supply the traffic for a proxy configuration, one's own and others' before the built-in ones."""
     rows = access.visible(who, Scenario.objects.filter(document__system="load_balancer").order_by("builtin", "-created"))
-    return [{"key": row.key, "title": redact(in_language(row.document["title"]), row, who)} for row in rows[:RECORDINGS_SHOWN]]
-
-
-def _recordings(who) -> list[dict]:
-    rows = access.visible(who, Recording.objects.defer("arrays").order_by("-created"))[:RECORDINGS_SHOWN]
-    return [shown.recording(row, who) for row in rows]
+    return [{"key": row.key, "title": redact(in_language(row.document["title"]), row, who)} for row in rows[:SCENARIOS_SHOWN]]

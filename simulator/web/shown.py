@@ -30,6 +30,8 @@ from simulator.rendering.words import translated
 
 log = logging.getLogger(__name__)
 
+RECORDINGS_SHOWN = 200
+
 WITH_PAGE_AT_MOST = 32 * 1024
 """Bytes of a Segment that may travel inside the page."""
 
@@ -193,6 +195,12 @@ def recording(recording: Recording, who) -> dict:
         "mine": access.can_change(who, recording), "created": recording.created.isoformat(),
         "url": reverse("recording", args=[recording.key]),
     }
+
+
+def recordings(who) -> list[dict]:
+    """The newest RECORDINGs that a page may offer to `who`."""
+    rows = access.visible(who, Recording.objects.defer("arrays").order_by("-created"))[:RECORDINGS_SHOWN]
+    return [recording(row, who) for row in rows]
 
 
 def whole_recording(row: Recording, who) -> dict:

@@ -15,7 +15,7 @@ from simulator.rendering.told import said
 from simulator.runs import Phrase
 from simulator.runs.access import Who, mine, needs_create
 from simulator.runs.disk.failures import with_reserve
-from simulator.runs.models import UNFINISHED, Comparison, Experiment, HandIn, Hunt, ProgramSubmission, Recording, Run, Scenario
+from simulator.runs.models import Comparison, Experiment, HandIn, Hunt, ProgramSubmission, Recording, Run, Scenario
 from simulator.runs.my_work.listing import in_row, loaded
 from simulator.runs.my_work.models import SAVED, Role
 from simulator.runs.owners.owned import Owned
@@ -103,11 +103,20 @@ def delete(key: UUID, who: Who) -> int:
     # Newest first: branches go before their parents, which then have no segments to hand over.
     while batch := loaded(in_row(key, who).order_by("-pk")[:BATCH_SIZE]):
         for item in batch:
-            _cancel(item.subject, who)
+            stop(item.subject, who)
             with_reserve(item.subject.delete)
             if time.monotonic() > until:
                 return in_row(key, who).count()
     return 0
+
+
+def stop(item: Owned, who: Who) -> bool:
+    """Cancel what is being computed of `item`, and return whether there was anything."""
+    parts = item.runs.all() if isinstance(item, Comparison) else [item]
+    unfinished = [part for part in parts if getattr(part, "unfinished", False)]
+    for part in unfinished:
+        (cancel if isinstance(part, Run) else cancel_study)(part, who)
+    return bool(unfinished)
 
 
 def _results(key: UUID, who: Who) -> dict[str, QuerySet]:
@@ -125,14 +134,6 @@ def _runs_and_lanes(results: dict[str, QuerySet]) -> QuerySet:
 def _with_recordings(rows: QuerySet) -> QuerySet:
     """Those that may replay a recording. A comparison or an experiment can name one outside its document."""
     return rows.filter(document__config__icontains="recording").defer("summary") if rows.model is Run else rows
-
-
-def _cancel(subject: Owned, who: Who) -> None:
-    if isinstance(subject, Comparison):
-        for lane in subject.runs.filter(state__in=UNFINISHED):
-            cancel(lane, who)
-    elif getattr(subject, "unfinished", False):
-        (cancel if isinstance(subject, Run) else cancel_study)(subject, who)
 
 
 def _deletion_warnings(key: UUID, results: dict[str, QuerySet], who: Who) -> list[Phrase]:

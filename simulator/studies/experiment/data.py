@@ -7,12 +7,8 @@ from uuid import UUID, uuid4
 
 from pydantic import JsonValue
 
-from simulator.studies.experiment import cell, results
 from simulator.studies.experiment.results import CellFacts, LatencyFacts, Plan
 from simulator.studies.experiment.verdict.readings import latency_facts_in
-
-result_types, LATENCIES = results, cell.LATENCIES
-"""REST derives its shapes from these."""
 
 Record = Mapping[str, object]
 """The result of one replication; see scenarios/replication.py and metric_replication.py."""

@@ -14,9 +14,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as __
 
 from simulator.runs.models import UNFINISHED, Experiment, Hunt, Run
+from simulator.runs.my_work.changes import stop
 from simulator.runs.privacy.confirmations import account_deletion_warnings
 from simulator.web.accounts import admin_pages
-from simulator.web.admin import work_actions
 from simulator.web.admin.revisions import RevisionAdmin
 from simulator.web.who import who_of
 
@@ -71,7 +71,7 @@ class AccountAdmin(RevisionAdmin, UserAdmin):
         """Cancel the users' unfinished work, then delete them."""
         for kind in (Run, Hunt, Experiment):
             for item in kind.objects.filter(owner__in=queryset, state__in=UNFINISHED):
-                work_actions.stop(item, who_of(request))
+                stop(item, who_of(request))
         super().delete_queryset(request, queryset)
 
 

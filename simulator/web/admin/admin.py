@@ -17,6 +17,7 @@ from django.utils.translation import gettext_lazy as __
 from simulator.runs import Mistake, shelf
 from simulator.runs.runs.creation import create_run
 from simulator.runs.gallery import search, versions
+from simulator.runs.my_work import changes
 from simulator.runs.models import Comparison, Experiment, Hunt, Recording, Run, Scenario
 from simulator.web.admin import accounts, challenges, courses, editor, home_page, revisions, version_history, work_actions  # noqa: F401  accounts register themselves
 from simulator.web.admin.admin_import import documents
@@ -264,7 +265,7 @@ class WorkAdmin(LookedAt):
     @admin.action(description=__("Stop"), permissions=["delete"])
     def stop(self, request, queryset):
         """What was computed stays."""
-        stopped = sum(work_actions.stop(thing, who_of(request)) for thing in queryset)
+        stopped = sum(changes.stop(thing, who_of(request)) for thing in queryset)
         self.message_user(request, _("Stopped: {count}").format(count=stopped))
 
     def delete_model(self, request, obj):

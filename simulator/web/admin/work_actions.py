@@ -1,4 +1,4 @@
-"""Admin actions that cancel and delete runs, comparisons, hunts and experiments."""
+"""Admin actions that delete runs, comparisons, hunts and experiments."""
 
 from collections.abc import Iterable
 from functools import partial
@@ -13,9 +13,8 @@ from simulator.runs import Mistake, shelf
 from simulator.runs.access import Who
 from simulator.runs.disk.failures import with_reserve
 from simulator.runs.models import Comparison, Experiment, Hunt, Owned, Recording, Run, Scenario
+from simulator.runs.my_work.changes import stop
 from simulator.runs.privacy.confirmations import deletion_warning
-from simulator.runs.runs import creation
-from simulator.runs.studies.admission import cancel_study
 from simulator.web.admin.lists import titled
 
 Work = Run | Comparison | Hunt | Experiment
@@ -27,18 +26,6 @@ class DeletesWithReserve(admin.ModelAdmin):
     def delete_view(self, request: HttpRequest, object_id: str, extra_context: dict[str, object] | None = None) -> HttpResponse:
         """Confirm or perform the deletion of one object."""
         return with_reserve(partial(super().delete_view, request, object_id, extra_context))
-
-
-def stop(item: Work, who: Who) -> bool:
-    """Cancel `item`, and return whether anything was unfinished."""
-    runs = list(item.runs.all()) if isinstance(item, Comparison) else [item]
-    unfinished = [run for run in runs if run.unfinished]
-    for work in unfinished:
-        if isinstance(work, Run):
-            creation.cancel(work, who)
-        else:
-            cancel_study(work, who)
-    return bool(unfinished)
 
 
 def remove(items: Iterable[Work], who: Who) -> list[Mistake]:

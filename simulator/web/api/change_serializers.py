@@ -3,8 +3,9 @@
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
-from simulator.engine.clock import MAX_NS
 from simulator.engine.measure import MeasureChange
+from simulator.routes.runs import JournalAction
+from simulator.web.api.request_serializers import field_of
 from simulator.web.api.typed_shapes import shape_of
 
 MeasureShape = shape_of(MeasureChange)
@@ -30,7 +31,7 @@ class KindShape(s.Serializer):
 class ChangeShape(s.Serializer):
     """The effect of a branch's action: metrics from that time on, without it (before) and with it (after)."""
 
-    from_ns = s.IntegerField(min_value=0, max_value=MAX_NS)
+    from_ns = field_of(JournalAction, "at_ns")
     disturbed = s.BooleanField(
         help_text=N_("Whether the action raised the failures, more than doubled the requests in flight, or made a queue grow or stall.")
     )

@@ -41,7 +41,7 @@ ROUTES = [
     path("hunts/<uuid:id>/cancel/", hunts.Cancel.as_view()),
     path("experiments/", experiments.Experiments.as_view()),
     path("experiments/proposal/", experiments.Proposal.as_view()),
-    path("experiments/<uuid:id>/", experiments.OneExperiment.as_view(), name="api-experiment"),
+    path("experiments/<uuid:id>/", experiments.OneExperiment.as_view()),
     path("experiments/<uuid:id>/cancel/", experiments.Cancel.as_view()),
     path("experiments/<uuid:id>/cells/<int:number>/", experiments.OneCell.as_view()),
     path("experiments/<uuid:id>/cells/<int:number>/run/", experiments.RunCell.as_view()),

@@ -4,7 +4,7 @@ from django.utils.translation import gettext_noop as N_
 from drf_spectacular.utils import PolymorphicProxySerializer
 from rest_framework import serializers as s
 
-from simulator.studies.experiment.data import result_types as results
+from simulator.studies.experiment import results
 from simulator.web.api import shapes
 from simulator.web.api.typed_shapes import shape_of
 

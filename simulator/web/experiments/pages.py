@@ -39,7 +39,7 @@ from django.shortcuts import render
 from simulator.runs import access
 from simulator.runs.privacy.redaction import redact, redacted_document
 from simulator.runs.shelf import parsed
-from simulator.runs.models import Experiment, Recording, Run
+from simulator.runs.models import Experiment, Run
 from simulator.runs.gallery.search import matching
 from simulator.runs.my_work.listing import mark_opened
 from simulator.rendering.series_colours import series_colours, strategy_of
@@ -58,7 +58,6 @@ from simulator.web.pages import data_of
 from simulator.web.who import remembered
 
 EXPERIMENTS_A_PAGE = 50
-RECORDINGS_SHOWN = 200
 
 
 @page("GET")
@@ -84,7 +83,7 @@ def new(request: HttpRequest):
     return render(request, "experiment_new.html", {
         "scenario": card, "title": title,
         "page_data": data_of(
-            request, scenario=card, document=document, system=shown.system(document["system"]), recordings=_recordings(who),
+            request, scenario=card, document=document, system=shown.system(document["system"]), recordings=shown.recordings(who),
             before=before, proposal=experiment_presentation.proposal(document, who)),
     })
 
@@ -142,8 +141,3 @@ def experiment(request: HttpRequest, id):
     return render(request, "experiment.html", {
         "experiment": facts, "facts": facts_of(facts), "scenario": card, "page_data": data_of(request, experiment=facts),
     })
-
-
-def _recordings(who) -> list[dict]:
-    rows = access.visible(who, Recording.objects.defer("arrays").order_by("-created"))[:RECORDINGS_SHOWN]
-    return [shown.recording(row, who) for row in rows]

@@ -4,7 +4,8 @@ from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
 from simulator.runs.experiments.speed import Pace
-from simulator.studies.experiment.data import LATENCIES, result_types as results
+from simulator.studies.experiment import results
+from simulator.studies.experiment.cell import LATENCIES
 from simulator.studies.registry import STUDIES
 from simulator.web.api import shapes
 from simulator.web.api.schema import REPORT

@@ -4,15 +4,16 @@ from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
 from simulator.histories.isolation import PROGRAM_MODELS
-from simulator.judges.consistency.objects.kind import KINDS as OBJECTS
-from simulator.judges.consistency.verdict import MODELS
-from simulator.judges.delivery.judging import GUARANTEES as PROMISES
-from simulator.judges.transactions.anomaly import MODELS as LEVELS
 from simulator.web.api.schema import REPORT
 
 ANSWERS = ("yes", "no", "unknown")
+MODELS = ("linearizable", "sequential", "causal", "read_your_writes", "monotonic_reads", "monotonic_writes", "writes_follow_reads", "convergence")
+
+LEVELS = ("strict-serializable", "serializable", "snapshot-isolation", "repeatable-read", "read-committed", "read-uncommitted")
+PROMISES = ("exactly_once", "at_least_once", "at_most_once", "in_order", "one_log")
 PROGRAM_CHECKS = ("protocol", "echo", "unique_ids", "set_full", "counter", "txn_replies", "progress", "availability", "msgs_per_op",
                   "median_latency", "max_latency", "correct_replies", *(name for name in PROGRAM_MODELS if name not in MODELS))
+OBJECTS = ("register", "text", "lock", "set", "counter", "queue", "unordered-queue", "log")
 INITIAL = N_("The initial value. If omitted, it is null, unless the history is consistent with exactly one other initial value.")
 OBJECT = N_("The data type that the operations act on. If omitted, it is inferred from the operation names.")
 

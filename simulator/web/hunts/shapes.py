@@ -3,9 +3,9 @@
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
-from simulator.judges.consistency.verdict import MODELS
 from simulator.web.api import shapes
 from simulator.web.api.schema import REPORT
+from simulator.web.histories.shapes import MODELS
 
 
 class NewHunt(shapes.FromScenario):
