@@ -60,8 +60,8 @@ def _field(hint: object, prefix: str, **options: object) -> serializers.Field:
     if isinstance(hint, TypeVar):  # a Phrase or a text, and always a text in JSON
         return serializers.CharField(**options)
     origin, arguments = get_origin(hint), get_args(hint)
-    if origin in (NotRequired, Required):
-        return _field(arguments[0], prefix, **options)
+    if origin in (NotRequired, Required):  # __optional_keys__ misses these in a module with postponed annotations
+        return _field(arguments[0], prefix, **options | {"required": origin is Required})
     if origin is Annotated:
         inner, *notes = arguments
         description = next((note for note in notes if isinstance(note, str)), None)
