@@ -3,40 +3,27 @@
 from collections.abc import Mapping
 from typing import Annotated
 
-from pydantic import Field, field_validator
+from pydantic import Field
 
 from simulator.engine.remedy import Permission
-from simulator.judges.objective import Objective
 from simulator.scenarios.checked import checked, loaded
-from simulator.scenarios.content import Part
 from simulator.scenarios.document import MAX_SEED
-from simulator.studies.stress.request import MAX_SEEDS, MAX_TESTS, SHARED, ChosenTest, StressRequest, expand_keys
+from simulator.studies.stress.request import MAX_SEEDS, SHARED, Conditions, StressRequest
 
 SEARCH_SEEDS = 20
 """The seeds that the search may use. They follow those that any table can have."""
 
 
-class FixRequest(Part):
+class FixRequest(Conditions):
     """tests: those to pass. The other tests of the suite must not get worse. seeds: how many confirm a fix.
 
     locks: what must stay as it is: kinds of remedy such as "timeouts", or options by their dotted path.
-    allow: what a fix may do although it can break an application. disabled_tests: as in a StressRequest.
+    allow: what a fix may do although it can break an application.
     """
 
-    tests: list[ChosenTest] | None = Field(None, min_length=1, max_length=MAX_TESTS)
-    disabled_tests: list[ChosenTest] = Field(default_factory=list, max_length=2 * MAX_TESTS)
-    objective: Objective | None = None
-    load: float = Field(1.0, ge=0.001, le=1000)
-    fault_s: Annotated[float, Field(ge=0.1, le=86_400)] | None = None
-    seeds: Annotated[int, Field(ge=2, le=MAX_SEEDS)] | None = None
     first_seed: int = Field(1, ge=0, le=MAX_SEED - MAX_SEEDS - SEARCH_SEEDS - 1)
     locks: list[Annotated[str, Field(min_length=1, max_length=200)]] = Field(default_factory=list, max_length=100)
     allow: list[Permission] = Field(default_factory=list, max_length=10)
-
-    @field_validator("tests", mode="before")
-    @classmethod
-    def _expand_keys(cls, tests: object) -> object:
-        return expand_keys(tests)
 
     def as_stress(self) -> StressRequest:
         """The stress test whose tests the fix has to pass."""

@@ -124,7 +124,7 @@ class Lab:
     """Runs trials of one scenario. `beat` is called often and may raise to stop the work."""
 
     def __init__(self, document: ScenarioDocument, inputs: Mapping[str, Recording], beat: Callable[[], None] = lambda: None) -> None:
-        self.document, self._inputs, self._beat = document, inputs, beat
+        self.document, self._inputs, self.beat = document, inputs, beat
         self._raw = document.document()
         self.events = self.requests = 0
 
@@ -154,7 +154,7 @@ class Lab:
         document = parse(trial_document(self._raw, trial.overrides()))
         actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
         inputs = replayed(document, self._inputs, trial.seed, actions)
-        order = Order(document.duration_ns, document.warm_up_ns, SAMPLES, actions, inputs, self._beat, trial.slo)
+        order = Order(document.duration_ns, document.warm_up_ns, SAMPLES, actions, inputs, self.beat, trial.slo)
         return Probe(get_diagram(document), trial.seed, order)
 
     def replay(self, trial: Trial) -> dict[str, Recording]:

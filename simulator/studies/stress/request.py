@@ -15,7 +15,7 @@ from simulator.scenarios.proxy_origin import ProductKey
 
 MAX_TESTS, MAX_SEEDS = 20, 100
 SHARED = ("tests", "objective", "load", "fault_s", "seeds", "first_seed")
-"""The fields that mean the same in a FixRequest. With equal values, both have the same tests, seeds and SLO."""
+"""The Conditions that affect a result. With equal values, a stress test and a search have the same tests, seeds and SLO."""
 
 
 class ChosenTest(Part):
@@ -27,19 +27,15 @@ class ChosenTest(Part):
     actions: list[ScheduledAction] = Field(default_factory=list, max_length=MAX_ACTIONS)
 
 
-class StressRequest(Part):
-    """tests: the columns; a key alone stands for a test with its defaults. strategies: names of rows to show besides the usual ones.
+class Conditions(Part):
+    """What a stress test and a search for a fix share. tests: the columns; a key alone stands for a test with its defaults.
 
-    all_strategies: also compute the folded rows. proxy: recommend only what this product offers; by default that of the scenario.
     objective: instead of the scenario's SLO. load: a factor for the scenario's load. fault_s: how long a fault lasts.
     disabled_tests: not run; the form keeps the settings of unticked tests here.
     """
 
     tests: list[ChosenTest] | None = Field(None, min_length=1, max_length=MAX_TESTS)
     disabled_tests: list[ChosenTest] = Field(default_factory=list, max_length=2 * MAX_TESTS)
-    strategies: list[Annotated[str, Field(max_length=100)]] = Field(default_factory=list, max_length=100)
-    all_strategies: bool = False
-    proxy: ProductKey | None = None
     objective: Objective | None = None
     load: float = Field(1.0, ge=0.001, le=1000)
     fault_s: Annotated[float, Field(ge=0.1, le=86_400)] | None = None
@@ -49,12 +45,18 @@ class StressRequest(Part):
     @field_validator("tests", mode="before")
     @classmethod
     def _expand_keys(cls, tests: object) -> object:
-        return expand_keys(tests)
+        return [{"key": test} if isinstance(test, str) else test for test in tests] if isinstance(tests, list) else tests
 
 
-def expand_keys(tests: object) -> object:
-    """A list of tests in which each key has become the test that it stands for."""
-    return [{"key": test} if isinstance(test, str) else test for test in tests] if isinstance(tests, list) else tests
+class StressRequest(Conditions):
+    """strategies: names of rows to show besides the usual ones. all_strategies: also compute the folded rows.
+
+    proxy: recommend only what this product offers; by default that of the scenario.
+    """
+
+    strategies: list[Annotated[str, Field(max_length=100)]] = Field(default_factory=list, max_length=100)
+    all_strategies: bool = False
+    proxy: ProductKey | None = None
 
 
 def read_request(raw: Mapping[str, object]) -> StressRequest:

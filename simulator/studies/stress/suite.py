@@ -19,11 +19,11 @@ NO_FAULT, OWN = "none", "own"
 
 @dataclass(frozen=True, slots=True)
 class Param:
-    """A number of a test. unit: "", "s", "share" or "yes"."""
+    """A number of a test that the user can edit. value: in a suite, its default. unit: "", "s", "share" or "yes"."""
 
     key: str
     title: str
-    default: float
+    value: float
     least: float
     most: float
     unit: str = ""
@@ -93,7 +93,7 @@ def _plan_standard(test: ChosenTest, suite: dict[str, SuiteTest], field: str) ->
             sentence = N_("The test {key} has no parameter “{name}”. Its parameters are: {names}.")
             raise Mistake(f"{field}.params.{name}", Phrase(sentence, key=test.key, name=name[:40], names=", ".join(params) or "–"))
         _check_value(params[name], value, test.key, f"{field}.params.{name}")
-    return PlannedTest(key=test.key, params={name: param.default for name, param in params.items()} | test.params, title="", actions=[])
+    return PlannedTest(key=test.key, params={name: param.value for name, param in params.items()} | test.params, title="", actions=[])
 
 
 def _check_value(param: Param, value: float, key: str, field: str) -> None:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from typing import NamedTuple, Protocol, cast
+from typing import NamedTuple, cast
 
 from simulator.engine.remedy import SERVERS, Permission
 from simulator.scenarios.checked import checked
@@ -23,16 +23,6 @@ IMPLIED_LOCKS = {"retries": ("retries.retries", "retries.idempotent_only")}
 """See `list_locked_options`."""
 
 
-class ProxyFile(Protocol):
-    """What a patch of the user's file would do. Both methods raise Mistake if there is no such patch."""
-
-    def read_back(self, wanted: Mapping[str, object]) -> Mapping[str, object]:
-        """The options that the file gives once it is patched towards the wanted ones."""
-
-    def find_needed_version(self, config: Config) -> str:
-        """The release that the patch needs; empty if common ones will do."""
-
-
 class Applied(NamedTuple):
     """A candidate's options, and its remedies with their values."""
 
@@ -48,7 +38,6 @@ class Candidates:
     request: FixRequest
     scale: Scale
     rows: list[PlannedRow]
-    file: ProxyFile | None
 
     @property
     def original(self) -> Config:
@@ -88,7 +77,7 @@ class Candidates:
             needs.add("unsafe_retries")
         if self.scale.is_site and moves_clients(self.original, applied.config):
             needs.add("no_affinity")
-        if self.file and applied.remedies and self.file.find_needed_version(applied.config):
+        if self._needs_recent_version(applied):
             needs.add("recent_version")
         return needs
 
@@ -120,9 +109,19 @@ class Candidates:
         return Applied(wanted, remedies)
 
     def _read_back(self, wanted: Applied) -> Config:
-        if self.file is None or not wanted.remedies:
+        """The options that the user's file gives once it is patched towards the wanted ones. Raises Mistake if there is no patch."""
+        if self.document.proxy is None or not wanted.remedies:
             return wanted.config
-        return _validate(self.file.read_back(wanted.config.model_dump(mode="json")))
+        from simulator.importers.proxies.read_back import read_back  # only an imported scenario needs the importers
+
+        return _validate(read_back(self.document, wanted.config.model_dump(mode="json")))
+
+    def _needs_recent_version(self, applied: Applied) -> bool:
+        if self.document.proxy is None or not applied.remedies:
+            return False
+        from simulator.importers.proxies.read_back import find_needed_version
+
+        return bool(find_needed_version(self.document, applied.config))
 
 
 def change_options(config: Config, change: Mapping[str, object]) -> Config:

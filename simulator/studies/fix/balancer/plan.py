@@ -12,11 +12,11 @@ from simulator.studies.fix.request import FixRequest, list_seeds
 from simulator.studies.fix.tasks import Phase
 from simulator.studies.stress.balancer import plan as stress_plan
 from simulator.studies.stress.balancer.options import get_balancer
-from simulator.studies.stress.balancer.plan import CALM, CellScenario, StrategiesPlan
+from simulator.studies.stress.balancer.plan import CALM, CellScenario, plan_strategies
 from simulator.studies.stress.balancer.rows import get_strategy
 from simulator.studies.stress.balancer.timing import MIN_SEEDS, follows_schedule, shorten
 from simulator.studies.stress.suite import PlannedTest
-from simulator.studies.study import Limits
+from simulator.studies.study import Inputs, Limits
 from simulator.systems.load_balancer.remedies.base import KINDS
 
 RUNS, CONFIRMED_TESTS, CONFIRMED_CHECKS = {"screen": 300, "search": 400}, 21, 24
@@ -42,10 +42,11 @@ class Details(TypedDict):
 BalancerPlan = PlanOf[Details]
 
 
-def plan_search(
-    document: ScenarioDocument, request: FixRequest, tested: StrategiesPlan, suite: StrategiesPlan, limits: Limits
-) -> BalancerPlan:
-    """tested: the plan of the stress test for the same request. suite: that for all tests, which sizes the runs. Raises Mistake."""
+def plan_search(document: ScenarioDocument, request: FixRequest, inputs: Inputs, limits: Limits) -> BalancerPlan:
+    """The stress test for the same request has the tests, and that for the whole suite sizes the runs. Raises Mistake."""
+    stress = request.as_stress()
+    tested = plan_strategies(document, stress, inputs, limits)
+    suite = plan_strategies(document, stress.model_copy(update={"tests": None}), inputs, limits) if stress.tests else tested
     check_locks(request.locks, KINDS, document.options)
     details, run_requests = tested["details"], max(1.0, suite["requests"] / suite["runs"])
     fault_s, affordable = details["fault_s"], {phase: share * limits.cell_requests / run_requests for phase, share in SHARES.items()}

@@ -1,7 +1,5 @@
 """The search for a fix in a load balancer: the functions of subjects.Subject."""
 
-from collections.abc import Mapping
-
 from simulator.engine.clock import S
 from simulator.scenarios.changed_options import with_options
 from simulator.scenarios.document import ScenarioDocument
@@ -12,28 +10,22 @@ from simulator.studies.fix.balancer.offers import sort_remedies
 from simulator.studies.fix.balancer.plan import BalancerPlan, build_scenario, plan_search
 from simulator.studies.fix.balancer.runs import BalancerSetup, build_setup, measure_test, read_scale
 from simulator.studies.fix.balancer.withholding import examine_site
-from simulator.studies.fix.request import FixRequest, read_request
+from simulator.studies.fix.request import read_request
 from simulator.studies.fix.tasks import Candidate, Task
-from simulator.studies.fix.verdict.subject_texts import CandidateTexts, SetupTexts
-from simulator.studies.stress.balancer import subject as stress_subject
+from simulator.studies.fix.verdict.subject_texts import CandidateTexts
 from simulator.studies.stress.balancer.cells import Runner
 from simulator.studies.stress.balancer.pilots import run_setup
 from simulator.studies.stress.balancer.timing import STEPS
 from simulator.studies.stress.suite import read_actions
 from simulator.studies.stress.watched import Watched
-from simulator.studies.study import Beat, Inputs, Limits, Performed
-from simulator.systems.load_balancer.config import Config
+from simulator.studies.study import Beat, Inputs, Performed
 
 FEW_STEPS = 12
 """Samples cost a quarter of a small run. The search needs them only to see that a queue keeps growing."""
 
 
-def plan(document: ScenarioDocument, request: FixRequest, inputs: Inputs, limits: Limits) -> BalancerPlan:
-    """See Subject."""
-    stress = request.as_stress()
-    tested = stress_subject.plan(document, stress, inputs, limits)
-    suite = stress_subject.plan(document, stress.model_copy(update={"tests": None}), inputs, limits) if stress.tests else tested
-    return plan_search(document, request, tested, suite, limits)
+plan = plan_search
+describe_setup = texts.describe_setup
 
 
 def set_up(document: ScenarioDocument, plan: BalancerPlan, inputs: Inputs, beat: Beat) -> Performed:
@@ -41,7 +33,6 @@ def set_up(document: ScenarioDocument, plan: BalancerPlan, inputs: Inputs, beat:
     details = plan["details"]
     runner = Runner(details["stress"]["late_ms"], inputs, beat)
     pilot = run_setup(document, details["stress"], runner, inputs)
-    pilot["warnings"] = stress_subject.list_log_warnings(document, inputs)
     setup = build_setup(document, details, pilot, inputs)
     if "gap" not in pilot and not (pilot["log"] and pilot["log"]["withheld"]):
         site = examine_site(document, [inputs[key] for key in document.recordings()])
@@ -65,11 +56,6 @@ def measure(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup
     return Performed(measured, runner.events, runner.requests)
 
 
-def describe_setup(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup) -> SetupTexts:
-    """See Subject."""
-    return texts.describe_setup(document, plan, setup)
-
-
 def describe_candidate(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate) -> CandidateTexts:
     """See Subject."""
     return texts.describe_candidate(document, setup, _restore(document, plan, setup, candidate))
@@ -89,22 +75,4 @@ def _restore(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetu
 
 
 def _build_candidates(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup) -> Candidates:
-    rows, file = plan["details"]["stress"]["rows"], _ImportedFile(document) if document.proxy else None
-    return Candidates(document, read_request(plan["request"]), read_scale(setup), rows, file)
-
-
-class _ImportedFile:
-    """A candidates.ProxyFile. Its imports are local, because only an imported scenario needs the importers."""
-
-    def __init__(self, document: ScenarioDocument) -> None:
-        self._document = document
-
-    def read_back(self, wanted: Mapping[str, object]) -> Mapping[str, object]:
-        from simulator.importers.proxies.read_back import read_back
-
-        return read_back(self._document, wanted)
-
-    def find_needed_version(self, config: Config) -> str:
-        from simulator.importers.proxies.read_back import find_needed_version
-
-        return find_needed_version(self._document, config)
+    return Candidates(document, read_request(plan["request"]), read_scale(setup), plan["details"]["stress"]["rows"])

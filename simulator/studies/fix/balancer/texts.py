@@ -19,7 +19,6 @@ from simulator.studies.fix.verdict.option_lines import list_option_lines
 from simulator.studies.fix.verdict.subject_texts import CandidateTexts, SetupTexts
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.rows import misses_cookie, misses_weights
-from simulator.studies.stress.balancer.subject import list_input_warnings
 from simulator.studies.stress.suite import PlannedTest
 from simulator.studies.stress.tasks import SETUP
 from simulator.studies.stress.verdict.balancer import conditions
@@ -66,7 +65,7 @@ def describe_setup(document: ScenarioDocument, plan: BalancerPlan, setup: Balanc
     log = own["pilot"]["log"]
     reasons = [restored(reason) if isinstance(reason, dict) else reason for reason in log["withheld"]] if log else []
     # `_list_warnings` has its own sentence on the log's failures.
-    of_inputs = [text for text in list_input_warnings(document, own["pilot"]) if not _is_sentence(text, SERVER_ERRORS)]
+    of_inputs = [text for text in conditions.list_input_warnings(grid) if not _is_sentence(text, SERVER_ERRORS)]
     if gap := own["pilot"].get("gap"):
         return SetupTexts((), describe_slo(grid.objective, False), {}, warnings=tuple(of_inputs), gap=describe_gap(gap))
     return SetupTexts(

@@ -6,6 +6,7 @@ from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.studies.question import edits, faults, guesses
+from simulator.studies.question.margins import with_service_times
 from simulator.studies.question.trials import Trial
 from simulator.studies.stress.diagram.records import TimedTest, Timing
 from simulator.studies.stress.diagram.trials import vary
@@ -49,7 +50,7 @@ def add_check(healthy: Trial, test: TimedTest) -> Trial:
     if key == GUESSES:
         return vary(healthy, guesses.WORSE)
     if key == LONGER:
-        return _lengthen(healthy)
+        return with_service_times(healthy, LONGER_FACTOR)
     if key == ALL_ERRORS:
         shares = ((from_ns, ERROR_SHARE), (until_ns, 0))
         actions = [Action(at_ns, "errors", name, {"share": share}) for at_ns, share in shares for name in _list_backends(config)]
@@ -58,13 +59,6 @@ def add_check(healthy: Trial, test: TimedTest) -> Trial:
     slowdowns = [Action(0, "slower", node, {"factor": SLOW_FACTOR}) for node in instances]
     begun = [Action(0, "rate", "", {"factor": SPIKE_FACTOR})] if key == SPIKE else slowdowns
     return replace(healthy, actions=faults.episode(begun, [], from_ns, until_ns))
-
-
-def _lengthen(trial: Trial) -> Trial:
-    config, actions = trial.config, trial.actions
-    for name in [part.name for part in config.parts if part.kind != "clients"]:
-        config, actions = edits.slowed(config, actions, name, LONGER_FACTOR)
-    return replace(trial, config=config, actions=actions)
 
 
 def _list_backends(config: Config) -> list[str]:

@@ -1,4 +1,4 @@
-"""Performs the tasks of the search for a diagram's fix. They are judged by the stress test's rule, which is above the scenarios' layer."""
+"""Performs the tasks of the search for a diagram's fix. They are judged by the stress test's rule."""
 
 from collections.abc import Sequence
 from statistics import fmean
@@ -18,15 +18,14 @@ from simulator.studies.question.trials import Lab, Trial, get_diagram
 from simulator.studies.stress.diagram import records as stress
 from simulator.studies.stress.diagram.runs import Runner, are_stable
 from simulator.studies.stress.suite import NO_FAULT
-from simulator.studies.stress.verdict.diagram.verdicts import FAULTY, Judged, Loss, judge_cell
-from simulator.studies.study import Beat
+from simulator.studies.stress.verdict.diagram.verdicts import Judged, Loss, judge_cell
 
 
 class Tester:
     """Runs one diagram in one phase of a plan: the user's, or a candidate. healthy: the stress test's setup of the user's."""
 
-    def __init__(self, lab: Lab, document: ScenarioDocument, plan: DiagramPlan, healthy: stress.Setup, phase: Phase, beat: Beat) -> None:
-        self._lab, self._phase, self._seeds, self._beat = lab, phase, plan["seeds"][phase], beat
+    def __init__(self, lab: Lab, document: ScenarioDocument, plan: DiagramPlan, healthy: stress.Setup, phase: Phase) -> None:
+        self._lab, self._phase, self._seeds = lab, phase, plan["seeds"][phase]
         self._details, self._slo = get_details(plan["details"], phase), Objective.model_validate(healthy["slo"])
         self.trials = Trials(document, read_request(plan["request"]).as_stress(), self._details, healthy)
 
@@ -50,22 +49,20 @@ class Tester:
         """What the choice of the goals needs."""
         judged = self._judge(column, False)
         is_grave = bool(judged.violated or judged.never_recovers or judged.lost)
-        found = judged.run["bottleneck"]
-        bottleneck = found["component"] if found and found["saturated"] and found["resource"] not in FAULTY else ""
-        return Scouted(column, judged.passes, judged.share + is_grave, bottleneck)
+        return Scouted(column, judged.passes, judged.share + is_grave, judged.saturated)
 
     def _judge(self, column: Column, follows: bool) -> Judged:
         test, baseline = self._details["tests"][column["test"]], self.trials.baseline
-        record = self.trials.run(self._lab, column, self._seeds, self._beat, follows)
+        record = self.trials.run(self._lab, column, self._seeds, follows)
         baseline = baseline | {"cell": record} if test["key"] == NO_FAULT else baseline
         return judge_cell(self._details, column["row"], test, record, baseline, self._slo)
 
 
-def find_setup(lab: Lab, plan: DiagramPlan, beat: Beat) -> DiagramSetup:
+def find_setup(lab: Lab, plan: DiagramPlan) -> DiagramSetup:
     """Run the stress test of the user's diagram on a seed of the search, and choose the tests and the menu from it."""
     request, layout = read_request(plan["request"]), plan["details"]
-    healthy = Runner(lab, request.as_stress(), get_details(layout, "confirm"), beat).set_up(finds_capacity=False)
-    tester, whole = Tester(lab, lab.document, plan, healthy, "screen", beat), list_whole_tests(layout)
+    healthy = Runner(lab, request.as_stress(), get_details(layout, "confirm")).set_up(finds_capacity=False)
+    tester, whole = Tester(lab, lab.document, plan, healthy, "screen"), list_whole_tests(layout)
     observation = Observation(lab, tester.trials.build(next(column for column in whole if column["key"] == NO_FAULT)))
     utilisations = observation.list_utilisations()
     cells = list(list_cells(layout, healthy, utilisations))

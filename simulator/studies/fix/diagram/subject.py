@@ -16,7 +16,7 @@ from simulator.studies.fix.diagram.plan import plan_diagram
 from simulator.studies.fix.diagram.records import DiagramPlan, DiagramSetup, get_details
 from simulator.studies.fix.diagram.runs import Tester, find_setup
 from simulator.studies.fix.diagram.trials import Trials
-from simulator.studies.fix.request import FixRequest, read_request
+from simulator.studies.fix.request import read_request
 from simulator.studies.fix.tasks import Candidate, Task
 from simulator.studies.fix.verdict.diagram import changes
 from simulator.studies.fix.verdict.diagram.columns import describe_search_test, list_omissions
@@ -27,7 +27,7 @@ from simulator.studies.question.verdict.limits import inferred_assumption
 from simulator.studies.stress.diagram.subject import collect_doubts
 from simulator.studies.stress.verdict.measures import describe_slo
 from simulator.studies.stress.watched import Watched
-from simulator.studies.study import Beat, Inputs, Limits, Performed
+from simulator.studies.study import Beat, Inputs, Performed
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.remedies.calls import name_link
 from simulator.systems.architecture.remedies.menu import KINDS, list_remedies
@@ -39,15 +39,13 @@ MORE_INSTANCES = (N_("{count} more instance"), N_("{count} more instances"))
 MORE_ENVIRONMENTS = (N_("{count} more provisioned environment"), N_("{count} more provisioned environments"))
 
 
-def plan(document: ScenarioDocument, request: FixRequest, inputs: Inputs, limits: Limits) -> DiagramPlan:
-    """See subjects.Subject."""
-    return plan_diagram(document, request, inputs, limits)
+plan = plan_diagram
 
 
 def set_up(document: ScenarioDocument, plan: DiagramPlan, inputs: Inputs, beat: Beat) -> Performed:
     """See subjects.Subject."""
     lab = Lab(document, inputs, beat)
-    setup = find_setup(lab, plan, beat)
+    setup = find_setup(lab, plan)
     return Performed(setup, lab.events, lab.requests)
 
 
@@ -57,7 +55,7 @@ def measure(document: ScenarioDocument, plan: DiagramPlan, setup: DiagramSetup, 
     changed = apply_candidate(document, read_request(plan["request"]), findings["observed"], task.candidate)
     if changed is None:
         return Performed(None, 0, 0)
-    tester = Tester(lab, changed.document, plan, findings["stress"], task.phase, beat)
+    tester = Tester(lab, changed.document, plan, findings["stress"], task.phase)
     measured = [tester.measure(findings["columns"][test]) for test in task.tests]
     return Performed(measured, lab.events, lab.requests)
 

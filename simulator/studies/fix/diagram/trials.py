@@ -14,7 +14,6 @@ from simulator.studies.stress.diagram.trials import build_cell_trial, build_stea
 from simulator.studies.stress.request import StressRequest
 from simulator.studies.stress.suite import OWN
 from simulator.studies.stress.tasks import Task
-from simulator.studies.study import Beat
 
 
 class Trials:
@@ -39,13 +38,13 @@ class Trials:
         slo = Objective.model_validate(self._setup["slo"])
         return Trial(config, actions, self._document.seed, slo, test["timing"]["end_s"], test["timing"]["warm_s"])
 
-    def run(self, lab: Lab, column: Column, seeds: list[int], beat: Beat, follows: bool) -> CellRecord:
+    def run(self, lab: Lab, column: Column, seeds: list[int], follows: bool) -> CellRecord:
         """follows: go on until it has recovered. That is always done where recovering passes the test, and never under changing load."""
         test, trial = self._details["tests"][column["test"]], self.build(column)
         is_calm = is_steady(trial.config) and not trial.config.nemesis.rate_per_s
         if not (is_calm and trial.actions and (follows or test["key"] == ALL_DOWN)):
             test = test | {"is_lasting": True}
-        return Runner(lab, self._request, self._details, beat).run_trial(self._setup, trial, test, self.baseline, seeds)
+        return Runner(lab, self._request, self._details).run_trial(self._setup, trial, test, self.baseline, seeds)
 
     def _adapt(self, baseline: Baseline) -> Baseline:
         """With this diagram's instances, of which a crash must hit one that exists."""

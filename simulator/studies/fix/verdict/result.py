@@ -32,6 +32,7 @@ OTHER_CHANGES = (N_("{count} other change"), N_("{count} other changes"))
 BASIS = N_("Each cell pools {count} runs; all rows get the same requests.")
 FEW_RUNS = N_("Your setup has {count} runs in each cell. A fix has fewer, and other requests, until it is confirmed.")
 CHECK_RUNS = N_("A further check has at least {count} runs.")
+MISMATCH = N_("No fix can be proposed, because the simulation does not match your system.")
 TITLES = {SETTINGS: N_("{letter}. Settings only"), SERVERS: N_("{letter}. With more servers"), ALTERNATIVE: N_("Alternative")}
 
 
@@ -53,7 +54,7 @@ def list_rows(outcome: Outcome) -> dict[str, Candidate]:
 def describe_search(start: FixResult, outcome: Outcome, texts: SetupTexts, describe: Describe) -> FixResult:
     """start: from `describe_start`."""
     if texts.gap:
-        return start if outcome.tasks else _refuse_log(start, texts.gap, texts.warnings)
+        return start if outcome.tasks else _refuse(start, texts.gap, texts.warnings)
     sheet, own = Sheet(outcome.evidence.cover_table(), texts), Entry(OWN, "", ORIGINAL, describe(ORIGINAL), {})
     evidence, locks = sheet.evidence, read_request(start.request).locks
     found = [(key, fix) for key, fix in ((SETTINGS, outcome.settings), (SERVERS, outcome.servers)) if fix]
@@ -92,7 +93,7 @@ def describe_search(start: FixResult, outcome: Outcome, texts: SetupTexts, descr
     rivals = zip([*list_rows(outcome)][len(entries) :], outcome.rejected, strict=True)
     rejected = tuple(describe_rejected(sheet, key, rival, describe(rival), test) for key, (rival, test) in rivals)
     if texts.refusal:
-        return _refuse(result, texts)
+        return _refuse(result, GapTexts(Phrase(MISMATCH), texts.refusal), texts.warnings)
     return _add_verdict(replace(result, rejected=rejected), sheet, own, fixes, alternative)
 
 
@@ -122,16 +123,9 @@ def _annotate_row(entry: Entry) -> str:
     return Phrase(N_("{first}, {second}"), first=added, second=counted(settings, OTHER_CHANGES)) if settings else added
 
 
-def _refuse_log(start: FixResult, gap: GapTexts, warnings: Sequence[str]) -> FixResult:
+def _refuse(result: FixResult, gap: GapTexts, warnings: Sequence[str]) -> FixResult:
     report = report_gap("fix", gap, warnings)
-    return replace(start, headline=gap.headline, caveat=gap.advice, report=report, progress=1.0, log_lines=gap.lines)
-
-
-def _refuse(result: FixResult, texts: SetupTexts) -> FixResult:
-    heading = Phrase(N_("No fix can be proposed, because the simulation does not match your system."))
-    finding = ReportFinding("no_prediction", Severity.UNDECIDED, heading, texts.refusal)
-    report = Report("fix", Severity.UNDECIDED, heading, findings=(finding,), warnings=texts.warnings, outcome="no verdict")
-    return replace(result, headline=heading, caveat=texts.refusal, report=report)
+    return replace(result, headline=gap.headline, caveat=gap.advice, report=report, progress=1.0, log_lines=gap.lines)
 
 
 def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[Entry], alternative: Entry | None) -> FixResult:

@@ -80,9 +80,9 @@ def list_suite(document: ScenarioDocument, config: Config) -> list[SuiteTest]:
 
     def scale(param: Param) -> Param:
         if param.key == "drain":
-            return replace(param, default=int(config.drain_limit_ms is not None))
+            return replace(param, value=int(config.drain_limit_ms is not None))
         if param is SERVERS:
-            return replace(param, default=max(1, min(param.most, count // SERVERS_PER_VICTIM)), most=min(param.most, count))
+            return replace(param, value=max(1, min(param.most, count // SERVERS_PER_VICTIM)), most=min(param.most, count))
         return param
 
     return [replace(test, params=tuple(map(scale, test.params))) for test in SUITE if not skipped.get(test.key)]

@@ -5,9 +5,10 @@ from typing import NotRequired, TypedDict
 
 from pydantic import JsonValue
 
+from simulator.advice.warnings import reading_warnings, summarise_reading
 from simulator.reports.replayed_log import LogFacts
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.mistake import Mistake, kept
 from simulator.scenarios.recordings.logged_setup import is_guessed_strategy
 from simulator.scenarios.recordings.recording import Recording
 from simulator.studies.experiment.preparation import examine_log
@@ -76,7 +77,9 @@ def run_setup(document: ScenarioDocument, details: Details, runner: Runner, inpu
     measured, stated = calm.totals.sent / span_s, _find_peak_rate(config) * details["load"] * details["example_scale"]
     scale = stated / measured if stated and measured and not config.attacks else 1.0
     log = examine_log(document, inputs) if document.recordings() else None
-    setup = Setup(load=calm.load * scale, rate_per_s=measured * scale, victims=victims[: int(SERVERS.most)], log=log, warnings=[])
+    # Rejected rows are counted but not quoted, because a stress test can be shared without its log.
+    warnings: list[JsonValue] = [kept(text) for key in document.recordings() for text in reading_warnings(summarise_reading(inputs[key]))]
+    setup = Setup(load=calm.load * scale, rate_per_s=measured * scale, victims=victims[: int(SERVERS.most)], log=log, warnings=warnings)
     if gap := find_log_gap(document, inputs, details["product"]):
         setup["gap"] = gap
     if not document.proxy and any(is_guessed_strategy(inputs[key], config.strategy.name) for key in document.recordings()):

@@ -18,7 +18,7 @@ from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.size import expected_work
 from simulator.studies.stress.balancer.faults import Window, list_actions, list_suite
 from simulator.studies.stress.balancer.options import get_balancer
-from simulator.studies.stress.balancer.rows import Adapt, PlannedRow, Strategy, list_rows
+from simulator.studies.stress.balancer.rows import PlannedRow, Strategy, list_rows
 from simulator.studies.stress.balancer.server_fault import find_largest_server, measure_remaining
 from simulator.studies.stress.balancer.timing import STEPS, STEPS_BEFORE, STEPS_DURING, choose_timing
 from simulator.studies.stress.plan import PlanOf
@@ -78,9 +78,7 @@ class CellScenario(TypedDict):
     actions: list[Json]
 
 
-def plan_strategies(
-    document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording], limits: Limits, adapt: Adapt
-) -> StrategiesPlan:
+def plan_strategies(document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording], limits: Limits) -> StrategiesPlan:
     """Raises Mistake."""
     config = get_balancer(document)
     servers = sum(group.count for group in config.servers)
@@ -89,7 +87,7 @@ def plan_strategies(
     if document.proxy and document.proxy.reports("pool_not_read"):
         raise Mistake("scenario", N_("The upstream's servers may be defined in a file that was not read. Import the output of nginx -T."))
     product = request.proxy or (document.proxy.product if document.proxy else "")
-    tests, every_row = select_tests(list_suite(document, config), request), list_rows(document, request, product, adapt)
+    tests, every_row = select_tests(list_suite(document, config), request), list_rows(document, request, product)
     rows = [row for row in every_row if request.all_strategies or not row["is_folded"]]
     objective, late_ms = _choose_slo(document, request, inputs)
     details = Details(

@@ -1,6 +1,6 @@
 """The rows of a load balancer's stress test: the user's setup, what their proxy offers, and the other strategies."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from typing import Literal, TypedDict, cast
 
 from pydantic import JsonValue
@@ -68,9 +68,6 @@ STICKY = "sticky_least_connections"
 STICKY_DIRECTIVES = {"": "", "haproxy": "balance leastconn", "envoy": "lb_policy: LEAST_REQUEST", "caddy": "fallback least_conn"}
 """A setup with a cookie can keep it, and change only how new clients are placed. The empty key stands for an unknown proxy."""
 
-Adapt = Callable[[Strategy], Strategy | None]
-"""Gives a product's strategy the options that it has in the user's file. None if that file cannot use it."""
-
 
 class PlannedRow(TypedDict):
     """kind: the name of the strategy that gives it its title. directive: of the user's proxy, if that offers it.
@@ -86,13 +83,13 @@ class PlannedRow(TypedDict):
     is_folded: bool
 
 
-def list_rows(document: ScenarioDocument, request: StressRequest, product: str, adapt: Adapt) -> list[PlannedRow]:
+def list_rows(document: ScenarioDocument, request: StressRequest, product: str) -> list[PlannedRow]:
     """All rows, folded ones last. A strategy that conflicts with another option, or equals an earlier row, is left out."""
     _check_names(request)
     own = get_strategy(document)
     rows = [PlannedRow(key=OWN, kind=str(own["name"]), strategy=own, directive="", availability="offered", is_folded=False)]
     taken: set[str] = set()
-    for row in _list_candidates(get_balancer(document), request, product, adapt):
+    for row in _list_candidates(document, request, product):
         if row["key"] in taken or (whole := _complete(document, row["strategy"])) is None:
             continue
         taken.add(row["key"])
@@ -155,12 +152,13 @@ def _check_names(request: StressRequest) -> None:
             raise Mistake(f"strategies.{index}", Phrase(sentence, name=name, names=", ".join(sorted(registry.strategies()))))
 
 
-def _list_candidates(config: Config, request: StressRequest, product: str, adapt: Adapt) -> Iterator[PlannedRow]:
+def _list_candidates(document: ScenarioDocument, request: StressRequest, product: str) -> Iterator[PlannedRow]:
+    config = get_balancer(document)
     for kind, (directive, strategy) in OFFERS.get(product, {}).items():
-        if adapted := adapt(strategy):
+        if adapted := _adapt(document, product, strategy):
             yield PlannedRow(key=kind, kind=kind, strategy=adapted, directive=directive, availability="offered", is_folded=False)
     if config.strategy.name == "sticky_cookie" and product in STICKY_DIRECTIVES:
-        sticky = adapt({"name": "sticky_cookie", "first": "least_connections"})
+        sticky = _adapt(document, product, {"name": "sticky_cookie", "first": "least_connections"})
         directive = STICKY_DIRECTIVES[product]
         if sticky:
             yield PlannedRow(
@@ -173,6 +171,15 @@ def _list_candidates(config: Config, request: StressRequest, product: str, adapt
     for name in (*shown, *registry.strategies()):
         row = PlannedRow(key=name, kind=name, strategy={"name": name}, directive="", availability="offered", is_folded=name not in shown)
         yield row | {"availability": "absent" if name in (*RARE, *custom) else "unknown"} if product else row
+
+
+def _adapt(document: ScenarioDocument, product: str, strategy: Strategy) -> Strategy | None:
+    """A product's strategy with the options that it has in the user's file, if there is one. None if that file cannot use it."""
+    if document.proxy is None or document.proxy.product != product:
+        return strategy
+    from simulator.importers.proxies.offered import adapt_strategy  # only an imported scenario needs the importers
+
+    return adapt_strategy(document, strategy)
 
 
 def _complete(document: ScenarioDocument, strategy: Strategy) -> Strategy | None:

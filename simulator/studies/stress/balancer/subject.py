@@ -1,38 +1,27 @@
 """The stress test of a load balancer, as subjects.py needs it."""
 
-from functools import partial
-
-from pydantic import JsonValue
-
-from simulator.advice.warnings import reading_warnings, scenario_warnings, summarise_reading
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
 from simulator.rendering.told import said
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.mistake import Mistake, Phrase, kept, restored
+from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.studies.stress.balancer.cells import CellResult, Runner
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.pilots import BetterLoad, Setup, find_better_load, list_loads, run_setup
 from simulator.studies.stress.balancer.plan import StrategiesPlan, build_scenario, plan_strategies
-from simulator.studies.stress.balancer.rows import Strategy
 from simulator.studies.stress.balancer.server_fault import find_server_fault
-from simulator.studies.stress.request import StressRequest
-from simulator.studies.stress.tasks import SETUP, Results, Task
+from simulator.studies.stress.tasks import Results, Task
 from simulator.studies.stress.verdict.balancer.cells import choose_other_row
 from simulator.studies.stress.verdict.balancer.grid import HIGHER_LOADS, LOWER_LOADS, OWN_ROW, Grid, Judged
 from simulator.studies.stress.verdict.balancer.names import name_row
-from simulator.studies.stress.verdict.balancer.result import describe_strategies, describe_unusable_log
+from simulator.studies.stress.verdict.balancer.result import describe_strategies
 from simulator.studies.stress.verdict.balancer.traffic import find_end_s
-from simulator.studies.stress.verdict.model import StressResult
 from simulator.studies.stress.watched import Watched, WatchedLane
-from simulator.studies.study import Beat, Inputs, Limits, Performed
+from simulator.studies.study import Beat, Inputs, Performed
 
-
-def plan(document: ScenarioDocument, request: StressRequest, inputs: Inputs, limits: Limits) -> StrategiesPlan:
-    """Raises Mistake."""
-    has_file = document.proxy is not None and request.proxy in (None, document.proxy.product)
-    return plan_strategies(document, request, inputs, limits, partial(_adapt_to_file, document) if has_file else lambda strategy: strategy)
+plan = plan_strategies
+describe = describe_strategies
 
 
 def list_tasks(document: ScenarioDocument, plan: StrategiesPlan, results: Results) -> list[Task]:
@@ -52,7 +41,6 @@ def perform(document: ScenarioDocument, plan: StrategiesPlan, task: Task, setup:
     result: Setup | BetterLoad | CellResult | None
     if setup is None:
         result = run_setup(document, details, runner, inputs)
-        result["warnings"] = list_log_warnings(document, inputs)
     elif task in (LOWER_LOADS, HIGHER_LOADS):
         objective = Objective.model_validate(details["objective"])
         loads = list_loads(get_balancer(document), setup, is_higher=task == HIGHER_LOADS)
@@ -63,22 +51,6 @@ def perform(document: ScenarioDocument, plan: StrategiesPlan, task: Task, setup:
         fault = find_server_fault(document, test, setup["victims"])
         result = runner.measure(scenario, seeds, fault.servers if fault else ())
     return Performed(result, runner.events, runner.requests)
-
-
-def describe(document: ScenarioDocument, plan: StrategiesPlan, results: Results) -> StressResult:
-    """The table so far."""
-    grid = Grid(document, plan["details"], results)
-    if SETUP in results and "gap" in grid.setup:
-        return describe_unusable_log(grid, plan, list_input_warnings(document, grid.setup))
-    if not grid.has_all_cells:
-        return describe_strategies(grid, plan, ())
-    return describe_strategies(grid, plan, list_input_warnings(document, grid.setup))
-
-
-def list_input_warnings(document: ScenarioDocument, setup: Setup) -> list[str]:
-    """Those on the log and on the scenario."""
-    of_log = [restored(stored) if isinstance(stored, dict) else str(stored) for stored in setup["warnings"]]
-    return [*of_log, *scenario_warnings(document)]
 
 
 def watch(document: ScenarioDocument, plan: StrategiesPlan, results: Results, row: str, test: str) -> Watched:
@@ -98,18 +70,6 @@ def watch(document: ScenarioDocument, plan: StrategiesPlan, results: Results, ro
     return Watched({**scenario, "seed": details["first_seed"] + median}, lanes, at_ns)
 
 
-def list_log_warnings(document: ScenarioDocument, inputs: Inputs) -> list[JsonValue]:
-    """Rejected rows are counted but not quoted, because a stress test can be shared without its log."""
-    logs = [inputs[key] for key in document.recordings()]
-    return [kept(warning) for log in logs for warning in reading_warnings(summarise_reading(log))]
-
-
 def _build_lane(grid: Grid, row: int) -> WatchedLane:
     title = Phrase(N_("{name} (your setup)"), name=name_row(grid, row)) if row == OWN_ROW else name_row(grid, row)
     return {"title": said(title), "config": {"strategy": grid.details["rows"][row]["strategy"]}}
-
-
-def _adapt_to_file(document: ScenarioDocument, strategy: Strategy) -> Strategy | None:
-    from simulator.importers.proxies.offered import adapt_strategy  # only an imported scenario needs the importers
-
-    return adapt_strategy(document, strategy)

@@ -33,7 +33,6 @@ from simulator.studies.stress.diagram.trials import FOLLOWED_SEEDS, build_cell_t
 from simulator.studies.stress.request import StressRequest
 from simulator.studies.stress.suite import NO_FAULT
 from simulator.studies.stress.tasks import Task
-from simulator.studies.study import Beat
 
 if TYPE_CHECKING:
     from simulator.systems.architecture.fault_probe import FaultProbe
@@ -79,8 +78,8 @@ def are_stable(runs: list[RunRecord]) -> bool:
 class Runner:
     """Runs the tasks of one plan. `lab` counts what they cost."""
 
-    def __init__(self, lab: Lab, request: StressRequest, details: Details, beat: Beat) -> None:
-        self.lab, self._request, self._details, self._beat = lab, request, details, beat
+    def __init__(self, lab: Lab, request: StressRequest, details: Details) -> None:
+        self.lab, self._request, self._details = lab, request, details
 
     def set_up(self, finds_capacity: bool = True) -> Setup:
         """Find the SLO, and run each variant without a fault."""
@@ -152,7 +151,7 @@ class Runner:
             round(at_s * S) for at_s in (timing["warm_s"], timing["from_s"], timing["until_s"], timing["end_s"])
         )
         inputs = self.lab.replay(replace(trial, seed=seed))
-        order = Order(end_ns + round(horizon_s * S), warm_ns, SAMPLES, tuple(trial.actions), inputs, self._beat, trial.slo)
+        order = Order(end_ns + round(horizon_s * S), warm_ns, SAMPLES, tuple(trial.actions), inputs, self.lab.beat, trial.slo)
         # A fault without a length, such as a flush, is observed just after it.
         window_ns = ((from_ns + 3 * until_ns) // 4, until_ns) if until_ns > from_ns else (from_ns, from_ns + (end_ns - from_ns) // 16)
         return FaultProbe(trial.config, seed, order, end_ns, window_ns)

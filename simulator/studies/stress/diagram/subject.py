@@ -17,20 +17,17 @@ from simulator.studies.stress.diagram import runs
 from simulator.studies.stress.diagram.plan import plan_components
 from simulator.studies.stress.diagram.records import ComponentsPlan, Setup, get_setup
 from simulator.studies.stress.diagram.trials import build_cell_trial, list_guesses
-from simulator.studies.stress.request import StressRequest, read_request
+from simulator.studies.stress.request import read_request
 from simulator.studies.stress.tasks import Results, Task
 from simulator.studies.stress.verdict.diagram.summary import Doubts
 from simulator.studies.stress.verdict.diagram.table import describe_components, judge_cells
 from simulator.studies.stress.verdict.model import StressResult
 from simulator.studies.stress.watched import Watched
-from simulator.studies.study import Beat, Inputs, Limits, Performed
+from simulator.studies.study import Beat, Inputs, Performed
 from simulator.systems.architecture.options.unconfirmed import list_unconfirmed
 from simulator.systems.architecture.options.unknown_limits import unknown_limits
 
-
-def plan(document: ScenarioDocument, request: StressRequest, inputs: Inputs, limits: Limits) -> ComponentsPlan:
-    """See subjects.Subject."""
-    return plan_components(document, request, inputs, limits)
+plan = plan_components
 
 
 def list_tasks(document: ScenarioDocument, plan: ComponentsPlan, results: Results) -> list[Task]:
@@ -41,7 +38,7 @@ def list_tasks(document: ScenarioDocument, plan: ComponentsPlan, results: Result
 def perform(document: ScenarioDocument, plan: ComponentsPlan, task: Task, setup: Setup | None, inputs: Inputs, beat: Beat) -> Performed:
     """See subjects.Subject."""
     lab = Lab(document, inputs, beat)
-    runner = runs.Runner(lab, read_request(plan["request"]), plan["details"], beat)
+    runner = runs.Runner(lab, read_request(plan["request"]), plan["details"])
     result = runner.set_up() if setup is None else runner.run_cell(setup, task)
     return Performed(result, lab.events, lab.requests)
 

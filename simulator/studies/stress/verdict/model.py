@@ -8,6 +8,7 @@ from pydantic import JsonValue
 
 from simulator.reports.language import gettext
 from simulator.reports.model import Report, as_json
+from simulator.studies.stress.suite import Param
 
 FORMAT = "distviz-stress/1"
 
@@ -85,19 +86,6 @@ class StressRow:
 
 
 @dataclass(frozen=True, slots=True)
-class Parameter:
-    """A number of a test that the user can edit. unit: "", "s", "share" or "yes"."""
-
-    key: str
-    title: str
-    value: float
-    least: float
-    most: float
-    unit: str = ""
-    is_integer: bool = False
-
-
-@dataclass(frozen=True, slots=True)
 class StressTest:
     """A column. detail: below its title, such as "1 server, 5×". reason: why the suite has it. is_custom: it has the request's actions."""
 
@@ -105,7 +93,7 @@ class StressTest:
     title: str
     detail: str = ""
     reason: str = ""
-    params: tuple[Parameter, ...] = ()
+    params: tuple[Param, ...] = ()
     is_custom: bool = False
 
 

@@ -1,6 +1,7 @@
 """The columns of a stress test, and its rows as the tables of a report."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from simulator.engine.words import N_
 from simulator.reports.model import Cell, Column, Row, Severity, Table
@@ -8,19 +9,14 @@ from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.stress.suite import SuiteTest
 from simulator.studies.stress.verdict.measures import MEASURES
-from simulator.studies.stress.verdict.model import Measure, Parameter, StressCell, StressRow, StressTest
+from simulator.studies.stress.verdict.model import Measure, StressCell, StressRow, StressTest
 
 SEVERITIES = {"pass": Severity.OK, "near": Severity.WARNING, "fail": Severity.FAILURE}
 
 
 def describe_test(test: SuiteTest, params: Mapping[str, float], detail: str = "") -> StressTest:
     """A test of the suite as a column. params: the values that differ from its defaults, or all."""
-    shown = tuple(
-        Parameter(
-            param.key, Phrase(param.title), params.get(param.key, param.default), param.least, param.most, param.unit, param.is_integer
-        )
-        for param in test.params
-    )
+    shown = tuple(replace(param, title=Phrase(param.title), value=params.get(param.key, param.value)) for param in test.params)
     return StressTest(test.key, Phrase(test.title), detail, Phrase(test.reason), shown)
 
 

@@ -2,12 +2,13 @@
 
 from collections.abc import Iterator
 
+from simulator.advice.warnings import scenario_warnings
 from simulator.engine.words import N_
 from simulator.reports.assumptions import conditions
 from simulator.reports.result import Result
 from simulator.reports.sentences import counted, joined
 from simulator.reports.units import duration, number
-from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.mistake import Phrase, restored
 from simulator.studies.question.wording import significant
 from simulator.studies.stress.balancer.faults import DEPLOY, SERVER_FAULTS, SPIKE, list_deployed
 from simulator.studies.stress.balancer.pilots import has_peaks
@@ -74,6 +75,12 @@ def list_setup_assumptions(grid: Grid) -> Iterator[str]:
         yield Phrase(N_("a new client for each request, so affinity has no benefit"))
     if config.retries.retries and config.retries.idempotent_only and not config.non_idempotent_share:
         yield Phrase(N_("only idempotent requests, which may be retried"))
+
+
+def list_input_warnings(grid: Grid) -> list[str]:
+    """Those on the log and on the scenario."""
+    of_log = [restored(stored) if isinstance(stored, dict) else str(stored) for stored in grid.setup["warnings"]]
+    return [*of_log, *scenario_warnings(grid.document)]
 
 
 def list_warnings(grid: Grid) -> Iterator[str]:

@@ -1,6 +1,5 @@
 """Assembles the result of a load balancer's stress test."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 
 from simulator.engine.words import N_
@@ -11,8 +10,10 @@ from simulator.reports.model import Report, Severity, worst_first
 from simulator.reports.replayed_log import with_planned_log
 from simulator.reports.sentences import capitalised, counted, joined
 from simulator.reports.units import number
+from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.stress.balancer.plan import StrategiesPlan
+from simulator.studies.stress.tasks import SETUP, Results
 from simulator.studies.stress.verdict.balancer import conditions, verdict
 from simulator.studies.stress.verdict.balancer.cells import describe_cell
 from simulator.studies.stress.verdict.balancer.grid import OWN_ROW, Grid
@@ -25,8 +26,11 @@ from simulator.studies.stress.verdict.tables import build_tables, count_passes
 MORE = (N_("Test again with {count} more strategy"), N_("Test again with {count} more strategies"))
 
 
-def describe_strategies(grid: Grid, plan: StrategiesPlan, warnings: Sequence[str]) -> StressResult:
-    """warnings: those of the scenario."""
+def describe_strategies(document: ScenarioDocument, plan: StrategiesPlan, results: Results) -> StressResult:
+    """The table so far, and its verdict once all tasks are done."""
+    grid = Grid(document, plan["details"], results)
+    if SETUP in results and "gap" in grid.setup:
+        return _describe_unusable_log(grid, plan)
     details, (tests, unused) = grid.details, describe_tests(grid)
     result = StressResult(
         "strategies",
@@ -44,13 +48,13 @@ def describe_strategies(grid: Grid, plan: StrategiesPlan, warnings: Sequence[str
         fault_s=details["fault_s"],
     )
     is_complete = grid.has_all_cells and (grid.load_search is None or grid.load_search in grid.results)
-    return _add_verdict(grid, result, warnings) if is_complete else result
+    return _add_verdict(grid, result) if is_complete else result
 
 
-def describe_unusable_log(grid: Grid, plan: StrategiesPlan, warnings: Sequence[str]) -> StressResult:
+def _describe_unusable_log(grid: Grid, plan: StrategiesPlan) -> StressResult:
     """The complete result if the setup has found a gap in the log. A table would consist of invented numbers."""
     texts = describe_gap(grid.setup["gap"])
-    report = report_gap("stress", texts, warnings)
+    report = report_gap("stress", texts, conditions.list_input_warnings(grid))
     title = _write_title(grid)
     return StressResult("strategies", title, plan["request"], MEASURES, (), (), report=report, caveat=texts.advice, log_lines=texts.lines)
 
@@ -89,9 +93,9 @@ def _describe_row(grid: Grid, row: int) -> StressRow:
     )
 
 
-def _add_verdict(grid: Grid, result: StressResult, warnings: Sequence[str]) -> StressResult:
+def _add_verdict(grid: Grid, result: StressResult) -> StressResult:
     keys, passed = [row["key"] for row in grid.details["rows"]], len(grid.list_passed(OWN_ROW)) == len(grid.tests)
-    report, (row, test) = _build_report(grid, result, passed, warnings), verdict.choose_focus(grid)
+    report, (row, test) = _build_report(grid, result, passed), verdict.choose_focus(grid)
     result = replace(result, report=report, focus=(keys[row], result.tests[test].key))
     if report.severity is Severity.UNDECIDED:
         return replace(result, caveat=report.findings[0].detail)
@@ -111,7 +115,7 @@ def _find_name(grid: Grid, row: int, text: str) -> str:
     return next((spelling for spelling in (capitalised(name), name) if spelling in text), "")
 
 
-def _build_report(grid: Grid, result: StressResult, passed: bool, warnings: Sequence[str]) -> Report:
+def _build_report(grid: Grid, result: StressResult, passed: bool) -> Report:
     general, claims, late_ms = conditions.list_general(grid), verdict.list_claims(grid), grid.details["late_ms"]
     report = Report(
         "stress",
@@ -121,7 +125,7 @@ def _build_report(grid: Grid, result: StressResult, passed: bool, warnings: Sequ
         tuple(capitalised(text) for text in (*general, *conditions.list_assumptions(grid))),
         worst_first(verdict.list_findings(grid, result.tests, result.rows[OWN_ROW])),
         build_tables(result.tests, result.rows, Phrase(N_("Strategy")), result.basis),
-        (*conditions.list_warnings(grid), *warnings),
+        (*conditions.list_warnings(grid), *conditions.list_input_warnings(grid)),
         f"{grid.details['rows'][grid.leader]['key']} {len(grid.list_passed(grid.leader))} {len(grid.list_passed(OWN_ROW))}",
         late_ms=late_ms,
     )

@@ -7,7 +7,7 @@ from simulator.scenarios.mistake import Phrase
 from simulator.studies.question.guesses import BETTER, WORSE
 from simulator.studies.stress.diagram.suite import ALL_DOWN, ERRORS, FLUSH, ONE_DOWN, SLOW
 from simulator.studies.stress.suite import NO_FAULT, OWN
-from simulator.studies.stress.verdict.diagram.verdicts import FAULTY, NOTICEABLE, Judged, Loss
+from simulator.studies.stress.verdict.diagram.verdicts import NOTICEABLE, Judged, Loss
 from simulator.studies.stress.verdict.measures import format_share
 
 FAULTS = {
@@ -63,8 +63,8 @@ def state_cause(cell: Judged) -> str:
         return Phrase(N_("Requests suffer until a replica takes over") if is_database else N_("The crash causes a brief disruption"))
     if key == ALL_DOWN and cell.unserved > NOTICEABLE:
         return Phrase(N_("{share} of the requests need {name}"), share=format_share(cell.unserved), name=name)
-    if found and found["saturated"] and found["resource"] not in FAULTY:
-        return Phrase(N_("{name} runs out of capacity"), name=found["component"])
+    if cell.saturated:
+        return Phrase(N_("{name} runs out of capacity"), name=cell.saturated)
     is_late = sum(run["total"] - run["timely"] - 2 * run["missed"] for run in cell.record["runs"]) > 0
     return Phrase(N_("Requests succeed, but too late") if is_late else N_("The failures reach the users"))
 

@@ -12,6 +12,7 @@ from simulator.reports.units import number, percent
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.question.recovery import GOODPUT
+from simulator.studies.question.verdict.recovery import RECOVERED
 from simulator.studies.question.wording import load_text, significant
 from simulator.studies.stress.diagram import suite
 from simulator.studies.stress.diagram.plan import list_available
@@ -45,7 +46,6 @@ DETAILS = {
     suite.ERRORS: N_("{share} of calls"),
     suite.FLUSH: N_("empty cache"),
 }
-RECOVERED = N_("Recovery counts from the end of the disturbance until queues are normal and goodput stays above {share} of normal.")
 
 _UNCOUNTED = ("instances", "component")
 """The values of `assumed` that leave the number of instances open."""
@@ -161,7 +161,7 @@ def describe_column(test: TimedTest, available: Sequence[SuiteTest]) -> StressTe
 
 
 def _describe_standard(test: SuiteTest, params: Mapping[str, float]) -> StressTest:
-    values = {param.key: params.get(param.key, param.default) for param in test.params}
+    values = {param.key: params.get(param.key, param.value) for param in test.params}
     texts = {key: f"{number(100 * value)} %" if key == "share" else number(value) for key, value in values.items()}
     return describe_test(test, params, Phrase(DETAILS[test.key], **texts) if test.key in DETAILS else "")
 

@@ -83,6 +83,12 @@ class Judged:
         return fmean(self.shares)
 
     @property
+    def saturated(self) -> str:
+        """The component that runs out of capacity in the typical run, if any."""
+        found = self.run["bottleneck"]
+        return found["component"] if found and found["saturated"] and found["resource"] not in FAULTY else ""
+
+    @property
     def backlog(self) -> int:
         """The most calls and messages that are queued at once, or 0 if these are about as many as without a fault."""
         peak = max(self.record["queued"])
@@ -184,8 +190,6 @@ def _find_typical(runs: list[RunRecord], shares: list[float]) -> int:
 def _classify_loss(judged: Judged, details: Details, slo: Objective) -> Loss:
     usual = fmean(run["unserved"] for run in judged.baseline["cell"]["runs"])
     added, timing = judged.unserved - usual, judged.test["timing"]
-    found = judged.run["bottleneck"]
-    is_saturated = found is not None and found["saturated"] and found["resource"] not in FAULTY
     is_alone = judged.baseline["instances"][judged.row["name"]] == 1
     is_failing = added > max(NOTICEABLE, slo.failure_share)
     if judged.slo.met and added <= MOST:
@@ -194,9 +198,9 @@ def _classify_loss(judged: Judged, details: Details, slo: Objective) -> Loss:
         return Loss.SINGLE_POINT
     if is_alone and judged.overdue:
         return Loss.HARMLESS
-    if is_saturated and judged.is_healthy:
+    if judged.saturated and judged.is_healthy:
         return Loss.SHORTFALL
     if is_failing:
         has_settled = 0.75 * (timing["until_s"] - timing["from_s"]) >= details["settle_s"]
-        return Loss.SINGLE_POINT if has_settled and added > MOST and not is_saturated else Loss.UNSETTLED
+        return Loss.SINGLE_POINT if has_settled and added > MOST and not judged.saturated else Loss.UNSETTLED
     return Loss.BLIP if judged.is_healthy and not is_alone and not judged.overdue else Loss.HARMLESS
