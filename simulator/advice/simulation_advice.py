@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
@@ -11,14 +11,14 @@ from simulator.advice.warnings import (
     as_phrase,
     change_warnings,
     execution_warnings,
-    reading_warnings,
+    log_warnings,
     scenario_warnings,
-    summarise_reading,
 )
 from simulator.engine.words import N_
 from simulator.inputs.simulation_inputs import LOAD_BALANCER, Inputs
-from simulator.rendering.told import ADVICE, said
-from simulator.reports.language import LANGUAGES, override
+from simulator.rendering.told import ADVICE
+from simulator.reports.language import LANGUAGES, gettext, override
+from simulator.reports.model import as_json
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.trace_calibration import CalibrationJson, calibration_report
 from simulator.scenarios.warnings import setup_warnings
@@ -71,7 +71,7 @@ class Advice:
             "changes": self.changes,
             "calibration": self.traces,
         }
-        return {name: _rendered(part, str) for name, part in parts.items() if part or (name == "warnings" and always_warnings)}
+        return {name: as_json(part, str) for name, part in parts.items() if part or (name == "warnings" and always_warnings)}
 
     def stored(self) -> dict[str, object]:
         """{ADVICE: {language: {"warnings", "changes", "prediction"}}} for a stage's summary, without the parts that do not apply.
@@ -83,7 +83,7 @@ class Advice:
         by_language = {}
         for language in LANGUAGES if parts else ():
             with override(language):
-                by_language[language] = _rendered(parts, said)
+                by_language[language] = as_json(parts, gettext)
         return {ADVICE: by_language} if by_language else {}
 
     def beside_verdicts(self) -> Iterator[str]:
@@ -127,15 +127,6 @@ def advice_for(inputs: Inputs, playing: Playing | None = None) -> Advice:
     of_sources += report_warnings(document.import_report)
     warnings = list(dict.fromkeys([*of_sources, *unused, *advice.warnings, *(execution_warnings(playing) if playing else ())]))
     return replace(advice, warnings=warnings, calibration=calibration, traces=traces, of_sources=of_sources)
-
-
-def _rendered(value: object, render: Callable[[str], str]) -> object:
-    """JSON with `render` applied to its Phrases."""
-    if isinstance(value, dict):
-        return {name: _rendered(inner, render) for name, inner in value.items()}
-    if isinstance(value, list):
-        return [_rendered(inner, render) for inner in value]
-    return render(value) if isinstance(value, Phrase) else value
 
 
 def _load_balancer_advice(inputs: Inputs, replayed: list[logs.Recording]) -> Advice:
@@ -187,13 +178,6 @@ def _setup(config: Config) -> str:
         for index, group in enumerate(config.servers)
     )
     return f"strategy {config.strategy.name}; servers in total: {sum(group.count for group in config.servers)} ({groups})"
-
-
-def log_warnings(log: logs.Recording) -> list[Phrase]:
-    """The reasons to distrust a replay of `log`."""
-    reading = summarise_reading(log)
-    reading["refused_rows"] = [{"line": line, "reason": reason} for line, reason in log.refused]
-    return reading_warnings(reading)
 
 
 def _log_section(log: logs.Recording) -> str:

@@ -46,10 +46,13 @@ class Reading(TypedDict):
     warnings: Sequence[str]
 
 
-def summarise_reading(log: Recording) -> Reading:
-    """It counts the rejected rows, but does not quote them."""
+def log_warnings(log: Recording, quotes_rows: bool = True) -> list[Phrase]:
+    """The reasons to distrust a replay of `log`. Without `quotes_rows`, the rejected rows are only counted."""
     verdict = _Verdict(trusted=log.calibration.trusted, sentence=log.calibration.sentence) if log.calibration else None
-    return Reading(calibration=verdict, rows=log.rows, refused=log.refused_total, warnings=log.warnings)
+    rows = [_RefusedRow(line=line, reason=reason) for line, reason in log.refused if quotes_rows]
+    return reading_warnings(
+        Reading(calibration=verdict, rows=log.rows, refused=log.refused_total, refused_rows=rows, warnings=log.warnings)
+    )
 
 
 def reading_warnings(reading: Reading) -> list[Phrase]:

@@ -69,7 +69,7 @@ class Log:
     @property
     def warnings(self) -> list[str]:
         """Reasons to distrust a replay, rejected rows included."""
-        from simulator.advice.simulation_advice import log_warnings
+        from simulator.advice.warnings import log_warnings
 
         return list(dict.fromkeys(log_warnings(self.recording)))
 

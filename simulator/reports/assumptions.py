@@ -10,7 +10,7 @@ from simulator.reports.declared import declared_conditions
 from simulator.reports.headline import AMPLE_LIMITS, EXAMPLE_TRAFFIC, GUESSED
 from simulator.reports.model import Mark
 from simulator.reports.result import Result
-from simulator.reports.sentences import capitalised, counted, listed, sentence
+from simulator.reports.sentences import capitalised, counted, listed, sentence, shortened
 from simulator.reports.units import interval, number, time
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
@@ -18,6 +18,7 @@ from simulator.scenarios.role_targets import covers
 
 MAX_IN_HEADLINE, MAX_LISTED, MAX_NAMED = 2, 12, 3
 NO_FAULTS, NO_OTHER_FAULTS = N_("no faults"), N_("no other faults")
+OTHER_FAULTS = N_("{count} other faults or changes")
 STATES = {
     "crash": N_("{target} down"),
     "shut_down": N_("{target} shut down"),
@@ -174,9 +175,7 @@ def faults_of(result: Result) -> list[Fault]:
 def fault_names(document: ScenarioDocument, actions: Iterable[Action]) -> list[str]:
     """The names of these faults alone, as if they all began at once."""
     result = Result(document.model_copy(update={"actions": []}), {}, journal=[replace(action, at_ns=0) for action in actions])
-    names: list[str] = list(dict.fromkeys(fault.name for fault in faults_of(result)))
-    others = Phrase(N_("{count} other faults or changes"), count=number(len(names) - MAX_IN_HEADLINE))
-    return [*names[:MAX_IN_HEADLINE], others] if names[MAX_IN_HEADLINE + 1 :] else names
+    return shortened(list(dict.fromkeys(fault.name for fault in faults_of(result))), MAX_IN_HEADLINE, OTHER_FAULTS)
 
 
 def marks(faults: Sequence[Fault]) -> tuple[Mark, ...]:
@@ -189,7 +188,7 @@ def conditions(result: Result) -> list[str]:
     config, found = result.document.config, []
     if config.get("faulty", "none") != "none":
         found.append(N_("a planted bug"))  # unnamed, because a challenge may ask for it
-    if _has_nemesis(result):
+    if result.has_nemesis:
         found.append(N_("random faults"))
     if result.document.proxy and result.document.proxy.reports("example_traffic"):
         found.append(EXAMPLE_TRAFFIC)
@@ -202,8 +201,7 @@ def conditions(result: Result) -> list[str]:
 
 def all_assumptions(general: Sequence[str], faults: Sequence[Fault]) -> list[str]:
     """For the line below the headline."""
-    more = [Phrase(N_("{count} other faults or changes"), count=number(len(faults) - MAX_LISTED))] if faults[MAX_LISTED + 1 :] else []
-    return [capitalised(text) for text in (*general, *(fault.text for fault in (faults[:MAX_LISTED] if more else faults)), *more)]
+    return [capitalised(text) for text in (*general, *shortened([fault.text for fault in faults], MAX_LISTED, OTHER_FAULTS))]
 
 
 def with_doubts(faults: Sequence[str], doubts: Sequence[str]) -> list[str]:
@@ -246,15 +244,11 @@ def _as_it_happened(fault: Fault, result: Result) -> Fault:
             continue
         if fault.kind in ("crash", "crash_at"):
             return replace(fault, kind="crash", action=replace(fault.action, at_ns=from_ns, params={}), until_ns=until_ns)
-        if fault.kind == "pause" and from_ns < (fault.until_ns or result.end_ns) and not _has_nemesis(result):
+        if fault.kind == "pause" and from_ns < (fault.until_ns or result.end_ns) and not result.has_nemesis:
             return replace(fault, until_ns=from_ns)
     if fault.kind == "crash_at" and result.timeline:
         return replace(fault, kind="unreached")
-    return replace(fault, has_known_end=False) if _has_nemesis(result) else fault
-
-
-def _has_nemesis(result: Result) -> bool:
-    return bool((result.document.config.get("nemesis") or {}).get("rate_per_s"))
+    return replace(fault, has_known_end=False) if result.has_nemesis else fault
 
 
 def _merged(group: list[Fault]) -> Fault:

@@ -104,12 +104,17 @@ class Result:
         is_example = bool(proxy and proxy.reports("example_traffic"))
         return Origin(is_example, bool(calibration), bool(calibration and calibration.limits_examined))
 
+    @property
+    def has_nemesis(self) -> bool:
+        """Whether the scenario has random faults."""
+        return bool((self.document.config.get("nemesis") or {}).get("rate_per_s"))
+
     @cached_property
     def stopped_nodes(self) -> dict[str, int]:
         """The nodes that are down or paused at the end, and since when. Random faults may end a pause, so none counts beside them."""
         outages = self.timeline.get("outages", ()) if self.timeline else ()
         down = {node: from_ns for node, from_ns, until_ns in outages if until_ns is None}
-        if (self.document.config.get("nemesis") or {}).get("rate_per_s"):
+        if self.has_nemesis:
             return down
         latest = {action.target: action for action in self.actions if action.kind in ("pause", "resume", "crash", "remove")}
         paused = {node: action.at_ns for node, action in latest.items() if action.kind == "pause"}

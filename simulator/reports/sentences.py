@@ -88,6 +88,16 @@ def listed(items: Iterable[str]) -> str:
     return Phrase(N_("{first} and {second}"), first=_folded(N_("{first}, {second}"), others), second=last) if others else last
 
 
+def shortened(items: Sequence[str], most: int, rest: str = N_("{count} more")) -> list[str]:
+    """The first `most`, and then `rest` with the number of the others. A single further item stays: counting it is hardly shorter."""
+    return [*items[:most], Phrase(rest, count=number(len(items) - most))] if items[most + 1 :] else list(items)
+
+
+def shortlist(items: Sequence[str], most: int = 3) -> str:
+    """Such as "a, b, c and 4 more"."""
+    return listed(shortened(items, most))
+
+
 def enumerated(items: Sequence[str]) -> str:
     """Such as "a; b; c", for items that may contain commas or be whole sentences."""
     return _folded(N_("{first}; {second}"), [Statement("{text}", text=item) for item in items])

@@ -57,7 +57,7 @@ def list_other_changes(result: Result) -> Iterator[Alternative]:
     has_bug = config.get("faulty", "none") != "none"
     if has_bug:
         yield Alternative("planted_bug", "fault", Phrase(N_("Without the planted bug")), actions, {"faulty": "none"})
-    if (config.get("nemesis") or {}).get("rate_per_s"):
+    if result.has_nemesis:
         yield Alternative("random_faults", "fault", Phrase(N_("Without random faults")), actions, {"nemesis": {"rate_per_s": 0}})
     faults = faults_of(result)
     harmful = [fault for fault in faults if fault.kind not in ADDITIONS]

@@ -6,7 +6,7 @@ from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.words import N_
 from simulator.rendering.told import said
 from simulator.reports.result import Result
-from simulator.reports.sentences import enumerated
+from simulator.reports.sentences import enumerated, shortened
 from simulator.reports.units import number
 from simulator.scenarios import play
 from simulator.scenarios.document import ScenarioDocument
@@ -104,8 +104,5 @@ def _simulate(
 
 
 def _explain(template: str, most: int, alternatives: Sequence[Alternative]) -> Iterator[Phrase]:
-    titles = [alternative.title for alternative in alternatives]
-    if titles[MAX_NAMED + 1 :]:
-        titles[MAX_NAMED:] = [Phrase(N_("{count} more"), count=number(len(titles) - MAX_NAMED))]
-    if titles:
+    if titles := shortened([alternative.title for alternative in alternatives], MAX_NAMED):
         yield Phrase(template, most=number(most), changes=enumerated(titles))

@@ -10,7 +10,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.recordings.recording import Recording
 from simulator.studies.experiment.data import CellData, ExperimentData
-from simulator.studies.experiment.design import LATENCY, METRICS, Design, design_of
+from simulator.studies.experiment.design import design_of
 from simulator.studies.experiment.latency import LatencyExperiment
 from simulator.studies.experiment.metrics import MetricExperiment
 from simulator.studies.experiment.results import (
@@ -85,9 +85,6 @@ class ExperimentKind(Protocol):
         """A placeholder row that defines the columns and their types while there is no replication."""
 
 
-_KINDS: dict[Design, ExperimentKind] = {LATENCY: LatencyExperiment(), METRICS: MetricExperiment()}
-
-
 def kind_of(document: ScenarioDocument) -> ExperimentKind:
     """The kind of experiment that the system of `document` supports."""
-    return _KINDS[design_of(document)]
+    return MetricExperiment() if design_of(document).of_metrics else LatencyExperiment()

@@ -16,10 +16,9 @@ from simulator.scenarios.recordings.recording import Recording
 from simulator.studies.experiment.axes import unit_of, value_at
 from simulator.studies.experiment.cell import LATENCIES, RATES
 from simulator.studies.experiment.cell import facts as cell_facts
-from simulator.studies.experiment.current import is_current_strategy
+from simulator.studies.experiment.current import is_current_strategy, proxy_axis
 from simulator.studies.experiment.data import CellData, ExperimentData, latency_facts
 from simulator.studies.experiment.proposal import shortlisted, strategy_axes, with_lane_choices
-from simulator.studies.experiment.proxy_strategies import proxy_axis
 from simulator.studies.experiment.results import (
     Axis,
     AxisOption,
@@ -30,10 +29,7 @@ from simulator.studies.experiment.results import (
 from simulator.studies.experiment.server_groups import pool_size
 from simulator.studies.experiment.verdict import findings, verdicts
 from simulator.studies.experiment.verdict.assumptions import assumptions
-from simulator.studies.experiment.verdict.readings import NO_FACTS as NO_FACTS
-from simulator.studies.experiment.verdict.readings import (
-    estimates_in,
-)
+from simulator.studies.experiment.verdict.readings import NO_FACTS, estimates_in
 
 CELL_FIELDS = (*RATES, "failed_or_late", "outcomes", "extras", "requests", "worst")
 """Statistics that the JSON of a cell contains unchanged."""

@@ -21,15 +21,13 @@ from simulator.studies.experiment.results import (
     AxisOption,
     Metric,
     MetricAnswer,
-    MetricCell,
     MetricFacts,
     MetricRecord,
     Plan,
 )
 from simulator.studies.experiment.verdict import ranking
 from simulator.studies.experiment.verdict.assumptions import metric_assumptions
-from simulator.studies.experiment.verdict.readings import EMPTY_FACTS as EMPTY_FACTS
-from simulator.studies.experiment.verdict.readings import metric_facts_in
+from simulator.studies.experiment.verdict.readings import EMPTY_FACTS, metric_facts_in
 from simulator.studies.single_flight import SingleFlight
 
 _metrics: SingleFlight[tuple[UUID, int], list[Metric]] = SingleFlight(16)
@@ -61,7 +59,7 @@ class MetricExperiment:
 
     def answer(self, row: ExperimentData, document: ScenarioDocument) -> MetricAnswer:
         """The ranking of the configurations on each metric."""
-        cells = (MetricCell(facts=_facts(cell), records=_records(cell)) for cell in row.read_cells("records"))
+        cells = [ranking.pack_cell(_facts(cell), _records(cell)) for cell in row.read_cells("records")]
         return ranking.answer(document, row.plan, cells)
 
     def assumptions(self, row: ExperimentData, document: ScenarioDocument) -> list[Phrase]:

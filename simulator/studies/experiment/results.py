@@ -319,13 +319,6 @@ class MetricFacts(TypedDict):
     worst: WorstSeed | None
 
 
-class MetricCell(TypedDict):
-    """A cell with its records."""
-
-    facts: MetricFacts
-    records: list[MetricRecord]
-
-
 @final
 class MetricPair(TypedDict):
     """The differences, by metric key, between the values with indices `a` and `b` on the compared axis."""

@@ -4,9 +4,7 @@ import re
 from collections.abc import Sequence
 from typing import cast
 
-from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.mistake import Phrase
 from simulator.studies.experiment.axes import with_cell
 from simulator.studies.experiment.results import Plan, PoolSize
 
@@ -38,11 +36,6 @@ def pool_size(document: ScenarioDocument, plan: Plan, at: Sequence[int], count: 
     if group not in counts or len(counts) < 2:
         return None
     return {"group": group + 1, "total": sum(counts.values()) - counts[group] + count, "today": sum(_active(document).values())}
-
-
-def pool_title(pool: PoolSize, count: int) -> Phrase:
-    """The replacement for "3 servers" in a title."""
-    return Phrase(N_("{total} servers in total ({count} in group {group})"), total=pool["total"], count=count, group=pool["group"])
 
 
 def _active(document: ScenarioDocument) -> dict[int, int]:

@@ -17,10 +17,8 @@ from simulator.reports.sentences import Statement, capitalised, clauses, counted
 from simulator.reports.units import number, percent, time
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase, restored
-from simulator.scenarios.summary import Step as Step
-from simulator.studies.hunt.results import HuntJson
-from simulator.studies.hunt.results import Shrinking as Shrinking
-from simulator.studies.hunt.results import Tally as Tally
+from simulator.scenarios.summary import Step
+from simulator.studies.hunt.results import HuntJson, Shrinking, Tally
 from simulator.studies.hunt.search import interval
 from simulator.studies.hunt.unchecked import has_invariants
 

@@ -6,14 +6,10 @@ from typing import TYPE_CHECKING
 
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.remedies import shedding
-from simulator.systems.architecture.remedies.calls import LINK as LINK
+from simulator.systems.architecture.remedies.calls import LINK
 from simulator.systems.architecture.remedies.draft import Draft, apply_remedy
-from simulator.systems.architecture.remedies.links import TOKEN_RATIO as TOKEN_RATIO
-from simulator.systems.architecture.remedies.links import TOKENS as TOKENS
-from simulator.systems.architecture.remedies.links import unbudgeted as unbudgeted
 from simulator.systems.architecture.remedies.menu import list_remedies
-from simulator.systems.architecture.remedies.shedding import Limits as Limits
-from simulator.systems.architecture.remedies.shedding import timeouts_s as timeouts_s
+from simulator.systems.architecture.remedies.shedding import Limits, timeouts_s
 
 if TYPE_CHECKING:
     from simulator.systems.architecture.probe import Measurement

@@ -27,6 +27,8 @@ from simulator.studies.question.trials import (
 )
 from simulator.studies.question.wording import round_up, significant
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.remedies.links import unbudgeted
+from simulator.systems.architecture.remedies.shedding import Limits, timeouts_s
 
 if TYPE_CHECKING:
     from simulator.systems.architecture.probe import Measurement
@@ -63,7 +65,7 @@ class Setup(TypedDict):
     disturbance: str
     slowdown: float
     mitigation: str
-    limits: mitigations.Limits
+    limits: Limits
     load: float
     unit: str
     capacity: float | None
@@ -188,7 +190,7 @@ def set_up(lab: Lab, trial: Trial, component: str, mitigation: str, shown: OnScr
         disturbance=disturbance,
         slowdown=slowdown,
         limits=mitigations.queue_limits(trial.config, busy),
-        mitigation=mitigation or (mitigations.RETRY_BUDGET if mitigations.unbudgeted(trial.config) else mitigations.LOAD_SHEDDING),
+        mitigation=mitigation or (mitigations.RETRY_BUDGET if unbudgeted(trial.config) else mitigations.LOAD_SHEDDING),
         load=load,
         unit=unit,
         capacity=significant(capacity, 2) if found.failed else None,
@@ -214,7 +216,7 @@ def choose_time_unit_s(trial: Trial) -> float:
     """About one timeout. Where links have none, it is at least the p99 under light load, or a disturbance would end within a request."""
     assert trial.slo and trial.slo.below_ms, "it is the default SLO"
     has_none = bool(trial.config.links) and not any(link.timeout_ms for link in trial.config.links)
-    return min(10.0, round_up(max(0.5, *mitigations.timeouts_s(trial.config), has_none * trial.slo.below_ms / SLO_MARGIN / 1000)))
+    return min(10.0, round_up(max(0.5, *timeouts_s(trial.config), has_none * trial.slo.below_ms / SLO_MARGIN / 1000)))
 
 
 def _with_own_length(lengths_s: list[float], fault: Action, document: ScenarioDocument, unit_s: float) -> tuple[list[float], float | None]:

@@ -10,6 +10,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.studies.question import mitigations
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.remedies.links import unbudgeted
 
 RECOVERY = "recovery"
 FAULTS = ("slower", "down")
@@ -56,7 +57,7 @@ def checked(document: ScenarioDocument, key: str, component: str = "", mitigatio
         raise Mistake("component", N_("component must be a function: nothing else has cold starts."))
     if mitigation and key != RECOVERY:
         raise Mistake("mitigation", N_("mitigation must be omitted: only a recovery map has one."))
-    if mitigation == mitigations.RETRY_BUDGET and not mitigations.unbudgeted(config):
+    if mitigation == mitigations.RETRY_BUDGET and not unbudgeted(config):
         raise Mistake("mitigation", N_("No link retries without a retry budget, so adding one would change nothing."))
     return Question(key=key, component=component, mitigation=mitigation)
 

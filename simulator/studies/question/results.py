@@ -1,9 +1,8 @@
 """Stores and reads the results of a question's tasks. The question and the task decide which type each has: see tasks.perform."""
 
-from collections.abc import Callable, Mapping
-from typing import TypeVar, cast
+from collections.abc import Mapping
+from typing import cast
 
-from simulator.rendering.told import said
 from simulator.scenarios.mistake import Phrase, kept
 from simulator.studies.question.answers import Answer
 from simulator.studies.question.plan import Task
@@ -35,26 +34,13 @@ def get_lifted_row(found: Results, task: Task) -> LiftedRow:
     return cast(LiftedRow, found[task])
 
 
-Value = TypeVar("Value")
-
-
-def translate_phrases(value: Value) -> Value:
-    """A copy in which each Phrase is a plain string in the active language. Its structure stays, and so does its type."""
-    return cast(Value, map_phrases(value, said))
-
-
-def map_phrases(value: object, change: Callable[[Phrase], object]) -> object:
-    """A copy of nested dicts and lists with `change` applied to each Phrase."""
-    if isinstance(value, Phrase):
-        return change(value)
-    if isinstance(value, Mapping):
-        return {key: map_phrases(item, change) for key, item in value.items()}
-    return [map_phrases(item, change) for item in value] if isinstance(value, list | tuple) else value
-
-
 def store_result(result: object) -> object:
     """A task's result as JSON that keeps its Phrases."""
-    return map_phrases(result, kept)
+    if isinstance(result, Phrase):
+        return kept(result)
+    if isinstance(result, Mapping):
+        return {key: store_result(item) for key, item in result.items()}
+    return [store_result(item) for item in result] if isinstance(result, list | tuple) else result
 
 
 def restore_result(value: object) -> object:

@@ -9,7 +9,7 @@ from simulator.reports.language import gettext as _
 from simulator.studies.experiment.data import ExperimentData
 from simulator.studies.experiment.exports.labels import place, servers_title, shown_in
 from simulator.studies.experiment.exports.presentation import whole_cell_json
-from simulator.studies.experiment.results import Estimate, ExperimentAnswer, LabelledAxis, Metric, SizingTarget
+from simulator.studies.experiment.results import Estimate, ExperimentAnswer, LabelledAxis, Metric, PoolSize, SizingTarget
 from simulator.studies.experiment.verdict.readings import points_in, sizes_in
 
 MAX_LINES = 8
@@ -92,7 +92,8 @@ def chart_tails(row: ExperimentData, summary: Summary) -> LineChart:
         whole = whole_cell_json(row, cell)
         tail = cast(dict[str, list[float]], whole["tail"])
         points = [Point(ms, share) for ms, share in zip(tail["ms"], tail["share"], strict=True) if ms > tail["ms"][-1] * NEGLIGIBLE_SHARE]
-        name = ", ".join(filter(None, [place(summary["axes"], cell.at), servers_title(whole) if cell.servers is not None else ""]))
+        servers = "" if cell.servers is None else servers_title(cell.servers, cast(PoolSize | None, whole.get("pool")))
+        name = ", ".join(filter(None, [place(summary["axes"], cell.at), servers]))
         tails.append((name, strategy_at(summary["axes"], cell.at), points))
     return _chart_distributions(_("Tail latency"), tails)
 

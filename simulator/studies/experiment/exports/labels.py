@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 
 from simulator.reports.language import gettext as _
 from simulator.reports.language import ngettext
-from simulator.studies.experiment.results import LabelledAxis
+from simulator.studies.experiment.results import LabelledAxis, PoolSize
 
 
 def unit_of(axis: Mapping[str, object]) -> str:
@@ -17,11 +17,9 @@ def amount(number: str, unit: str) -> str:
     return _("{number} requests/s").format(number=number) if unit == "1/s" else f"{number} {unit}".strip()
 
 
-def servers_title(cell: Mapping[str, object]) -> str:
+def servers_title(count: int, pool: PoolSize | None) -> str:
     """The servers of a sizing's cell, with the total if there are several groups."""
-    count, pool = cell["servers"], cell.get("pool")
-    assert isinstance(count, int)
-    if isinstance(pool, dict):
+    if pool:
         return _("{total} servers in total ({count} in group {group})").format(count=count, **pool)
     return ngettext("{count} server", "{count} servers", count).format(count=count)
 

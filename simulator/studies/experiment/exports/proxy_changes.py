@@ -6,12 +6,13 @@ from typing import cast
 from simulator.advice.changes import Choice, applicable_first
 from simulator.importers.deferred import proxies
 from simulator.rendering.told import said
-from simulator.reports.language import gettext, ngettext
+from simulator.reports.language import gettext
 from simulator.scenarios.document import ScenarioDocument
 from simulator.studies.experiment.axes import name_of
 from simulator.studies.experiment.data import CellData, ExperimentData, latency_facts
+from simulator.studies.experiment.exports.labels import servers_title
 from simulator.studies.experiment.plan import cell_document, load_axis
-from simulator.studies.experiment.server_groups import pool_size, pool_title
+from simulator.studies.experiment.server_groups import pool_size
 from simulator.studies.experiment.verdict import verdicts
 
 MAX_CHOICES, MAX_CANDIDATES = 8, 40
@@ -81,7 +82,5 @@ def _names(row: ExperimentData, document: ScenarioDocument, cell: CellData) -> I
     for number, (axis, index) in enumerate(zip(row.plan["axes"], cell.at, strict=True)):
         if number != load:
             yield said(name_of(document, axis["path"], axis["values"][index]))
-    if pool := pool_size(document, row.plan, cell.at, cell.servers):
-        yield said(pool_title(pool, cell.servers or 0))
-    elif cell.servers is not None and not _seeks_load(row):
-        yield ngettext("{count} server", "{count} servers", cell.servers).format(count=cell.servers)
+    if cell.servers is not None and not _seeks_load(row):
+        yield servers_title(cell.servers, pool_size(document, row.plan, cell.at, cell.servers))

@@ -9,11 +9,12 @@ from typing import NamedTuple
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
 from simulator.reports.model import ReportFinding, Severity, Value
-from simulator.reports.sentences import capitalised, listed
+from simulator.reports.sentences import capitalised, listed, shortlist
 from simulator.reports.units import number
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.experiment.axes import name_of, setting_of
+from simulator.studies.experiment.design import design_of
 from simulator.studies.experiment.results import (
     CellFacts,
     ExperimentAnswer,
@@ -31,8 +32,6 @@ from simulator.studies.experiment.verdict.readings import (
     metric_facts_in,
     sizes_in,
 )
-
-MAX_NAMED = 3
 
 
 class Configuration(NamedTuple):
@@ -100,7 +99,7 @@ class Grid:
     @property
     def of_metrics(self) -> bool:
         """Whether it measures the system's own metrics, rather than latency under load."""
-        return bool(self.document.facts.experiments.experiment_metrics)
+        return design_of(self.document).of_metrics
 
     @property
     def is_withheld(self) -> bool:
@@ -158,12 +157,6 @@ class Grid:
             names = "" if cells[2:] else listed(self.place(cell.at) for cell in cells)
         template = N_("in {count} of {all} configurations ({names})") if names and named else N_("in {count} of {all} configurations")
         return Phrase(template, count=number(len(cells)), all=number(len(self.cells)), names=names)
-
-
-def shortlist(names: Sequence[str]) -> str:
-    """Such as "A, B and C". A long list ends with a count of the rest."""
-    more = len(names) - MAX_NAMED
-    return listed([*names[:MAX_NAMED], Phrase(N_("{count} more"), count=number(more))] if more > 1 else names)
 
 
 def dotted(names: Sequence[str]) -> str:

@@ -8,13 +8,13 @@ from simulator.judges.objective import Objective
 from simulator.judges.service import MAX_ERROR_RATE
 from simulator.reports.columns import FAILURE_REASONS
 from simulator.reports.model import Severity
-from simulator.reports.sentences import joined
+from simulator.reports.sentences import joined, shortlist
 from simulator.reports.units import number, percent
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.experiment.axes import amount
 from simulator.studies.experiment.results import LatencyFacts
 from simulator.studies.experiment.verdict import verdicts
-from simulator.studies.experiment.verdict.grid import Claim, Configuration, Grid, shortlist
+from simulator.studies.experiment.verdict.grid import Claim, Configuration, Grid
 from simulator.studies.experiment.verdict.readings import (
     baselines_in,
     compared_in,

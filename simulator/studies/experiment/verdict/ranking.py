@@ -1,6 +1,6 @@
 """Ranks the configurations of a metric experiment at each point of the grid by paired differences."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from itertools import takewhile
 from typing import NamedTuple
 
@@ -10,10 +10,10 @@ from simulator.studies.experiment.plan import all_pairs, compared_axis
 from simulator.studies.experiment.results import (
     Metric,
     MetricAnswer,
-    MetricCell,
     MetricFacts,
     MetricPair,
     MetricPoint,
+    MetricRecord,
     Plan,
     Position,
     Rank,
@@ -28,9 +28,9 @@ class PackedCell(NamedTuple):
     columns: dict[str, PackedColumn]
 
 
-def answer(document: ScenarioDocument, plan: Plan, stored: Iterable[MetricCell]) -> MetricAnswer:
+def answer(document: ScenarioDocument, plan: Plan, cells: Sequence[PackedCell]) -> MetricAnswer:
     """The result of a grid, from all its cells in order."""
-    cells, compare_all = [_packed(cell) for cell in stored], all_pairs(document, plan)
+    compare_all = all_pairs(document, plan)
     compared, metrics = compared_axis(document, plan), metric_replication.metrics(document, [cell.facts for cell in cells])
     return {
         "compared": compared,
@@ -40,9 +40,9 @@ def answer(document: ScenarioDocument, plan: Plan, stored: Iterable[MetricCell])
     }
 
 
-def _packed(cell: MetricCell) -> PackedCell:
-    keys = metric_replication.estimates(cell["facts"])
-    return PackedCell(cell["facts"], {key: PackedColumn(metric_replication.column(cell["records"], key)) for key in keys})
+def pack_cell(facts: MetricFacts, records: Sequence[MetricRecord]) -> PackedCell:
+    """What `answer` needs of a cell."""
+    return PackedCell(facts, {key: PackedColumn(metric_replication.column(records, key)) for key in metric_replication.estimates(facts)})
 
 
 def _point(at: Position, numbers: list[int], cells: Sequence[PackedCell], metrics: Sequence[Metric], compare_all: bool) -> MetricPoint:

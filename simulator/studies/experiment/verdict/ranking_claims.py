@@ -7,11 +7,11 @@ from simulator.engine.words import N_
 from simulator.judges.ordering import Verdict, is_dominated, relate
 from simulator.reports.conclusion import Contest
 from simulator.reports.model import Severity, Value
-from simulator.reports.sentences import joined, sentence
+from simulator.reports.sentences import joined, sentence, shortlist
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.experiment.current import is_current_strategy
-from simulator.studies.experiment.verdict.grid import MAX_NAMED, Claim, Grid, at_place, dotted, shortlist
+from simulator.studies.experiment.verdict.grid import Claim, Grid, at_place, dotted
 from simulator.studies.experiment.verdict.standings import Criterion, Line, is_own_point, rank_line
 
 KINDS = {Verdict.BETTER: "ranking", Verdict.TRADE_OFF: "trade_off", Verdict.SAME: "no_difference", Verdict.NOISY: "undecided"}
@@ -25,6 +25,7 @@ RANKS = {
     "baseline": N_("ideal baseline"),
 }
 """How a configuration relates to the first of its line."""
+MAX_NAMED = 3
 MORE_SEEDS, MAX_SEEDS = 4, 1000
 """Four times the seeds halve an interval."""
 

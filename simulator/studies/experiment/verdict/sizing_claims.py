@@ -4,12 +4,12 @@ from collections.abc import Iterator, Sequence
 
 from simulator.engine.words import N_
 from simulator.reports.model import Severity
-from simulator.reports.sentences import counted, joined, sentence
+from simulator.reports.sentences import counted, joined, sentence, shortlist
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.experiment.axes import amount, called
 from simulator.studies.experiment.results import Size, SizingTarget
-from simulator.studies.experiment.verdict.grid import Claim, Grid, at_place, shortlist
+from simulator.studies.experiment.verdict.grid import Claim, Grid, at_place
 
 SEARCHING = N_("the search is still running; the goal is to {goal}")
 NONE_PROVEN = N_("no tested value was shown to meet the SLO: the result for {value} is inconclusive")

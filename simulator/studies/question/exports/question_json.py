@@ -5,7 +5,8 @@ from typing import Literal, TypedDict, cast
 
 from simulator.engine.words import N_
 from simulator.reports.assumptions import fault_names
-from simulator.reports.model import Report
+from simulator.reports.language import gettext
+from simulator.reports.model import Report, as_json
 from simulator.reports.sentences import listed
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
@@ -17,19 +18,19 @@ from simulator.studies.question.plan import Task
 from simulator.studies.question.recovery import Cell
 from simulator.studies.question.recovery_setup import TYPICAL_LENGTH, on_screen
 from simulator.studies.question.request import RECOVERY, Question
-from simulator.studies.question.results import translate_phrases
+from simulator.studies.question.results import Results
 from simulator.studies.question.trials import get_diagram
 from simulator.studies.question.verdict import answer_range, recovery, recovery_range
 from simulator.studies.question.verdict.recovery_range import RecoveryMap
 from simulator.studies.question.verdict.report import (
     TONES,
     FinalAnswer,
-    Results,
     final_answer,
     guess_range,
     question_report,
     variant_results,
 )
+from simulator.systems.architecture.remedies.links import unbudgeted
 
 Json = dict[str, object]
 
@@ -121,7 +122,7 @@ def describe_question(document: ScenarioDocument, question: Question, found: Res
         answer=_describe_answer(final_answer(document, question, found), guessed) if report and not is_map else None,
         map=cast(MapJson, _describe_map(document, recovery_map, report) | {"guesses": guessed}) if recovery_map else None,
     )
-    return translate_phrases(content)
+    return cast(QuestionJson, as_json(content, gettext))
 
 
 def _find_range(results: Mapping[int, Result], is_map: bool) -> Range:
@@ -156,7 +157,7 @@ def _describe_map(document: ScenarioDocument, found: RecoveryMap, report: Report
         "fault": listed(names) or None,
         "typical_length_s": typical_s if own_s is None else own_s,
         "components": [part.name for part in config.parts if part.kind != "clients"],
-        "mitigations": list(mitigations.MITIGATIONS if mitigations.unbudgeted(config) else [mitigations.LOAD_SHEDDING]),
+        "mitigations": list(mitigations.MITIGATIONS if unbudgeted(config) else [mitigations.LOAD_SHEDDING]),
         "drawn": {"title": titles[0], "rows": drawn},
         "mitigated": {"title": titles[1], "rows": mitigated},
         "verdict": verdict,

@@ -53,19 +53,12 @@ def conclusion(question: Question, doubts: Doubts, answers: Answers) -> Conclusi
 
     No answer stands on calls that an import made up.
     """
-    found = _with_known_structure(question, doubts, answers)
-    if not doubts.unconfirmed or found.outcome in (doubt.PENDING, doubt.UNKNOWN):
-        return found
-    unknown = _undecided(doubt.UNKNOWN, found.claim, found.result["value"], Phrase(doubt.CANNOT_TELL))
-    return unknown._replace(assumed=found.assumed, closing=found.closing)
-
-
-def _with_known_structure(question: Question, doubts: Doubts, answers: Answers) -> Conclusion:
     found = _at_drawn_load(question, doubts, answers)
-    if not doubts.may_be_sampled or _is_negative(answers[AS_DRAWN]) or found.outcome in (doubt.PENDING, doubt.UNKNOWN):
+    needs_all_traces = doubts.may_be_sampled and not _is_negative(answers[AS_DRAWN])
+    if not (doubts.unconfirmed or needs_all_traces) or found.outcome in (doubt.PENDING, doubt.UNKNOWN):
         return found
     unknown = _undecided(doubt.UNKNOWN, found.claim, found.result["value"], Phrase(doubt.CANNOT_TELL))
-    return unknown._replace(assumed=found.assumed, closing=found.closing, needs_all_traces=True)
+    return unknown._replace(assumed=found.assumed, closing=found.closing, needs_all_traces=needs_all_traces)
 
 
 def _at_drawn_load(question: Question, doubts: Doubts, answers: Answers) -> Conclusion:

@@ -7,20 +7,22 @@ from typing import NamedTuple
 from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.words import N_
-from simulator.reports.assumptions import NO_FAULTS, fault_names, headline, with_doubts
-from simulator.reports.model import Report, ReportFinding, Severity, worst_first
-from simulator.reports.sentences import Statement, capitalised, joined, listed
+from simulator.reports.assumptions import NO_FAULTS, fault_names, with_doubts
+from simulator.reports.model import ReportFinding, Severity, worst_first
+from simulator.reports.sentences import Statement, joined, listed
 from simulator.reports.units import number, percent, time
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.question import faults, mitigations
 from simulator.studies.question.answers import Result
-from simulator.studies.question.recovery import GOODPUT, Cell, During
+from simulator.studies.question.recovery import Cell, During
 from simulator.studies.question.recovery_setup import Setup, fault_of, lasting_of
 from simulator.studies.question.trials import get_diagram
 from simulator.studies.question.verdict import doubts
 from simulator.studies.question.wording import load_text
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.remedies.calls import LINK
+from simulator.systems.architecture.remedies.links import TOKEN_RATIO, TOKENS
 
 Cells = list[Cell]
 Rows = list[Cells | None]
@@ -65,18 +67,10 @@ class Verdict(NamedTuple):
     claim: str
 
 
-def recovery_report(
-    document: ScenarioDocument, setup: Setup, drawn: Rows, mitigated: Rows, guessed: Sequence[str], ample: Sequence[str] = ()
-) -> Report | None:
-    """Of the diagram as drawn; None until the row of its own load is known. ample: what its capacity assumes."""
-    row = drawn[setup["loads"].index(setup["load"])]
-    if row is None:
-        return None
-    state, severity, assumed, claim = verdict(document, setup, row)
+def list_findings(document: ScenarioDocument, setup: Setup, drawn: Rows, mitigated: Rows, ample: Sequence[str]) -> list[ReportFinding]:
+    """Of the diagram as drawn, once the row of its own load is known. ample: what its capacity assumes."""
     base = with_doubts(_lasting(document, setup) or [Phrase(NO_FAULTS)], ample)
-    findings = worst_first([*_findings(get_diagram(document), setup, drawn, mitigated), *_capacity(setup, base)])
-    assumed, basis = with_doubts(assumed, guessed), Phrase(RECOVERED, share=percent(GOODPUT, 0))
-    return Report("question", severity, headline(assumed, claim), basis, tuple(map(capitalised, assumed)), findings, outcome=state)
+    return list(worst_first([*_findings(get_diagram(document), setup, drawn, mitigated), *_capacity(setup, base)]))
 
 
 def _lasting(document: ScenarioDocument, setup: Setup) -> list[str]:
@@ -258,7 +252,7 @@ def titles(config: Config, setup: Setup) -> tuple[Phrase, Phrase]:
     once = N_("As drawn: only messages are retried") if _redelivers(config) else N_("As drawn: no retries")
     drawn = Phrase(N_("As drawn: up to {count} attempts per call") if attempts > 1 else once, count=attempts)
     if setup["mitigation"] == mitigations.RETRY_BUDGET:
-        return drawn, Phrase(N_("With a retry budget of {share}"), share=percent(mitigations.TOKEN_RATIO, 0))
+        return drawn, Phrase(N_("With a retry budget of {share}"), share=percent(TOKEN_RATIO, 0))
     return drawn, Phrase(N_("With load shedding"))
 
 
@@ -293,9 +287,9 @@ def definitions(document: ScenarioDocument, setup: Setup) -> list[tuple[str, str
 def _mitigation(setup: Setup) -> tuple[str, str]:
     if setup["mitigation"] == mitigations.RETRY_BUDGET:
         text = N_("as in gRPC, {tokens} tokens and {ratio} per success on every link that retries.")
-        return Phrase(N_("Retry budget:")), Phrase(text, tokens=mitigations.TOKENS, ratio=number(mitigations.TOKEN_RATIO))
-    limits = [f"{name} {sum(options.values()):,}" for name, options in setup["limits"].items() if mitigations.LINK not in name]
-    waits = [f"{name} {options['pool_timeout_ms']:,} ms" for name, options in setup["limits"].items() if mitigations.LINK in name]
+        return Phrase(N_("Retry budget:")), Phrase(text, tokens=TOKENS, ratio=number(TOKEN_RATIO))
+    limits = [f"{name} {sum(options.values()):,}" for name, options in setup["limits"].items() if LINK not in name]
+    waits = [f"{name} {options['pool_timeout_ms']:,} ms" for name, options in setup["limits"].items() if LINK in name]
     text = joined(
         Phrase(N_("an instance rejects calls beyond a limit ({limits})."), limits=listed(limits)) if limits else "",
         Phrase(N_("Connection pools get an acquisition timeout ({limits})."), limits=listed(waits)) if waits else "",

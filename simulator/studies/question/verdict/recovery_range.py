@@ -1,20 +1,20 @@
 """The verdict of a recovery map, from the row of the diagram's own load and its variants: certain, a range, or cannot tell."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 from functools import cached_property
 
 from simulator.engine.words import N_
 from simulator.reports.assumptions import AMPLE_LIMITS, headline, with_doubts
 from simulator.reports.model import Report, ReportFinding, Severity
 from simulator.reports.sentences import Statement, capitalised, joined, listed
+from simulator.reports.units import percent
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.question import plan
 from simulator.studies.question.answers import Result
 from simulator.studies.question.guesses import AS_DRAWN, WORSE
 from simulator.studies.question.plan import Task
-from simulator.studies.question.recovery import Cell
+from simulator.studies.question.recovery import GOODPUT, Cell
 from simulator.studies.question.recovery_setup import Setup
 from simulator.studies.question.request import Question
 from simulator.studies.question.results import Results, find_row, get_lifted_row, get_setup
@@ -72,22 +72,20 @@ class RecoveryMap:
     @cached_property
     def report(self) -> Report | None:
         """None until the row of the diagram's own load is known."""
+        if AS_DRAWN not in self._variants:
+            return None
+        outcome, severity, text = self._conclusion()
+        faults = recovery.verdict(self._document, self.setup, self._variants[AS_DRAWN]).assumed
+        assumed = (*with_doubts(faults, self.doubts.assumed), _deadline_assumption(self._config), inferred_assumption(self._config))
+        basis, findings = Phrase(recovery.RECOVERED, share=percent(GOODPUT, 0)), () if self.is_pending else self._list_findings(outcome)
+        return Report("question", severity, text, basis, tuple(map(capitalised, filter(None, assumed))), findings, outcome=outcome)
+
+    def _list_findings(self, outcome: str) -> tuple[ReportFinding, ...]:
         drawn, mitigated = rows(self.setup, self._found, False), rows(self.setup, self._found, True)
         mitigated[self._own] = self._worst_mitigated()
         ample = [Phrase(AMPLE_LIMITS)] if self.doubts.limits or self.doubts.is_unrecorded else []
-        report = recovery.recovery_report(self._document, self.setup, drawn, mitigated, self.doubts.assumed, ample)
-        if report is None:
-            return None
-        outcome, severity, text = self._conclusion()
-        further = filter(None, (_deadline_assumption(self._config), inferred_assumption(self._config)))
-        return replace(
-            report,
-            severity=severity,
-            headline=text,
-            assumptions=(*report.assumptions, *map(capitalised, further)),
-            findings=() if self.is_pending else (*self._settling(outcome), *report.findings[:-1], *self._caveats(), *report.findings[-1:]),
-            outcome=outcome,
-        )
+        own = recovery.list_findings(self._document, self.setup, drawn, mitigated, ample)
+        return (*self._settling(outcome), *own[:-1], *self._caveats(), *own[-1:])
 
     def _worst_mitigated(self) -> Cells | None:
         """What may be said about the mitigation: nothing without lower bounds, and otherwise what holds at them too."""

@@ -18,12 +18,10 @@ from simulator.studies.question.answers import Answer, Case, Change, Result, Ton
 from simulator.studies.question.guesses import AS_DRAWN
 from simulator.studies.question.plan import Task
 from simulator.studies.question.request import FAULTS, RECOVERY, Question
-from simulator.studies.question.results import Results as Results
-from simulator.studies.question.results import get_answers
+from simulator.studies.question.results import Results, get_answers
 from simulator.studies.question.trials import get_diagram, lasting_faults
 from simulator.studies.question.verdict import answer_range, recovery
-from simulator.studies.question.verdict.doubts import Doubts, doubts_of, if_confirmed, if_unsampled
-from simulator.studies.question.verdict.doubts import range_sentence as range_sentence
+from simulator.studies.question.verdict.doubts import Doubts, doubts_of, if_confirmed, if_unsampled, range_sentence
 from simulator.studies.question.verdict.limits import inferred_assumption, unrecorded_warning
 from simulator.studies.question.verdict.recovery_range import RecoveryMap
 from simulator.studies.question.wording import slo_text

@@ -5,7 +5,7 @@ from typing import NotRequired, TypedDict
 
 from pydantic import JsonValue
 
-from simulator.advice.warnings import reading_warnings, summarise_reading
+from simulator.advice.warnings import log_warnings
 from simulator.reports.replayed_log import LogFacts
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, kept
@@ -78,7 +78,7 @@ def run_setup(document: ScenarioDocument, details: Details, runner: Runner, inpu
     scale = stated / measured if stated and measured and not config.attacks else 1.0
     log = examine_log(document, inputs) if document.recordings() else None
     # Rejected rows are counted but not quoted, because a stress test can be shared without its log.
-    warnings: list[JsonValue] = [kept(text) for key in document.recordings() for text in reading_warnings(summarise_reading(inputs[key]))]
+    warnings: list[JsonValue] = [kept(text) for key in document.recordings() for text in log_warnings(inputs[key], quotes_rows=False)]
     setup = Setup(load=calm.load * scale, rate_per_s=measured * scale, victims=victims[: int(SERVERS.most)], log=log, warnings=warnings)
     if gap := find_log_gap(document, inputs, details["product"]):
         setup["gap"] = gap

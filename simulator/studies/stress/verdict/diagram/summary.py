@@ -6,7 +6,7 @@ from typing import NamedTuple
 from simulator.engine.words import N_
 from simulator.reports.headline import headline
 from simulator.reports.model import ReportFinding, Severity, worst_first
-from simulator.reports.sentences import capitalised, counted, enumerated, invariant_name, joined, listed
+from simulator.reports.sentences import capitalised, counted, enumerated, invariant_name, joined, listed, shortened, shortlist
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.question.guesses import AS_DRAWN
@@ -65,7 +65,7 @@ def sum_up(healthy: Judged, cells: Sequence[Judged], doubts: Doubts, assumed: Se
         severity = Severity.VIOLATION
     findings = worst_first([*_list_findings(healthy, cells), *_find_doubts(healthy, cells, doubts, assumed)])
     idle = healthy.baseline["idle"]
-    untested = Phrase(N_("Not tested, for lack of traffic: {names}."), names=_list_some(idle, 3)) if idle else ""
+    untested = Phrase(N_("Not tested, for lack of traffic: {names}."), names=shortlist(idle, 3)) if idle else ""
     dependence, reservation = _describe_dependence(healthy, cells), "" if failing else doubts.reservation
     caveat = joined(*_list_remarks(healthy, cells)[:2], untested, _describe_assumed(assumed), dependence, reservation)
     focus = max(cells, key=lambda cell: (cell is healthy and not cell.passes, not cell.passes, *cell.named[::-1], cell.share), default=None)
@@ -75,7 +75,7 @@ def sum_up(healthy: Judged, cells: Sequence[Judged], doubts: Doubts, assumed: Se
 
 def _describe_assumed(names: Sequence[str]) -> str:
     template = N_("Not tested as single points of failure, because the import had to assume them or their instances: {names}.")
-    return Phrase(template, names=_list_some(names, 3)) if names else ""
+    return Phrase(template, names=shortlist(names, 3)) if names else ""
 
 
 def _name_outcome(healthy: Judged, cells: Sequence[Judged]) -> str:
@@ -93,18 +93,12 @@ def _find_losses(cells: Sequence[Judged], loss: Loss) -> list[Judged]:
     return sorted((cell for cell in cells if cell.loss is loss), key=lambda cell: -round(cell.unserved, 1))
 
 
-def _list_some(items: Sequence[str], most: int = MAX_NAMED, rest: str = N_("{count} more")) -> str:
-    """A single further item is named too: that is hardly longer than counting it."""
-    more = Phrase(rest, count=len(items) - most)
-    return listed([*items[:most], more] if items[most + 1 :] else items)
-
-
 def _name_components(cells: Sequence[Judged], most: int = MAX_NAMED) -> str:
-    return _list_some([cell.row["name"] for cell in cells], most)
+    return shortlist([cell.row["name"] for cell in cells], most)
 
 
 def _name_faults(cells: Sequence[Judged], most: int = MAX_NAMED) -> str:
-    return _list_some([causes.name_fault(cell) for cell in cells], most, N_("{count} more faults"))
+    return listed(shortened([causes.name_fault(cell) for cell in cells], most, N_("{count} more faults")))
 
 
 def _list_claims(healthy: Judged, cells: Sequence[Judged], assumed: Sequence[str]) -> list[str]:
