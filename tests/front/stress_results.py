@@ -5,13 +5,12 @@ from dataclasses import replace
 from playwright.sync_api import Page
 
 from simulator.reports.model import Report, Severity
-from simulator.studies.stress.suite import Param
+from simulator.studies.stress.suite import Parameter
 from simulator.studies.stress.verdict.model import (
     CellChart,
     Line,
     Measure,
     Offer,
-    Param,
     Slo,
     State,
     StressCell,
@@ -28,8 +27,8 @@ STYLES = '<link rel="stylesheet" href="/static/distviz/style/stress.css"><div id
 PENDING = StressCell("pending")
 TESTS = (
     StressTest("none", "No fault", "70 % load"),
-    StressTest("slow", "Slow", "1 server, 5×", "Health checks miss it.", (Param("factor", "Slowdown", 5, 1, 100),)),
-    StressTest("errors", "Errors", "HTTP 500", "It fails fast.", (Param("share", "Error rate", 1, 0, 1, "share"),)),
+    StressTest("slow", "Slow", "1 server, 5×", "Health checks miss it.", (Parameter("factor", "Slowdown", 5, 1, 100),)),
+    StressTest("errors", "Errors", "HTTP 500", "It fails fast.", (Parameter("share", "Error rate", 1, 0, 1, "share"),)),
 )
 CHART = CellChart(
     "Share of requests sent to server-3",

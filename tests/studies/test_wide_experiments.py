@@ -1,6 +1,7 @@
 """Grids with too many values to compare every pair: each value is compared with the leaders, at the same family-wise error rate."""
 
 import random
+from dataclasses import replace
 
 import pytest
 
@@ -49,7 +50,7 @@ def test_leader_only_comparison_agrees_with_all_pairs(monkeypatch):
     plan, cells = grid(POOL, axes=[{"path": "service.mean_ms", "values": [8, 6, 1, 4, 4.001]}], seeds=6, warm_up_s=0)
     whole = findings.answer(POOL, plan, cells)
     assert LEADERS_ONLY not in [assumption.template for assumption in assumptions(POOL, plan)]
-    monkeypatch.setattr(LATENCY, "max_pairs", 9)
+    monkeypatch.setattr("simulator.studies.experiment.design.LATENCY", replace(LATENCY, max_pairs=9))
     found = findings.answer(POOL, plan, iter(cells))
     [point], [complete] = found["points"], whole["points"]
     assert point["pairs"] == [pair for pair in complete["pairs"] if 2 in (pair["a"], pair["b"])] and len(point["pairs"]) == 4

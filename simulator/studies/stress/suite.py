@@ -18,8 +18,8 @@ NO_FAULT, OWN = "none", "own"
 
 
 @dataclass(frozen=True, slots=True)
-class Param:
-    """A number of a test that the user can edit. value: in a suite, its default. unit: "", "s", "share" or "yes"."""
+class Parameter:
+    """A number of a test that the user can edit. unit: "", "s", "share" or "yes"."""
 
     key: str
     title: str
@@ -32,12 +32,12 @@ class Param:
 
 @dataclass(frozen=True, slots=True)
 class SuiteTest:
-    """reason: why the suite has it."""
+    """reason: why the suite has it. params: with their defaults."""
 
     key: str
     title: str
     reason: str
-    params: tuple[Param, ...] = ()
+    params: tuple[Parameter, ...] = ()
 
 
 class PlannedTest(TypedDict):
@@ -96,7 +96,7 @@ def _plan_standard(test: ChosenTest, suite: dict[str, SuiteTest], field: str) ->
     return PlannedTest(key=test.key, params={name: param.value for name, param in params.items()} | test.params, title="", actions=[])
 
 
-def _check_value(param: Param, value: float, key: str, field: str) -> None:
+def _check_value(param: Parameter, value: float, key: str, field: str) -> None:
     if param.least <= value <= param.most and (value == int(value) or not param.is_integer):
         return
     integer, real = N_("{name} must be an integer from {least} to {most}."), N_("{name} must be a number from {least} to {most}.")

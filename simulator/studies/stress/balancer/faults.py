@@ -8,11 +8,11 @@ from typing import NamedTuple
 from simulator.engine.action import Action
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
-from simulator.studies.stress.suite import NO_FAULT, OWN, Param, SuiteTest
+from simulator.studies.stress.suite import NO_FAULT, OWN, Parameter, SuiteTest
 from simulator.systems.load_balancer.config import SERVERS_AT_MOST, Config
 
 DEPLOY, SPIKE = "deploy", "spike"
-SERVERS = Param("servers", N_("Servers"), 1, 1, 100, is_integer=True)
+SERVERS = Parameter("servers", N_("Servers"), 1, 1, 100, is_integer=True)
 SUITE = (
     SuiteTest(NO_FAULT, N_("No fault"), N_("Shows how evenly a strategy spreads the usual load.")),
     SuiteTest("crash", N_("Crash"), N_("A process dies and connections are refused at once, so the server looks idle."), (SERVERS,)),
@@ -24,7 +24,7 @@ SUITE = (
         "slow",
         N_("Slow"),
         N_("A grey failure: the server responds and passes its checks, but cannot handle its share."),
-        (SERVERS, Param("factor", N_("Slowdown factor"), 5, 1, 1000)),
+        (SERVERS, Parameter("factor", N_("Slowdown factor"), 5, 1, 1000)),
     ),
     SuiteTest(
         "errors",
@@ -32,21 +32,21 @@ SUITE = (
         N_("A server returns errors at once, as after a bad deploy. It looks fast, so it can attract traffic."),
         (
             SERVERS,
-            Param("share", N_("Share of requests"), 1, 0.001, 1, "share"),
-            Param("status", N_("HTTP status"), 500, 500, 504, is_integer=True),
+            Parameter("share", N_("Share of requests"), 1, 0.001, 1, "share"),
+            Parameter("status", N_("HTTP status"), 500, 500, 504, is_integer=True),
         ),
     ),
     SuiteTest(
         DEPLOY,
         N_("Deploy"),
         N_("Every server restarts in turn, and loses its cache. It is the most frequent disruption."),
-        (Param("drain", N_("Drain each server first"), 0, 0, 1, "yes", is_integer=True),),
+        (Parameter("drain", N_("Drain each server first"), 0, 0, 1, "yes", is_integer=True),),
     ),
     SuiteTest(
         SPIKE,
         N_("Spike"),
         N_("A short overload. Timeouts and retries that help with other faults can make it last."),
-        (Param("factor", N_("Load factor"), 1.5, 1, 100),),
+        (Parameter("factor", N_("Load factor"), 1.5, 1, 100),),
     ),
     SuiteTest(OWN, N_("Your faults"), N_("The scenario's own actions, with its duration.")),
 )
@@ -78,7 +78,7 @@ def list_suite(document: ScenarioDocument, config: Config) -> list[SuiteTest]:
     skipped = {SPIKE: config.arrivals.law == "closed", OWN: not document.actions}
     count = min(SERVERS_AT_MOST, sum(group.count for group in config.servers))
 
-    def scale(param: Param) -> Param:
+    def scale(param: Parameter) -> Parameter:
         if param.key == "drain":
             return replace(param, value=int(config.drain_limit_ms is not None))
         if param is SERVERS:

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from simulator.engine.action import Action
 from simulator.engine.words import N_
 from simulator.studies.stress.diagram.records import PlannedRow, TimedTest
-from simulator.studies.stress.suite import NO_FAULT, OWN, Param, SuiteTest
+from simulator.studies.stress.suite import NO_FAULT, OWN, Parameter, SuiteTest
 
 ONE_DOWN, ALL_DOWN, SLOW, ERRORS, FLUSH = "one_down", "all_down", "slow", "errors", "flush"
 
@@ -25,13 +25,13 @@ SUITE = (
         SLOW,
         N_("Slow"),
         N_("A slow component stays in rotation. It holds its callers' threads and connections, and provokes retries."),
-        (Param("factor", N_("Slowdown factor"), 5, 1, 100),),
+        (Parameter("factor", N_("Slowdown factor"), 5, 1, 100),),
     ),
     SuiteTest(
         ERRORS,
         N_("Errors"),
         N_("Retries and fallbacks should hide a component that fails some of its calls."),
-        (Param("share", N_("Error rate"), 0.1, 0.001, 1, "share"),),
+        (Parameter("share", N_("Error rate"), 0.1, 0.001, 1, "share"),),
     ),
     SuiteTest(
         FLUSH, N_("Flush"), N_("An empty cache sends all lookups to a backend that may be sized only for the misses: a cache stampede.")

@@ -8,7 +8,7 @@ from pydantic import JsonValue
 
 from simulator.reports.language import gettext
 from simulator.reports.model import Report, as_json
-from simulator.studies.stress.suite import Param
+from simulator.studies.stress.suite import Parameter
 
 FORMAT = "distviz-stress/1"
 
@@ -93,7 +93,7 @@ class StressTest:
     title: str
     detail: str = ""
     reason: str = ""
-    params: tuple[Param, ...] = ()
+    params: tuple[Parameter, ...] = ()
     is_custom: bool = False
 
 
