@@ -27,7 +27,7 @@ def answered(cells: list[dict], *axes: dict) -> tuple[dict, str]:
     """(ranking result, headline)."""
     document = parse(JOB)
     plan = planned(document, {"axes": list(axes), "seeds": 4})
-    found = ranking.answer(document, plan, cells)
+    found = ranking.answer(document, plan, [ranking.pack_cell(**cell) for cell in cells])
     return found, report_of(document, plan, found, cells).headline
 
 

@@ -62,7 +62,7 @@ def test_leader_only_comparison_agrees_with_all_pairs(monkeypatch):
 def test_metrics_of_many_values_are_ranked_against_the_leader():
     document, means = parse(JOB), [100 + (place * 37) % 70 for place in range(1, 71)]
     plan = planned(document, {"axes": [{"path": "workers", "values": list(range(1, 71))}], "seeds": 4})
-    found = ranking.answer(document, plan, (around(mean) for mean in means))
+    found = ranking.answer(document, plan, [ranking.pack_cell(**around(mean)) for mean in means])
     [point] = found["points"]
     assert not all_pairs(document, plan) and [(pair["a"], pair["b"]) for pair in point["pairs"]] == [(place, 69) for place in range(69)]
     assert point["ranks"]["job_s"]["best"] == [69] and len(point["ranks"]["job_s"]["behind"]) == 69
