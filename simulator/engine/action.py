@@ -74,6 +74,11 @@ class ActionSpec:
         return self.otherwise.format(target=target, state=state)
 
 
+def node_action(kind: str, title: str, role: str, done: str, *params: Param, shortcut: str = "") -> ActionSpec:
+    """An action that a node of this role performs itself, and so only while it is up."""
+    return ActionSpec(kind, title, role, ("up",), N_("{target} is {state} and cannot perform this action."), params, shortcut, done)
+
+
 class ActionRefused(ValueError):
     """The Action cannot be done; `field` names the part of it that is wrong.
 

@@ -11,6 +11,10 @@ OF_SYSTEM = "metrics."
 """The prefix of `Measure.at` for a value from the system's own `metrics`; the metric's key follows."""
 
 
+MetricRow = tuple[str, str, object, str]
+"""What a system's `metrics` lists: (key, title, value, unit)."""
+
+
 @dataclass(frozen=True, slots=True)
 class Measure:
     """A metric to compare.

@@ -55,3 +55,8 @@ def sometimes(sentence: str, watch: tuple[str, ...], when: tuple[str, tuple[str,
               started: bool = False, ended: bool = False) -> Callable[[Callable], Property]:
     """Make the decorated function the check of something that must come about in some run."""
     return lambda check: Property(check.__name__, sentence, watch, check, False, when, started, ended)
+
+
+def list_properties(namespace: dict[str, object]) -> tuple[Property, ...]:
+    """The properties among the globals of a module, in the order of their definition."""
+    return tuple(value for value in namespace.values() if isinstance(value, Property))

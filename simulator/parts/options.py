@@ -49,6 +49,11 @@ def quantity(default: Any, title: str, unit: str = "", *, about: str = "", sourc
     return field
 
 
+def option_group(default: Option, **extra: Any) -> Any:
+    """A field for a group of options, with the title and the docstring of its class. extra: further arguments of `Field`."""
+    return Field(default, title=default.model_config["title"], description=default.__doc__, **extra)
+
+
 def not_below(field: str, other: str, error: str, may_equal: bool = True) -> object:
     """A validator that refuses a `field` below the `other`, which is declared before it."""
 

@@ -2,12 +2,23 @@
 
 from collections import Counter
 
-from simulator.engine.cluster import Cluster
+from simulator.engine.actor import Node
+from simulator.engine.world import World
 
 
-def run_totals(world: Cluster) -> Counter[str]:
+def run_totals(world: World[object]) -> Counter[str]:
     """The run's counters by name. They are for metrics only: no node may base a decision on them."""
     totals: Counter[str] | None = world.ghost.get("totals")
     if totals is None:
         totals = world.ghost["totals"] = Counter()
     return totals
+
+
+def count(node: Node, name: str, amount: float = 1) -> None:
+    """Add to the run's total of this name."""
+    run_totals(node.cluster)[name] += amount  # type: ignore[assignment]  # Counter is typed for integers
+
+
+def total(world: World[object], name: str) -> float:
+    """The run's total so far."""
+    return run_totals(world)[name]

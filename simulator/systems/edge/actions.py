@@ -1,6 +1,6 @@
 """Actions specific to the edge system, in addition to the standard faults."""
 
-from simulator.engine.action import ActionRefused, ActionSpec, Param
+from simulator.engine.action import ActionRefused, ActionSpec, Param, node_action
 from simulator.engine.actor import Node
 from simulator.engine.cluster import Cluster
 from simulator.engine.faults import PRESENT, cut_between, mend_between
@@ -8,53 +8,40 @@ from simulator.engine.heartbeat_elision import round_trip
 from simulator.engine.words import N_
 from simulator.systems.edge.endpoint import REGION
 
-_UP = ("up",)
-_NOT_UP = N_("{target} is {state} and cannot perform this action.")
 _GONE = N_("{target} has been removed.")
 
 ACTIONS = (
     ActionSpec("cut_uplink", N_("Take uplink down"), "site", PRESENT, _GONE, (), "", N_("took down the uplink of {target}")),
     ActionSpec("mend_uplink", N_("Restore uplink"), "site", PRESENT, _GONE, (), "", N_("restored the uplink of {target}")),
-    ActionSpec(
+    node_action(
         "throttle",
         N_("Change uplink bandwidth"),
         "site",
-        _UP,
-        _NOT_UP,
-        (Param("rate_kb_s", N_("Link bandwidth"), 1.0, 0.001, 1e9, "kB/s"),),
-        "",
         N_("set the uplink bandwidth of {target} to {rate_kb_s} kB/s"),
+        Param("rate_kb_s", N_("Link bandwidth"), 1.0, 0.001, 1e9, "kB/s"),
     ),
-    ActionSpec("reset", N_("Close all connections"), "site|region", _UP, _NOT_UP, (), "", N_("{target} closed its connections ({count})")),
-    ActionSpec(
+    node_action("reset", N_("Close all connections"), "site|region", N_("{target} closed its connections ({count})")),
+    node_action(
         "move",
         N_("Move to another site"),
         "device",
-        _UP,
-        _NOT_UP,
-        (Param("site", N_("Site number (-1: next site)"), -1, -1, 49, integer=True),),
-        "",
         N_("{target} moved to {site}"),
+        Param("site", N_("Site number (-1: next site)"), -1, -1, 49, integer=True),
     ),
-    ActionSpec(
+    node_action(
         "set_value",
         N_("Change the shared value"),
         "site|cloud",
-        _UP,
-        _NOT_UP,
-        (Param("value", N_("New value"), 21.0, -1e6, 1e6),),
-        "v",
         N_("{target} set the shared value to {value}"),
+        Param("value", N_("New value"), 21.0, -1e6, 1e6),
+        shortcut="v",
     ),
-    ActionSpec(
+    node_action(
         "roll_out",
         N_("Roll out an update"),
         "cloud",
-        _UP,
-        _NOT_UP,
-        (Param("breaks", N_("Fraction of devices the update breaks"), 0.0, 0.0, 1.0),),
-        "",
         N_("{target} started rolling out firmware {version}"),
+        Param("breaks", N_("Fraction of devices the update breaks"), 0.0, 0.0, 1.0),
     ),
 )
 

@@ -1,14 +1,12 @@
 """Options of the edge system, with the source of each default."""
 
 from dataclasses import replace
-from typing import Literal, TypeVar
-
-from pydantic import Field
+from typing import Literal
 
 from simulator.engine.clock import ns_from_ms
 from simulator.engine.network import Network, constant
 from simulator.engine.words import N_
-from simulator.parts.options import CHOSEN, ActorConfig, ConstantDelay, Delay, NetworkOptions, Option, quantity
+from simulator.parts.options import ActorConfig, ConstantDelay, Delay, NetworkOptions, Option, option_group, quantity
 from simulator.systems.edge.messages import size_of
 from simulator.systems.edge.mqtt.options import DAY_S, Mqtt, Reconnect
 
@@ -33,14 +31,6 @@ DROPS = {
     "lowest_priority": N_("the oldest non-urgent message"),
     "qos_0_then_newest": N_("the oldest QoS 0 message, or the newest message if there is none (Greengrass)"),
 }
-
-
-Group = TypeVar("Group", bound=Option)
-
-
-def group(default: Group, title: str) -> Group:
-    """A field for a group of options, described by the group's docstring."""
-    return Field(default, title=title, description=default.__doc__)
 
 
 class Devices(Option, title=N_("Devices")):
@@ -131,7 +121,7 @@ class Sites(Option, title=N_("Edge sites")):
             "no aggregation."
         ),
     )
-    spool: SpoolOptions = group(SpoolOptions(), N_("Spool"))
+    spool: SpoolOptions = option_group(SpoolOptions())
 
 
 class CloudOptions(Option, title=N_("Cloud")):
@@ -166,19 +156,14 @@ class Backbone(LocalLink, title=N_("Region to cloud")):
 class Tiers(NetworkOptions, title=N_("Network")):
     __doc__ = N_("The links between the tiers, and settings that apply to all of them.")
 
-    delay: Delay = Field(
-        default=ConstantDelay(delay_ms=0.0),
-        title=N_("Network delay"),
-        description=N_("Added to each link's own delay."),
-        json_schema_extra={"unit": "", "source": CHOSEN},
-    )
+    delay: Delay = quantity(ConstantDelay(delay_ms=0.0), N_("Network delay"), about=N_("Added to each link's own delay."))
     fifo: bool = quantity(True, N_("In order"), about=N_("Whether messages between two nodes are delivered in order, as with TCP."))
     message_bytes: int = quantity(
         100, N_("Message size"), "B", ge=1, le=1_000_000_000, about=N_("Applies to messages other than readings.")
     )
-    local: LocalLink = group(LocalLink(), N_("Device to site"))
-    uplink: Uplink = group(Uplink(), N_("Site to region (uplink)"))
-    backbone: Backbone = group(Backbone(), N_("Region to cloud"))
+    local: LocalLink = option_group(LocalLink())
+    uplink: Uplink = option_group(Uplink())
+    backbone: Backbone = option_group(Backbone())
 
     def law(self) -> Network:
         """Build the engine's network model, with separate parameters for each hop."""
@@ -296,25 +281,19 @@ class Updates(Option, title=N_("Updates")):
 class Config(ActorConfig, title=N_("Edge and IoT")):
     __doc__ = N_("Devices, edge sites, a region and the cloud.")
 
-    devices: Devices = group(Devices(), N_("Devices"))
-    readings: Readings = group(Readings(), N_("Readings"))
-    sites: Sites = group(Sites(), N_("Edge sites"))
-    mqtt: Mqtt = group(Mqtt(), N_("MQTT"))
-    reconnect: Reconnect = group(Reconnect(), N_("Reconnection"))
-    cloud: CloudOptions = group(CloudOptions(), N_("Cloud"))
-    tasks: Tasks = group(Tasks(), N_("Tasks"))
-    value: Value = group(Value(), N_("Shared value"))
-    updates: Updates = group(Updates(), N_("Updates"))
-    network: Tiers = group(Tiers(), N_("Network"))
-    faulty: Literal[
-        "none",
-        "forgets_packet_ids",
-        "forgets_when_sent",
-        "drops_silently",
-        "control_needs_uplink",
-        "vectors_are_summed",
-        "silence_is_health",
-    ] = quantity("none", N_("Planted bug"), about=N_("Introduces a bug by removing one rule from the implementation."))
+    devices: Devices = option_group(Devices())
+    readings: Readings = option_group(Readings())
+    sites: Sites = option_group(Sites())
+    mqtt: Mqtt = option_group(Mqtt())
+    reconnect: Reconnect = option_group(Reconnect())
+    cloud: CloudOptions = option_group(CloudOptions())
+    tasks: Tasks = option_group(Tasks())
+    value: Value = option_group(Value())
+    updates: Updates = option_group(Updates())
+    network: Tiers = option_group(Tiers())
+    faulty: Literal["none", *PLANTED_BUGS] = quantity(  # type: ignore[valid-type]
+        "none", N_("Planted bug"), about=N_("Introduces a bug by removing one rule from the implementation.")
+    )
 
     @property
     def batches(self) -> int:

@@ -5,7 +5,7 @@ from math import nan
 
 from simulator.engine.clock import S
 from simulator.engine.cluster import Cluster
-from simulator.engine.measure import Measure
+from simulator.engine.measure import Measure, MetricRow
 from simulator.engine.totals import latency_ms
 from simulator.engine.words import N_
 from simulator.systems.edge.cloud import Cloud
@@ -17,8 +17,6 @@ from simulator.systems.edge.observer import observer_of
 from simulator.systems.edge.outcomes import CRASH, DROP_CAUSES, FULL, LOST, OFFLINE, ON_LINK, QUEUED, SESSION, UNSUBSCRIBED
 from simulator.systems.edge.rollout import FIRST_FIRMWARE
 from simulator.systems.edge.site import Site
-
-Row = tuple[str, str, float | None, str]
 
 LOSSES = {
     FULL["device"]: N_("Readings dropped by a full device queue"),
@@ -86,7 +84,7 @@ def _down(world: Cluster[Config]) -> int:
     return sum(node.devices for node in world.of(Device) if node.engine_state in ("down", "removed"))
 
 
-def metrics(world: Cluster[Config]) -> list[Row]:
+def metrics(world: Cluster[Config]) -> list[MetricRow]:
     """The system's rows of the summary. Most appear only if the run uses the feature."""
     return [
         *_reading_rows(world),
@@ -97,7 +95,7 @@ def metrics(world: Cluster[Config]) -> list[Row]:
     ]
 
 
-def _reading_rows(world: Cluster[Config]) -> list[Row]:
+def _reading_rows(world: Cluster[Config]) -> list[MetricRow]:
     observer, now_ns = observer_of(world), world.now_ns
     counts, delays = observer.counts, latency_ms(observer.delays_ns)
     outcomes, options = outcomes_of(world), world.options
@@ -135,7 +133,7 @@ def _reading_rows(world: Cluster[Config]) -> list[Row]:
     ]
 
 
-def _connection_rows(world: Cluster[Config]) -> list[Row]:
+def _connection_rows(world: Cluster[Config]) -> list[MetricRow]:
     counts = observer_of(world).counts
     return [
         ("connected", N_("Connected devices"), _connected(world), ""),
@@ -145,7 +143,7 @@ def _connection_rows(world: Cluster[Config]) -> list[Row]:
     ]
 
 
-def _task_rows(world: Cluster[Config]) -> list[Row]:
+def _task_rows(world: Cluster[Config]) -> list[MetricRow]:
     counts = observer_of(world).counts
     return [
         ("task_ms", N_("Mean task latency"), latency_ms(world.telling.latencies_ns)["mean"], "ms"),
@@ -155,7 +153,7 @@ def _task_rows(world: Cluster[Config]) -> list[Row]:
     ]
 
 
-def _value_rows(world: Cluster[Config]) -> list[Row]:
+def _value_rows(world: Cluster[Config]) -> list[MetricRow]:
     replicas: list[Site | Cloud] = [*world.of(Site), *world.of(Cloud)]
     states = [node.versions for node in replicas if node.engine_state != "removed"]
     return [
@@ -171,10 +169,10 @@ def _value_rows(world: Cluster[Config]) -> list[Row]:
     ]
 
 
-def _rollout_rows(world: Cluster[Config]) -> list[Row]:
+def _rollout_rows(world: Cluster[Config]) -> list[MetricRow]:
     """Rollout metrics. Each device runs the newest firmware, is installing, or runs an older version."""
     observer = observer_of(world)
-    rows: list[Row] = [("ever_broken", N_("Total devices broken by updates"), len(observer.broken), "")]
+    rows: list[MetricRow] = [("ever_broken", N_("Total devices broken by updates"), len(observer.broken), "")]
     if not observer.counts["firmwares"]:
         return rows
     settled = [unit.firmware for node in world.of(Device) for unit in node.batch if unit.pending is None or has_crashed(node)]

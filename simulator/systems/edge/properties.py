@@ -2,7 +2,7 @@
 
 from typing import cast
 
-from simulator.engine.properties import Breach, always, sometimes
+from simulator.engine.properties import Breach, always, list_properties, sometimes
 from simulator.engine.words import N_
 from simulator.engine.world import World, node_as
 from simulator.systems.edge import rollout
@@ -96,6 +96,12 @@ def waves_wait(world: World[Config]) -> Breach | None:
     )
 
 
+@sometimes(N_("All devices are connected."), watch=("connected",))
+def all_are_connected(world: World[Config]) -> bool:
+    node = node_as(world, Device)
+    return node.connected == node.devices and all(device.connected == device.devices for device in world.of(Device))
+
+
 @sometimes(N_("The region receives a duplicate reading."), watch=("again",))
 def a_reading_comes_twice(world: World[Config]) -> bool:
     return node_as(world, Region).again > 0
@@ -109,12 +115,6 @@ def a_message_is_dropped(world: World[Config]) -> bool:
 @sometimes(N_("A site drains its backlog after an uplink outage."), watch=("queued",))
 def a_backlog_drains(world: World[Config]) -> bool:
     return "drained" in observer_of(world).times_ns
-
-
-@sometimes(N_("All devices are connected."), watch=("connected",))
-def all_are_connected(world: World[Config]) -> bool:
-    node = node_as(world, Device)
-    return node.connected == node.devices and all(device.connected == device.devices for device in world.of(Device))
 
 
 @sometimes(N_("A will message is published."), watch=("wills",))
@@ -144,20 +144,4 @@ def an_update_is_halted(world: World[Config]) -> bool:
     return state is not None and state.phase == "halted"
 
 
-PROPERTIES = (
-    exactly_once,
-    at_least_once,
-    queues_balance,
-    control_is_local,
-    no_change_is_lost,
-    waves_wait,
-    all_are_connected,
-    a_reading_comes_twice,
-    a_message_is_dropped,
-    a_backlog_drains,
-    a_will_is_published,
-    a_will_is_false,
-    a_change_is_lost,
-    an_update_is_done,
-    an_update_is_halted,
-)
+PROPERTIES = list_properties(globals())

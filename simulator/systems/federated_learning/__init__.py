@@ -8,7 +8,7 @@ aggregation      mean, median, trimmed mean, Krum             directions        
 masking          secure aggregation                           privacy             differential privacy accounting
 """
 
-from simulator.engine.action import ActionSpec, Param
+from simulator.engine.action import Param, node_action
 from simulator.engine.actor import Node
 from simulator.engine.protocol import actors
 from simulator.engine.words import N_
@@ -25,42 +25,29 @@ from simulator.systems.federated_learning.server import Server
 from simulator.systems.federated_learning.story import STORY
 from simulator.systems.federated_learning.suspects import list_suspects
 
-_UP = ("up",)
-_NOT_UP = N_("{target} is {state} and cannot perform this action.")
-
 ACTIONS = (
-    ActionSpec(
+    node_action(
         "attack",
         N_("Send poisoned updates"),
         "client",
-        _UP,
-        _NOT_UP,
-        (
-            Param("how", N_("Attack type"), "reverse", choices=("reverse", "noise", "labels", "none")),
-            Param("scale", N_("Scale factor of the poisoned update"), 10.0, 0.0, 100.0),
-        ),
-        "l",
         N_("set the attack type of {target} to: {how}"),
+        Param("how", N_("Attack type"), "reverse", choices=("reverse", "noise", "labels", "none")),
+        Param("scale", N_("Scale factor of the poisoned update"), 10.0, 0.0, 100.0),
+        shortcut="l",
     ),
-    ActionSpec(
+    node_action(
         "pace",
         N_("Change speed"),
         "client",
-        _UP,
-        _NOT_UP,
-        (Param("factor", N_("Slowdown factor"), 5.0, 0.01, 1000.0),),
-        "",
         N_("set the slowdown factor of {target} to {factor}"),
+        Param("factor", N_("Slowdown factor"), 5.0, 0.01, 1000.0),
     ),
-    ActionSpec(
+    node_action(
         "train",
         N_("Train for more rounds"),
         "server",
-        _UP,
-        _NOT_UP,
-        (Param("rounds", N_("Training rounds"), 5, 1, MAX_ROUNDS, integer=True),),
-        "",
         N_("added training rounds on {target}: {rounds}"),
+        Param("rounds", N_("Training rounds"), 5, 1, MAX_ROUNDS, integer=True),
     ),
 )
 

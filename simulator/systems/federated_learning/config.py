@@ -3,10 +3,10 @@
 from math import ceil
 from typing import Literal
 
-from pydantic import Field, model_validator
+from pydantic import model_validator
 
 from simulator.engine.words import N_
-from simulator.parts.options import ActorConfig, Option, quantity
+from simulator.parts.options import ActorConfig, Option, option_group, quantity
 
 FEDAVG = "McMahan et al., AISTATS 2017"
 FLOWER = "Flower, serverapp/strategy"
@@ -269,21 +269,15 @@ class Config(ActorConfig, title=N_("Federated learning")):
     target: float = quantity(
         0.9, N_("Target accuracy"), gt=0, le=1, about=N_("The results report how long it took to reach this accuracy.")
     )
-    data: Data = Field(Data(), title=N_("Data"), description=Data.__doc__)
-    training: Training = Field(Training(), title=N_("Local training"), description=Training.__doc__)
-    devices: Devices = Field(Devices(), title=N_("Client devices"), description=Devices.__doc__)
-    attack: Attack = Field(Attack(), title=N_("Poisoning attack"), description=Attack.__doc__)
-    secure: Secure = Field(Secure(), title=N_("Secure aggregation"), description=Secure.__doc__)
-    privacy: Privacy = Field(Privacy(), title=N_("Differential privacy"), description=Privacy.__doc__)
-    faulty: Literal[
-        "none",
-        "unweighted_mean",
-        "stale_answers_count",
-        "test_data_in_training",
-        "answers_outlive_a_crash",
-        "budget_is_not_stored",
-        "masks_of_dropouts_stay",
-    ] = quantity("none", N_("Planted bug"), about=N_("Introduces a bug by removing one rule from the implementation."))
+    data: Data = option_group(Data())
+    training: Training = option_group(Training())
+    devices: Devices = option_group(Devices())
+    attack: Attack = option_group(Attack())
+    secure: Secure = option_group(Secure())
+    privacy: Privacy = option_group(Privacy())
+    faulty: Literal["none", *PLANTED_BUGS] = quantity(  # type: ignore[valid-type]
+        "none", N_("Planted bug"), about=N_("Introduces a bug by removing one rule from the implementation.")
+    )
 
     @property
     def clients_per_round(self) -> int:

@@ -3,7 +3,7 @@
 from math import fsum, nan
 
 from simulator.engine.clock import S
-from simulator.engine.measure import Measure
+from simulator.engine.measure import Measure, MetricRow
 from simulator.engine.words import N_
 from simulator.engine.world import World, node_as
 from simulator.systems.federated_learning.client import SERVER, Client
@@ -11,8 +11,6 @@ from simulator.systems.federated_learning.config import Config
 from simulator.systems.federated_learning.model import MODEL_BYTES
 from simulator.systems.federated_learning.server import Server
 
-Row = tuple[str, str, float | None, str]
-"""Key, title, value and unit of a metric."""
 MILESTONES = {
     1: N_("Accuracy after 1 round"),
     5: N_("Accuracy after 5 rounds"),
@@ -37,7 +35,7 @@ def energy_j(world: World[Config]) -> float:
     return fsum(client.meter.energy_j for client in world.of(Client))
 
 
-def _selections(server: Server) -> list[Row]:
+def _selections(server: Server) -> list[MetricRow]:
     """Selections by outcome: aggregated, missed a deadline, discarded with an aborted attempt, or pending."""
     tally, counted = server.tally, sum(score.answers for score in server.curve)
     pending = tally.pending if _is_running(server) else 0
@@ -55,7 +53,7 @@ def _is_running(server: Server) -> bool:
     return server.engine_state in ("up", "paused") and server.phase != ""
 
 
-def metrics(world: World[Config]) -> list[Row]:
+def metrics(world: World[Config]) -> list[MetricRow]:
     """The system's rows of the summary."""
     server, options = server_of(world), world.options
     curve, last = server.curve, server.curve[-1]

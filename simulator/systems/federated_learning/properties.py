@@ -4,7 +4,7 @@ from collections import Counter
 
 import numpy as np
 
-from simulator.engine.properties import Breach, always, sometimes
+from simulator.engine.properties import Breach, always, list_properties, sometimes
 from simulator.engine.words import N_
 from simulator.engine.world import World, node_as
 from simulator.systems.federated_learning.aggregation import clipped
@@ -159,15 +159,4 @@ def dropout_is_unmasked(world: World[Config]) -> bool:
     return isinstance(node, Server) and node._closed is not None and len(node._shares) > len(node.answered)
 
 
-PROPERTIES = (
-    no_stale_answer,
-    nobody_counts_twice,
-    average_is_weighted,
-    held_out_data_is_unseen,
-    bytes_add_up,
-    privacy_is_counted,
-    target_is_reached,
-    answer_is_dropped,
-    round_is_repeated,
-    dropout_is_unmasked,
-)
+PROPERTIES = list_properties(globals())

@@ -14,7 +14,7 @@ These modules are functions of a node's fields (master_state.py, worker_state.py
 Heartbeats (heartbeats.py) without news are computed instead of sent (elision.py), which must not change the history.
 """
 
-from simulator.engine.action import ActionSpec, Param
+from simulator.engine.action import Param, node_action
 from simulator.engine.actor import Node
 from simulator.engine.clock import S
 from simulator.engine.protocol import actors
@@ -36,31 +36,24 @@ from simulator.systems.map_reduce.story import STORY
 from simulator.systems.map_reduce.suspects import list_suspects
 from simulator.systems.map_reduce.worker import Worker
 
-_UP = ("up",)
-_NOT_UP = N_("{target} is {state} and cannot perform this action.")
-
 ACTIONS = (
-    ActionSpec(
+    node_action(
         "pace",
         N_("Change speed"),
         "worker",
-        _UP,
-        _NOT_UP,
-        (Param("factor", N_("Slowdown factor"), 5.0, 0.01, 1000.0),),
-        "v",
         N_("set the slowdown factor of {target} to {factor}"),
+        Param("factor", N_("Slowdown factor"), 5.0, 0.01, 1000.0),
+        shortcut="v",
     ),
-    ActionSpec(
+    node_action(
         "ail",
         N_("Make its tasks fail or hang"),
         "worker",
-        _UP,
-        _NOT_UP,
-        (Param("how", N_("Task behaviour"), "fail", choices=("fail", "hang", "work")),),
-        "f",
         N_("set the task behaviour on {target} to: {how}"),
+        Param("how", N_("Task behaviour"), "fail", choices=("fail", "hang", "work")),
+        shortcut="f",
     ),
-    ActionSpec("submit", N_("Run the job again"), "client", _UP, _NOT_UP, (), "j", N_("{target} submitted job {job}")),
+    node_action("submit", N_("Run the job again"), "client", N_("{target} submitted job {job}"), shortcut="j"),
 )
 
 

@@ -6,7 +6,16 @@ from pydantic import Field, model_validator
 
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
-from simulator.parts.options import CHOSEN, ActorConfig, ConstantDelay, ExponentialDelay, MixedDelay, Option, UniformDelay, quantity
+from simulator.parts.options import (
+    ActorConfig,
+    ConstantDelay,
+    ExponentialDelay,
+    MixedDelay,
+    Option,
+    UniformDelay,
+    option_group,
+    quantity,
+)
 
 PAPER = "Dean, Ghemawat, MapReduce, OSDI 2004"
 XML = "mapred-default.xml, "
@@ -293,12 +302,7 @@ class Config(ActorConfig, title=N_("MapReduce")):
             "lengths."
         ),
     )
-    input: Input = Field(
-        GettysburgAddress(),
-        title=N_("Input"),
-        json_schema_extra={"unit": "", "source": CHOSEN},
-        description=N_("The data that the job reads."),
-    )
+    input: Input = quantity(GettysburgAddress(), N_("Input"), about=N_("The data that the job reads."))
     splits: int = quantity(12, N_("Splits"), ge=1, le=100_000, about=N_("One map task runs per split."))
     reducers: int = quantity(4, N_("Reducers"), ge=1, le=10_000, about=N_("Each reducer writes one output file."))
     combiner: bool = quantity(
@@ -314,17 +318,11 @@ class Config(ActorConfig, title=N_("MapReduce")):
     reduce_slots: int = quantity(1, N_("Reduce slots per worker"), ge=1, le=100)
     slow_workers: int = quantity(0, N_("Slow workers"), ge=0, le=10_000, about=N_("The nodes with the lowest numbers are chosen."))
     slowness: float = quantity(5.0, N_("Straggler slowdown factor"), when="slow_workers", ge=1, le=1000)
-    map_work: Work = Field(
-        ConstantWork(),
-        title=N_("Map compute time"),
-        json_schema_extra={"unit": "", "source": CHOSEN},
-        description=N_("Excludes reading the split and writing the output."),
-    )
-    reduce_work: Work = Field(
+    map_work: Work = quantity(ConstantWork(), N_("Map compute time"), about=N_("Excludes reading the split and writing the output."))
+    reduce_work: Work = quantity(
         ConstantWork(delay_ms=1500.0),
-        title=N_("Reduce compute time"),
-        json_schema_extra={"unit": "", "source": CHOSEN},
-        description=N_(
+        N_("Reduce compute time"),
+        about=N_(
             "The time a reducer takes to process as many records as an average map task outputs. The "
             "time grows in proportion to the number of records."
         ),
@@ -337,23 +335,19 @@ class Config(ActorConfig, title=N_("MapReduce")):
     disk_mb_s: float = quantity(30.0, N_("Worker disk bandwidth"), "MB/s", ge=0.001, le=1_000_000, source=PAPER + ", 3.6: 30 MB/s")
     network_mb_s: float = quantity(125.0, N_("Worker network bandwidth"), "MB/s", ge=0.001, le=1_000_000, source=PAPER + ", 5.1: 1 Gbit/s")
     rack_mb_s: float = quantity(50.0, N_("Cross-rack bandwidth"), "MB/s", ge=0.001, le=1_000_000)
-    shuffle: Shuffle = Field(Shuffle(), title=N_("Shuffle"), description=N_("How map output is transferred to the reducers."))
-    backups: Backups = Field(
-        Backups(),
-        title=N_("Speculative attempts"),
-        description=N_("Speculative execution: a straggler gets a second attempt on another worker, and the first attempt to finish wins."),
-    )
-    failures: Failures = Field(Failures(), title=N_("Failure handling"), description=N_("Timeouts and retry limits."))
+    shuffle: Shuffle = option_group(Shuffle())
+    backups: Backups = option_group(Backups())
+    failures: Failures = option_group(Failures())
     jobs: int = quantity(1, N_("Jobs"), ge=1, le=1000, about=N_("How many times the client runs the job, one run after another."))
-    pause: Work = Field(
+    pause: Work = quantity(
         ExponentialWork(),
-        title=N_("Time between jobs"),
-        json_schema_extra={"unit": "", "source": CHOSEN, "when": "jobs>1"},
-        description=N_("How long the client waits after a job before it submits the next one."),
+        N_("Time between jobs"),
+        about=N_("How long the client waits after a job before it submits the next one."),
+        when="jobs>1",
     )
-    faulty: Literal[
-        "none", "map_output_survives", "output_is_not_renamed", "takes_both_attempts", "averages_averages", "hash_differs_by_worker"
-    ] = quantity("none", N_("Planted bug"), about=N_("Introduces a bug by removing one rule from the implementation."))
+    faulty: Literal["none", *PLANTED_BUGS] = quantity(  # type: ignore[valid-type]
+        "none", N_("Planted bug"), about=N_("Introduces a bug by removing one rule from the implementation.")
+    )
 
     @property
     def report_ns(self) -> int:

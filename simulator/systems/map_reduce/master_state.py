@@ -5,6 +5,7 @@ from typing import NamedTuple
 from simulator.engine.actor import Node
 from simulator.engine.clock import ns_from_s
 from simulator.engine.log import Log
+from simulator.parts.run_totals import run_totals
 from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.messages import Alive
 from simulator.systems.map_reduce.state import Attempt, Job
@@ -74,5 +75,4 @@ class MasterState(Node[Config]):
     def count(self, name: str, more: int = 1) -> None:
         """Increment a counter for the metrics."""
         self._tally = {**self._tally, name: self._tally.get(name, 0) + more}
-        totals = self.cluster.ghost.setdefault("tally", {})  # summed over all masters; survives crashes
-        totals[name] = totals.get(name, 0) + more
+        run_totals(self.cluster)[name] += more

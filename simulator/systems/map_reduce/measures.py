@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from typing import NamedTuple
 
 from simulator.engine.clock import S
-from simulator.engine.measure import Measure
+from simulator.engine.measure import Measure, MetricRow
 from simulator.engine.words import N_
 from simulator.engine.world import World
 from simulator.parts.hashing import hadoop_hash
+from simulator.parts.run_totals import run_totals, total
 from simulator.parts.sums import plain_sum
 from simulator.systems.map_reduce.client import Client
 from simulator.systems.map_reduce.config import Config
@@ -22,8 +22,6 @@ from simulator.systems.map_reduce.task_attempt import TaskAttempt
 from simulator.systems.map_reduce.worker_state import WorkerState
 
 ALIVE = ("up", "paused")
-Row = tuple[str, str, object, str]
-"""Key, title, value and unit of a metric."""
 
 
 class CompletedMap(NamedTuple):
@@ -43,11 +41,10 @@ def record_map(worker: WorkerState, split: int, mapped: MapResult, skipped: int)
 
 def record_map_start(worker: WorkerState, split: int) -> None:
     """Record the start of a map attempt on a worker. The master's count would include assignments to dead workers."""
-    ghost = worker.cluster.ghost
-    starts: Counter[str] = ghost.get("map_starts") or ghost.setdefault("map_starts", Counter())
-    starts["all"] += 1
-    starts["local"] += worker.number in plan(worker.cluster).holders[split]
-    starts["again"] += ghost.get("to_redo", {}).pop(split, False)
+    totals = run_totals(worker.cluster)
+    totals["map_starts"] += 1
+    totals["local_starts"] += worker.number in plan(worker.cluster).holders[split]
+    totals["repeated_starts"] += worker.cluster.ghost.get("to_redo", {}).pop(split, False)
 
 
 def latest_job(world: World[Config]) -> Job | None:
@@ -60,11 +57,6 @@ def finished(world: World[Config], kind: str) -> int:
     """The number of completed tasks of this kind in the latest job."""
     job = latest_job(world)
     return 0 if job is None else job.maps_done if kind == MAP else job.done[REDUCE]
-
-
-def counter(world: World[Config], name: str) -> int:
-    """A counter, summed over all masters."""
-    return world.ghost.get("tally", {}).get(name, 0)
 
 
 def running(world: World[Config]) -> int:
@@ -90,7 +82,7 @@ def _alive(started: list[tuple[WorkerState, TaskAttempt]]) -> list[tuple[WorkerS
     return [(worker, attempt) for worker, attempt in started if worker.engine_state in ALIVE and worker.attempts.get(attempt.id) is attempt]
 
 
-def outcomes(world: World[Config]) -> list[Row]:
+def outcomes(world: World[Config]) -> list[MetricRow]:
     """The attempts that masters have started, by outcome. Failed attempts have a separate metric."""
     outstanding, orphaned = 0, 0
     for master in world.of(MasterState):
@@ -100,21 +92,16 @@ def outcomes(world: World[Config]) -> list[Row]:
         else:
             orphaned += count
     return [
-        ("attempts", N_("Attempts started"), counter(world, "attempts"), ""),
-        ("succeeded", N_("Successful attempts"), counter(world, "done"), ""),
-        ("killed", N_("Attempts killed as no longer needed"), counter(world, "killed"), ""),
-        ("lost", N_("Attempts lost to a worker failure or message loss"), counter(world, "lost"), ""),
-        ("abandoned", N_("Attempts whose master crashed or was replaced"), counter(world, "abandoned") + orphaned, ""),
+        ("attempts", N_("Attempts started"), total(world, "attempts"), ""),
+        ("succeeded", N_("Successful attempts"), total(world, "done"), ""),
+        ("killed", N_("Attempts killed as no longer needed"), total(world, "killed"), ""),
+        ("lost", N_("Attempts lost to a worker failure or message loss"), total(world, "lost"), ""),
+        ("abandoned", N_("Attempts whose master crashed or was replaced"), total(world, "abandoned") + orphaned, ""),
         ("unfinished", N_("Attempts still outstanding"), outstanding, ""),
     ]
 
 
-def copied_mb(world: World[Config]) -> float:
-    """The amount of data that reducers have fetched."""
-    return world.ghost.get("copied_mb", 0.0)
-
-
-def tracked_key_rows(world: World[Config]) -> list[Row]:
+def tracked_key_rows(world: World[Config]) -> list[MetricRow]:
     """The tracked key's hash, reducer and output value."""
     key, job_plan = world.options.key, plan(world)
     part = job_plan.partitioner.of(key)
@@ -134,7 +121,7 @@ def job_output(world: World[Config]) -> dict[str, object] | None:
     return {"job": world.options.job, "reducers": world.options.reducers, "files": len(files), **describe(job_plan, files, MAX_RECORDS)}
 
 
-def metrics(world: World[Config]) -> list[Row]:
+def metrics(world: World[Config]) -> list[MetricRow]:
     """The system's rows of the summary."""
     job_plan, job = plan(world), world.of(FileSystem)[0].store.job
     completed: list[CompletedMap] = [entry for entry in world.ghost.get("map_results", {}).values() if entry.job == job]
@@ -146,27 +133,27 @@ def metrics(world: World[Config]) -> list[Row]:
         for operation in world.operations
         if operation.outcome == "ok" and operation.completed_ns is not None
     ]
-    starts = world.ghost.get("map_starts", Counter())
+    starts = total(world, "map_starts")
     mapped_ns = world.ghost.get("mapped_ns", {}).get(world.of(Client)[0].submitted)
     map_s = None if mapped_ns is None else (mapped_ns - world.operations[-1].invoked_ns) / S
-    local = starts["local"] / starts["all"] if starts else None
+    local = total(world, "local_starts") / starts if starts else None
     weights = job_plan.weights.values()
     return [
         ("job_s", N_("Job duration"), ended[-1] / S if ended else None, "s"),
         ("map_s", N_("Time to complete all map tasks"), map_s, "s"),
         ("maps", N_("Completed map tasks"), finished(world, MAP), ""),
         ("reduces", N_("Completed reduce tasks"), finished(world, REDUCE), ""),
-        ("copies", N_("Speculative attempts"), counter(world, "copies"), ""),
-        ("won", N_("Speculative attempts that finished first"), counter(world, "won"), ""),
-        ("again", N_("Completed map tasks re-executed"), starts["again"], ""),
-        ("failed", N_("Failed attempts"), counter(world, "failed"), ""),
+        ("copies", N_("Speculative attempts"), total(world, "copies"), ""),
+        ("won", N_("Speculative attempts that finished first"), total(world, "won"), ""),
+        ("again", N_("Completed map tasks re-executed"), total(world, "repeated_starts"), ""),
+        ("failed", N_("Failed attempts"), total(world, "failed"), ""),
         *outcomes(world),
         ("skipped", N_("Skipped records"), sum(entry.skipped for entry in completed), ""),
-        ("unfetched", N_("Fetch failures"), counter(world, "unfetched"), ""),
+        ("unfetched", N_("Fetch failures"), total(world, "unfetched"), ""),
         ("local", N_("Fraction of data-local map tasks"), local, ""),
         ("pairs", N_("Map output records"), sum(output.pairs for output in outputs), ""),
         ("records", N_("Records after the combiner"), sum(output.records for output in outputs), ""),
-        ("copied_mb", N_("Data shuffled"), round(copied_mb(world), 3), "MB"),
+        ("copied_mb", N_("Data shuffled"), round(float(total(world, "copied_mb")), 3), "MB"),
         ("largest", N_("Share of records sent to the busiest reducer"), max(records) / sum(records) if any(records) else None, ""),
         ("expected", N_("Expected share of records at the busiest reducer, without a combiner"), max(job_plan.shares), ""),
         ("top_key", N_("Expected share of records with the most frequent key"), max(weights) / plain_sum(weights) if weights else None, ""),
@@ -196,6 +183,6 @@ GAUGES = {
     "maps_done": (N_("Completed map tasks"), "", lambda world: finished(world, MAP)),
     "reduces_done": (N_("Completed reduce tasks"), "", lambda world: finished(world, REDUCE)),
     "twice": (N_("Tasks with duplicate attempts"), "", duplicated),
-    "copied": (N_("Data shuffled so far"), "MB", copied_mb),
-    "copies": (N_("Speculative attempts"), "", lambda world: counter(world, "copies")),
+    "copied": (N_("Data shuffled so far"), "MB", lambda world: total(world, "copied_mb")),
+    "copies": (N_("Speculative attempts"), "", lambda world: total(world, "copies")),
 }

@@ -1,6 +1,6 @@
 """Invariants and coverage checks of MapReduce."""
 
-from simulator.engine.properties import Breach, always, sometimes
+from simulator.engine.properties import Breach, always, list_properties, sometimes
 from simulator.engine.words import N_
 from simulator.engine.world import World, node_as
 from simulator.systems.map_reduce.config import Config
@@ -114,15 +114,4 @@ def a_second_master(world: World[Config]) -> bool:
     return isinstance(world.node, Master) and world.node.active and world.node.epoch > world.node.number
 
 
-PROPERTIES = (
-    output_as_in_sequence,
-    each_part_once,
-    lost_output_is_made_again,
-    one_piece_of_each_map,
-    job_is_done,
-    a_copy_wins,
-    a_map_runs_again,
-    copies_while_maps_run,
-    a_split_travels,
-    a_second_master,
-)
+PROPERTIES = list_properties(globals())

@@ -5,6 +5,7 @@ from __future__ import annotations
 from simulator.engine.clock import S, ns_from_s
 from simulator.engine.words import N_
 from simulator.engine.world import World
+from simulator.parts.run_totals import count
 from simulator.systems.map_reduce import data_flow, phases
 from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.messages import Copied, Fetch, FetchFailed, GetMapOutputs, MapOutput, MapOutputs, Pieces, PiecesComing
@@ -127,7 +128,7 @@ def count_shuffled(worker: WorkerState, attempt: TaskAttempt, mb: float) -> None
     """Add to the amount of data shuffled."""
     attempt.shuffle.mb += mb
     worker.copied_mb = round(worker.copied_mb + mb, 3)
-    worker.cluster.ghost["copied_mb"] = worker.cluster.ghost.get("copied_mb", 0.0) + mb
+    count(worker, "copied_mb", mb)
 
 
 def report_failures(worker: WorkerState, attempt: TaskAttempt, maps: tuple[int, ...]) -> None:

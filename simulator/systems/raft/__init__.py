@@ -11,7 +11,7 @@ membership  dissertation, 4       reads          dissertation, 6.4  server      
 client      clients and the administrator                            properties     figure 3, over history
 """
 
-from simulator.engine.action import ActionRefused, ActionSpec, Param
+from simulator.engine.action import ActionRefused, ActionSpec, Param, node_action
 from simulator.engine.actor import Node
 from simulator.engine.measure import Measure
 from simulator.engine.protocol import actors
@@ -31,19 +31,17 @@ from simulator.systems.raft.server import Server
 from simulator.systems.raft.story import STORY
 from simulator.systems.raft.suspects import list_suspects
 
-_UP = ("up",)
-_NOT_UP = N_("{target} is {state} and cannot perform this action.")
 _KEY = Param("key", N_("Key"), "x", pattern="[a-z]{1,10}")
 
 ACTIONS = (
-    ActionSpec("stand", N_("Start an election"), "server", _UP, _NOT_UP, shortcut="e", done=N_("{target} starts an election")),
+    node_action("stand", N_("Start an election"), "server", N_("{target} starts an election"), shortcut="e"),
     ActionSpec("exclude", N_("Remove from the configuration"), "server", (), "", shortcut="-",
                done=N_("the admin client requests that {target} be removed from the configuration")),
     ActionSpec("include", N_("Add to the configuration"), "server", (), "", shortcut="+",
                done=N_("the admin client requests that {target} be added to the configuration")),
-    ActionSpec("write", N_("Write"), "client", _UP, _NOT_UP, (_KEY, Param("value", N_("Value"), "1", pattern=r"[\w.-]{1,20}")), "v",
-               N_("{target} writes {key} = {value}")),
-    ActionSpec("read", N_("Read"), "client", _UP, _NOT_UP, (_KEY,), "g", N_("{target} reads {key}")),
+    node_action("write", N_("Write"), "client", N_("{target} writes {key} = {value}"),
+                _KEY, Param("value", N_("Value"), "1", pattern=r"[\w.-]{1,20}"), shortcut="v"),
+    node_action("read", N_("Read"), "client", N_("{target} reads {key}"), _KEY, shortcut="g"),
 )
 
 

@@ -1,6 +1,6 @@
 """Kafka's administrative and client actions, in addition to the generic faults."""
 
-from simulator.engine.action import ActionRefused, ActionSpec, Param
+from simulator.engine.action import ActionRefused, ActionSpec, Param, node_action
 from simulator.engine.cluster import Cluster
 from simulator.engine.words import N_
 from simulator.systems.replicated_log.broker.state import BrokerState
@@ -8,32 +8,21 @@ from simulator.systems.replicated_log.config import Config
 from simulator.systems.replicated_log.controller import cluster
 from simulator.systems.replicated_log.controller.state import ControllerState
 
-_UP = ("up",)
-_NOT_UP = N_("{target} is {state} and cannot perform this action.")
 _PARTITION = Param("partition", N_("Partition"), "t0-0", pattern=r"t\d{1,3}-\d{1,4}")
 _BROKERS = Param("brokers", N_("Target brokers"), "0", pattern=r"\d{1,3}(,\d{1,3})*")
 _ANY = Param("partition", N_("Partition (empty: any)"), "", pattern=r"(t\d{1,3}-\d{1,4})?")
 
 ACTIONS = (
-    ActionSpec(
+    node_action(
         "send",
         N_("Send records"),
         "producer",
-        _UP,
-        _NOT_UP,
-        (Param("records", N_("Records"), 10, 1, 1_000_000, integer=True), _ANY),
-        "v",
         N_("{target} sends {records} record(s) to {partition}"),
+        Param("records", N_("Records"), 10, 1, 1_000_000, integer=True),
+        _ANY,
+        shortcut="v",
     ),
-    ActionSpec(
-        "shut_down",
-        N_("Controlled shutdown"),
-        "broker|consumer",
-        _UP,
-        _NOT_UP,
-        shortcut="o",
-        done=N_("{target} performs a controlled shutdown"),
-    ),
+    node_action("shut_down", N_("Controlled shutdown"), "broker|consumer", N_("{target} performs a controlled shutdown"), shortcut="o"),
     ActionSpec(
         "elect_preferred", N_("Elect preferred leaders"), shortcut="e", done=N_("preferred leader election (partitions changed: {changed})")
     ),

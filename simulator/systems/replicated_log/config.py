@@ -7,10 +7,10 @@ from pydantic import Field, model_validator
 
 from simulator.engine.network import Network
 from simulator.engine.words import N_
-from simulator.parts.options import ActorConfig, Delay, NetworkOptions, drawn, quantity
+from simulator.parts.options import ActorConfig, Delay, NetworkOptions, drawn, option_group, quantity
 from simulator.systems.replicated_log.groups.options import Consumers, Coordinators
 from simulator.systems.replicated_log.messages import Fetch, FetchResponse, Produce, ProduceResponse
-from simulator.systems.replicated_log.options import CHOICE, Brokers, Controllers, Producers, Topics
+from simulator.systems.replicated_log.options import Brokers, Controllers, Producers, Topics
 
 LEGS = {"produce": Produce, "acknowledgement": ProduceResponse, "fetch": Fetch, "records": FetchResponse}
 SAME_AS_OTHERS = N_("Empty: the same as for other messages.")
@@ -38,12 +38,10 @@ class Legs(NetworkOptions, title=N_("Network")):
     fifo: bool = quantity(
         True, N_("In order"), source="TCP", about=N_("Whether messages between two nodes are delivered in order, as with TCP.")
     )
-    produce: Delay | None = Field(default=None, title=N_("Produce request"), description=SAME_AS_OTHERS, json_schema_extra=CHOICE)
-    acknowledgement: Delay | None = Field(default=None, title=N_("Produce response"), description=SAME_AS_OTHERS, json_schema_extra=CHOICE)
-    fetch: Delay | None = Field(
-        default=None, title=N_("Fetch request (follower or consumer)"), description=SAME_AS_OTHERS, json_schema_extra=CHOICE
-    )
-    records: Delay | None = Field(default=None, title=N_("Fetch response"), description=SAME_AS_OTHERS, json_schema_extra=CHOICE)
+    produce: Delay | None = quantity(None, N_("Produce request"), about=SAME_AS_OTHERS)
+    acknowledgement: Delay | None = quantity(None, N_("Produce response"), about=SAME_AS_OTHERS)
+    fetch: Delay | None = quantity(None, N_("Fetch request (follower or consumer)"), about=SAME_AS_OTHERS)
+    records: Delay | None = quantity(None, N_("Fetch response"), about=SAME_AS_OTHERS)
 
     def law(self) -> Network:
         """The network model, with the delay distributions of individual message types."""
@@ -57,27 +55,12 @@ class Config(ActorConfig, title=N_("Replicated log (Kafka)")):
     )
 
     topics: Topics = Field(default=Topics(), title=N_("Topics"), description=N_("Partitioning, replication and retention of topics."))
-    brokers: Brokers = Field(
-        default=Brokers(), title=N_("Brokers"), description=N_("Replication and failure detection settings for brokers.")
-    )
-    controllers: Controllers = Field(
-        default=Controllers(),
-        title=N_("Controllers"),
-        description=N_("The KRaft controllers keep the cluster metadata in their own replicated log."),
-    )
-    producers: Producers = Field(
-        default=Producers(), title=N_("Producers"), description=N_("Each producer's workload and delivery guarantees.")
-    )
-    consumers: Consumers = Field(default=Consumers(), title=N_("Consumers"), description=N_("Consumer settings and processing speed."))
-    coordinators: Coordinators = Field(
-        default=Coordinators(),
-        title=N_("Group coordinators"),
-        json_schema_extra={"when": "consumers.protocol!=none"},
-        description=N_("A group's coordinator is the broker that leads the partition holding the group's metadata and committed offsets."),
-    )
-    network: Legs = Field(
-        default=Legs.model_validate({}), title=N_("Network"), json_schema_extra=CHOICE, description=N_("How messages travel between nodes.")
-    )
+    brokers: Brokers = option_group(Brokers())
+    controllers: Controllers = option_group(Controllers())
+    producers: Producers = option_group(Producers())
+    consumers: Consumers = option_group(Consumers())
+    coordinators: Coordinators = option_group(Coordinators(), json_schema_extra={"when": "consumers.protocol!=none"})
+    network: Legs = quantity(Legs.model_validate({}), N_("Network"), about=N_("How messages travel between nodes."))
     every_heartbeat: bool = quantity(
         False,
         N_("Send every heartbeat"),

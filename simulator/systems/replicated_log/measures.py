@@ -3,7 +3,7 @@
 from collections.abc import Callable
 
 from simulator.engine.cluster import Cluster
-from simulator.engine.measure import Measure
+from simulator.engine.measure import Measure, MetricRow
 from simulator.engine.words import N_
 from simulator.engine.world import World
 from simulator.systems.replicated_log import deliveries
@@ -54,11 +54,11 @@ def active_controllers(world: World[Config]) -> int:
     return sum([node.standing == "leader" and node.engine_state == "up" for node in world.of(ControllerState)])
 
 
-def metrics(world: Cluster[Config]) -> list[groups.Metric]:
+def metrics(world: Cluster[Config]) -> list[MetricRow]:
     """The system-specific metrics of the run summary."""
     history, responses = history_of(world), deliveries.responses(world)
     stored, above = deliveries.stored(world)
-    overridden: list[groups.Metric] = []
+    overridden: list[MetricRow] = []
     if world.options.producers.idempotence_overridden:
         title = N_("Producers with idempotence disabled (idempotence requires acks=all and at most 5 in-flight requests)")
         overridden.append(("idempotence_off", title, len(world.of(ProducerState)), ""))

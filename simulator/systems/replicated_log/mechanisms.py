@@ -1,12 +1,14 @@
 """Findings that name the mechanism behind a stall, a consumer lag or repeated records: timeouts, failovers, fencing and the ISR."""
 
 from collections.abc import Callable, Iterator
+from functools import partial
 from itertools import pairwise
 
 from simulator.engine.clock import S
 from simulator.engine.findings import Duration, FinishedRun, Observation, Text, list_rises, plural
 from simulator.engine.words import N_
 from simulator.engine.world import World
+from simulator.parts.run_totals import total
 from simulator.systems.replicated_log.bootstrap import group_id, partition_names
 from simulator.systems.replicated_log.broker.state import BrokerState, broker_id
 from simulator.systems.replicated_log.clients.producer_state import ProducerState
@@ -107,10 +109,6 @@ def _observe_isr_shrink(run: FinishedRun[Config]) -> Iterator[Observation]:
                 return
 
 
-def _read_total(name: str) -> Callable[[World[Config]], int]:
-    return lambda world: world.ghost.get("totals", {}).get(name, 0)
-
-
 def _find_coordinator(world: World[Config]) -> BrokerState | None:
     """The first group's; None while no running broker holds the group, or two do."""
     holders = [broker for broker in world.of(BrokerState) if world.up(broker.id) and FIRST_GROUP in broker.groups]
@@ -135,8 +133,8 @@ def _sum_high_watermarks(world: World[Config]) -> int:
 
 
 GAUGES: dict[str, Callable[[World[Config]], float | None]] = {
-    "slow_polls": _read_total("slow_polls"),
-    "expired_sessions": _read_total("expired_sessions"),
+    "slow_polls": partial(total, name="slow_polls"),
+    "expired_sessions": partial(total, name="expired_sessions"),
     "coordinator": _read_coordinator,
     "generation": _read_generation,
     "fenced_producers": lambda world: sum(producer.standing == "fenced" for producer in world.of(ProducerState)),

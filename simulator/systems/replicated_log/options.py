@@ -2,19 +2,17 @@
 
 from typing import Literal
 
-from pydantic import Field, field_validator
-from pydantic.config import JsonDict
+from pydantic import field_validator
 
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
-from simulator.parts.options import CHOSEN, Delay, ExponentialDelay, Option, quantity
+from simulator.parts.options import Delay, ExponentialDelay, Option, quantity
 from simulator.systems.replicated_log.records import RETAINED_BATCHES
 
 PRODUCER, TOPIC = "ProducerConfig, ", "TopicConfig, "
 SERVER, REPLICATION, LOG = "ServerLogConfigs, ", "ReplicationConfigs, ", "LogConfig, "
 QUORUM, KRAFT = "QuorumConfig, ", "KRaftConfigs, "
 PLACEMENT = r"(\d{1,3}(,\d{1,3})*(;\d{1,3}(,\d{1,3})*)*)?"
-CHOICE: JsonDict = {"unit": "", "source": CHOSEN}
 
 
 class Topics(Option, title=N_("Topics")):
@@ -222,11 +220,10 @@ class Producers(Option, title=N_("Producers")):
         source=PRODUCER + "enable.idempotence",
         about=N_("Brokers detect and discard duplicate batches. Requires acks=all and at most 5 in-flight requests."),
     )
-    between: Delay | None = Field(
-        default=ExponentialDelay(minimum_ms=0, mean_ms=100),
-        title=N_("Time between records"),
-        json_schema_extra=CHOICE,
-        description=N_("The interval between one producer's records. Empty: records are sent only when you trigger an action."),
+    between: Delay | None = quantity(
+        ExponentialDelay(minimum_ms=0, mean_ms=100),
+        N_("Time between records"),
+        about=N_("The interval between one producer's records. Empty: records are sent only when you trigger an action."),
     )
     records: int | None = quantity(
         None,

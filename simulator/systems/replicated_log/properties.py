@@ -2,7 +2,7 @@
 
 from itertools import islice
 
-from simulator.engine.properties import Breach, always, sometimes
+from simulator.engine.properties import Breach, always, list_properties, sometimes
 from simulator.engine.words import N_
 from simulator.engine.world import World, node_as
 from simulator.systems.replicated_log.bootstrap import TRANSACTIONS, partition_for, transactional_id
@@ -247,20 +247,4 @@ def fenced(world: World[Config]) -> bool:
     return isinstance(world.node, ProducerState) and world.node.standing == "fenced"
 
 
-PROPERTIES = (
-    one_leader_an_epoch,
-    one_controller_an_epoch,
-    leaders_are_in_sync,
-    replicas_agree,
-    committed_records_are_kept,
-    acknowledged_records_stay,
-    stored_once,
-    transactions_end,
-    record_read,
-    isr_shrinks,
-    led_by_another,
-    record_lost,
-    log_cut,
-    not_acknowledged,
-    fenced,
-)
+PROPERTIES = list_properties(globals())

@@ -11,7 +11,7 @@ versions.py merges conflicts, merkle.py finds differing keys, and transactions/ 
 history.py records operations for properties.py and measures.py. Written values are unique, so a read identifies its write.
 """
 
-from simulator.engine.action import ActionSpec, Param
+from simulator.engine.action import Param, node_action
 from simulator.engine.actor import Node
 from simulator.engine.protocol import actors
 from simulator.engine.words import N_
@@ -28,14 +28,12 @@ from simulator.systems.replicated_store.properties import PROPERTIES
 from simulator.systems.replicated_store.story import STORY
 from simulator.systems.replicated_store.transactions.messages import TRANSACTIONAL
 
-_UP = ("up",)
-_NOT_UP = N_("{target} is {state} and cannot perform this action.")
 _KEY = Param("key", N_("Key"), "x", pattern="[a-z][a-z0-9]{0,9}")
 
 ACTIONS = (
-    ActionSpec("write", N_("Write"), "client", _UP, _NOT_UP, (_KEY, Param("value", N_("Value"), "1", pattern=r"[\w.-]{1,20}")), "v",
-               N_("{target} writes {key} = {value}")),
-    ActionSpec("read", N_("Read"), "client", _UP, _NOT_UP, (_KEY,), "g", N_("{target} reads {key}")),
+    node_action("write", N_("Write"), "client", N_("{target} writes {key} = {value}"),
+                _KEY, Param("value", N_("Value"), "1", pattern=r"[\w.-]{1,20}"), shortcut="v"),
+    node_action("read", N_("Read"), "client", N_("{target} reads {key}"), _KEY, shortcut="g"),
 )
 
 

@@ -9,7 +9,7 @@ designs share one workload model. Invariants, gauges and metrics apply only to r
 survive a node's restart.
 """
 
-from simulator.engine.action import ActionSpec, Param
+from simulator.engine.action import Param, node_action
 from simulator.engine.protocol import actors
 from simulator.engine.words import N_
 from simulator.parts.forced_writes import unused_writeback
@@ -20,17 +20,15 @@ from simulator.systems.sharded_files.costs import costs, node_count
 from simulator.systems.sharded_files.findings import FINDINGS
 from simulator.systems.sharded_files.story import STORY
 
-_UP = ("up",)
-_NOT_UP = N_("{target} is {state} and cannot perform this action.")
 _FILE = Param("file", N_("File (empty: any)"), "", pattern=r"([a-z][a-z0-9.]{0,19})?")
 _MB = Param("mb", N_("Size"), 200.0, 0.001, 1_000_000.0, "MB")
 
 ACTIONS = (
-    ActionSpec("create", N_("Create a file"), "client", _UP, _NOT_UP, (_FILE, _MB), "v", N_("{target} creates {file}")),
-    ActionSpec("write", N_("Overwrite a file"), "client", _UP, _NOT_UP, (_FILE, _MB), "", N_("{target} writes {file}")),
-    ActionSpec("append", N_("Append to a file"), "client", _UP, _NOT_UP, (_FILE, _MB), "", N_("{target} appends to {file}")),
-    ActionSpec("read", N_("Read a file"), "client", _UP, _NOT_UP, (_FILE,), "g", N_("{target} reads {file}")),
-    ActionSpec("delete", N_("Delete a file"), "client", _UP, _NOT_UP, (_FILE,), "", N_("{target} deletes {file}")),
+    node_action("create", N_("Create a file"), "client", N_("{target} creates {file}"), _FILE, _MB, shortcut="v"),
+    node_action("write", N_("Overwrite a file"), "client", N_("{target} writes {file}"), _FILE, _MB),
+    node_action("append", N_("Append to a file"), "client", N_("{target} appends to {file}"), _FILE, _MB),
+    node_action("read", N_("Read a file"), "client", N_("{target} reads {file}"), _FILE, shortcut="g"),
+    node_action("delete", N_("Delete a file"), "client", N_("{target} deletes {file}"), _FILE),
 )
 
 

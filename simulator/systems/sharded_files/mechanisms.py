@@ -8,10 +8,10 @@ from simulator.engine.clock import S
 from simulator.engine.findings import Duration, FinishedRun, Level, Observation, Share, Text, list_rises, plural
 from simulator.engine.words import N_
 from simulator.engine.world import World
+from simulator.parts.run_totals import total
 from simulator.systems.sharded_files.config import Config
 from simulator.systems.sharded_files.hdfs.measures import leader, unavailable, under_replicated
 from simulator.systems.sharded_files.hdfs.options import CopysetPlacement, Hdfs
-from simulator.systems.sharded_files.tally import total
 
 
 def observe_mechanisms(run: FinishedRun[Config]) -> Iterator[Observation]:

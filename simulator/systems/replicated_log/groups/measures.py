@@ -4,7 +4,7 @@ from collections.abc import Callable
 from math import nan
 
 from simulator.engine.clock import S
-from simulator.engine.measure import Measure
+from simulator.engine.measure import Measure, MetricRow
 from simulator.engine.words import N_
 from simulator.engine.world import World
 from simulator.systems.replicated_log.broker.state import BrokerState
@@ -14,9 +14,6 @@ from simulator.systems.replicated_log.groups.classic_protocol import EMPTY, STAB
 from simulator.systems.replicated_log.groups.committed_lag import committed_lag
 from simulator.systems.replicated_log.groups.history import group_history
 from simulator.systems.replicated_log.groups.lag import lag_tracker
-
-Metric = tuple[str, str, float | None, str]
-"""A row of the run summary: (key, title, value, unit)."""
 
 COMMITTED_LAG = N_("Consumer lag")
 LAG, LAG_MAX = N_("Unprocessed records, all partitions"), N_("records-lag-max: most unprocessed records in a partition")
@@ -34,7 +31,7 @@ OUTCOMES = {
 """Together with the unprocessed records, these add up to the records below the high watermarks times the number of groups."""
 
 
-def metrics(world: World[Config]) -> list[Metric]:
+def metrics(world: World[Config]) -> list[MetricRow]:
     """The group metrics of the run summary."""
     known, lag, now = group_history(world), lag_tracker(world), world.now_ns
     outcomes = lag_metrics.outcomes(world)

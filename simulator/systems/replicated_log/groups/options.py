@@ -2,11 +2,9 @@
 
 from typing import Literal
 
-from pydantic import Field
-
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
-from simulator.parts.options import CHOSEN, ConstantDelay, Delay, Option, quantity
+from simulator.parts.options import ConstantDelay, Delay, Option, quantity
 from simulator.systems.replicated_log.groups.coordination import Settings
 
 CONSUMER = "ConsumerConfig"
@@ -58,11 +56,8 @@ class Consumers(Option, title=N_("Consumers")):
             "without a rebalance; until then, nobody reads them."
         ),
     )
-    work: Delay = Field(
-        default=ConstantDelay(delay_ms=0.1),
-        title=N_("Processing time per record"),
-        description=N_("The time a consumer takes to process one record."),
-        json_schema_extra={"unit": "", "source": CHOSEN},
+    work: Delay = quantity(
+        ConstantDelay(delay_ms=0.1), N_("Processing time per record"), about=N_("The time a consumer takes to process one record.")
     )
     records_a_poll: int = quantity(500, N_("Maximum records per poll"), ge=1, le=1_000_000, source=CONSUMER + ", max.poll.records")
     poll_limit_s: float = quantity(

@@ -1,6 +1,6 @@
 """Invariants and coverage checks of consumer groups."""
 
-from simulator.engine.properties import Breach, always, sometimes
+from simulator.engine.properties import Breach, always, list_properties, sometimes
 from simulator.engine.words import N_
 from simulator.engine.world import World
 from simulator.systems.replicated_log.broker.state import BrokerState
@@ -90,4 +90,4 @@ def too_slow_to_stay(world: World[Config]) -> bool:
     return isinstance(world.node, ConsumerState) and world.node.standing == OUT
 
 
-PROPERTIES = (reads_below_high_watermark, partition_has_one_owner, nothing_passed_over, rebalance, read_again, too_slow_to_stay)
+PROPERTIES = list_properties(globals())

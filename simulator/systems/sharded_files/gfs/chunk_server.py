@@ -2,13 +2,13 @@
 
 from simulator.engine.actor import Node
 from simulator.engine.clock import S
+from simulator.parts.run_totals import count
 from simulator.parts.sums import plain_sum
 from simulator.systems.sharded_files.files import SEEN_AT_MOST, number, rack_of
 from simulator.systems.sharded_files.gfs.copies import Copies
 from simulator.systems.sharded_files.gfs.first import stock
 from simulator.systems.sharded_files.gfs.messages import Chunk, ChunkData, ChunkHeartbeat, ChunkHeartbeatReply, DataHeld, PushData, ReadChunk
 from simulator.systems.sharded_files.gfs.primary import Primary
-from simulator.systems.sharded_files.tally import count
 
 BUFFERED = 64
 """Pieces of data that wait in a chunkserver's memory to be used at most; the oldest is dropped."""

@@ -3,9 +3,9 @@
 from typing import NamedTuple
 
 from simulator.engine.clock import S, ns_from_ms
+from simulator.parts.run_totals import count
 from simulator.systems.sharded_files.files import number, pieces, rack_of
 from simulator.systems.sharded_files.gfs.messages import ChunkData, ChunksFound, DataHeld, FindChunks, Mutate, Mutated, PushData, ReadChunk, Where
-from simulator.systems.sharded_files.tally import count
 from simulator.systems.sharded_files.workload import Workload
 
 RECORDS_IN_A_CHUNK = 4

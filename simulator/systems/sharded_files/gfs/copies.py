@@ -1,8 +1,8 @@
 """The part of a chunkserver that copies chunks from others when the master says so (paper, section 4.3)."""
 
 from simulator.engine.clock import S, ns_from_ms
+from simulator.parts.run_totals import count
 from simulator.systems.sharded_files.gfs.messages import ChunkCopy, CloneChunk, CloneDone, FetchChunk
-from simulator.systems.sharded_files.tally import count
 
 
 class Copies:

@@ -2,9 +2,9 @@
 
 from simulator.engine.measure import Measure
 from simulator.engine.words import N_
+from simulator.parts.run_totals import total
 from simulator.systems.sharded_files.gfs.messages import Chunk
 from simulator.systems.sharded_files.gfs.regions import DEFINED, INCONSISTENT, PADDING, UNDEFINED, mingled_writes, regions
-from simulator.systems.sharded_files.tally import total
 
 
 def master(world):

@@ -1,9 +1,9 @@
 """A client of the hashed design: it computes whom to ask, and is told where that is out of date."""
 
 from simulator.engine.clock import S, ns_from_ms
+from simulator.parts.run_totals import count
 from simulator.systems.sharded_files.hashed.layouts import first, shard_of, table
 from simulator.systems.sharded_files.hashed.messages import FileReply, FileRequest
-from simulator.systems.sharded_files.tally import count
 from simulator.systems.sharded_files.workload import Workload
 
 HINTS = 3

@@ -3,10 +3,10 @@
 from simulator.engine.measure import Measure
 from simulator.engine.words import N_
 from simulator.parts.placement import copied
+from simulator.parts.run_totals import total
 from simulator.parts.sums import plain_sum
 from simulator.systems.sharded_files.hashed.layouts import first, table
 from simulator.systems.sharded_files.hashed.properties import keepers
-from simulator.systems.sharded_files.tally import total
 
 
 def moved(world) -> int:

@@ -15,11 +15,11 @@ from typing import NamedTuple
 from simulator.engine.clock import S, ns_from_ms
 from simulator.engine.words import N_
 from simulator.parts.records import replaced
+from simulator.parts.run_totals import count
 from simulator.systems.sharded_files.hashed.layouts import Places
 from simulator.systems.sharded_files.hashed.messages import (
     Admission, Alive, Copied, Discard, Discarded, Fence, Fenced, Install, Installed, Members, MembersKnown, Part, Pull, Queued)
 from simulator.systems.sharded_files.hashed.shard import NOTHING, Shard
-from simulator.systems.sharded_files.tally import count
 
 COPY, FENCE, INSTALL, DISCARD, DONE = "copy", "fence", "install", "discard", "done"
 AFTER = {COPY: FENCE, FENCE: INSTALL, INSTALL: DISCARD, DISCARD: DONE}

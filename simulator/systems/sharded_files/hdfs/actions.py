@@ -1,23 +1,21 @@
 """What can be done to HDFS beside the faults that every system has."""
 
-from simulator.engine.action import ActionRefused, ActionSpec, Param
+from simulator.engine.action import ActionRefused, ActionSpec, Param, node_action
 from simulator.engine.words import N_
 
-_UP = ("up",)
 _PRESENT = ("up", "paused", "down")
-_NOT_UP = N_("{target} is {state} and cannot perform this action.")
 _GONE = N_("{target} has been removed.")
 _RACK = Param("rack", N_("Rack"), 0, 0, 999, integer=True)
 _BLOCK = Param("block", N_("Block (empty: any)"), "", pattern=r"\d{0,9}")
 
 ACTIONS = (
-    ActionSpec("corrupt", N_("Corrupt a replica"), "data_node", _UP, _NOT_UP, (_BLOCK,), "d", N_(
-        "corrupted the replica of block {block} on {target}")),
+    node_action("corrupt", N_("Corrupt a replica"), "data_node", N_(
+        "corrupted the replica of block {block} on {target}"), _BLOCK, shortcut="d"),
     ActionSpec("decommission", N_("Decommission"), "data_node", _PRESENT, _GONE, (), "", N_(
         "{target} is decommissioning; its blocks are re-replicated first")),
     ActionSpec("recommission", N_("Recommission"), "data_node", _PRESENT, _GONE, (), "", N_("{target} is back in service")),
-    ActionSpec("leave_safe_mode", N_("Leave safe mode"), "name_node", _UP, _NOT_UP, (), "", N_("{target} was forced to leave safe mode")),
-    ActionSpec("failover", N_("Transition to active"), "name_node", _UP, _NOT_UP, (), "", N_("{target} will be the active NameNode")),
+    node_action("leave_safe_mode", N_("Leave safe mode"), "name_node", N_("{target} was forced to leave safe mode")),
+    node_action("failover", N_("Transition to active"), "name_node", N_("{target} will be the active NameNode")),
     ActionSpec("balance", N_("Start the balancer"), "", (), "", (), "", N_("started the balancer")),
     ActionSpec("lose_rack", N_("Fail a rack"), "", (), "", (_RACK,), "", N_("rack {rack} failed; DataNodes crashed: {count}")),
     ActionSpec("restore_rack", N_("Restore a rack"), "", (), "", (_RACK,), "", N_("rack {rack} is restored; DataNodes restarted: {count}")),

@@ -4,9 +4,9 @@ This file: requests and reads; writing.py: pipelines.
 """
 
 from simulator.engine.clock import ns_from_ms
+from simulator.parts.run_totals import count
 from simulator.systems.sharded_files.hdfs.messages import BadBlock, BlockData, Delete, GetBlockLocations, LocatedBlocks, NoReplica, ReadBlock, Refused
 from simulator.systems.sharded_files.hdfs.writing import Writing
-from simulator.systems.sharded_files.tally import count
 
 TIMES = 3
 """How often a request, a refused completion, or the places of a block are tried."""

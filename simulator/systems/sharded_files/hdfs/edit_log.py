@@ -6,9 +6,9 @@ journal nodes (Hadoop, HDFS High Availability Using the Quorum Journal Manager).
 
 from simulator.engine.actor import Node
 from simulator.engine.clock import S, ns_from_ms
+from simulator.parts.run_totals import count
 from simulator.systems.sharded_files.hdfs.messages import Fenced, JournalEdits, Journaled
 from simulator.systems.sharded_files.hdfs.namespace import Edit, reply
-from simulator.systems.sharded_files.tally import count
 
 
 class EditLog(Node):

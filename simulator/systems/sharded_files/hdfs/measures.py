@@ -3,10 +3,10 @@
 from simulator.engine.clock import S
 from simulator.engine.measure import Measure
 from simulator.engine.words import N_
+from simulator.parts.run_totals import total
 from simulator.parts.sums import plain_sum
 from simulator.systems.sharded_files.hdfs.health import health
 from simulator.systems.sharded_files.hdfs.history import past
-from simulator.systems.sharded_files.tally import total
 
 CHANGES = ("create", "write", "append", "delete")
 

@@ -3,6 +3,7 @@
 This file: data nodes and their reports. serving.py: clients; repairing.py: what is missing or too much; edit_log.py: edits.
 """
 
+from simulator.parts.run_totals import count
 from simulator.systems.sharded_files.files import number, rack_of
 from simulator.systems.sharded_files.hdfs.block_map import BlockMap, Known
 from simulator.systems.sharded_files.hdfs.health import health
@@ -11,7 +12,6 @@ from simulator.systems.sharded_files.hdfs.namespace import Namespace
 from simulator.systems.sharded_files.hdfs.preload import preload
 from simulator.systems.sharded_files.hdfs.quiet import last_heard_ns
 from simulator.systems.sharded_files.hdfs.serving import Serving
-from simulator.systems.sharded_files.tally import count
 
 INVALIDATE_AT_MOST = 1000
 """Replicas that a node is told to delete at a time; hdfs-default.xml, dfs.block.invalidate.limit."""

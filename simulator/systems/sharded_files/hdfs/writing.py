@@ -1,11 +1,11 @@
 """How a client writes: block after block, packet after packet down a pipeline, and what it does when a node of it fails."""
 
+from simulator.parts.run_totals import count
 from simulator.parts.sums import plain_sum
 from simulator.systems.sharded_files.files import pieces
 from simulator.systems.sharded_files.hdfs.messages import (
     AbandonBlock, AddBlock, Append, Complete, Create, Done, LocatedBlock, Packet, PacketAck, Stamped, UpdateForPipeline, UpdatePipeline)
 from simulator.systems.sharded_files.hdfs.storing import patience_ns
-from simulator.systems.sharded_files.tally import count
 from simulator.systems.sharded_files.workload import Workload
 
 
