@@ -36,9 +36,7 @@ class Log(Generic[Entry]):
 
     def begins_with(self, other: "Log[Entry]") -> bool:
         """Whether `other` is a prefix of this log."""
-        if self.items is other.items and self.start == other.start:
-            return self.size >= other.size
-        return self[: other.size] == other[:]
+        return self.grew_from(other) or self[: other.size] == other[:]
 
     def grew_from(self, other: object) -> bool:
         """Whether `other` is known to be a prefix of this log without comparing entries."""

@@ -49,18 +49,9 @@ def compared(measures: tuple[Measure, ...], before: object, after: object) -> li
     old, new = _measured(measures, before), _measured(measures, after)
     rows: list[MeasureChange] = []
     for key, (measure, _value) in (old | new).items():
-        values = [side[key][1] if key in side else None for side in (old, new)]
-        if values != [None, None]:
-            rows.append(
-                {
-                    "key": key,
-                    "title": measure.title,
-                    "unit": measure.unit,
-                    "better": measure.better,
-                    "before": values[0],
-                    "after": values[1],
-                }
-            )
+        first, second = (side[key][1] if key in side else None for side in (old, new))
+        if first is not None or second is not None:
+            rows.append(MeasureChange(key=key, title=measure.title, unit=measure.unit, better=measure.better, before=first, after=second))
     return rows
 
 

@@ -6,15 +6,8 @@
 from collections.abc import Hashable
 from heapq import heappush
 
-from simulator.engine.actor import Key, Node, Timer, arm, clock_of
-from simulator.engine.rows import CANCELLED, ENGINE, SIZE, TIMER, WHAT
-
-
-def cancel_timer(node: Node, key: Key) -> None:
-    """The same as Node.cancel_timer, which a field of that name may shadow."""
-    timer = node.timers.pop(key, None)
-    if timer is not None:
-        node.cluster.settled(timer.event, CANCELLED)
+from simulator.engine.actor import Node, Timer, arm, clock_of
+from simulator.engine.rows import ENGINE, SIZE, TIMER, WHAT
 
 
 def change_clock(node: Node, skew_ns: int, drift_ppm: float) -> None:
@@ -24,7 +17,7 @@ def change_clock(node: Node, skew_ns: int, drift_ppm: float) -> None:
     node.skew_since_ns, node.drift_ppm = cluster.now_ns, drift_ppm
     for key, (due_ns, event) in list(node.timers.items()):
         if cluster.rows[(event - cluster.base) * SIZE + WHAT] == TIMER:
-            cancel_timer(node, key)
+            Node.cancel_timer(node, *key)  # a field of that name may shadow the method
             arm(node, key, due_ns)
 
 

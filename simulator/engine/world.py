@@ -1,6 +1,7 @@
 """`World[Config]`: the typed, read-only view of a running system that properties, gauges and metrics receive."""
 
-from collections.abc import Hashable, Mapping, Sequence
+from collections.abc import Callable, Hashable, Mapping, Sequence
+from functools import wraps
 from typing import Any, Protocol, TypeVar, overload
 
 from simulator.engine.actor import Node
@@ -8,6 +9,8 @@ from simulator.engine.telling import Operation
 
 Config_co = TypeVar("Config_co", covariant=True)
 Role = TypeVar("Role", bound=Node)
+AnyWorld = TypeVar("AnyWorld", bound="World[object]")
+Kept = TypeVar("Kept")
 
 
 class World(Protocol[Config_co]):
@@ -69,3 +72,16 @@ class World(Protocol[Config_co]):
 def node_as(world: World[object], role: type[Role], id: str | None = None) -> Role:
     """The node `id`, or the node whose event is being handled, typed as `role`. The caller knows that it has that role."""
     return world.node if id is None else world.nodes[id]  # type: ignore[return-value]  # `cast` would double the time
+
+
+def once_per_run(create: Callable[[AnyWorld], Kept]) -> Callable[[AnyWorld], Kept]:
+    """Decorator: the first call in a run keeps its result in `ghost`, and later calls return it."""
+
+    @wraps(create)
+    def get(world: AnyWorld) -> Kept:
+        kept: Kept | None = world.ghost.get(create)
+        if kept is None:
+            kept = world.ghost[create] = create(world)
+        return kept
+
+    return get

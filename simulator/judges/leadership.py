@@ -1,6 +1,7 @@
 """Findings about the leader of a protocol: it is missing, it was replaced, it keeps changing, or it had to send a snapshot."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -36,17 +37,15 @@ def observe_leadership(run: FinishedRun[object], timeout_ns: float) -> Iterator[
     """For a system with a gauge `leaders`. timeout_ns: after how long a follower starts an election at the latest."""
     since_ns = max((at_ns for at_ns, leaders in run.gauge("leaders") if leaders), default=0)
     if run.timeline and is_overdue(run, since_ns, timeout_ns):
-        yield Observation(
-            "no_leader",
-            "failure",
-            Text(N_("the run ended without a leader")),
-            [Text(N_("The last leader was seen at {time}."), time=Duration(since_ns))] if since_ns else [],
-            Text(N_("a missing leader at the end")),
-            metric="leaders",
-            gauge="leaders",
-            window=(since_ns, run.end_ns),
-        )
+        yield replace(observe_missing_leader(run, since_ns), metric="leaders", gauge="leaders")
     yield from observe_elections(run)
+
+
+def observe_missing_leader(run: FinishedRun[object], since_ns: int) -> Observation:
+    """No leader has been seen since this time; 0 if there never was one."""
+    claim, label = Text(N_("the run ended without a leader")), Text(N_("a missing leader at the end"))
+    details = [Text(N_("The last leader was seen at {time}."), time=Duration(since_ns))] if since_ns else []
+    return Observation("no_leader", "failure", claim, details, label, window=(since_ns, run.end_ns))
 
 
 def observe_snapshots(run: FinishedRun[object], lag_gauge: str) -> Iterator[Observation]:

@@ -3,15 +3,13 @@
 from collections import Counter
 
 from simulator.engine.actor import Node
-from simulator.engine.world import World
+from simulator.engine.world import World, once_per_run
 
 
+@once_per_run
 def run_totals(world: World[object]) -> Counter[str]:
     """The run's counters by name. They are for metrics only: no node may base a decision on them."""
-    totals: Counter[str] | None = world.ghost.get("totals")
-    if totals is None:
-        totals = world.ghost["totals"] = Counter()
-    return totals
+    return Counter()
 
 
 def count(node: Node, name: str, amount: float = 1) -> None:

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from simulator.engine.words import N_
 
 YES, NO, UNKNOWN = "yes", "no", "unknown"
-
+UNDECIDED = N_("Undecided: after {steps:,} steps, the checker had neither found a valid order nor ruled one out.")
 TITLES = {
     "linearizable": N_("Linearizable"), "sequential": N_("Sequentially consistent"), "causal": N_("Causally consistent"),
     "read_your_writes": N_("Read your writes"), "monotonic_reads": N_("Monotonic reads"), "monotonic_writes": N_("Monotonic writes"),

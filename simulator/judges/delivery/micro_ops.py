@@ -37,7 +37,7 @@ class Polled(NamedTuple):
 def sent(operation: Operation) -> Iterator[Sent]:
     """The records that an operation sent, in order."""
     if operation.f == "send" and operation.key is not None:
-        yield Sent(operation.key, named(operation.value), operation.result if is_offset(operation.result) else None)
+        yield Sent(operation.key, named(operation.value), operation.result if is_integer(operation.result) else None)
         return
     completed = _steps(operation.result, "send")
     for index, step in enumerate(_steps(operation.value, "send")):
@@ -46,7 +46,7 @@ def sent(operation: Operation) -> Iterator[Sent]:
         record, offset = step[2], None
         response = completed[index][2] if index < len(completed) and len(completed[index]) > 2 else None
         if isinstance(response, list) and len(response) == 2 and response[1] == record:
-            offset = response[0] if is_offset(response[0]) else None
+            offset = response[0] if is_integer(response[0]) else None
         yield Sent(_partition(step[1]), named(record), offset)
 
 
@@ -98,8 +98,8 @@ def of_log(f: object, value: object) -> bool:
     )
 
 
-def is_offset(value: object) -> TypeGuard[int]:
-    """Whether `value` can be an offset."""
+def is_integer(value: object) -> TypeGuard[int]:
+    """Whether `value` is an integer, and no boolean."""
     return isinstance(value, int) and not isinstance(value, bool)
 
 
@@ -109,7 +109,7 @@ def _steps(value: object, kind: str) -> list[list[object]]:
 
 def _records(value: object) -> list[tuple[int, str]]:
     pairs = value if isinstance(value, list) else ()
-    return [(pair[0], named(pair[1])) for pair in pairs if isinstance(pair, list) and len(pair) == 2 and is_offset(pair[0])]
+    return [(pair[0], named(pair[1])) for pair in pairs if isinstance(pair, list) and len(pair) == 2 and is_integer(pair[0])]
 
 
 def _partition(name: object) -> str:

@@ -6,7 +6,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from simulator.judges.consistency.history import History, Operation
-from simulator.judges.delivery.micro_ops import MOVES, is_offset, polled, polls, sent
+from simulator.judges.delivery.micro_ops import MOVES, is_integer, polled, polls, sent
 
 
 class Send(NamedTuple):
@@ -92,7 +92,7 @@ def partitions(history: History) -> list[Partition]:
     for operation in history.operations:
         if operation.f in ("assign", "subscribe"):
             moves[operation.client] = operation.f
-        if operation.f == "seek" and operation.key is not None and is_offset(operation.value) and operation.value >= 0:
+        if operation.f == "seek" and operation.key is not None and is_integer(operation.value) and operation.value >= 0:
             found.setdefault(operation.key, Partition(operation.key)).seek(operation.value)
         # An indeterminate poll may have advanced the position.
         if operation.f in MOVES or (operation.outcome == "info" and polls(operation)):

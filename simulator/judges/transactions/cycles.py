@@ -145,7 +145,11 @@ class Graph:
                 return None
             predecessors[node, state] = path
             at_junction = node >= self.count
-            if not at_junction and shape.then.get((state, RT)) in shape.closes and self._ended(node, source):
+            if (
+                not at_junction
+                and shape.then.get((state, RT)) in shape.closes
+                and self.transactions[node].precedes(self.transactions[source])
+            ):
                 found = self._cycle((first, *self._unrolled(predecessors, node, state), Edge(node, source, RT, None)))
                 if found is not None:
                     return found
@@ -165,11 +169,6 @@ class Graph:
                 elif length + (target < self.count or edge.kind == RT) < most:
                     queue.append((target, after, length + 1, (node, state, edge)))
         return None
-
-    def _ended(self, first: int, other: int) -> bool:
-        """Whether `first` completed before `other` began."""
-        ends = self.transactions[first].ends
-        return ends is not None and ends < self.transactions[other].begins
 
     def _before(self, predecessors: Predecessors, node: int, state: int) -> int:
         """The transaction from which the path entered a junction."""

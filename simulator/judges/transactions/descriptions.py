@@ -65,8 +65,7 @@ def _is_inferred(observed: Observed, edge: Edge, inferred: dict[tuple[int, int],
 def _stale(observed: Observed, cycle: Cycle) -> bool:
     """Whether the transaction whose write was missed completed before the reader began."""
     missed = next(edge for edge in cycle.edges if edge.kind == RW)
-    ends = observed.transactions[missed.target].ends
-    return ends is not None and ends < observed.transactions[missed.source].begins
+    return observed.transactions[missed.target].precedes(observed.transactions[missed.source])
 
 
 def link(observed: Observed, edge: Edge, inferred: bool = False) -> Link:

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import History
-from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Budget, Verdict
+from simulator.judges.consistency.verdict import NO, UNDECIDED, UNKNOWN, YES, Budget, Verdict
 from simulator.judges.transactions.anomaly import (
     MODELS,
     READ_COMMITTED,
@@ -184,8 +184,7 @@ class _Checker:
             witness = None if indices is None else tuple(ids[index] for index in indices)
             return self._undecidable(model) or Verdict(model, YES, EXPLAINED[model], witness=witness, steps=self.taken)
         if answer == UNKNOWN:
-            template = N_("Undecided: after {steps:,} steps, the checker had neither found a valid order nor ruled one out.")
-            return Verdict(model, UNKNOWN, template, {"steps": self.taken}, steps=self.taken)
+            return Verdict(model, UNKNOWN, UNDECIDED, {"steps": self.taken}, steps=self.taken)
         broken = next((anomaly for anomaly in anomalies if model in VIOLATED_LEVELS[anomaly.name]), None)
         if broken is None:
             template = (

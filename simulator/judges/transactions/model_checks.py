@@ -6,7 +6,7 @@ from functools import cache, cached_property
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import History
-from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Budget, Verdict
+from simulator.judges.consistency.verdict import NO, UNDECIDED, UNKNOWN, YES, Budget, Verdict
 from simulator.judges.transactions import anomaly, descriptions, fractured_reads, sessions
 from simulator.judges.transactions.anomaly import PROCESS, RT, RW, WR, WW, Anomaly
 from simulator.judges.transactions.cycles import NONADJACENT, REAL_TIME, SESSION, Graph, Shape
@@ -25,7 +25,6 @@ ORDERS = {RT: N_("real-time order"), PROCESS: N_("each client's order")}
 
 SATISFIED = N_("The history satisfies the level {level}, also with {order} added to its dependencies.")
 VIOLATED = N_("No order that respects {order} explains every read.")
-UNDECIDED = N_("Undecided: after {steps:,} steps, the checker had neither found a valid order nor ruled one out.")
 SINGLE_OPERATIONS = N_("An order of the micro-operations explains every read and respects {order}. This model does not require atomicity.")
 PARTIAL = N_("This model is checked only in part: the history is read committed, and the checker found none of these: {anomalies}.")
 PARTIAL_SESSION = N_(

@@ -38,6 +38,10 @@ class Transaction:
     begins: int
     ends: int | None
 
+    def precedes(self, other: "Transaction") -> bool:
+        """Whether it completed before `other` began."""
+        return self.ends is not None and self.ends < other.begins
+
 
 def named(value: object) -> Name:
     """The canonical name of a value, with a fast path for integers."""

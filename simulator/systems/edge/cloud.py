@@ -102,11 +102,6 @@ class Cloud(register.Replica):
         register.write(self, value)
         self._publish(register.as_message(self))
 
-    def on_change_timeout(self) -> None:
-        """Write a random value and schedule the next write."""
-        self.do_set_value(register.random_value(self))
-        register.schedule_write(self)
-
     # Firmware rollouts
 
     def do_roll_out(self, breaks: float) -> dict[str, int]:

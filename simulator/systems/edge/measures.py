@@ -36,11 +36,6 @@ def _connected(world: Cluster[Config]) -> int:
     return sum(node.connected for node in world.of(Device) if node.engine_state in ("up", "paused"))
 
 
-def counter_gauge(name: str) -> Callable[[Cluster[Config]], int]:
-    """A gauge that reads one of the observer's counters."""
-    return lambda world: observer_of(world).counts[name]
-
-
 def oldest_s(world: Cluster[Config]) -> float:
     """The maximum data age over all devices; NaN until the region has a reading."""
     observer = observer_of(world)
@@ -234,7 +229,7 @@ GAUGES = {
     "connected": (N_("Connected devices"), "", _connected),
     "queued": (N_("Messages queued, not yet sent"), "", _queued_messages),
     "dropped": (N_("Dropped readings"), "", lambda world: outcomes_of(world).readings(*DROP_CAUSES)),
-    "twice": (N_("Duplicate readings"), "", counter_gauge("twice")),
+    "twice": (N_("Duplicate readings"), "", lambda world: observer_of(world).counts["twice"]),
     "broken": (N_("Devices currently broken by an update"), "", _broken),
     "down": (N_("Devices down"), "", _down),
     "readings_queued": (N_("Readings queued or awaiting an ack"), "", lambda world: outcomes_of(world).readings(QUEUED)),

@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from heapq import heapreplace
 
-from simulator.engine.world import World
+from simulator.engine.world import World, once_per_run
 from simulator.systems.edge.config import Config
 from simulator.systems.edge.mqtt.session import QueueCounters, Session
 from simulator.systems.edge.mqtt.spool import QueueEntry
@@ -157,9 +157,7 @@ class Observer:
             counters.undelivered -= 1
 
 
+@once_per_run
 def observer_of(world: World[Config]) -> Observer:
     """The run's observer, created on first use."""
-    if "observer" not in world.ghost:
-        world.ghost["observer"] = Observer(DataAges([0] * world.options.devices.count))
-    observer: Observer = world.ghost["observer"]
-    return observer
+    return Observer(DataAges([0] * world.options.devices.count))

@@ -17,6 +17,15 @@ class Replica(MqttEndpoint):
     versions: Versions
     _lost: Versions
 
+    def do_set_value(self, value: float) -> None:
+        """Action: write the shared value at this node, and publish it."""
+        raise NotImplementedError
+
+    def on_change_timeout(self) -> None:
+        """Write a random room temperature and schedule the next write."""
+        self.do_set_value(float(16 + self.below(10)))
+        schedule_write(self)
+
 
 def write(node: Replica, value: float) -> None:
     """Write a version that supersedes all that `node` keeps. With last-write-wins it can lose immediately to a clock that is ahead."""
@@ -61,11 +70,6 @@ def schedule_write(node: Replica) -> None:
     """Schedule the next random write, if random writes are enabled."""
     if node.options.value.change_every_s:
         node.set_timer("change", ns_from_s(node.exponential(node.options.value.change_every_s)))
-
-
-def random_value(node: Replica) -> float:
-    """A random room temperature."""
-    return float(16 + node.below(10))
 
 
 def _by_time(version: Version) -> tuple[int, str, int]:

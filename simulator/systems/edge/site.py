@@ -214,11 +214,6 @@ class Site(register.Replica):
         if self.starts:  # otherwise the first connection publishes it
             self._forward(register.as_message(self))
 
-    def on_change_timeout(self) -> None:
-        """Write a random value and schedule the next write."""
-        self.do_set_value(register.random_value(self))
-        register.schedule_write(self)
-
     def _apply_value(self) -> None:
         """Publish the setpoint to the devices. Among conflicting versions they get the latest."""
         if self.versions:

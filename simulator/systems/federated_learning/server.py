@@ -206,9 +206,7 @@ class Server(Node[Config]):
         self.reach("collecting")
         self._mark_responded(src)
 
-    def on_masked_update(self, m: MaskedUpdate, src: str) -> None:
-        """Accept a masked update like an unmasked one."""
-        self.on_update(m, src)
+    on_masked_update = on_update
 
     def on_public_keys(self, m: PublicKeys, src: str) -> None:
         """Register a participant's public keys."""

@@ -89,16 +89,20 @@ def complete_map(master: MasterState, output: MapOutput, host: Host) -> None:
             master.send(host.id, Kill(output.attempt))
         return
     winner = next((attempt for attempt in task.running if attempt.id == output.attempt), None)
-    if winner is not None and winner is not task.running[0]:
-        master.count("won")
-    for attempt in list(task.running):
-        end(master, attempt, "done" if attempt is winner else "killed")
+    _end_attempts(master, task, winner)
     job.finish(task, master.cluster.now_ns, winner.since_ns if winner is not None else 0)
     if job.mapped_ns:
         master.cluster.ghost.setdefault("mapped_ns", {})[master.number] = job.mapped_ns
     record_output(master, output, host)
     master.broadcast(NoteMap(job.epoch, output), master.roster["file_system"])
     notify_reducers(master)
+
+
+def _end_attempts(master: MasterState, task: Task, winner: Attempt | None) -> None:
+    if winner is not None and winner is not task.running[0]:
+        master.count("won")
+    for attempt in list(task.running):
+        end(master, attempt, "done" if attempt is winner else "killed")
 
 
 def record_output(master: MasterState, output: MapOutput, host: Host | None) -> None:
@@ -113,10 +117,7 @@ def record_output(master: MasterState, output: MapOutput, host: Host | None) -> 
 def complete_reduce(master: MasterState, attempt: Attempt) -> None:
     """Complete a reduce task whose output file has been committed."""
     job, task = master.job, attempt.task
-    if attempt is not task.running[0]:
-        master.count("won")
-    for other in list(task.running):
-        end(master, other, "done" if other is attempt else "killed")
+    _end_attempts(master, task, attempt)
     job.finish(task, master.cluster.now_ns, max(attempt.since_ns, job.mapped_ns))
 
 
@@ -237,7 +238,7 @@ def speculate(master: MasterState) -> None:
     found = False
     again: list[int] = []
     for kind in KINDS:
-        seen = rules.straggler(job, kind, now, lambda attempt: attempt.ends_ns)
+        seen = rules.straggler(job, kind, now)
         host = rules.host_for_speculation(job, seen.straggler) if seen.straggler is not None else None
         if seen.straggler is not None and host is not None:
             launch(master, seen.straggler.task, host)

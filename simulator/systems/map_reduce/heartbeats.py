@@ -9,6 +9,7 @@ from simulator.engine.chance import Stream
 from simulator.engine.clock import ns_from_s
 from simulator.engine.cluster import Cluster
 from simulator.engine.heartbeat_elision import is_plain, put_in_flight
+from simulator.engine.world import once_per_run
 from simulator.systems.map_reduce.master_state import MasterState
 from simulator.systems.map_reduce.messages import GetMapOutputs, Heartbeat
 from simulator.systems.map_reduce.task_attempt import READ
@@ -85,12 +86,11 @@ def send(worker: WorkerState, item: Periodic) -> None:
         worker.send(item.dst, item.message)
 
 
+@once_per_run
 def round_trip_ns(cluster: Cluster) -> int:
     """A round-trip time that the configured network rarely exceeds."""
-    if "round_trip_ns" not in cluster.ghost:
-        stream = Stream(cluster.seed, "heartbeat/round trip")
-        cluster.ghost["round_trip_ns"] = 2 * max(cluster.network.delay(stream.uniform) for _draw in range(DELAYS_DRAWN))
-    return int(cluster.ghost["round_trip_ns"])
+    stream = Stream(cluster.seed, "heartbeat/round trip")
+    return 2 * max(cluster.network.delay(stream.uniform) for _draw in range(DELAYS_DRAWN))
 
 
 def is_news(master: MasterState, src: str, m: tuple[object, ...]) -> bool:

@@ -5,6 +5,7 @@ Each job is written as a user would write it. MapReduce guarantees that the clus
 
 import re
 from bisect import bisect_right
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import chain, repeat
 from operator import itemgetter
@@ -88,12 +89,9 @@ def map_records(job: Job[Value], records: Iterable[Record], key: str) -> Iterato
 
 def by_key(pairs: Iterable[tuple[str, Value]]) -> list[tuple[str, list[Value]]]:
     """Group values by key. Keys are sorted; values keep their order."""
-    groups: dict[str, list[Value]] = {}
+    groups: dict[str, list[Value]] = defaultdict(list)
     for key, value in pairs:
-        if key in groups:
-            groups[key].append(value)
-        else:
-            groups[key] = [value]
+        groups[key].append(value)
     return sorted(groups.items(), key=FIRST)
 
 

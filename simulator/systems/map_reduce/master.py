@@ -84,7 +84,7 @@ class Master(MasterState):
         now = self.cluster.now_ns
         self.active, self.phase, self.lost = True, "map", ()
         self.persist()
-        self.job = job = Job(plan(self.cluster), self.epoch, now)
+        self.job = job = Job(plan(self.cluster), self.epoch)
         for worker in self.cluster.of("worker"):
             self._register(worker.id)
         for task in (*job.maps, *job.reduces):

@@ -11,7 +11,7 @@ from itertools import accumulate, chain
 from typing import NamedTuple
 
 from simulator.engine.chance import Stream, dice, exp, key, log, uniform
-from simulator.engine.world import World
+from simulator.engine.world import World, once_per_run
 from simulator.parts.options import drawn
 from simulator.parts.replicas import Topology, choose
 from simulator.parts.sums import plain_sum
@@ -208,8 +208,7 @@ class Plan:
         return tuple([(word, reduce(values)) for word, values in by_key(chain.from_iterable(partitions))])
 
 
+@once_per_run
 def plan(world: World[Config]) -> Plan:
     """The run's plan, computed once."""
-    if "plan" not in world.ghost:
-        world.ghost["plan"] = Plan(world.options, world.seed)
-    return world.ghost["plan"]
+    return Plan(world.options, world.seed)

@@ -19,8 +19,6 @@ def output_as_in_sequence(world: World[Config]) -> Breach | None:
         return None
     part, attempt, _count = file_system.changed
     actual, expected = file_system.store.output.get(part, ()), plan(world).result[part]
-    if actual == expected:
-        return None
     for pair, other in zip((*actual, None), (*expected, None), strict=False):
         if pair != other:
             return Breach(

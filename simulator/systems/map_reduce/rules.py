@@ -3,7 +3,7 @@
 Dean and Ghemawat, MapReduce, OSDI 2004, sections 3.1 to 3.6 and 4.6; Hadoop's JobImpl, TaskImpl and DefaultSpeculator.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from simulator.systems.map_reduce.config import Config
@@ -47,12 +47,11 @@ class StragglerCheck(NamedTuple):
     again_ns: int | None
 
 
-def straggler(job: Job, kind: str, now_ns: int, ends_ns: Callable[[Attempt], int]) -> StragglerCheck:
+def straggler(job: Job, kind: str, now_ns: int) -> StragglerCheck:
     """Rule 5: the task that would gain most from a speculative attempt started now, if any.
 
     Speculation requires that no task of this kind is waiting; it is limited to one extra attempt per task and to a total.
-    ends_ns(attempt): the end expected from its latest report. Before the first it is 0, and the remaining time is taken to equal the
-    elapsed time.
+    Before an attempt's first report, its remaining time is taken to equal the elapsed time.
     """
     mean_ns, config = job.mean_ns(kind), job.plan.config.backups
     if job.waiting[kind] or mean_ns is None or (kind == REDUCE and not job.mapped_ns):
@@ -63,7 +62,7 @@ def straggler(job: Job, kind: str, now_ns: int, ends_ns: Callable[[Attempt], int
         if len(attempt.task.running) > 1:
             copies += attempt is not attempt.task.running[0]
             continue
-        since_ns, known_ns = max(attempt.since_ns, job.mapped_ns if kind == REDUCE else 0), ends_ns(attempt)
+        since_ns, known_ns = max(attempt.since_ns, job.mapped_ns if kind == REDUCE else 0), attempt.ends_ns
         gain_ns = (known_ns or 2 * now_ns - since_ns) - now_ns - mean_ns
         if gain_ns > best_gain_ns:
             found, best_gain_ns = attempt, gain_ns

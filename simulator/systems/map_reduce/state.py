@@ -78,9 +78,9 @@ class Job:
     mapped_ns: when all map tasks were done, 0 while they are not. check_ns: the next straggler check. cooldown_ns: its earliest time.
     """
 
-    def __init__(self, plan: Plan, epoch: int, now_ns: int):
+    def __init__(self, plan: Plan, epoch: int):
         config = plan.config
-        self.plan, self.epoch, self.began_ns = plan, epoch, now_ns
+        self.plan, self.epoch = plan, epoch
         self.slots = {MAP: config.map_slots, REDUCE: config.reduce_slots}
         self.maps = [Task(MAP, number) for number in range(config.splits)]
         self.reduces = [Task(REDUCE, number) for number in range(config.reducers)]

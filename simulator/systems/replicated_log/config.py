@@ -58,7 +58,7 @@ class Config(ActorConfig, title=N_("Replicated log (Kafka)")):
     brokers: Brokers = option_group(Brokers())
     controllers: Controllers = option_group(Controllers())
     producers: Producers = option_group(Producers())
-    consumers: Consumers = option_group(Consumers())
+    consumers: Consumers = Field(default=Consumers(), title=N_("Consumers"), description=N_("Consumer settings and processing speed."))
     coordinators: Coordinators = option_group(Coordinators(), json_schema_extra={"when": "consumers.protocol!=none"})
     network: Legs = quantity(Legs.model_validate({}), N_("Network"), about=N_("How messages travel between nodes."))
     every_heartbeat: bool = quantity(

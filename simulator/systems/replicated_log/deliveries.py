@@ -11,7 +11,7 @@ from simulator.systems.replicated_log.config import Config
 from simulator.systems.replicated_log.groups.lag import lag_tracker
 from simulator.systems.replicated_log.history import history_of
 from simulator.systems.replicated_log.messages import Produce
-from simulator.systems.replicated_log.records import ABORT, COMMIT, Batch, is_aborted, original_batches, original_names
+from simulator.systems.replicated_log.records import ABORT, COMMIT, Batch, is_aborted, original_batches
 
 RESPONSES: dict[str | None, str] = {"ok": "acknowledged", "fail": "refused"}
 
@@ -59,7 +59,7 @@ def stored_twice(world: Cluster[Config]) -> int:
                 name
                 for batch in _ever_held(world, replica)
                 if not (replica.ended and is_aborted(replica.ended, batch))
-                for name in original_names(batch)
+                for _offset, name in original_batches(batch)
             ]
         )
         found += sum([(count - 1) * _size(name) for name, count in copies.items() if count > 1])
@@ -89,7 +89,7 @@ def _in_flight(world: Cluster[Config]) -> Iterator[tuple[str, str]]:
     messages += [(event, m) for broker in world.of(BrokerState) for event, _what, m, _handler in broker.inbox]
     for event, m in messages:
         if isinstance(m, Produce) and world.fate(event) in (IN_FLIGHT, WAITING):
-            yield from [(written.partition, name) for written in m.batches for name in original_names(written.batch)]
+            yield from [(written.partition, name) for written in m.batches for _offset, name in original_batches(written.batch)]
 
 
 def _size(name: str) -> int:

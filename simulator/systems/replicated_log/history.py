@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from itertools import compress
 from operator import is_not
 
-from simulator.engine.world import World
+from simulator.engine.world import World, once_per_run
 from simulator.systems.replicated_log.broker.state import BrokerState, Replica
 from simulator.systems.replicated_log.config import Config
 from simulator.systems.replicated_log.controller.state import ControllerState
@@ -77,10 +77,10 @@ class History:
         self.lost = self.lost or len(known) > len(self.acknowledged[partition])
 
 
+@once_per_run
 def history_of(world: World[Config]) -> History:
     """The history of this run."""
-    found: History = world.ghost.get("past") or world.ghost.setdefault("past", History())
-    return found
+    return History()
 
 
 def end_of(batches: list[Batch]) -> int:

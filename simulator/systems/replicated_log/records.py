@@ -2,6 +2,7 @@
 
 from bisect import bisect_right
 from collections.abc import Sequence
+from itertools import pairwise
 from operator import itemgetter
 from typing import NamedTuple, cast
 
@@ -65,27 +66,6 @@ def with_offset(batch: Batch, base: int, epoch: int) -> Batch:
     return tuple.__new__(Batch, (base, epoch, *batch[2:]))  # half the time of the constructor
 
 
-def with_sequence(batch: Batch, producer: int, epoch: int, sequence: int, kind: str) -> Batch:
-    """The batch with the producer ID, producer epoch, sequence and kind that it gets when it is first sent."""
-    return tuple.__new__(
-        Batch,
-        (
-            batch.base,
-            batch.epoch,
-            batch.records,
-            producer,
-            epoch,
-            sequence,
-            batch.writer,
-            batch.first,
-            batch.time_ns,
-            kind,
-            batch.value,
-            batch.kept,
-        ),
-    )
-
-
 def batch_name(batch: Batch) -> str:
     """The batch's name in histories: its producer and its record numbers, such as 0.17-26."""
     return _name(batch.writer, batch.first, batch.records)
@@ -100,21 +80,12 @@ def first_numbers(batch: Batch) -> tuple[int, ...]:
     return cast("tuple[int, ...] | None", batch.value) or (batch.first,)
 
 
-def original_names(batch: Batch) -> list[str]:
-    """The names of the original batches that were merged into this one."""
-    if not batch.value:
-        return [batch_name(batch)]
-    firsts = first_numbers(batch)
-    ends = (*firsts[1:], batch.first + batch.records)
-    return [_name(batch.writer, first, end - first) for first, end in zip(firsts, ends, strict=True)]
-
-
 def original_batches(batch: Batch) -> tuple[tuple[int, str], ...]:
     """(offset, name) of each original batch that was merged into this one."""
     if not batch.value:
         return ((batch.base, batch_name(batch)),)
-    firsts = first_numbers(batch)
-    return tuple([(batch.base + first - batch.first, part) for first, part in zip(firsts, original_names(batch), strict=True)])
+    spans = pairwise((*first_numbers(batch), batch.first + batch.records))
+    return tuple([(batch.base + first - batch.first, _name(batch.writer, first, end - first)) for first, end in spans])
 
 
 def contains(log: Log, offset: int, name: str) -> bool:

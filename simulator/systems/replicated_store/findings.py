@@ -1,12 +1,13 @@
 """What the report of a run says about a replicated store: wrong results, its leader, and the guarantees that it does not give."""
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 
 from simulator.engine.clock import MS
-from simulator.engine.findings import LEADERS, Count, Duration, Findings, FinishedRun, Observation, Text, plural
+from simulator.engine.findings import LEADERS, Count, Findings, FinishedRun, Observation, Text, plural
 from simulator.engine.words import N_
 from simulator.engine.world import World
-from simulator.judges.leadership import is_overdue, observe_elections
+from simulator.judges.leadership import is_overdue, observe_elections, observe_missing_leader
 from simulator.systems.replicated_store.config import Config
 from simulator.systems.replicated_store.designs import design_of
 from simulator.systems.replicated_store.mechanisms import observe_mechanisms, read_oldest_prepared
@@ -25,7 +26,7 @@ def observe(run: FinishedRun[Config]) -> Iterator[Observation]:
     design, readings = run.options.model_dump(include={"replication"})["replication"], run.gauge("leaderless")
     since_ns = max((at_ns for at_ns, is_leaderless in readings if not is_leaderless), default=0)
     if readings and is_overdue(run, since_ns, MS * (design.get("failure_timeout_ms") or design["election_timeout_max_ms"])):
-        yield _observe_missing_leader(run, since_ns)
+        yield _blame_master(run, observe_missing_leader(run, since_ns))
     yield from (seen for seen in observe_elections(run) if seen.kind != "leader")  # the first leader is no achievement here
     yield from observe_mechanisms(run)
 
@@ -35,19 +36,17 @@ def read_leaderless(world: World[Config]) -> float:
     return LEADERS in world.ghost and not any(vars(node)["leading"] and world.up(node.id) for node in world.of("replica"))
 
 
-def _observe_missing_leader(run: FinishedRun[Config], since_ns: int) -> Observation:
-    stopped, details = run.stopped_nodes, [Text(N_("The last leader was seen at {time}."), time=Duration(since_ns))] if since_ns else []
-    running = run.options.replicas - sum(node.startswith("replica-") for node in stopped)
-    claim = Text(N_("the run ended without a leader"))
-    if running and "master-0" in stopped:
-        forms = (
-            N_("without the master there is no primary, so {count} running replica serves nothing"),
-            N_("without the master there is no primary, so {count} running replicas serve nothing"),
-        )
-        if run.timeline and run.timeline["ok"][-1] == run.timeline["ok"][-2]:
-            claim = plural(running, forms)
-        details.append(Text(N_("Only the master can renew a primary's lease or appoint another.")))
-    return Observation("no_leader", "failure", claim, details, Text(N_("a missing leader at the end")), window=(since_ns, run.end_ns))
+def _blame_master(run: FinishedRun[Config], missing: Observation) -> Observation:
+    running = run.options.replicas - sum(node.startswith("replica-") for node in run.stopped_nodes)
+    if not running or "master-0" not in run.stopped_nodes:
+        return missing
+    forms = (
+        N_("without the master there is no primary, so {count} running replica serves nothing"),
+        N_("without the master there is no primary, so {count} running replicas serve nothing"),
+    )
+    claim = plural(running, forms) if run.timeline and run.timeline["ok"][-1] == run.timeline["ok"][-2] else missing.claim
+    detail = Text(N_("Only the master can renew a primary's lease or appoint another."))
+    return replace(missing, claim=claim, details=[*missing.details, detail])
 
 
 def find_unchecked(config: Config, metrics: Mapping[str, object]) -> set[str]:

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from simulator.engine.clock import MS
 from simulator.engine.cluster import Cluster
+from simulator.engine.world import once_per_run
 
 VOTED = ("prepared", "precommitted")
 
@@ -91,9 +92,7 @@ class Tally:
             yield from fields["heuristic"]
 
 
+@once_per_run
 def tally(world: Cluster) -> Tally:
     """The tally of this run."""
-    found: Tally | None = world.ghost.get("tally")
-    if found is None:
-        found = world.ghost["tally"] = Tally(world)
-    return found
+    return Tally(world)

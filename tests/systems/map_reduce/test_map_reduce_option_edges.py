@@ -59,7 +59,7 @@ def test_unfetchable_map_is_reexecuted_after_three_read_timeouts():
 @pytest.mark.parametrize(("counts", "reports", "reexecuted"), [("reducers", 8, False), ("reports", 3, False), ("reports", 4, True)])
 def test_repeated_fetch_failures_from_one_reducer(counts, reports, reexecuted):
     """Hadoop's JobImpl: at least 3 reports, and reports / copying reducers >= 0.5."""
-    job = Job(Plan(Config(reducers=8, failures={"fetching_counts": counts}), 1), 1, 0)
+    job = Job(Plan(Config(reducers=8, failures={"fetching_counts": counts}), 1), 1)
     for task in job.reduces:
         job.begin(task, Host("worker-0", 0, 0, 0), 0)
     assert rules.is_unfetchable(job, ["r0.0"] * reports) == reexecuted

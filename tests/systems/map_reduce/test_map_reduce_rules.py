@@ -14,7 +14,7 @@ from tests.systems.map_reduce.running import S, document, played, summary
 @pytest.fixture
 def job():
     """A job of 12 maps and 4 reducers on 6 workers in 2 racks, before anything runs."""
-    made = Job(Plan(Config(replication=1), 1), 1, 0)
+    made = Job(Plan(Config(replication=1), 1), 1)
     for nth in range(6):
         made.hosts[f"worker-{nth}"] = host = Host(f"worker-{nth}", nth, nth % 2, 0, born_ns=0)
         made.update_free_slots(host)
@@ -66,10 +66,11 @@ def test_rule_5_speculates_worst_straggler_only_if_no_task_is_queued(job):
     for number in range(6):
         finish(job, number, f"worker-{number}", 1, S + 1)
     running = [job.begin(job.maps[number], job.hosts[f"worker-{number - 6}"], S) for number in range(6, 12)]
-    ends = {attempt.id: (2 + place) * S for place, attempt in enumerate(running)}
+    for place, attempt in enumerate(running):
+        attempt.ends_ns = (2 + place) * S
 
     def look():
-        return rules.straggler(job, MAP, 2 * S, lambda attempt: ends[attempt.id]).straggler
+        return rules.straggler(job, MAP, 2 * S).straggler
 
     assert look() is running[-1]
     assert rules.host_for_speculation(job, running[-1]) is None, "all workers are busy"
@@ -79,7 +80,9 @@ def test_rule_5_speculates_worst_straggler_only_if_no_task_is_queued(job):
     job.waiting[MAP] = 0
     job.begin(running[-1].task, job.hosts["worker-0"], 2 * S)
     assert look() is running[-2], "one copy of a task"
-    assert rules.straggler(job, MAP, 2 * S, lambda _attempt: 3 * S).straggler is None, "a copy would not be faster"
+    for attempt in running:
+        attempt.ends_ns = 3 * S
+    assert look() is None, "a copy would not be faster"
 
 
 def test_rule_5_speculation_is_capped():

@@ -12,7 +12,7 @@ from simulator.systems.replicated_log.records import (
     contains,
     diverging_epoch,
     index_of,
-    original_names,
+    original_batches,
     read_range,
     truncation_offset,
     with_epoch,
@@ -76,7 +76,7 @@ def test_producer_state_keeps_last_five_batches():
 
 def test_merged_batch_keeps_original_names():
     merged = batch(10, 6, value=(10, 12, 13))
-    assert original_names(merged) == ["0.10-11", "0.12", "0.13-15"]
+    assert original_batches(merged) == ((10, "0.10-11"), (12, "0.12"), (13, "0.13-15"))
     assert contains(Log([merged]), 12, "0.12") and not contains(Log([merged]), 11, "0.12")
 
 

@@ -13,7 +13,8 @@ from simulator.judges.consistency.objects.result import NO_ORDER, Result
 from simulator.judges.consistency.objects.specification import Counter, Lock, ObjectModel, Queue, Text, steps
 from simulator.judges.consistency.smallest import smallest
 from simulator.judges.consistency.specification import READ, Step
-from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Budget, Verdict
+from simulator.judges.consistency.verdict import NO, UNDECIDED, UNKNOWN, YES, Budget, Verdict
+from simulator.judges.delivery.micro_ops import is_integer
 
 MODEL = "linearizable"
 MODELS = (
@@ -31,7 +32,6 @@ FEW = 50
 EXPLAINED = N_(
     "A single order explains every result and respects real time: each operation comes before all those invoked after it completed."
 )
-UNDECIDED = N_("Undecided: after {steps:,} steps, the checker had neither found a valid order nor ruled one out.")
 WITH_KEY = N_("{key}: {sentence}")
 UNANSWERED = N_(
     "Undecided: the queue was observed empty, but one dequeue got no response, so it is unknown which element that dequeue removed."
@@ -43,7 +43,7 @@ def unsupported(history: History, kind: str) -> list[str]:
     """The names of operations that this object type does not support or whose values are invalid for it, in order of appearance."""
     relevant = [operation for operation in history.operations if operation.outcome != "fail" and operation.f != "nop"]
     found = dict.fromkeys(operation.f for operation in relevant if operation.f not in kinds.OPERATIONS[kind])
-    validators: dict[str, Callable[[object], bool]] = {kinds.COUNTER: kinds.number, kinds.TEXT: lambda value: isinstance(value, str)}
+    validators: dict[str, Callable[[object], bool]] = {kinds.COUNTER: is_integer, kinds.TEXT: lambda value: isinstance(value, str)}
     if kind in validators:
         values = [
             (operation.f, operation.result if operation.f == "read" else operation.value)

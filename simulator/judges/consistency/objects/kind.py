@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from simulator.judges.consistency.history import Operation
 from simulator.judges.delivery.micro_ops import OPERATIONS as OF_LOGS
-from simulator.judges.delivery.micro_ops import of_log
+from simulator.judges.delivery.micro_ops import is_integer, of_log
 
 REGISTER = "register"
 LOCK = "lock"
@@ -40,12 +40,7 @@ def recognised(operations: Iterable[Operation]) -> str:
         return LOCK
     read = [operation.result for operation in relevant if operation.f == "read" and operation.result is not None]
     if "add" in names:
-        return COUNTER if read and all(number(value) for value in read) else SET
+        return COUNTER if read and all(is_integer(value) for value in read) else SET
     written = [operation.value for operation in relevant if operation.f in ("append", "write")]
     texts = "append" in names and all(isinstance(value, str) for value in (*written, *read))
     return TEXT if texts and (read or "write" in names) else REGISTER
-
-
-def number(value: object) -> bool:
-    """Whether `value` is an integer."""
-    return isinstance(value, int) and not isinstance(value, bool)

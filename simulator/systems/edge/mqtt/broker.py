@@ -98,8 +98,7 @@ def close_all(node: EndpointState) -> int:
     """Reset all client connections and return their number."""
     connected = [session for session in node.sessions.values() if session.open and not session.is_client]
     for session in connected:
-        node.send(session.peer, Reset(session.client, session.connection))
-        close(node, session)
+        abort(node, session)
     return len(connected)
 
 

@@ -164,18 +164,14 @@ def _send(node: EndpointState, session: Session, entry: QueueEntry, dup: bool) -
         node.observer.count_reading(node.role, entry, dup)
     transmit(node, session, Publish, (packet, qos, dup, message))
     if qos and session.policy.resend_ns:
-        _await_ack(node, session, packet)
+        node.set_timer("resend", session.policy.resend_ns, (session.client, packet))
 
 
 def _release(node: EndpointState, session: Session, packet: int) -> None:
     node.observer.packets += node.observer.local[packet]
     transmit(node, session, Pubrel, (packet,))
     if session.policy.resend_ns:
-        _await_ack(node, session, packet)
-
-
-def _await_ack(node: EndpointState, session: Session, packet: int) -> None:
-    node.set_timer("resend", session.policy.resend_ns, (session.client, packet))
+        node.set_timer("resend", session.policy.resend_ns, (session.client, packet))
 
 
 def _count_passed(session: Session, entry: QueueEntry) -> None:

@@ -24,7 +24,7 @@ def unload(broker: BrokerState, replica: Replica) -> None:
                 kind.unload(broker, state)
 
 
-def write(broker: BrokerState, partition: str, value: object, done: Callable[[str], None]) -> None:
+def write(broker: BrokerState, partition: str, value: object, done: Callable[[str], None] = lambda _error: None) -> None:
     """Append a coordinator record. Calls done("") once the ISR has replicated it, or done(error) if it is not known to be committed."""
     replica = broker.replicas.get(partition)
     if replica is None or replica.leadership is None:

@@ -276,8 +276,6 @@ class BrokerState(ElidingNode):
 
     def publish(self) -> None:
         """Update the traced fields from the replicas that have changed."""
-        if not self.changed:
-            return
         changed, self.changed, logs = self.changed, {}, self.logs
         for name in changed:
             replica = self.replicas[name]

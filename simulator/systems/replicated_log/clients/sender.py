@@ -3,6 +3,7 @@
 from collections import deque
 
 from simulator.engine.clock import MS, ns_from_s
+from simulator.parts.records import replaced
 from simulator.systems.replicated_log.clients.metadata_cache import (
     BACK_OFF_NS,
     MAX_BACK_OFF_NS,
@@ -13,7 +14,7 @@ from simulator.systems.replicated_log.clients.metadata_cache import (
 from simulator.systems.replicated_log.clients.producer_state import Outcome, ProducerBatch, ProducerState, Request
 from simulator.systems.replicated_log.clients.transaction_manager import add_partitions, fence
 from simulator.systems.replicated_log.messages import FENCED, NOT_LEADER, OUT_OF_ORDER, PartitionBatch, Produce, Result
-from simulator.systems.replicated_log.records import NO_PRODUCER, RETAINED_BATCHES, TRANSACTIONAL, with_sequence
+from simulator.systems.replicated_log.records import NO_PRODUCER, RETAINED_BATCHES, TRANSACTIONAL
 
 ACKS = {"0": 0, "1": 1, "all": -1}
 CLOSED_NS = 10 * MS
@@ -70,7 +71,8 @@ def _send(producer: ProducerState, leader: str, batches: list[ProducerBatch]) ->
         if pending.batch.sequence < 0 and producer.producer_id is not None and producer.producer_id != NO_PRODUCER:
             epoch, sequence = producer.sequences.get(pending.partition, (producer.epoch, 0))
             kind = TRANSACTIONAL if producer.transactional_id is not None else ""
-            pending.batch = with_sequence(pending.batch, producer.producer_id, epoch, sequence, kind)
+            identity: dict[str, object] = {"producer": producer.producer_id, "producer_epoch": epoch, "sequence": sequence}
+            pending.batch = replaced(pending.batch, identity | {"kind": kind})
             producer.sequences[pending.partition] = epoch, sequence + pending.batch.records
         written.append(tuple.__new__(PartitionBatch, (pending.partition, pending.batch)))
     acks, event = ACKS[producer.options.producers.acks], producer.cluster.event

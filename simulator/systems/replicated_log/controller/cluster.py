@@ -44,7 +44,7 @@ def activate(controller: ControllerState) -> None:
     schedule_balance(controller)
 
 
-def write(controller: ControllerState, changes: list[Change], then: Callable[[], None]) -> None:
+def write(controller: ControllerState, changes: list[Change], then: Callable[[], None] = lambda: None) -> None:
     """Append changes to the metadata log, and call `then` once they are committed."""
     if changes:
         before = controller.image.partitions
@@ -129,8 +129,7 @@ def on_broker_heartbeat(controller: ControllerState, m: BrokerHeartbeat, src: st
     elif not m.leaving and not known.active and m.end > known.epoch:
         changes = _unfence(controller, m.broker)
     if not m.leaving:
-        if changes:
-            write(controller, changes, lambda: None)
+        write(controller, changes)
         controller.send(src, BrokerHeartbeatResponse("", controller.committed, False, controller.id))
         return
 
@@ -193,7 +192,7 @@ def on_sessions_timeout(controller: ControllerState) -> None:
     for number in expired:
         del controller.last_contact_ns[number]
         if controller.image.active(number):
-            write(controller, _fence(controller, number), lambda: None)
+            write(controller, _fence(controller, number))
     schedule_session_check(controller)
 
 
@@ -237,8 +236,7 @@ def balance(controller: ControllerState) -> int:
         after = update_partition(state, rules(controller, name), controller.image.active, preferred=True)
         if after is not state:
             changes.append(PartitionChange(name, after))
-    if changes:
-        write(controller, changes, lambda: None)
+    write(controller, changes)
     return len(changes)
 
 
@@ -258,11 +256,7 @@ def reassign(controller: ControllerState, partition: str, brokers: tuple[int, ..
     after = complete_reassignment(
         state._replace(replicas=replicas, isr=isr, elr=elr, adding=adding, removing=removing, epoch=state.epoch + 1)
     )
-    write(
-        controller,
-        [PartitionChange(partition, update_partition(after, rules(controller, partition), controller.image.active))],
-        lambda: None,
-    )
+    write(controller, [PartitionChange(partition, update_partition(after, rules(controller, partition), controller.image.active))])
 
 
 def elect_unclean(controller: ControllerState, partition: str) -> None:
@@ -270,4 +264,4 @@ def elect_unclean(controller: ControllerState, partition: str) -> None:
     state = controller.image.partitions[partition]
     after = update_partition(state, rules(controller, partition, unclean=True), controller.image.active)
     if after is not state:
-        write(controller, [PartitionChange(partition, after)], lambda: None)
+        write(controller, [PartitionChange(partition, after)])

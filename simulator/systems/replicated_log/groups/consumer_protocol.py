@@ -54,11 +54,6 @@ class ConsumerGroup(NamedTuple):
 Result = Outcome[ConsumerGroup]
 
 
-def never_too_early() -> bool:
-    """The default for `too_early`: the planted bug is off."""
-    return False
-
-
 def heartbeat(
     group: ConsumerGroup,
     m: api.ConsumerGroupHeartbeat,
@@ -66,7 +61,7 @@ def heartbeat(
     now_ns: int,
     topics: Topics,
     settings: Settings,
-    too_early: Callable[[], bool] = never_too_early,
+    too_early: Callable[[], bool] = lambda: False,
 ) -> Result:
     """Handle a join, a leave or a report of owned partitions, and respond with the member's current assignment.
 

@@ -125,7 +125,7 @@ def on_offset_commit(broker: BrokerState, m: api.OffsetCommit, src: str) -> None
     }
     shard.offsets[m.group] = {**known, **new}
     _publish_offsets(broker, shard, m.group)
-    write(broker, shard.partition, OffsetsRecord(m.group, tuple(new.items())), _ignore)
+    write(broker, shard.partition, OffsetsRecord(m.group, tuple(new.items())))
     _respond(broker, shard, ((src, api.OffsetCommitResponse(api.NONE, m.number)),))
     complete_fetches(broker)
 
@@ -197,7 +197,7 @@ def _handle(broker: BrokerState, m: api.Request | api.LeaveGroup, src: str, new:
 
 def _apply(broker: BrokerState, shard: CoordinatorShard, name: str, outcome: Outcome[G]) -> None:
     if outcome.stored:
-        write(broker, shard.partition, GroupRecord(name, to_stored(outcome.group)), _ignore)
+        write(broker, shard.partition, GroupRecord(name, to_stored(outcome.group)))
     _store(broker, shard, name, outcome.group)
     _respond(broker, shard, outcome.responses)
     complete_fetches(broker)
@@ -235,10 +235,6 @@ def _respond(broker: BrokerState, shard: CoordinatorShard, responses: tuple[tupl
     replica = broker.replicas[shard.partition]
     if responses:
         when_replicated(replica, replica.end, done)
-
-
-def _ignore(_error: str) -> None:
-    """The callback of a write. It does nothing, because `_respond` waits for replication."""
 
 
 def _commit_error(group: Group | None, m: api.OffsetCommit) -> str:

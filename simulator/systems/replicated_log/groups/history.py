@@ -7,16 +7,14 @@ has.
 from collections import Counter
 from dataclasses import dataclass, field
 
-from simulator.engine.world import World
+from simulator.engine.world import World, once_per_run
 from simulator.systems.replicated_log.bootstrap import group_id, partition_names
 from simulator.systems.replicated_log.config import Config
 from simulator.systems.replicated_log.groups.consumer.state import ConsumerState, Task
+from simulator.systems.replicated_log.groups.drain_rate import GroupPartition
 from simulator.systems.replicated_log.history import leader_replica
 from simulator.systems.replicated_log.properties import may_lose
 from simulator.systems.replicated_log.records import TRANSACTIONAL, Batch, batch_name, is_aborted, read_range
-
-GroupPartition = tuple[str, str]
-"""(group, partition)."""
 
 
 @dataclass(slots=True)
@@ -45,16 +43,14 @@ class GroupHistory:
     missed: tuple[str, str, str] | None = None
 
 
+@once_per_run
 def group_history(world: World[Config]) -> GroupHistory:
     """The group history of this run."""
-    history: GroupHistory | None = world.ghost.get("groups")
-    if history is None:
-        history = world.ghost["groups"] = GroupHistory()
-        options = world.options
-        if options.consumers.count and options.consumers.protocol != "none":
-            groups = [group_id(number) for number in range(options.consumers.groups)]
-            history.idle_since = {(group, partition): 0 for group in groups for partition in partition_names(options)}
-    return history
+    options = world.options
+    if not options.consumers.count or options.consumers.protocol == "none":
+        return GroupHistory()
+    groups = [group_id(number) for number in range(options.consumers.groups)]
+    return GroupHistory(idle_since={(group, partition): 0 for group in groups for partition in partition_names(options)})
 
 
 def observe(world: World[Config], node: ConsumerState) -> bool:
@@ -93,13 +89,10 @@ def _start_offset(world: World[Config], key: GroupPartition) -> int:
 def _skipped_batches(world: World[Config], partition: str, start: int, end: int) -> list[Batch]:
     """The batches between two offsets that a consumer should have delivered."""
     replica = leader_replica(world, partition)
-    found: list[Batch] = []
     if replica is None or may_lose(world, partition):
-        return found
-    for batch in read_range(replica.log, start, end, 1 << 60):
-        if not batch.kind or (batch.kind == TRANSACTIONAL and not is_aborted(replica.ended, batch)):
-            found.append(batch)
-    return found
+        return []
+    batches = read_range(replica.log, start, end, 1 << 60)
+    return [batch for batch in batches if not batch.kind or (batch.kind == TRANSACTIONAL and not is_aborted(replica.ended, batch))]
 
 
 def _record_ownership(world: World[Config], history: GroupHistory, node: ConsumerState) -> None:

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from simulator.engine.clock import S
-from simulator.engine.world import World
+from simulator.engine.world import World, once_per_run
 from simulator.systems.replicated_log.bootstrap import group_id, partition_names
 from simulator.systems.replicated_log.broker.state import BrokerState
 from simulator.systems.replicated_log.config import Config
@@ -215,17 +215,10 @@ class LagTracker:
 
 def _moved(before: dict[str, int], after: dict[str, int]) -> list[str]:
     """The partitions whose offset is new or different, sorted."""
-    moved = []
-    for partition in after:
-        if partition not in before or after[partition] != before[partition]:
-            moved.append(partition)
-    moved.sort()
-    return moved
+    return sorted([partition for partition, offset in after.items() if offset != before.get(partition)])
 
 
+@once_per_run
 def lag_tracker(world: World[Config]) -> LagTracker:
     """The lag tracker of this run."""
-    known: LagTracker | None = world.ghost.get("lag")
-    if known is None:
-        known = world.ghost["lag"] = LagTracker(world)
-    return known
+    return LagTracker(world)

@@ -128,16 +128,10 @@ def _losses(world: World[Config], tracker: LagTracker) -> Counter[str]:
     return _count(world, tracker, keys, (DELETED, SKIPPED))
 
 
-def deleted(world: World[Config]) -> int | None:
-    """Records that retention deleted before a group fetched them."""
+def lost(world: World[Config], outcome: str) -> int | None:
+    """Records that retention deleted before a group fetched them (DELETED), or that an offset reset skipped after its start (SKIPPED)."""
     losses = _losses(world)
-    return None if losses is None else losses[DELETED]
-
-
-def skipped(world: World[Config]) -> int | None:
-    """Records that were in the log but skipped by an offset reset after the group had started."""
-    losses = _losses(world)
-    return None if losses is None else losses[SKIPPED]
+    return None if losses is None else losses[outcome]
 
 
 def outcomes(world: World[Config]) -> Counter[str]:

@@ -1,6 +1,7 @@
 """Consumer group metrics, under Kafka's names where they exist."""
 
 from collections.abc import Callable
+from functools import partial
 from math import nan
 
 from simulator.engine.clock import S
@@ -14,6 +15,7 @@ from simulator.systems.replicated_log.groups.classic_protocol import EMPTY, STAB
 from simulator.systems.replicated_log.groups.committed_lag import committed_lag
 from simulator.systems.replicated_log.groups.history import group_history
 from simulator.systems.replicated_log.groups.lag import lag_tracker
+from simulator.systems.replicated_log.groups.outcomes import DELETED, SKIPPED
 
 COMMITTED_LAG = N_("Consumer lag")
 LAG, LAG_MAX = N_("Unprocessed records, all partitions"), N_("records-lag-max: most unprocessed records in a partition")
@@ -92,6 +94,5 @@ GAUGES = {
     "lag_age": (LAG_AGE, "s", gauge(lag_metrics.age_s)),
     "lag_gone_in": (N_("Estimated time to catch up at the current rate"), "s", gauge(lag_metrics.catch_up_s)),
     "unassigned": (UNASSIGNED, "", gauge(lag_metrics.unassigned)),
-    "deleted_unread": (OUTCOMES["deleted_unread"], "", gauge(lag_metrics.deleted)),
-    "skipped": (OUTCOMES["skipped"], "", gauge(lag_metrics.skipped)),
+    **{outcome: (OUTCOMES[outcome], "", gauge(partial(lag_metrics.lost, outcome=outcome))) for outcome in (DELETED, SKIPPED)},
 }

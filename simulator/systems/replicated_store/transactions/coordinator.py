@@ -8,6 +8,7 @@ from itertools import compress
 from typing import NamedTuple
 
 from simulator.engine.clock import ns_from_ms
+from simulator.parts.records import without
 from simulator.systems.replicated_store.messages import Answer, Tag
 from simulator.systems.replicated_store.replica import Replica
 from simulator.systems.replicated_store.transactions.messages import AskTime, CanCommit, Decide, Decided, Doubt, Submit, Time, Txn, Vote
@@ -98,7 +99,7 @@ class Coordinator(Replica):
     def _abort(self, number: int) -> None:
         self.cancel_timer("vote", number)
         entry = self.undecided[number]
-        self.undecided = {other: open_ for other, open_ in self.undecided.items() if other != number}
+        self.undecided = without(self.undecided, number)
         self.broadcast(Decide(entry.txn, None), entry.shards)
         self.send(entry.txn.client, Answer(number, False))
 
@@ -110,7 +111,7 @@ class Coordinator(Replica):
         if entry is None or entry.waits_for:
             return
         self.cancel_timer("vote", m.number)
-        self.undecided = {other: open_ for other, open_ in self.undecided.items() if other != m.number}
+        self.undecided = without(self.undecided, m.number)
         self.committed = {**self.committed, m.number: Committed(entry.txn, m.at, entry.shards)}
         self.persist("committed", then="decision_kept", about=m.number)
 
@@ -140,7 +141,7 @@ class Coordinator(Replica):
         self.committed = {**self.committed, m.number: entry}
         if not entry.waits_for:
             self.cancel_timer("resend", m.number)
-            self.committed = {number: other for number, other in self.committed.items() if number != m.number}
+            self.committed = without(self.committed, m.number)
             self.persist("committed", force=False)
 
     def on_doubt(self, m: Doubt, src: str) -> None:

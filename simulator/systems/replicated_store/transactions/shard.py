@@ -6,17 +6,17 @@ Control for Distributed Database Systems, ACM TODS 3(2), 1978). Snapshot isolati
 Levels, SIGMOD 1995; distributed as in D. Peng, F. Dabek, OSDI 2010.
 """
 
-from collections.abc import Iterable, Mapping
-from typing import NamedTuple, TypeVar
+from collections.abc import Iterable
+from typing import NamedTuple
 
 from simulator.engine.clock import ns_from_ms
 from simulator.parts.locks import Lock, Waiting, free, granted, next_grantable, released
+from simulator.parts.records import without
 from simulator.systems.replicated_store.messages import NOTHING, Tag, Version
 from simulator.systems.replicated_store.transactions.coordinator import Coordinator
 from simulator.systems.replicated_store.transactions.messages import CanCommit, Decide, Decided, Doubt, Peek, Peeked, Txn, Vote, Written
 from simulator.systems.replicated_store.transactions.workloads import APPEND
 
-T = TypeVar("T")
 KEPT_VERSIONS = 8
 """The number of old versions per key that are kept for snapshots."""
 
@@ -248,10 +248,3 @@ class Shard(Coordinator):
             return Version(write.value, tag)
         before = self.held(write.key).value
         return Version((*before, write.value) if isinstance(before, tuple) else (write.value,), tag)
-
-
-def without(of_transactions: Mapping[str, T], name: str) -> dict[str, T]:
-    """A copy of the mapping without `name`."""
-    rest = {**of_transactions}
-    rest.pop(name, None)
-    return rest

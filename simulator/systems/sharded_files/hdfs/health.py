@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from simulator.engine.cluster import Cluster
+from simulator.engine.world import once_per_run
 
 
 @dataclass(slots=True)
@@ -27,7 +28,7 @@ class Health:
             self.longest_ns, self.since_ns = max(self.longest_ns or 0, now_ns - self.since_ns), None
 
 
+@once_per_run
 def health(world: Cluster) -> Health:
     """The under-replication history of this run."""
-    found: Health = world.ghost.get("health") or world.ghost.setdefault("health", Health())
-    return found
+    return Health()

@@ -8,7 +8,7 @@ from simulator.systems.replicated_log.clients.metadata_cache import request_refr
 from simulator.systems.replicated_log.fetchers import Fetcher
 from simulator.systems.replicated_log.groups.consumer.state import ConsumerState, Reset
 from simulator.systems.replicated_log.messages import OUT_OF_RANGE, FetchPosition, FetchResponse, PartitionData
-from simulator.systems.replicated_log.records import ABORT, COMMIT, Batch, CompletedTxn
+from simulator.systems.replicated_log.records import ABORT, COMMIT, Batch, CompletedTxn, is_aborted
 
 
 def assign(consumer: ConsumerState, positions: dict[str, int]) -> None:
@@ -152,6 +152,4 @@ def _buffer(consumer: ConsumerState, fetcher: Fetcher, fetched: PartitionData) -
 
 def _is_delivered(batch: Batch, aborted: tuple[CompletedTxn, ...]) -> bool:
     """Whether the consumer delivers the batch: it drops transaction markers and aborted records."""
-    return batch.kind not in (COMMIT, ABORT) and not (
-        aborted and any([txn.producer == batch.producer and txn.first <= batch.base <= txn.last for txn in aborted])
-    )
+    return batch.kind not in (COMMIT, ABORT) and not (aborted and is_aborted(aborted, batch))
