@@ -109,10 +109,6 @@ class TraceCalibration(Part):
     entries: list[Entry] = Field(min_length=1, max_length=MAX_ENTRIES)
     limits_examined: bool | None = None
 
-    def worst(self) -> tuple[float, str, str]:
-        """The largest error, with its figure and endpoint."""
-        return max(((error, figure, entry.name) for entry in self.entries for figure, error in entry.errors.items()), default=(0.0, "", ""))
-
     def judged(self) -> tuple[Verdict, Phrase]:
         """The worst verdict on any endpoint. It is good only if nine in ten requests go to endpoints whose p99 was checked."""
         figures = [

@@ -10,7 +10,7 @@ import pytest
 
 from simulator.importers.compose.expansion import Budget
 from simulator.importers.compose.variables import interpolated
-from simulator.importers.traces import limits, sizing
+from simulator.importers.traces import limits
 from simulator.scenarios.mistake import Mistake
 from tests.importers.importing import imported, outcome
 from tests.importers.traces.written import EPOCH_US
@@ -171,11 +171,6 @@ def test_compose_import_cost_is_linear_in_file_size(body):
 
     outcome(small, "compose.yaml")
     assert steps(large) < 1.1 * steps(small)
-
-
-def test_sizing_a_busy_service_takes_few_steps():
-    assert steps_of(lambda: sizing.size(499.0, 1.0)) < 300_000
-    assert sizing.size(499.0, 1.0).cores == 998
 
 
 def test_shared_service_name_is_not_copied_per_span():

@@ -110,11 +110,10 @@ class _Steps:
 
     def work(self, key: EndpointKey) -> Work:
         """Work that runs in parallel with another activity, or in a transaction."""
-        samples, elapsed = np.zeros((2, len(self.visits)), np.int64)
+        elapsed = np.zeros(len(self.visits), np.int64)
         for number, occurrences in self.occurrences_by_key[key].items():
-            samples[number] = min(_MAX_NS, sum(activity.end_ns - activity.start_ns for activity in occurrences.activities))
             elapsed[number] = covered_ns(activity[:2] for activity in occurrences.activities)
-        return Work(samples, self.concurrency(key), elapsed, held_service(key))
+        return Work(elapsed, held_service(key))
 
     def concurrency(self, key: EndpointKey) -> int:
         """The mean peak concurrency of an activity, over the visits that have it."""
@@ -125,9 +124,8 @@ class _Steps:
         """Aggregate the calls to one endpoint."""
         made = {number: occurrences.activities for number, occurrences in self.occurrences_by_key[key].items()}
         per_visit = made.values()
-        network = [min(_MAX_NS, activity.network_ns) for activities in per_visit for activity in activities if activity.network_ns >= 0]
         times = sum(map(len, per_visit)) / len(per_visit)
-        return Call(*key, len(per_visit) / len(self.visits), times, self.concurrency(key), np.array(network, np.int64), made)
+        return Call(*key, len(per_visit) / len(self.visits), times, self.concurrency(key), made)
 
 
 def _keys(step: EndpointKey | ParallelGroup) -> Iterable[EndpointKey]:

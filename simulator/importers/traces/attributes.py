@@ -4,14 +4,13 @@ import re
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import lru_cache
-from typing import NamedTuple
 from zlib import crc32
 
 from simulator.importers.diagram.kinds import ComponentKind, kind_by_name, kind_of
 from simulator.importers.encoding import storable
 from simulator.importers.traces.fields import scalar
 from simulator.importers.traces.options import MIN_SAMPLING_RATE
-from simulator.importers.traces.span import Origin, Peer, SpanKind
+from simulator.importers.traces.span import Origin, Peer, Span, SpanKind
 
 _FAILED = ("error", "otel.status_code", "status.code")
 _STATUS = ("http.status_code", "http.response.status_code")
@@ -61,20 +60,22 @@ _KINDS: dict[str, SpanKind] = {
 }
 
 
-class Attributes(NamedTuple):
-    """The Span fields that come from attributes."""
+def with_attributes(span: Span, tags: Mapping[str, object], process: Origin, trace_state: object = "") -> Span:
+    """`span` with what its attributes {name: value} state."""
+    port = _first(tags, _PORT) if span.kind == "server" else ""
+    statement_or_url = "".join([scalar(tags[name]) for name in _SUBJECT if name in tags])
+    return span._replace(
+        failed=span.failed or _failed(tags),
+        route=_route(tags, _ROUTE),
+        peer=_peer(tags) if span.kind in ("client", "producer") else None,
+        sampling=_sampling(tags, trace_state),
+        template=_route(tags, _TEMPLATE),
+        origin=_shared(process._replace(port=port)) if port else process,
+        subject=crc32(statement_or_url.encode(errors="replace")),
+    )
 
-    failed: bool
-    route: str
-    peer: Peer | None
 
-
-def parse_attributes(tags: Mapping[str, object], kind: SpanKind) -> Attributes:
-    """Interpret the attributes {name: value} of a span of this kind."""
-    return Attributes(_failed(tags), _route(tags), _peer(tags) if kind in ("client", "producer") else None)
-
-
-def sampling(tags: Mapping[str, object], trace_state: object = "") -> float:
+def _sampling(tags: Mapping[str, object], trace_state: object) -> float:
     """The sampling probability in a tracestate or in Jaeger's sampler tags; 0 if there is none, as with a rate-limiting sampler."""
     probability, sampler = 0.0, scalar(tags.get("sampler.type")).lower()
     if match := _THRESHOLD.search(scalar(trace_state or tags.get("w3c.tracestate"))):
@@ -85,33 +86,17 @@ def sampling(tags: Mapping[str, object], trace_state: object = "") -> float:
     return probability if MIN_SAMPLING_RATE <= probability <= 1 else 0.0
 
 
-def route_template(tags: Mapping[str, object]) -> str:
-    """The route template that the attributes state; empty if they have only the actual path."""
-    return _route(tags, _TEMPLATE)
-
-
 def process_of(resource: Mapping[str, object]) -> Origin:
     """The process that resource attributes, Jaeger's process tags or Zipkin's local endpoint describe."""
-    host = next((scalar(resource[name]) for name in _MACHINE if resource.get(name)), "")
+    host = _first(resource, _MACHINE)
     names = [scalar(resource.get(name)) for name in _PROCESS]
     is_single_core = any(names) and scalar(resource.get(_LANGUAGE)) in _SINGLE_CORE  # without a name, it may be several processes
     return _shared(Origin(" ".join(filter(None, (host, *names))), host, is_single_core=is_single_core))
 
 
-def origin(process: Origin, tags: Mapping[str, object], kind: SpanKind) -> Origin:
-    """`process` with the port of a server span."""
-    port = next((scalar(tags[name]) for name in _PORT if tags.get(name)), "") if kind == "server" else ""
-    return _shared(process._replace(port=port)) if port else process
-
-
 @lru_cache(maxsize=10_000)
 def _shared(found: Origin) -> Origin:
     return found
-
-
-def subject(tags: Mapping[str, object]) -> int:
-    """See Span.subject."""
-    return crc32("".join([scalar(tags[name]) for name in _SUBJECT if name in tags]).encode(errors="replace"))
 
 
 def span_kind(value: object) -> SpanKind:
@@ -125,9 +110,12 @@ def _failed(tags: Mapping[str, object]) -> bool:
     return any(str(tags.get(name, "")).startswith("5") for name in _STATUS)
 
 
-def _route(tags: Mapping[str, object], names: tuple[str, ...] = _ROUTE) -> str:
-    value = next((scalar(tags[name]) for name in names if tags.get(name)), "")
-    path = _PATH.match(value)
+def _first(tags: Mapping[str, object], names: tuple[str, ...]) -> str:
+    return next((scalar(tags[name]) for name in names if tags.get(name)), "")
+
+
+def _route(tags: Mapping[str, object], names: tuple[str, ...]) -> str:
+    path = _PATH.match(_first(tags, names))
     return path[1] if path else ""
 
 

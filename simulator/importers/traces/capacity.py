@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from simulator.importers.traces.sizing import busy_cores, queue_length, size
+from simulator.importers.traces.sizing import busy_cores, queue_length
 from simulator.importers.traces.steps import Samples
 
 MIN_CORES = 4
@@ -40,10 +40,8 @@ class Capacity(NamedTuple):
     pause: float = 0.0
 
 
-def guessed_capacity(load: Load, infer: bool) -> Capacity:
-    """Ample cores. With `infer`, a component whose traces show queueing gets the cores that explain it."""
-    if infer and shows_queueing(load, (fitted := size(load.concurrency, load.scv)).cores):
-        return Capacity(*fitted)
+def guessed_capacity(load: Load) -> Capacity:
+    """Ample cores."""
     doubled, peak = 2 * load.concurrency, int(_others_in_progress(load).max(initial=0)) + 1
     return Capacity(max(MIN_CORES, ceil(2 * doubled), peak + ceil(doubled + 3 * sqrt(doubled))))
 

@@ -18,7 +18,6 @@ from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.limit_options import Caches, merged, pool_options, speed_options, thread_options
 from simulator.importers.traces.model import Model
 from simulator.importers.traces.names import EndpointKey
-from simulator.importers.traces.queueing.limits import Limits
 from simulator.importers.traces.replay import Branches, Planned, Replay, Timed, TooManyValuesError
 from simulator.importers.traces.samples import Sample
 from simulator.importers.traces.sizing import MAX_CORES
@@ -37,23 +36,21 @@ _UNCOUNTED: Json = {"assumed": "instances"}
 
 
 class Diagram:
-    """The diagram of a CallGraph, without its clients. With a `model`, it has that model's times, limits and caches.
+    """The diagram of a CallGraph, without its clients. It has the model's times, limits and caches.
 
-    infer_cores, queueing: for a diagram without a model, whether to guess cores from slowdowns, and the components where it did.
     waiting: the services whose given cores cannot account for their self time, so that a part of it is a pause.
     """
 
-    def __init__(self, graph: CallGraph, traffic: Traffic, cores: Mapping[str, int], infer_cores: bool = False, model: Model | None = None):
-        self.model = model or Model(graph, Limits(), {})
+    def __init__(self, graph: CallGraph, traffic: Traffic, cores: Mapping[str, int], model: Model):
+        self.model = model
         self._traced, self._graph, self._limits = graph, self.model.graph, self.model.limits
-        self.traffic, self.cores, self._infer_cores = traffic, cores, infer_cores
+        self.traffic, self.cores = traffic, cores
         self._per_traced_s = traffic.per_traced_request(graph)
         self.caches = Caches(self.model, self._per_traced_s)
         self.targets = Targets(self._graph, self.caches.patterns)
         self.replay = self._replay()
         self._demand_ns = demands_ns(self.model, self.targets)
         self._splits: dict[str, int] = {}  # a service with too many cores for one instance gets so many times more
-        self.queueing: list[str] = []
         self.waiting: list[str] = []
         services = dict.fromkeys(service for service, _name in self.replay.steps)
         self.components = [
@@ -101,8 +98,7 @@ class Diagram:
             self.waiting += [name] * bool(capacity.pause)
             is_guessed = capacity.pause > 0 or (not is_complete and capacity.work < 1 - LITTLE_QUEUEING)
             return capacity, {"guessed": ["endpoints"] * is_guessed}
-        capacity = guessed_capacity(load, self._infer_cores)
-        self.queueing += [name] * (capacity.work < 1)
+        capacity = guessed_capacity(load)
         bound = min(self._limits.min_cores.get(service, 0), capacity.cores, MAX_CORES)
         bounds: Json = {"min_cores": bound, "min_total_cores": self._limits.min_total_cores.get(service)}
         return capacity, {"guessed": ["cores"], **{option: value for option, value in bounds.items() if value}}

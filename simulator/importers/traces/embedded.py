@@ -13,7 +13,7 @@ EMBEDDED = ("duckdb", "sqlite", "sqlite3")
 def find_embedded(graph: CallGraph, kept: Collection[str]) -> list[str]:
     """The embedded databases other than `kept` whose callers wait for all queries."""
     unawaited = {call.service for endpoint in graph.endpoints.values() for call in endpoint.async_calls}
-    return [name for name in EMBEDDED if name in graph.uninstrumented and name not in (*kept, *unawaited) and graph.visits]
+    return [name for name in EMBEDDED if name in graph.uninstrumented and name not in (*kept, *unawaited)]
 
 
 def fold(graph: CallGraph, names: Collection[str]) -> CallGraph:

@@ -23,7 +23,7 @@ from simulator.scenarios.mistake import Phrase
 class Endpoint:
     """An endpoint of a service.
 
-    requests, root_requests, failed: all requests, those that no other span caused, and those whose span reports an error.
+    requests, root_requests: all requests, and those that no other span caused.
     steps: the steps up to the response.
     async_calls: calls that it does not wait for, such as messages.
     latency_ns: the latency of each request, in the same order as the samples of the steps.
@@ -35,12 +35,11 @@ class Endpoint:
     name: str
     requests: int
     root_requests: int
-    failed: int
     steps: tuple[Step, ...]
     async_calls: tuple[Call, ...]
     latency_ns: Samples
-    roots: Mapping[int, float] = field(default_factory=dict)
-    work: Samples = field(default_factory=lambda: np.zeros((0, 2), np.int64))
+    roots: Mapping[int, float]
+    work: Samples
 
 
 @dataclass(frozen=True, eq=False)
@@ -61,10 +60,10 @@ class CallGraph:
     kinds: dict[str, ComponentKind]
     duration_ns: int
     remarks: tuple[Phrase, ...]
-    starts_ns: Samples = field(default_factory=lambda: np.zeros(0, np.int64))
-    uninstrumented: frozenset[str] = frozenset()
-    visits: Mapping[EndpointKey, list[Visit]] = field(default_factory=dict, repr=False)
-    strays: tuple[Span, ...] = field(default=(), repr=False)
+    starts_ns: Samples
+    uninstrumented: frozenset[str]
+    visits: Mapping[EndpointKey, list[Visit]] = field(repr=False)
+    strays: tuple[Span, ...] = field(repr=False)
 
     def links(self) -> dict[tuple[str, str], int]:
         """The number of calls and messages by (caller, callee), excluding calls within a component."""
@@ -76,16 +75,15 @@ class CallGraph:
         return dict(links)
 
 
-def call_graph(spans: Iterable[Span], peers: bool = True) -> CallGraph:
+def call_graph(spans: Iterable[Span]) -> CallGraph:
     """Build the graph of all traces in `spans`. Raises Mistake (413) if it is too large for a diagram.
 
-    With `peers`, it includes databases, caches and queues that appear only in their callers' spans. Otherwise their time counts as the
-    callers' work.
+    It includes databases, caches and queues that appear only in their callers' spans.
     """
     every_root = trees(spans)
     strays = find_strays(every_root)
     roots = [root for root in every_root if root not in strays]
-    visits = Visits(roots, peers)
+    visits = Visits(roots)
     check_graph(visits.of)
     endpoints = {key: _endpoint(key, visits.of[key]) for key in sorted(visits.of)}
     services = sorted({service for service, _name in endpoints})
@@ -116,7 +114,6 @@ def _endpoint(key: EndpointKey, visits: list[Visit]) -> Endpoint:
         *key,
         len(visits),
         sum(visit.is_root for visit in visits),
-        sum(visit.failed for visit in visits),
         steps(visits),
         _async_calls(visits),
         np.array([visit.end_ns - visit.start_ns for visit in visits], np.int64),
@@ -131,6 +128,5 @@ def _async_calls(visits: list[Visit]) -> tuple[Call, ...]:
         for call in sorted(visit.async_calls):
             made.setdefault(call.key, {}).setdefault(number, []).append(call)
     return tuple(
-        Call(*key, len(calls) / len(visits), sum(map(len, calls.values())) / len(calls), 1, np.zeros(0, np.int64), calls)
-        for key, calls in sorted(made.items())
+        Call(*key, len(calls) / len(visits), sum(map(len, calls.values())) / len(calls), 1, calls) for key, calls in sorted(made.items())
     )

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from simulator.importers.traces.attributes import origin, parse_attributes, process_of, route_template, sampling, span_kind, subject
+from simulator.importers.traces.attributes import process_of, span_kind, with_attributes
 from simulator.importers.traces.fields import (
     dictionaries,
     dictionary,
@@ -47,24 +47,9 @@ def _span(data: dict[str, object], process: dict[str, object]) -> Span:
     tags = dictionary(data.get("tags"))
     kind, trace = span_kind(tags.get("span.kind")), _id(data, "trace")
     parent, links = _references(data, trace)
-    failed, route, peer = parse_attributes(tags, kind)
-    return Span(
-        trace,
-        _id(data, "span"),
-        parent,
-        name(process.get("serviceName")) or "unknown",
-        name(data.get("operationName")),
-        kind,
-        *interval(start, duration),
-        failed,
-        links,
-        route,
-        peer,
-        sampling(tags),
-        route_template(tags),
-        origin(process_of(dictionary(process.get("tags"))), tags, kind),
-        subject(tags),
-    )
+    service, operation = name(process.get("serviceName")) or "unknown", name(data.get("operationName"))
+    found = Span(trace, _id(data, "span"), parent, service, operation, kind, *interval(start, duration), links=links)
+    return with_attributes(found, tags, process_of(dictionary(process.get("tags"))))
 
 
 def _id(data: dict[str, object], of: str) -> str:

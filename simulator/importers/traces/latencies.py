@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from math import ceil, sqrt
-from typing import NamedTuple
 
 import numpy as np
 
@@ -32,13 +31,6 @@ MAX_EVENTS = 600_000
 _DRAWS, _BLOCK, _TINY_MS = 200, 25, 1e-6
 
 
-class LatencyComparison(NamedTuple):
-    """The latency of an entry endpoint in ms, by quantile. Simulated values are None if no request completed."""
-
-    measured: dict[str, float]
-    simulated: dict[str, float | None]
-
-
 def measured_ms(graph: CallGraph, key: EndpointKey) -> dict[str, float]:
     """The nearest-rank quantiles of an endpoint's root requests. Calls from other services are left out."""
     endpoint = graph.endpoints[key]
@@ -46,25 +38,18 @@ def measured_ms(graph: CallGraph, key: EndpointKey) -> dict[str, float]:
     return {name: float(np.quantile(latency_ns, share, method="inverted_cdf")) / MS for name, share in QUANTILES.items()}
 
 
-def _prepare(document: ScenarioDocument, seconds: float | None = None, keep: bool = False) -> Playing:
+def _prepare(document: ScenarioDocument, keep: bool = False) -> Playing:
     events = max(1.0, document.facts.admission.estimate(document.options, document.duration_ns, {}))
-    duration_s = seconds or max(1e-6, document.duration_s * min(1.0, MAX_EVENTS / events))
+    duration_s = max(1e-6, document.duration_s * min(1.0, MAX_EVENTS / events))
     return prepare(document.model_copy(update={"duration_s": duration_s}), keep=keep)
-
-
-def compared(graph: CallGraph, document: ScenarioDocument, seconds: float | None = None) -> dict[EndpointKey, LatencyComparison]:
-    """Run the scenario of `graph` for `seconds`, or for its own duration as far as MAX_EVENTS allows."""
-    simulation = _prepare(document, seconds)
-    simulation.rush()
-    return {
-        key: LatencyComparison(measured_ms(graph, key), {quantile: called["latency_ms"][quantile] for quantile in QUANTILES})
-        for key, called in zip(entries(graph), simulation.summary()["requests"], strict=True)
-    }
 
 
 def calibrated(graph: CallGraph, document: ScenarioDocument) -> TraceCalibration:
     """The calibration to store with a scenario in which nothing queues."""
-    found = [_entry(graph, key, comparison.simulated) for key, comparison in compared(graph, document).items()]
+    simulation = _prepare(document)
+    simulation.rush()
+    simulated = zip(entries(graph), simulation.summary()["requests"], strict=True)
+    found = [_entry(graph, key, called["latency_ms"]) for key, called in simulated]
     return _calibration(document, found)
 
 

@@ -19,8 +19,6 @@ class Model(NamedTuple):
 
 def model_of(graph: CallGraph, traffic: Traffic, given: Given, by_slowdown: bool) -> Model:
     """The model of a traced graph. See Inference for `by_slowdown`."""
-    if not graph.visits:  # it was not built from spans
-        return Model(graph, Limits(), {})
     inference = Inference(graph, traffic, given, by_slowdown)
     asides = cache_asides(graph, inference.retiming)
     return Model(with_visits(graph, inference.retiming.applied()), inference.limits, asides)

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from simulator.importers.traces.attributes import origin, parse_attributes, process_of, route_template, sampling, span_kind, subject
+from simulator.importers.traces.attributes import process_of, span_kind, with_attributes
 from simulator.importers.traces.fields import dictionaries, dictionary, hexadecimal, interval, name, nanoseconds
 from simulator.importers.traces.span import Origin, Span
 
@@ -27,24 +27,17 @@ def resource(data: dict[str, object]) -> Iterator[Span]:
 
 def _span(data: dict[str, object], service: str, process: Origin) -> Span:
     start, end = nanoseconds(data.get("startTimeUnixNano"), 1), nanoseconds(data.get("endTimeUnixNano"), 1)
-    tags, kind = dictionary(data.get("attributes")), span_kind(data.get("kind"))
-    failed, route, peer = parse_attributes(tags, kind)
-    failed = failed or str(dictionary(data.get("status")).get("code")) in ("2", "2.0", "STATUS_CODE_ERROR")
+    failed = str(dictionary(data.get("status")).get("code")) in ("2", "2.0", "STATUS_CODE_ERROR")
     links = tuple((hexadecimal(link.get("traceId")), hexadecimal(link.get("spanId"))) for link in dictionaries(data.get("links")))
-    return Span(
+    span = Span(
         hexadecimal(data.get("traceId")),
         hexadecimal(data.get("spanId")),
         hexadecimal(data.get("parentSpanId")),
         service,
         name(data.get("name")),
-        kind,
+        span_kind(data.get("kind")),
         *interval(start, (end or 0) - (start or 0)),
         failed,
         links,
-        route,
-        peer,
-        sampling(tags, data.get("traceState")),
-        route_template(tags),
-        origin(process, tags, kind),
-        subject(tags),
     )
+    return with_attributes(span, dictionary(data.get("attributes")), process, data.get("traceState"))

@@ -137,8 +137,7 @@ class Replay:
             elif isinstance(step, Call):
                 found += self._call(samples, step, wait=True)
             else:
-                times = step.samples_ns if step.elapsed_ns is None else step.elapsed_ns
-                timed = self._timed(samples, not isinstance(step, Wait), [float(times[sample.visit]) for sample in samples])
+                timed = self._timed(samples, not isinstance(step, Wait), [float(step.samples_ns[sample.visit]) for sample in samples])
                 found += [replace(each, holds=self._targets.components.get(step.holds, "")) for each in timed]
         return found
 

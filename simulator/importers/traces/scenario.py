@@ -130,7 +130,7 @@ def _scenario(source: _Source, by_slowdown: bool, rejected: Diagram | None = Non
     model = model_of(graph, traffic, given, by_slowdown)
     if traffic.source == "unknown" and model.limits.proves_complete:
         traffic = traffic._replace(source="complete")
-    diagram = Diagram(graph, traffic, given.cores, model=model)
+    diagram = Diagram(graph, traffic, given.cores, model)
     client_specs, called = _clients(diagram)
     components, links = [*client_specs, *diagram.components], diagram.links(called)
     check_diagram(components, links)

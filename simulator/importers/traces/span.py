@@ -48,7 +48,7 @@ class Span(NamedTuple):
     kind: SpanKind
     start_ns: int
     end_ns: int
-    failed: bool
+    failed: bool = False
     links: tuple[tuple[str, str], ...] = ()
     route: str = ""
     peer: Peer | None = None

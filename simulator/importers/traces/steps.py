@@ -1,7 +1,7 @@
 """The steps that an endpoint performs to handle a request."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from typing import TypeAlias
 
 import numpy as np
@@ -16,21 +16,12 @@ Samples: TypeAlias = npt.NDArray[np.int64]
 class Work:
     """Local work.
 
-    samples_ns: the self time in each request to the endpoint; 0 where the step was skipped.
-    concurrency: the number of threads that share the work, so that the response waits for only one share.
-    elapsed_ns: with several threads, the time during which any of them was working.
+    samples_ns: the self time in each request to the endpoint; 0 where the step was skipped. Threads that overlap count once.
     holds: the component whose connection stays in use from the calls before it until its end.
     """
 
     samples_ns: Samples
-    concurrency: int = 1
-    elapsed_ns: Samples | None = None
     holds: str = ""
-
-    @property
-    def mean_ns(self) -> float:
-        """The mean over all requests."""
-        return float(self.samples_ns.mean())
 
 
 @dataclass(frozen=True, eq=False)
@@ -45,7 +36,6 @@ class Call:
     share: the fraction of requests that make the call.
     times: the mean number of calls in such a request.
     concurrency: the number of these calls that run in parallel.
-    network_ns: client time minus server time, for each call that both sides recorded.
     made: the calls of each request that makes any, earliest first, by the request's position in the samples.
     """
 
@@ -54,8 +44,7 @@ class Call:
     share: float
     times: float
     concurrency: int
-    network_ns: Samples
-    made: Mapping[int, Sequence[Activity]] = field(default_factory=dict)
+    made: Mapping[int, Sequence[Activity]]
 
 
 @dataclass(frozen=True, eq=False)

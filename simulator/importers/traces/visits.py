@@ -55,7 +55,6 @@ class Visit:
     start_ns: int
     end_ns: int
     is_root: bool = False
-    failed: bool = False
     work: list[Activity] = field(default_factory=list)
     calls: list[Activity] = field(default_factory=list)
     async_calls: list[Activity] = field(default_factory=list)
@@ -71,12 +70,12 @@ class Visit:
 class Visits:
     """The visits to each endpoint. `kinds` classifies the components that appear only in their callers' spans."""
 
-    def __init__(self, roots: Iterable[Node], peers: bool):
+    def __init__(self, roots: Iterable[Node]):
         self.of: dict[EndpointKey, list[Visit]] = {}
         self.kinds: dict[str, ComponentKind] = {}
         roots = list(roots)
         self._redaction = Redaction([node.span for root in roots for node in subtree(root)])
-        self._names, self._peers = Names(), peers
+        self._names = Names()
         self._inferred: dict[EndpointKey, list[Visit]] = {}
         self._unresolved: list[Visit] = []
         self._keys: dict[Node, EndpointKey] = {}
@@ -123,7 +122,7 @@ class Visits:
         span = node.span
         if span.peer and span.peer.kind in ("store", "cache") and not node.calls_remote and _ACQUISITION.fullmatch(span.operation):
             return False
-        return span.kind in ("client", "producer") and (node.calls_remote or (self._peers and span.peer is not None))
+        return span.kind in ("client", "producer") and (node.calls_remote or span.peer is not None)
 
     def _is_async_call(self, node: Node) -> bool:
         """Whether the span is an asynchronous call, as opposed to local background work."""
@@ -131,9 +130,7 @@ class Visits:
 
     def _visit(self, entry: Node) -> Visit:
         """The visit that starts at `entry`, covering all of its descendants in the same service."""
-        visit = Visit(
-            entry.start_ns, entry.end_ns, entry.parent is None and not entry.linked, entry.span.failed, sampling=entry.span.sampling
-        )
+        visit = Visit(entry.start_ns, entry.end_ns, entry.parent is None and not entry.linked, sampling=entry.span.sampling)
         visit.origin, visit.offset_ns, visit.subject = entry.span.origin, entry.span.start_ns - entry.start_ns, entry.span.subject
         self._unresolved.append(visit)
         pending = [(entry, entry.start_ns, entry.end_ns)]
@@ -177,9 +174,7 @@ class Visits:
                 name = f"{name}-{'db' if kind == 'store' else kind}"
             self.kinds[name] = kind
             key = self._name_endpoint(name, kind, node)
-            peer_visit = Visit(
-                start, end, failed=node.span.failed, work=[Activity(start, end, ("", key[1]))], pending_spans=inside.pending_spans
-            )
+            peer_visit = Visit(start, end, work=[Activity(start, end, ("", key[1]))], pending_spans=inside.pending_spans)
             peer_visit.offset_ns, peer_visit.subject = node.span.start_ns - node.start_ns, node.span.subject
             peer_visit.is_peer = True
             self._inferred.setdefault(key, []).append(peer_visit)

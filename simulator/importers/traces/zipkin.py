@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from simulator.importers.traces.attributes import origin, parse_attributes, process_of, route_template, sampling, span_kind, subject
+from simulator.importers.traces.attributes import process_of, span_kind, with_attributes
 from simulator.importers.traces.fields import dictionaries, dictionary, hexadecimal, interval, name, nanoseconds
 from simulator.importers.traces.span import Span, SpanKind
 
@@ -66,22 +66,7 @@ def _span(
     start: int | None,
     duration: int | None,
 ) -> Span:
-    failed, route, peer = parse_attributes({"peer.service": remote.get("serviceName")} | tags, kind)
     service, operation = name(local.get("serviceName")) or "unknown", name(data.get("name"))
-    return Span(
-        hexadecimal(data["traceId"]),
-        hexadecimal(data["id"]),
-        hexadecimal(data.get("parentId")),
-        service,
-        operation,
-        kind,
-        *interval(start, duration),
-        failed,
-        (),
-        route,
-        peer,
-        sampling(tags),
-        route_template(tags),
-        origin(process_of(local | tags), tags, kind),
-        subject(tags),
-    )
+    trace, own_id, parent = (hexadecimal(data.get(key)) for key in ("traceId", "id", "parentId"))
+    found = Span(trace, own_id, parent, service, operation, kind, *interval(start, duration))
+    return with_attributes(found, {"peer.service": remote.get("serviceName")} | tags, process_of(local | tags))

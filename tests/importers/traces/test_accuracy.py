@@ -139,4 +139,5 @@ def test_fewer_samples_are_kept_if_the_traces_are_large(monkeypatch, budget, sam
     )
     clients, shop, _db = document["config"]["parts"]
     (step,) = (step for step in shop["endpoints"][0]["steps"] if step["do"] == "call")
-    assert (clients["asks"][0]["samples"], "counts" in step) == (samples, is_linked) and parse(document).calibration.worst()[0] < 0.15
+    assert (clients["asks"][0]["samples"], "counts" in step) == (samples, is_linked)
+    assert all(error < 0.15 for entry in parse(document).calibration.entries for error in entry.errors.values())

@@ -49,7 +49,7 @@ def test_optional_call_has_its_probability_and_position():
         [0, 0, 0, 100 * US],
         [800 * US, 800 * US, 800 * US, 100 * US],
     ]
-    assert between.mean_ns == 25 * US
+    assert between.samples_ns.mean() == 25 * US
 
 
 def test_calls_in_a_loop_are_one_step():
@@ -64,7 +64,7 @@ def test_parallel_calls_to_one_endpoint_are_one_step():
 
 def test_server_span_without_client_span_counts_as_a_call():
     call = steps(shop(asked("stock", "look", 100, 700), Piece("stock", "look", 100, 700, "server")))[1]
-    assert (call.times, call.concurrency, call.network_ns.tolist()) == (2, 2, [20 * US])
+    assert (call.times, call.concurrency, [sent.network_ns for sent in call.made[0]]) == (2, 2, [-1, 20 * US])
 
 
 def test_parallel_branches_keep_sequential_calls():
@@ -72,26 +72,26 @@ def test_parallel_branches_keep_sequential_calls():
     before, together, after = steps(root)
     assert isinstance(together, Parallel)
     assert [[step.service for step in branch] for branch in together.branches] == [["cart", "stock"], ["mail"]]
-    assert (before.mean_ns, after.mean_ns) == (100 * US, 200 * US)
+    assert (before.samples_ns.mean(), after.samples_ns.mean()) == (100 * US, 200 * US)
 
 
 def test_a_branch_that_begins_later_waits():
     together = steps(shop(asked("cart", "list", 100, 900), asked("mail", "send", 300, 700)))[1]
     (cart,), (wait, mail) = together.branches
-    assert isinstance(wait, Wait) and wait.mean_ns == 200 * US and (cart.service, mail.service) == ("cart", "mail")
+    assert isinstance(wait, Wait) and wait.samples_ns.mean() == 200 * US and (cart.service, mail.service) == ("cart", "mail")
 
 
 def test_parallel_threads_each_count_their_work():
     threads = [Piece("shop", name, 100, 900) for name in ("render", "compress")]
     before, together, after = steps(shop(*threads))
-    assert [[step.mean_ns for step in branch] for branch in together.branches] == [[800 * US], [800 * US]]
-    assert before.mean_ns + after.mean_ns == 200 * US
+    assert [[step.samples_ns.mean() for step in branch] for branch in together.branches] == [[800 * US], [800 * US]]
+    assert before.samples_ns.mean() + after.samples_ns.mean() == 200 * US
 
 
 def test_same_name_threads_are_one_step():
     before, render, after = steps(shop(*[Piece("shop", "render", 100, 900) for _thread in range(4)]))
-    assert (render.mean_ns, render.concurrency) == (3200 * US, 4)
-    assert before.mean_ns + after.mean_ns == 200 * US
+    assert render.samples_ns.mean() == 800 * US
+    assert before.samples_ns.mean() + after.samples_ns.mean() == 200 * US
 
 
 def test_async_calls_do_not_add_to_response_time():
@@ -121,7 +121,7 @@ def steps_of(document) -> list[Call]:
 def test_server_work_after_client_timeout_does_not_block_caller():
     client = Piece("shop", "look", 100, 300, "client", children=[Piece("stock", "look", 110, 900, "server")])
     found = graph(shop(client))
-    assert sum(step.mean_ns for step in found.endpoints["shop", "GET /orders"].steps if isinstance(step, Work)) == 800 * US
+    assert sum(step.samples_ns.mean() for step in found.endpoints["shop", "GET /orders"].steps if isinstance(step, Work)) == 800 * US
     assert found.endpoints["stock", "look"].latency_ns.tolist() == [790 * US]
 
 
@@ -190,9 +190,9 @@ def test_uninstrumented_databases_and_queues_are_inferred_from_tags():
     assert [step.service for step in steps if isinstance(step, Call)] == ["postgresql", "sessions", "kafka"]
     assert found.endpoints["postgresql", "SELECT orders"].latency_ns.tolist() == [300 * US]
     assert [call.service for call in found.endpoints["kafka", "orders publish"].async_calls] == ["mail"]
-    without = call_graph(spans, peers=False)
+    without = call_graph(span._replace(peer=None) for span in spans)
     assert set(without.kinds) == {"shop", "mail"}
-    assert sum(step.mean_ns for step in without.endpoints["shop", "GET /orders"].steps) == 1000 * US
+    assert sum(step.samples_ns.mean() for step in without.endpoints["shop", "GET /orders"].steps) == 1000 * US
 
 
 def test_a_batch_follows_the_messages_that_it_links_to():
@@ -205,10 +205,10 @@ def test_a_batch_follows_the_messages_that_it_links_to():
     assert [(call.service, call.share) for call in found.endpoints["shop", "GET /orders"].async_calls] == [("mail", 1)]
 
 
-def test_requests_and_failures_are_counted_per_endpoint():
+def test_requests_are_counted_per_endpoint():
     found = graph(shop(asked("stock", "look", 100, 300), Piece("shop", "x", 400, 500, failed=True)), shop(end=3000))
     orders, stock = found.endpoints["shop", "GET /orders"], found.endpoints["stock", "look"]
-    assert (orders.requests, orders.root_requests, orders.failed, stock.requests, stock.root_requests) == (2, 2, 0, 1, 0)
+    assert (orders.requests, orders.root_requests, stock.requests, stock.root_requests) == (2, 2, 1, 0)
     assert sorted(orders.latency_ns.tolist()) == [1000 * US, 3000 * US]
 
 

@@ -152,3 +152,8 @@ def test_unexpected_value_is_ignored_or_rejected(write):
         except Mistake as refused:
             assert "contains no spans" in refused.sentence
     assert read_at_all > 100
+
+
+@pytest.mark.parametrize("write", FORMATS)
+def test_error_status_is_read(write):
+    assert "stock" in {span.service for span in read(write(PIECES)).spans if span.failed}

@@ -56,7 +56,7 @@ def test_samples_match_expected_spans_and_calls(name):
     roots = trees(found.spans)
     assert sorted([*pair, count] for pair, count in calls(roots).items()) == sorted(wanted["calls"])
     assert sum(bool(root.span.parent) for root in roots) == wanted["parent_missing"]
-    assert call_graph(found.spans, peers=False).links() == calls(roots)
+    assert call_graph(span._replace(peer=None) for span in found.spans).links() == calls(roots)
 
 
 @pytest.mark.parametrize("name", SAMPLES)
@@ -74,7 +74,7 @@ def own_ns(steps, service: str, found: Counter) -> Counter:
             for branch in step.branches:
                 own_ns(branch, service, found)
         elif isinstance(step, Call):
-            found[service] += int(step.network_ns.sum())
+            found[service] += sum(max(0, sent.network_ns) for made in step.made.values() for sent in made)
         elif type(step) is Work:
             found[service] += int(step.samples_ns.sum())
     return found
@@ -86,6 +86,6 @@ def test_graph_work_equals_service_self_time(name):
     wanted, times = Counter(), Counter()
     for root in trees(found.spans):
         wanted.update(self_times_ns(root))
-    for endpoint in call_graph(found.spans, peers=False).endpoints.values():
+    for endpoint in call_graph(span._replace(peer=None) for span in found.spans).endpoints.values():
         own_ns(endpoint.steps, endpoint.service, times)
     assert in_ms(times) == pytest.approx(in_ms(wanted), abs=0.05)

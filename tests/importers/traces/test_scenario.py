@@ -9,7 +9,6 @@ from hypothesis import given, settings
 
 from simulator.importers.traces import call_graph, read_traces
 from simulator.importers.traces.distributions import distribution
-from simulator.importers.traces.sizing import size
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.mistake import Mistake
 from tests.importers.logs.reading import shared
@@ -52,7 +51,7 @@ def shop(count=1500, rate_per_s=20.0, seed=1):
 
 @pytest.mark.proof
 def test_the_simulated_latencies_agree_with_the_traces():
-    ((measured, simulated),) = calibration(shop(), seconds=600).values()
+    measured, simulated = calibration(shop(), seconds=600)
     assert simulated == pytest.approx(measured, rel=0.1)
 
 
@@ -66,7 +65,7 @@ def test_queueing_delay_is_not_counted_as_service_time():
     found = graph(*roots)
     drawn = parts(scenario_of_traces(found, "queue"))["shop"]
     assert drawn["cores"] <= 2 and drawn["endpoints"][0]["steps"][0]["time"]["mean_ms"] < 9
-    ((measured, simulated),) = calibration(found, seconds=600).values()
+    measured, simulated = calibration(found, seconds=600)
     assert simulated["p50"] == pytest.approx(measured["p50"], rel=0.25)
 
 
@@ -233,10 +232,3 @@ def test_too_many_components_are_rejected_with_a_message():
 )
 def test_a_distribution_keeps_its_samples_in_order(times, wanted):
     assert distribution([time * 1e6 for time in times]) == wanted
-
-
-def test_sizing_targets_half_utilisation():
-    assert size(1.0, 1.0) == (1, pytest.approx(0.5)) and size(0.0, 0.0) == (1, 1.0)
-    for at_once in (2.0, 7.5, 40.0, 3000.0):
-        found = size(at_once, 1.0)
-        assert 0.35 < at_once * found.work / found.cores <= 0.5

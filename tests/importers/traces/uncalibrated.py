@@ -1,8 +1,10 @@
 """The trace importer's scenario without its calibration, which takes a simulation."""
 
-from simulator.importers.traces.latencies import compared
+from simulator.importers.traces.latencies import QUANTILES, measured_ms
 from simulator.importers.traces.scenario import _scenario, _source
+from simulator.importers.traces.traffic import entries
 from simulator.scenarios.document import parse
+from simulator.scenarios.play import simulate
 
 
 def scenario_of_traces(graph, name, *, cores=None, sampling_rate=None, threads=None, pools=None):
@@ -10,6 +12,8 @@ def scenario_of_traces(graph, name, *, cores=None, sampling_rate=None, threads=N
     return _scenario(_source(graph, name, cores, threads, pools, sampling_rate), by_slowdown=True)[0]
 
 
-def calibration(graph, seconds=None):
-    """The measured and simulated latency of each entry endpoint. `seconds` overrides the simulated duration."""
-    return compared(graph, parse(dict(scenario_of_traces(graph, ""))), seconds)
+def calibration(graph, seconds):
+    """The measured and simulated latency of the only entry endpoint, by quantile."""
+    (key,) = entries(graph)
+    (called,) = simulate(parse({**scenario_of_traces(graph, ""), "duration_s": seconds}))["requests"]
+    return measured_ms(graph, key), {name: called["latency_ms"][name] for name in QUANTILES}

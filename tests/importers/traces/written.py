@@ -5,6 +5,7 @@ import json
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from io import BytesIO
+from statistics import fmean
 
 from simulator.importers.traces import call_graph, read_traces
 from simulator.importers.traces.steps import Call, Parallel, Work
@@ -194,8 +195,12 @@ def plain(step) -> tuple:
     if isinstance(step, Parallel):
         return "together", plain(step.branches)
     if isinstance(step, Call):
-        return "call", step.service, step.endpoint, step.share, step.times, step.concurrency, tuple(step.network_ns.tolist())
+        return "call", step.service, step.endpoint, step.share, step.times, step.concurrency, _network_ns(step)
     return type(step).__name__.lower(), tuple(step.samples_ns.tolist())
+
+
+def _network_ns(call: Call) -> tuple[int, ...]:
+    return tuple(sent.network_ns for made in call.made.values() for sent in made if sent.network_ns >= 0)
 
 
 def told(found) -> dict:
@@ -204,7 +209,6 @@ def told(found) -> dict:
         place: (
             endpoint.requests,
             endpoint.root_requests,
-            endpoint.failed,
             plain(endpoint.steps),
             plain(endpoint.async_calls),
             endpoint.latency_ns.tolist(),
@@ -220,8 +224,8 @@ def played_ns(found, place) -> float:
 
 def _played_ns(found, step) -> float:
     if isinstance(step, Work):
-        return step.mean_ns / step.concurrency
+        return step.samples_ns.mean()
     if isinstance(step, Parallel):
         return max(sum(_played_ns(found, step) for step in branch) for branch in step.branches)
-    network = step.network_ns.mean() if len(step.network_ns) else 0
+    network = fmean(_network_ns(step) or [0])
     return step.share * step.times / step.concurrency * (network + played_ns(found, (step.service, step.endpoint)))
