@@ -81,8 +81,6 @@ def _list_candidates(cells: Cells, role: str) -> list[str]:
     if role == "upstream":
         return named
     named = [name for name in named if not _suits(name, "upstream")]
-    if role != "duration":
-        return named
     # A name in another language suits no role, but a unit still shows that it is a duration.
     unnamed = [name for name in cells if name not in named and not _suits(name, "upstream") and not _suits(name, "demand")]
     return named + [name for name in unnamed if unit_of(name) or _have_units(cells[name])]

@@ -9,6 +9,7 @@ from simulator.engine.words import N_
 from simulator.importers.logs.hosts import list_host_columns, read_host
 from simulator.importers.logs.layout import column_indices
 from simulator.importers.logs.mapping import Mapping
+from simulator.importers.logs.servers import ATTEMPT_SEPARATOR
 from simulator.importers.logs.vocabulary import normalized
 from simulator.scenarios.mistake import Mistake, Phrase
 
@@ -37,7 +38,6 @@ ROLES = (
 Values = Callable[[str], list[str]]
 """The values in a cell, apart from its whole text."""
 
-_ATTEMPTS = re.compile(r",\s*| : ")  # NGINX: a comma between attempts, a colon after an internal redirect
 _SCHEME = re.compile(r"^[a-z0-9]+://")
 _MAX_CELL = 4000
 _EXAMPLES = 5
@@ -139,7 +139,7 @@ def _backends(cell: str) -> list[str]:
 
 def _addresses(cell: str) -> list[str]:
     """The address of each attempt, with and without its port."""
-    addresses = [_SCHEME.sub("", address.strip(" \"'")).removesuffix("/") for address in _ATTEMPTS.split(cell[:_MAX_CELL])]
+    addresses = [_SCHEME.sub("", address.strip(" \"'")).removesuffix("/") for address in ATTEMPT_SEPARATOR.split(cell[:_MAX_CELL])]
     return addresses + [host for host, _, port in (address.rpartition(":") for address in addresses) if host and port.isdigit()]
 
 

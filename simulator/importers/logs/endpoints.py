@@ -6,15 +6,14 @@ from collections.abc import Sequence
 import numpy as np
 
 from simulator.engine.draws import bits
+from simulator.importers.logs.values import Numbering
 from simulator.scenarios.recordings.columns import Column, slices
-from simulator.scenarios.recordings.requests import UNKNOWN
 
 MAX_ENDPOINTS = 48
 """The number of distinct endpoints that are kept. All others become OTHER."""
 
 OTHER = "other"
 _FACTORS = bits(0, 0, 1 << 16)
-_MAX_TRACKED = 10_000
 _CACHE_SIZE = 100_000
 
 _PROTOCOL = re.compile(r" +HTTP/[\d.]+$", re.M)
@@ -33,7 +32,7 @@ class Endpoints:
     """Assigns a number to each endpoint of a log."""
 
     def __init__(self) -> None:
-        self._numbers = _Numbers()
+        self._numbers = Numbering()
         self._seen: dict[str, int] = {}
 
     def columns(self, requests: Sequence[str]) -> tuple[Column, Column]:
@@ -62,16 +61,6 @@ class Endpoints:
         for chunk in slices(numbers):
             chunk[:] = indices[chunk]
         return [_printable(names[number]) for number in top] + [OTHER] * (int(counts[top].sum()) < len(numbers))
-
-
-class _Numbers(dict[str, int]):
-    """Numbers strings in order of first appearance; UNKNOWN once the table is full."""
-
-    def __missing__(self, text: str) -> int:
-        if len(self) >= _MAX_TRACKED:
-            return UNKNOWN
-        number = self[text] = len(self)
-        return number
 
 
 def without_ids(paths: str) -> str:

@@ -2,7 +2,6 @@
 
 import json
 import re
-from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -32,7 +31,7 @@ def is_function_log(recording: Recording) -> bool:
 
 def functions_scenario(recording: Recording) -> dict[str, Any]:
     """A scenario document (for `parse`) with one function per key of `recording` and one lane per policy."""
-    document: dict[str, Any] = json.loads(_template())
+    document: dict[str, Any] = json.loads(Path(__file__).with_suffix(".json").read_bytes())
     count = 1 if recording.asked is None else len(set(recording.asked.tolist()))
     values = {"name": recording.name[:100], "rows": f"{recording.rows:,}", "functions": f"{count:,}"}
     for part in ("title", "text"):
@@ -52,8 +51,3 @@ def policy_config(document: dict[str, Any], policy: str) -> dict[str, object]:
     """The config override for one of POLICIES."""
     clients, function = document["config"]["parts"]
     return {"parts": [clients, function | POLICIES[policy][1]]}
-
-
-@cache
-def _template() -> str:
-    return (Path(__file__).parent / "functions.json").read_text(encoding="utf-8")

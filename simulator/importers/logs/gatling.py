@@ -3,6 +3,7 @@
 import re
 import struct
 from collections.abc import Iterator
+from contextlib import suppress
 
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake
@@ -25,18 +26,9 @@ def is_binary(head: bytes) -> bool:
 
 def as_text(chunks: Iterator[bytes]) -> Iterator[str]:
     """One tab-separated line per request: REQUEST, groups, name, start, end (ms since 1970), OK or KO, message."""
-    records, begun = _Records(), False
+    records = _Records()
     for chunk in chunks:
-        records.add(chunk)
-        lines = []
-        while True:
-            try:
-                line = records.request() if begun else records.run()
-            except _IncompleteRecordError:
-                break
-            begun = True
-            lines.append(line)
-        yield "".join(lines)
+        yield "".join(records.read(chunk))
 
 
 class _Records:
@@ -44,37 +36,30 @@ class _Records:
 
     def __init__(self) -> None:
         self._data, self._at, self._start_ms = b"", 0, 0
+        self._has_header = False
         self._texts: dict[int, str] = {}
 
-    def add(self, chunk: bytes) -> None:
-        """Append `chunk` to the buffer."""
-        self._data, self._at = self._data[self._at :] + chunk, 0
+    def read(self, chunk: bytes) -> Iterator[str]:
+        """A line for each record that `chunk` completes; "" unless it is the header or a request."""
+        self._data += chunk
+        self._at = read_to = 0
+        with suppress(_IncompleteRecordError):
+            while True:
+                kind = self._number("b")
+                yield self._record(kind) if self._has_header else self._header()
+                read_to, self._has_header = self._at, True
+        self._data = self._data[read_to:]
 
-    def run(self) -> str:
-        """Read the header record: version, class, start time, description, scenarios and assertions."""
-        at = self._at
-        try:
-            self._number("b")
-            version, name = self._text(), self._text()
-            self._start_ms = self._number("q")
-            about = self._text()
-            for _scenario in range(self._number("i")):
-                self._text()
-            for _assertion in range(self._number("i")):
-                self._bytes(self._number("i"))
-        except _IncompleteRecordError:
-            self._at = at
-            raise
+    def _header(self) -> str:
+        """Read the version, class, start time, description, scenarios and assertions."""
+        version, name = self._text(), self._text()
+        self._start_ms = self._number("q")
+        about = self._text()
+        for _scenario in range(self._number("i")):
+            self._text()
+        for _assertion in range(self._number("i")):
+            self._bytes(self._number("i"))
         return "\t".join(("RUN", name, "", str(self._start_ms), about, version)) + "\n"
-
-    def request(self) -> str:
-        """Read the next record. Returns a line for a request and "" for any other type."""
-        at = self._at
-        try:
-            return self._record(self._number("b"))
-        except _IncompleteRecordError:
-            self._at = at
-            raise
 
     def _record(self, kind: int) -> str:
         if kind == _USER:

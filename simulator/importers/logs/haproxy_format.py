@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
 from simulator.engine.words import N_
-from simulator.importers.logs.patterns import Column, Manner, Pattern
+from simulator.importers.logs.patterns import FURTHER, Column, Manner, Pattern, assemble
 from simulator.scenarios.mistake import Mistake, Phrase
 
 _HTTP = "%ci:%cp [%tr] %ft %b/%s %TR/%Tw/%Tc/%Tr/%Ta %ST %B %CC %CS %tsc %ac/%fc/%bc/%sc/%rc %sq/%bq %hr %hs %{+Q}r"
@@ -62,7 +62,6 @@ _TEXTS = ("r", "ID", "hrl", "hsl")
 _OPTIONAL = ("hr", "hs", "hrl", "hsl")  # without captures, these and the space after them are left out
 _HEXADECIMAL = ("ci", "cp", "bi", "bp", "fi", "fp", "si", "sp", "Ts", "ms", "rt", "lc", "pid")
 _ALSO_APACHE = ("B", "H", "T", "U", "b", "f", "r", "s", "t", "Ts")  # Apache's %Ts is %T and a literal s
-_MAX_VARIABLES = 200
 _WORD_LOOKAHEAD = 2  # columns: enough to tell the last colon of an IPv6 address from the one before its port
 _MAX_SEPARATORS = 48
 """How often a value may contain the character that follows it. This bounds the cost of a line."""
@@ -85,7 +84,7 @@ class HaproxyPattern(Pattern):
             parts += [literal, f"({value})" if at in wanted else value]
             following = [value + literal, *following] if is_fixed else []
         prefix = f"(?>{manner.before})?+" if manner.before else ""
-        return prefix + self._literal(0) + "".join(reversed(parts)) + r"(?>[ \t,][^\n]*+)?+"
+        return prefix + self._literal(0) + "".join(reversed(parts)) + FURTHER
 
     def _literal(self, at: int) -> str:
         """A regular expression for the text before column `at`. HAProxy merges consecutive spaces."""
@@ -144,18 +143,10 @@ def is_ambiguous(text: str) -> bool:
 
 def haproxy_pattern(text: str) -> HaproxyPattern:
     """Parse a log-format, with or without its directive and the quoting of the configuration file."""
-    texts, columns = [""], []
-    for literal, name, quote in _pieces(_ENVIRONMENT.sub(lambda found: _PREDEFINED[found[1]], _unquoted(text))):
-        texts[-1] += literal + quote
-        if name:
-            columns.append(Column(name))
-            texts.append(quote)
-    if not columns:
-        raise Mistake("mapping.pattern", N_("mapping.pattern must contain variables, such as $time_local, %t or %START_TIME%."))
-    if len(columns) > _MAX_VARIABLES:
-        raise Mistake("mapping.pattern", N_("mapping.pattern must contain at most 200 variables."))
+    pattern = assemble(_pieces(_ENVIRONMENT.sub(lambda found: _PREDEFINED[found[1]], _unquoted(text))))
+    texts = list(pattern.texts)
     texts[0], texts[-1] = texts[0].lstrip(" "), texts[-1].rstrip(" ")
-    return HaproxyPattern(tuple(texts), tuple(columns))
+    return HaproxyPattern(tuple(texts), pattern.columns)
 
 
 def _is_valid(variable: re.Match[str]) -> bool:
@@ -168,8 +159,8 @@ def _is_only_haproxy(variable: re.Match[str]) -> bool:
     return _is_valid(variable) and (variable["flags"] is not None or variable["name"] not in _ALSO_APACHE)
 
 
-def _pieces(text: str) -> Iterator[tuple[str, str, str]]:
-    """The literal text before each variable, the variable's column name ("" if it has no column) and the quote around its value."""
+def _pieces(text: str) -> Iterator[tuple[str, Column | None]]:
+    """The literal text before each variable, and the variable as a Column."""
     at = 0
     defaults: set[str] = set()
     for found in _VARIABLE.finditer(text):
@@ -180,14 +171,15 @@ def _pieces(text: str) -> Iterator[tuple[str, str, str]]:
         changes = re.findall(r"([-+])(\w)", found["flags"] or "")
         flags = (defaults | {flag for sign, flag in changes if sign == "+"}) - {flag for sign, flag in changes if sign == "-"}
         if not name:  # a percent sign, or an environment variable whose value is unknown
-            yield (literal + "%", "", "") if found[0] == "%%" else (literal, found[0], "")
+            yield (literal + "%", None) if found[0] == "%%" else (literal, Column(found[0]))
         elif name == "o":
             defaults = flags
-            yield literal, "", ""
+            yield literal, None
         else:
-            quoted = "Q" in flags and name not in _SHAPES and name not in _OPTIONAL
-            yield literal, f"%{{+X}}{name}" if "X" in flags and name in _HEXADECIMAL else f"%{name}", '"' * quoted
-    yield text[at:], "", ""
+            quote = '"' if "Q" in flags and name not in _SHAPES and name not in _OPTIONAL else ""
+            yield literal + quote, Column(f"%{{+X}}{name}" if "X" in flags and name in _HEXADECIMAL else f"%{name}")
+            yield quote, None
+    yield text[at:], None
 
 
 def _unquoted(text: str) -> str:

@@ -7,16 +7,16 @@ import numpy as np
 
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.unused import is_harmless
+from simulator.importers.logs.values import Numbering
 from simulator.importers.logs.vocabulary import plain
 from simulator.scenarios.recordings.columns import Column
 
-_MAX_HOSTS = 10_000
 _HOST_COLUMN = re.compile(r"(.*_)?((http|request|cs)_host|server_name|vhost|authority|domain_name|host_header)|url_(domain|host)")
 _URL_COLUMN = re.compile(r"(?:^|\.)url\Z", re.I)
 _HOST = re.compile(r'"?(?:(https?://)(?:[^/@]{0,500}@)?)?([\w.-]{1,253})')
 
 
-class Hosts(dict[str, int]):
+class Hosts(Numbering):
     """A number for each site. An address names none, and a leading www makes no other one."""
 
     def number(self, column: str, cells: Sequence[str]) -> Column:
@@ -25,9 +25,7 @@ class Hosts(dict[str, int]):
         return np.fromiter(map(numbers.__getitem__, cells), np.int16, len(cells))
 
     def _number_site(self, name: str) -> int:
-        if not any(map(str.isalpha, name)) or (len(self) >= _MAX_HOSTS and name not in self):
-            return -1
-        return self.setdefault(name, len(self))
+        return self[name] if any(map(str.isalpha, name)) else -1
 
 
 def list_host_columns(mapping: Mapping, columns: Sequence[str]) -> list[str]:

@@ -11,52 +11,21 @@ from simulator.importers.logs.known_lines import KNOWN_LINES
 
 _NOT_DEBUG = "(?!Debug (?:Sampler|PostProcessor)$)"
 """JMeter saves these as samples, although they send nothing."""
+_W3C: dict[str, object] = {
+    "time": "date + time",
+    "time_is": "end",
+    "duration": "time-taken",
+    "status": "sc-status",
+    "method": "cs-method",
+    "path": "cs-uri-stem",
+    "query": "cs-uri-query",
+}
 
 KNOWN: dict[str, Known] = {
     **KNOWN_LINES,
-    "aws_cloudfront": Known(
-        "AWS CloudFront",
-        "fields",
-        {
-            "time": "date + time",
-            "time_is": "end",
-            "duration": "time-taken",
-            "duration_factor": S,
-            "status": "sc-status",
-            "method": "cs-method",
-            "path": "cs-uri-stem",
-            "query": "cs-uri-query",
-        },
-        marks=("x-edge-location", "time-taken"),
-    ),
-    "iis": Known(
-        "IIS",
-        "fields",
-        {
-            "time": "date + time",
-            "time_is": "end",
-            "duration": "time-taken",
-            "duration_factor": MS,
-            "status": "sc-status",
-            "method": "cs-method",
-            "path": "cs-uri-stem",
-            "query": "cs-uri-query",
-        },
-        marks=("date", "time", "sc-win32-status"),
-    ),
-    "w3c": Known(
-        "W3C",
-        "fields",
-        {
-            "time": ("date + time", "time"),
-            "time_is": "end",
-            "duration": "time-taken",
-            "status": "sc-status",
-            "method": "cs-method",
-            "path": ("cs-uri-stem", "cs-uri"),
-            "query": "cs-uri-query",
-        },
-    ),
+    "aws_cloudfront": Known("AWS CloudFront", "fields", _W3C | {"duration_factor": S}, marks=("x-edge-location", "time-taken")),
+    "iis": Known("IIS", "fields", _W3C | {"duration_factor": MS}, marks=("date", "time", "sc-win32-status")),
+    "w3c": Known("W3C", "fields", _W3C | {"time": ("date + time", "time"), "path": ("cs-uri-stem", "cs-uri")}),
     "traefik_json": Known(
         "Traefik, JSON",
         "objects",

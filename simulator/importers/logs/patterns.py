@@ -5,7 +5,7 @@ A pattern compiles to a regular expression without backtracking, so the cost of 
 
 import json
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 
 from simulator.engine.words import N_
@@ -136,8 +136,13 @@ def _value(column: Column, after: str, manner: Manner, last: bool) -> str:
 
 def parsed(text: str) -> Pattern:
     """Parse an NGINX, Apache or Envoy format string, with or without its enclosing directive."""
+    return assemble(_pieces(_bare(text)))
+
+
+def assemble(pieces: Iterable[tuple[str, Column | None]]) -> Pattern:
+    """The pattern of literal texts, each with the column that follows it, if any."""
     texts, columns = [""], []
-    for fixed, column in _pieces(_bare(text)):
+    for fixed, column in pieces:
         texts[-1] += fixed
         if column:
             columns.append(column)

@@ -32,12 +32,11 @@ def head_rows(mapping: Mapping, head: list[str]) -> tuple[list[str], list[list[s
 def read_source(source: Source, name: str, mapping: Mapping, limits: Limits, servers: int | None = None,
                 current: CurrentSetup | None = None) -> Recording:
     """The requests in `source` as `mapping` says; Mistake where not one row can be read. servers, current: see `recorded`."""
-    return recorded(drop_own_responses(read_requests(source, mapping, limits, current)), name, servers, current, in_place=True)
+    return recorded(drop_own_responses(read_requests(source, mapping, limits, current)), name, servers, current)
 
 
-def recorded(log: Requests, name: str, servers: int | None = None, current: CurrentSetup | None = None,
-             in_place: bool = False) -> Recording:
-    """The Recording of `log`. servers, current: today's setup, which tells work from waiting. in_place: `log` may be reordered."""
+def recorded(log: Requests, name: str, servers: int | None = None, current: CurrentSetup | None = None) -> Recording:
+    """The Recording of `log`. servers, current: today's setup, which tells work from waiting. `log` may be reordered."""
     work, reading = work_of(log, servers, current), log.reading
     methods, health_path = count_methods(log), find_health_path(log, current)
     if methods:
@@ -49,7 +48,7 @@ def recorded(log: Requests, name: str, servers: int | None = None, current: Curr
     columns, shift = Columns(), 0
     columns.update({role: column for role, column in known.items() if column is not None})
     if work.start_ns is not None:
-        columns.update({role: column if in_place else column.copy() for role, column in columns.items()} | {"arrival_ns": work.start_ns})
+        columns["arrival_ns"] = work.start_ns
         columns.count = len(work.start_ns)
         columns.sort("arrival_ns")
         shift = int(columns["arrival_ns"][0])

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
-from simulator.importers.logs.formats import MAX_COLUMNS, RECORD, Cutter, Objects, Rows, field_getter, field_names
+from simulator.importers.logs.formats import MAX_COLUMNS, RECORD, Cutter, Objects, Rows, as_texts, field_getter, field_names
 from simulator.importers.logs.json_lines import object_in
 from simulator.importers.logs.messages import Record, message_fields, prefixed_object
 from simulator.importers.logs.vocabulary import ROLES, plain
@@ -29,7 +29,7 @@ class Records:
             records = {number: record for number, record in parsed.items() if record}
             values = list(records.values())
             yield Rows(
-                [values if at == RECORD else _cells(values, self.columns[at]) for at in wanted],
+                [values if at == RECORD else field_cells(values, self.columns[at]) for at in wanted],
                 list(records),
                 skipped=len(parsed) - len(records),
             )
@@ -52,7 +52,7 @@ class WithMessage:
             derived = [place for place, at in enumerate(wanted) if at >= own]
             records = [message_fields(text) for text in rows.columns[derived[0]]] if derived else []
             for place in derived:
-                rows.columns[place] = _cells(records, self._fields[wanted[place] - own])
+                rows.columns[place] = field_cells(records, self._fields[wanted[place] - own])
             yield rows
 
 
@@ -82,5 +82,6 @@ def _columns(records: Iterable[Record]) -> list[str]:
     return list(dict.fromkeys(name for record in records for name in field_names(record)))[:MAX_COLUMNS]
 
 
-def _cells(records: Iterable[Record], name: str) -> list[str]:
-    return ["" if cell is None else str(cell) for cell in map(field_getter(name), records)]
+def field_cells(records: Iterable[Record], name: str) -> list[str]:
+    """The text of a field in each record; "" where it is missing."""
+    return as_texts(list(map(field_getter(name), records)))

@@ -5,17 +5,14 @@ from collections.abc import Sequence
 
 import numpy as np
 
-from simulator.importers.logs.values import CachedParser
+from simulator.importers.logs.values import CachedParser, Numbering
 from simulator.scenarios.recordings.columns import Column, slices
 from simulator.scenarios.recordings.requests import UNKNOWN
-
-MAX_SERVERS = 10_000
-"""The number of distinct servers that are kept. Further ones are unknown."""
 
 _MAX_ATTEMPTS = 127
 _ADDRESS = re.compile(r"(?:[a-z0-9]+://)?(?:[\w.-]+|\[[\w:.%]+\]):\d{1,5}/?|(?:[a-z0-9]+://)?\d{1,3}(?:\.\d{1,3}){3}/?|unix:.+")
 _NO_SERVER = re.compile(r"|-|\[\]|null|none|n/a|nan|(?:.*/)?<[^<>]*>", re.I)  # HAProxy writes <NOSRV>, <STATS> or <CACHE>
-_SEPARATOR = re.compile(r",\s*| : ")  # NGINX: a comma between attempts, a colon after an internal redirect
+ATTEMPT_SEPARATOR = re.compile(r",\s*| : ")  # NGINX: a comma between attempts, a colon after an internal redirect
 
 
 def are_addresses(texts: Sequence[str]) -> bool:
@@ -32,7 +29,7 @@ class Servers:
 
     def __init__(self, addressed: bool) -> None:
         self._addressed = addressed
-        self._numbers: dict[str, int] = {}
+        self._numbers = Numbering()
         self._parser = CachedParser(self._parsed)
 
     def columns(self, texts: Sequence[str]) -> tuple[Column, Column]:
@@ -60,9 +57,7 @@ class Servers:
 
     def _number(self, name: str) -> int:
         name = re.sub(r"^[a-z0-9]+://|/$", "", "".join(filter(str.isprintable, name[:200])))
-        if name not in self._numbers and len(self._numbers) >= MAX_SERVERS:
-            return UNKNOWN
-        return self._numbers.setdefault(name, len(self._numbers))
+        return self._numbers[name]
 
 
 def attempts_after_retries() -> CachedParser:
@@ -74,7 +69,7 @@ def _names(text: str) -> list[str]:
     if text.startswith("[{"):  # Kong's list of attempts
         tries = [dict(re.findall(r"'(ip|port)': '([^']*)'", attempt)) for attempt in text[:4000].split("}, {")]
         return [f"{attempt['ip']}:{attempt.get('port', 80)}" if "ip" in attempt else "-" for attempt in tries]
-    return [name.strip(" \"'") for name in _SEPARATOR.split(text[:4000].removeprefix("['").removesuffix("']"))]
+    return [name.strip(" \"'") for name in ATTEMPT_SEPARATOR.split(text[:4000].removeprefix("['").removesuffix("']"))]
 
 
 def _natural_order(name: str) -> list[tuple[int, str]]:

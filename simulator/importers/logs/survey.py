@@ -10,11 +10,12 @@ from numpy.typing import NDArray
 from simulator.engine.words import N_
 from simulator.importers.logs.cache_hits import CacheHits
 from simulator.importers.logs.failures import Flag, flag_of
-from simulator.importers.logs.formats import MAX_COLUMNS, RECORD, Cutter, as_texts, field_getter, field_names
+from simulator.importers.logs.formats import MAX_COLUMNS, RECORD, Cutter, field_names
 from simulator.importers.logs.hosts import count_sites, list_host_columns
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.messages import Record
 from simulator.importers.logs.open_streams import OpenStreams
+from simulator.importers.logs.records import field_cells
 from simulator.importers.logs.selection import Cells
 from simulator.importers.logs.unused import Concern, concern_of
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -74,7 +75,7 @@ class Survey:
 
     def read_column(self, cells: Cells, name: str) -> Sequence[str]:
         """The cells of a chunk in a column that is followed, or under any key of its records."""
-        return cells[self._at[name]] if name in self._at else _cells(self._get_records(cells), name)
+        return cells[self._at[name]] if name in self._at else field_cells(self._get_records(cells), name)
 
     def check(self) -> None:
         """Raise Mistake if no line had a column that `mapping.failed` names."""
@@ -106,7 +107,7 @@ class Survey:
                 self.is_full = len(self.values) >= MAX_KEYS
                 if self.is_full:
                     return
-                self._add(name, _cells([record], name), is_complete)
+                self._add(name, field_cells([record], name), is_complete)
 
     def _add(self, name: str, values: Sequence[str], is_complete: bool) -> None:
         """is_complete: no earlier request had this column unnoticed. Otherwise a flag would mark only some of the failures."""
@@ -123,7 +124,3 @@ class Survey:
                 self.concerns[name] = concern[0]
             else:
                 self._followed[name] = concern
-
-
-def _cells(records: Sequence[Record], name: str) -> list[str]:
-    return as_texts(list(map(field_getter(name), records)))

@@ -17,6 +17,7 @@ BAD = int(np.iinfo(np.int64).min)
 """The sentinel for a value that cannot be parsed."""
 
 _CACHE_SIZE = 200_000
+_MAX_NAMES = 10_000
 _MIN_ROWS_PER_MINUTE = 8
 """With fewer, the fast path for dates saves too little."""
 _MAX_INT64_DIGITS = 18
@@ -54,6 +55,13 @@ class CachedParser(dict[str, int]):
             return BAD if tidy == text else self.read(tidy)
         except NotATime:
             return BAD
+
+
+class Numbering(dict[str, int]):
+    """Numbers names in order of first appearance; UNKNOWN once the table is full."""
+
+    def __missing__(self, name: str) -> int:
+        return self.setdefault(name, len(self)) if len(self) < _MAX_NAMES else UNKNOWN
 
 
 class Times:

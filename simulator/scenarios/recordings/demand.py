@@ -164,11 +164,6 @@ def with_more_workers(log: Sample, single: list[Fit]) -> tuple[Sample, list[Fit]
     return next((more, found) for more, found in tried if IMPROVEMENT * found[0].misfit <= least)
 
 
-def fit(log: Sample, servers: int | None = None) -> Fit | None:
-    """The best of `fits`."""
-    return next(iter(fits(log, servers)), None)
-
-
 class Shape:
     """Maps response times to demands, up to a common factor, by quantile matching within each concurrency class."""
 

@@ -77,15 +77,3 @@ class Requests:
     failed: Column | None = None
     method: Column | None = None
     health: Column | None = None
-
-    @property
-    def logged_ns(self) -> Column | None:
-        """The timestamps as logged, before spreading, on the axis of `start_ns`; None for a fine clock. Computed on each access."""
-        tick = self.reading.tick_ns
-        if not tick:
-            return None
-        logged: Column = self.start_ns + self.offset_ns
-        if self.reading.time_is == "end" and self.duration_ns is not None:
-            logged += self.duration_ns.clip(0)
-        logged -= logged % tick + self.offset_ns
-        return logged

@@ -49,7 +49,8 @@ def test_nginx_retries_and_requests_without_a_server():
     order = np.argsort(found.line)[:6]
     assert found.servers == ["unix:/run/app.sock", "10.0.0.2:80", "10.0.0.10:80"]
     assert (found.server[order].tolist(), found.attempts[order].tolist()) == ([2, 1, -1, -1, -1, 0], [1, 2, 0, 0, 1, 2])
-    assert ((found.logged_ns + found.offset_ns)[np.argsort(found.line)] // MS).tolist() == [r.end // 1000 * 1000 for r in asked(1)]
+    ends_ms = (found.start_ns + found.duration_ns + found.offset_ns)[np.argsort(found.line)] // MS
+    assert (ends_ms // 1000 * 1000).tolist() == [r.end // 1000 * 1000 for r in asked(1)]
 
 
 def test_haproxy_retries_and_queueing():
@@ -58,7 +59,7 @@ def test_haproxy_retries_and_queueing():
     order = np.argsort(found.line)[:4]
     assert (found.servers, found.server[order].tolist()) == (["app/a", "app/b"], [1, 0, -1, 1])
     assert found.attempts[order].tolist() == [1, 2, 0, 4]
-    assert (found.queued_ns[order].tolist(), found.logged_ns) == ([0, 7 * MS, -1, 0], None)
+    assert found.queued_ns[order].tolist() == [0, 7 * MS, -1, 0]
 
 
 def test_a_log_without_servers_has_no_further_columns():
