@@ -7,7 +7,7 @@ made or annotated, in the same file; that is as far as reading without running g
 
 import ast
 
-from simulator.conformance.syntax import walk
+from simulator.conformance.syntax import last_name, walk
 
 FORBIDDEN_CALLS = {"hash", "id", "print", "open", "input", "eval", "exec", "__import__", "breakpoint"}
 ORDERED_BY_ITERATION = {
@@ -30,7 +30,7 @@ def impurities(source: str) -> list[tuple[int, str]]:
 
 def _wrongs(node, sets):
     if isinstance(node, ast.Call):
-        name = _name(node.func)
+        name = last_name(node.func)
         if isinstance(node.func, ast.Name) and name in FORBIDDEN_CALLS:
             yield f"calls {name}()"
         if name in ORDERED_BY_ITERATION and any(map(sets.holds, node.args)):
@@ -53,12 +53,6 @@ def _iterated(node):
         yield node.value
 
 
-def _name(node) -> str:
-    if isinstance(node, ast.Name):
-        return node.id
-    return node.attr if isinstance(node, ast.Attribute) else ""
-
-
 class _SetNames:
     """Names and attributes that hold sets anywhere in the file."""
 
@@ -72,9 +66,9 @@ class _SetNames:
 
     def _learn(self, node):
         if isinstance(node, ast.Assign) and self.holds(node.value):
-            self.names.update(filter(None, map(_name, node.targets)))
+            self.names.update(filter(None, map(last_name, node.targets)))
         elif isinstance(node, ast.AnnAssign) and (self._is_set_type(node.annotation) or self.holds(node.value)):
-            self.names.add(_name(node.target))
+            self.names.add(last_name(node.target))
         elif isinstance(node, ast.arg) and self._is_set_type(node.annotation):
             self.names.add(node.arg)
         elif isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)) and self._is_set_type(node.returns):
@@ -83,7 +77,7 @@ class _SetNames:
     def _is_set_type(self, annotation) -> bool:
         if isinstance(annotation, ast.Subscript):
             annotation = annotation.value
-        return annotation is not None and _name(annotation) in SET_TYPES
+        return annotation is not None and last_name(annotation) in SET_TYPES
 
     def holds(self, node) -> bool:
         """Whether the expression `node` is a set, as far as can be seen."""
@@ -95,14 +89,14 @@ class _SetNames:
             return any(self.holds(side) or _is_key_view(side) for side in (node.left, node.right))
         if isinstance(node, ast.IfExp):
             return self.holds(node.body) or self.holds(node.orelse)
-        return _name(node) in self.names if isinstance(node, (ast.Name, ast.Attribute)) else False
+        return last_name(node) in self.names if isinstance(node, (ast.Name, ast.Attribute)) else False
 
     def _returns_set(self, call) -> bool:
-        name = _name(call.func)
+        name = last_name(call.func)
         if name in SET_METHODS and isinstance(call.func, ast.Attribute):
             return self.holds(call.func.value)
         return name in ("set", "frozenset") or name + "()" in self.names
 
 
 def _is_key_view(node) -> bool:
-    return isinstance(node, ast.Call) and _name(node.func) in ("keys", "items") and not node.args
+    return isinstance(node, ast.Call) and last_name(node.func) in ("keys", "items") and not node.args

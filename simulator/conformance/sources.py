@@ -14,6 +14,7 @@ from types import CodeType, FunctionType
 
 from simulator.conformance.report import Location
 from simulator.conformance.syntax import dotted, last_name, walk
+from simulator.custom_systems.files import imported_modules
 
 MUTATORS = frozenset(
     {
@@ -99,7 +100,7 @@ class Source:
         for name in names if _is_in_a_folder(package) else ():  # the list grows during iteration
             names += [
                 other
-                for top in _imports(_file_of(name))
+                for top in imported_modules(_file_of(name).nodes)
                 if _root(top) == _root(package)
                 for other in _modules_of(top)
                 if other not in names
@@ -214,12 +215,6 @@ def _is_in_a_folder(package: str) -> bool:
     """False for an installed package, whose neighbours are unrelated libraries."""
     root = None if "." in package else _root(package)
     return root is not None and root.name not in ("site-packages", "dist-packages") and str(root) != sysconfig.get_path("purelib")
-
-
-def _imports(file: SourceFile) -> list[str]:
-    names = [alias.name for node in file.nodes if isinstance(node, ast.Import) for alias in node.names]
-    names += [node.module for node in file.nodes if isinstance(node, ast.ImportFrom) and node.module and not node.level]
-    return list(dict.fromkeys(name.partition(".")[0] for name in names))
 
 
 def _reachable(items: list[object], module: str) -> list[FunctionType | type]:

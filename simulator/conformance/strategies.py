@@ -13,6 +13,7 @@ from simulator.conformance.report import CheckResult, Finding, failure, warning
 from simulator.conformance.source_rules import STRATEGY_ADVICE, impure_code
 from simulator.conformance.sources import Source
 from simulator.conformance.watchdog import Stuck, Watchdog
+from simulator.custom_systems.load_errors import COMPILED
 from simulator.engine import chance
 from simulator.engine.clock import MS
 from simulator.engine.runtime import compiled
@@ -27,7 +28,6 @@ SERVERS, CLIENTS, PICKS = 6, 20, 60
 ELIGIBLE = ((0, 1, 2, 3, 4, 5), (1, 3, 4), (5,), (0, 2), (0, 1, 2, 3, 4, 5))
 """The eligible servers in each phase of PICKS requests."""
 SEED = 1
-COMPILER_LOCATION = re.compile(r'File "([^"]+)", line (\d+)')
 
 
 def strategy_results(strategy: Strategy, progress: Callable[[int, int], None] | None) -> Iterator[CheckResult]:
@@ -65,26 +65,14 @@ def check_picks(strategy: Strategy, source: Source) -> Iterator[Finding]:
     except Exception as error:  # user code may raise anything
         yield replace(explain(source, error), advice="Only servers[0] to servers[count - 1] are eligible, and count can be 1.", seed=SEED)
         return
-    for eligible, picked in first[-1:]:
-        if not _is_eligible(picked, eligible):
-            yield replace(
-                failure(
-                    f"pick returned {picked} when the eligible servers were {', '.join(map(str, eligible))}.",
-                    "Return servers[i] for an i below count, not i itself.",
-                    source.function(strategy.pick),
-                ),
-                seed=SEED,
-            )
-            return
-    if first != second:
-        yield replace(
-            failure(
-                "The same requests gave different picks the second time.",
-                "Keep all state in memory and shared.",
-                source.function(strategy.pick),
-            ),
-            seed=SEED,
-        )
+    eligible, picked = first[-1]
+    location = source.function(strategy.pick)
+    if not _is_eligible(picked, eligible):
+        message = f"pick returned {picked} when the eligible servers were {', '.join(map(str, eligible))}."
+        yield Finding("failure", message, "Return servers[i] for an i below count, not i itself.", location, seed=SEED)
+    elif first != second:
+        message = "The same requests gave different picks the second time."
+        yield Finding("failure", message, "Keep all state in memory and shared.", location, seed=SEED)
 
 
 def check_compilation(strategy: Strategy, source: Source) -> Iterator[Finding]:
@@ -102,7 +90,7 @@ def check_compilation(strategy: Strategy, source: Source) -> Iterator[Finding]:
         text = re.sub(r"\x1b\[\d*m", "", str(error))
         places = [
             source.at(own.path, int(line))
-            for path, line in COMPILER_LOCATION.findall(text)
+            for path, line in COMPILED.findall(text)
             for own in source.files
             if own.path.endswith(path.lstrip("./"))
         ]

@@ -3,9 +3,10 @@
 from dataclasses import dataclass
 from typing import Annotated, Literal
 
-from pydantic import BaseModel, BeforeValidator, ConfigDict, Field
+from pydantic import BeforeValidator, Field
 
 from simulator.course.errors import Place
+from simulator.scenarios.content import Part
 
 PLAYGROUND = "playground"
 CONDITION = "condition"
@@ -36,13 +37,7 @@ def _number_as_text(value: object) -> object:
 Text = Annotated[str, Field(max_length=600), BeforeValidator(_number_as_text)]
 
 
-class Options(BaseModel):
-    """Fields of a lesson file. Unknown ones are rejected."""
-
-    model_config = ConfigDict(extra="forbid", frozen=True)
-
-
-class Paper(Options):
+class Paper(Part):
     """A source. `note` says what to read in it, and how the lesson differs."""
 
     authors: Text
@@ -52,7 +47,7 @@ class Paper(Options):
     note: Text = ""
 
 
-class Header(Options):
+class Header(Part):
     """The front matter. `names` has the displayed names of nodes and other values; `scenarios` and `pictures` are for `from`."""
 
     format: Literal["distviz-lesson/1"]
@@ -63,7 +58,7 @@ class Header(Options):
     papers: list[Paper] = []
 
 
-class Control(Options):
+class Control(Part):
     """A control with discrete values. Expressions read the current one as `name`."""
 
     name: str = Field(pattern=r"^[a-z][a-z0-9_]*$")
@@ -81,7 +76,7 @@ class Control(Options):
         return 0 if self.start is None else self.values.index(self.start)
 
 
-class Choice(Options):
+class Choice(Part):
     """A possible answer, which is right in a run if `when` holds. A learner who picks it reads `feedback`."""
 
     key: Key
@@ -90,7 +85,7 @@ class Choice(Options):
     feedback: Text = ""
 
 
-class Question(Options):
+class Question(Part):
     """A prediction about the run of the control's `start`. `answers` has the right choice for each value, or null if none is."""
 
     text: Text
@@ -99,7 +94,7 @@ class Question(Options):
     answers: list[Key | None]
 
 
-class Figure(Options):
+class Figure(Part):
     """A `figure` block."""
 
     scenario: Template

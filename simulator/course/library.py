@@ -77,10 +77,15 @@ def custom_chapters() -> list[str]:
 
 
 def custom_files(chapter: str) -> list[Path]:
-    """The files that replace a chapter's lesson. `folder_problems` reports what is skipped here."""
+    """The files that replace a chapter's lesson."""
+    return [path for path in _list_custom() if chapter_of(path) == chapter]
+
+
+def _list_custom() -> list[Path]:
+    """Empty if the folder cannot be read, which `folder_problems` reports."""
     folder = custom_folder()
     try:
-        return [path for path in markdown_files(folder) if chapter_of(path) == chapter] if folder else []
+        return markdown_files(folder) if folder else []
     except OSError:
         return []
 
@@ -102,11 +107,7 @@ def folder_problems() -> list[str]:
 
 def unusable_files() -> list[str]:
     """The names of the custom files for which the built-in lessons stand in."""
-    folder = custom_folder()
-    try:
-        return [path.name for path in markdown_files(folder) if not _usable_custom(chapter_of(path) or "")] if folder else []
-    except OSError:
-        return []
+    return [path.name for path in _list_custom() if not _usable_custom(chapter_of(path) or "")]
 
 
 def markdown_files(folder: Path) -> list[Path]:

@@ -54,7 +54,8 @@ def parse_content(content: bytes, file: str, chapter: str, language: str) -> Les
     text = _decoded(content, language)
     if text is None or "\ufffd" in text or "\0" in text:
         raise LessonError(file, 1, N_("The file is not text in a known encoding. Save it as UTF-8."))
-    return _parse(text, file, chapter, language)
+    outline = read_outline(text, file, chapter, language)
+    return read_translation(outline) if outline.is_translation else _read_complete(outline)
 
 
 def split_name(file: str) -> tuple[str, str]:
@@ -77,11 +78,6 @@ def chapter_and_language(file: str) -> tuple[str, str]:
     return chapter, language
 
 
-def parse_lesson(text: str, file: str) -> Lesson | Translation:
-    """What `text` states. Raises LessonError."""
-    return _parse(text, file, *chapter_and_language(file))
-
-
 def _read_file(path: Path) -> Lesson | Translation:
     return _parse_cached(read_content(path), str(path), *chapter_and_language(str(path)))
 
@@ -96,11 +92,6 @@ def _find_original(path: Path, translation: Translation) -> Path:
             return other
     message = N_("This file translates {other}, which is not in its folder.")
     raise (translation.place / "translates").error(message, other=usual.name)
-
-
-def _parse(text: str, file: str, chapter: str, language: str) -> Lesson | Translation:
-    outline = read_outline(text, file, chapter, language)
-    return read_translation(outline) if outline.is_translation else _read_complete(outline)
 
 
 def _read_complete(outline: Outline) -> Lesson:

@@ -4,13 +4,14 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from simulator.course.document import Options, Text, Tone
+from simulator.course.document import Text, Tone
+from simulator.scenarios.content import Part
 
 MAX_MARKS = 600
 """Requests, messages, spans or dots in one picture."""
 
 
-class Window(Options):
+class Window(Part):
     """The part of the run that is played, in about `seconds` of real time."""
 
     from_ms: float = Field(default=0, ge=0)
@@ -18,14 +19,14 @@ class Window(Options):
     seconds: float = Field(default=6, ge=1, le=60)
 
 
-class Caption(Options):
+class Caption(Part):
     """A sentence that is shown from `at_ms` until the next one."""
 
     at_ms: float
     text: Text
 
 
-class Outcome(Options):
+class Outcome(Part):
     """The result of a run, in a few words and a sentence."""
 
     title: Text
@@ -33,7 +34,7 @@ class Outcome(Options):
     tone: Tone = "plain"
 
 
-class Mark(Options):
+class Mark(Part):
     """The look of a message."""
 
     label: Text = ""
@@ -46,7 +47,7 @@ class RequestMark(Mark):
     big: bool = False
 
 
-class Cell(Options):
+class Cell(Part):
     """A log entry, a key or a block. It is hollow unless `filled`; `note` is a small second label."""
 
     label: Text = ""
@@ -55,7 +56,7 @@ class Cell(Options):
     filled: bool = True
 
 
-class NodeLook(Options):
+class NodeLook(Part):
     """What a node shows at one time."""
 
     text: Text = ""
@@ -70,7 +71,7 @@ class LegendItem(Cell):
     shape: Literal["cell", "dot"] = "cell"
 
 
-class Picture(Options):
+class Picture(Part):
     """The fields of every picture."""
 
     kind: str
@@ -99,7 +100,7 @@ class Rows(Picture):
     numbered: bool = False
 
 
-class Marker(Options):
+class Marker(Part):
     """An instant on a time axis."""
 
     at_ms: float
@@ -107,7 +108,7 @@ class Marker(Options):
     tone: Tone = "muted"
 
 
-class Span(Options):
+class Span(Part):
     """An operation or a task. Its `result` and `tone` appear when it ends."""
 
     lane: str
@@ -133,7 +134,7 @@ class Scaled(Picture):
     max: float = Field(default=0, ge=0)
 
 
-class Line(Options):
+class Line(Part):
     """A time series of [time, value]."""
 
     label: Text
@@ -149,7 +150,7 @@ class Chart(Scaled):
     markers: list[Marker] = Field(default=[], max_length=4)
 
 
-class Bar(Options):
+class Bar(Part):
     """A quantity; null is unknown. `text` replaces the printed value."""
 
     label: Text
@@ -158,13 +159,13 @@ class Bar(Options):
     tone: Tone = "server"
 
 
-class BarsFrame(Options):
+class BarsFrame(Part):
     """The bars at one time."""
 
     bars: list[Bar] = Field(min_length=1, max_length=8)
 
 
-class DotRow(Options):
+class DotRow(Part):
     """A distribution, with a dot for each value."""
 
     label: Text
@@ -185,7 +186,7 @@ class RingPoint(Cell):
     position: float = Field(ge=0, le=1)
 
 
-class RingFrame(Options):
+class RingFrame(Part):
     """A hash ring at one time. An owner has the arc that ends at its position."""
 
     owners: list[RingPoint] = Field(max_length=MAX_MARKS)

@@ -16,16 +16,17 @@ from itertools import groupby
 from operator import itemgetter
 
 from simulator.course import picture_options as options
-from simulator.course.document import Options, Template
+from simulator.course.document import Template
 from simulator.course.errors import Place
 from simulator.course.expressions import unknown
 from simulator.course.node_states import Row
 from simulator.course.picture_options import MAX_MARKS, Window
-from simulator.course.rows import REQUEST_TIMES as REQUEST_TIMES
+from simulator.course.rows import REQUEST_TIMES
 from simulator.course.scope import Names, Scope
 from simulator.course.setups import inheriting
 from simulator.course.yaml_block import Model, validated
 from simulator.engine.words import N_
+from simulator.scenarios.content import Part
 
 Scene = dict[str, object]
 FRAMES = 40
@@ -124,7 +125,7 @@ class _Builder:
         fields = {field: value for field, value in self._template.items() if field not in later}
         return validated(model, self._scope.expand(fields, self._place, {}), self._place, self._scope.context)
 
-    def _look(self, model: type[Options], template: object, place: Place, names: Names) -> Row | None:
+    def _look(self, model: type[Part], template: object, place: Place, names: Names) -> Row | None:
         """The expanded template, or the first one in a list whose `when` holds; None if none does."""
         listed = [(item, place / index) for index, item in enumerate(template)] if isinstance(template, list) else [(template, place)]
         for item, its_place in listed:
@@ -144,7 +145,7 @@ class _Builder:
         if not all(self._overlaps([marker.at_ms]) for marker in markers):
             raise (self._place / "markers").error(N_("A marker must be within the figure's time."), self._scope.context)
 
-    def _marks(self, field: str, model: type[Options], rows: Iterable[Mapping[str, object]], kept: Sequence[str]) -> list[Row]:
+    def _marks(self, field: str, model: type[Part], rows: Iterable[Mapping[str, object]], kept: Sequence[str]) -> list[Row]:
         """For each row to which the template `field` gives a look: that look and the row's `kept` fields."""
         marks = []
         for row in rows:
@@ -211,7 +212,7 @@ def _changes(timed: Iterable[tuple[object, Row]]) -> list[Row]:
     return [{"at_ms": next(equal)[0]} | row for row, equal in groupby(timed, key=lambda pair: pair[1])]
 
 
-def _frame_rows(frames: Iterable[tuple[float, Options]]) -> list[Row]:
+def _frame_rows(frames: Iterable[tuple[float, Part]]) -> list[Row]:
     return _changes((at_ms, frame.model_dump()) for at_ms, frame in frames)
 
 

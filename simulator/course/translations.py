@@ -13,12 +13,13 @@ from typing import Literal
 
 from pydantic import BaseModel
 
-from simulator.course.document import CONDITION, Figure, Header, Lesson, Options, Step, Text
+from simulator.course.document import CONDITION, Figure, Header, Lesson, Step, Text
 from simulator.course.errors import FieldPath, LessonError, Place, joined
 from simulator.course.figure_checks import check_figure
 from simulator.course.outline import Outline, Section
 from simulator.course.yaml_block import TEXTS, validated
 from simulator.engine.words import N_
+from simulator.scenarios.content import Part
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.option_paths import suggesting
 from simulator.scenarios.spelling import similar
@@ -31,7 +32,7 @@ Texts = Mapping[str, str]
 """Translations by the original's texts."""
 
 
-class TranslationHeader(Options):
+class TranslationHeader(Part):
     """A translation's front matter. `names` add to the original's, and `texts` are for its shared pictures and its papers."""
 
     format: Literal["distviz-lesson/1"]

@@ -72,15 +72,18 @@ def _is_public(path: Path) -> bool:
     return path.name[0] not in "_."
 
 
-def _imported(file: Path) -> list[str]:
-    """The top-level modules that a file imports, ignoring relative imports. Empty if it cannot be parsed."""
-    try:
-        nodes = list(ast.walk(ast.parse(file.read_bytes())))
-    except (SyntaxError, ValueError, OSError):
-        return []
+def imported_modules(nodes: list[ast.AST]) -> list[str]:
+    """The top-level modules that these syntax nodes import, ignoring relative imports."""
     plain = [alias.name for node in nodes if isinstance(node, ast.Import) for alias in node.names]
     named = [node.module for node in nodes if isinstance(node, ast.ImportFrom) and node.module and not node.level]
     return list(dict.fromkeys(name.partition(".")[0] for name in (*plain, *named)))
+
+
+def _imported(file: Path) -> list[str]:
+    try:
+        return imported_modules(list(ast.walk(ast.parse(file.read_bytes()))))
+    except (SyntaxError, ValueError, OSError):
+        return []
 
 
 def _digest(folder: Path, files: list[Path]) -> str:

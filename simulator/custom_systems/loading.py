@@ -3,6 +3,7 @@
 import sys
 from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext
+from functools import partial
 from importlib import import_module, invalidate_caches
 from importlib.machinery import SOURCE_SUFFIXES, FileFinder, SourceFileLoader
 from importlib.util import find_spec
@@ -43,7 +44,7 @@ def load(folder: Path, old: FolderContents) -> FolderContents:
     _add_to_path(folder, found.sources)
     with staging() as systems, _collect_strategies(folder, old) as strategies:
         for name, file in files.modules(folder).items():
-            problem = _misnamed(folder, name, file) or _import(folder, name, found.sources)
+            problem = _misnamed(folder, name, file) or _guarded(folder, name, found.sources, partial(import_module, name))
             if problem is None and name in systems and name in system_keys() and name not in old.systems:
                 problem = error_at(folder, file, 1, Phrase(MESSAGES["known"], name=name), [])
             if problem is not None:
@@ -129,10 +130,6 @@ def _misnamed(folder: Path, name: str, file: Path) -> LoadError | None:
     return None
 
 
-def _import(folder: Path, name: str, sources: dict[str, list[str]]) -> LoadError | None:
-    return _guarded(folder, name, sources, lambda: import_module(name))
-
-
 def _validate(folder: Path, name: str, entry: System | Strategy, sources: dict[str, list[str]]) -> LoadError | None:
     """An error if the default config of a system or strategy is invalid, or does not produce valid nodes."""
     file = files.modules(folder)[name]
@@ -140,9 +137,7 @@ def _validate(folder: Path, name: str, entry: System | Strategy, sources: dict[s
         return _guarded(folder, name, sources, lambda: _instantiate(entry))
     except Mistake as problem:
         option = problem.field.rpartition(".")[2]
-        return error_at(
-            folder, file, line_of(file, option), problem.sentence if isinstance(problem.sentence, Phrase) else Phrase(problem.sentence)
-        )
+        return error_at(folder, file, line_of(file, option), problem.sentence)
 
 
 def _instantiate(entry: System | Strategy) -> None:

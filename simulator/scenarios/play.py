@@ -77,7 +77,7 @@ class Playing:
 
     @property
     def told(self) -> list[dict]:
-        """Every operation of the clients so far, in the order of invocation; only a system of actors has any."""
+        """Every operation of the clients so far, in the order of invocation, also where nothing is kept; only actors have any."""
         return [operation.row() for operation in self._simulation.cluster.operations]
 
     @property
@@ -195,10 +195,6 @@ class Playing:
         for segment in self.segments():
             found |= {row["id"]: row for row in segment.tables["operations"]}
         return [found[number] for number in sorted(found)]
-
-    def asked(self) -> list[dict]:
-        """Every operation of the clients so far, in the order of invocation, also where nothing is kept."""
-        return [operation.row() for operation in self._simulation.cluster.operations]
 
     def story(self, until: Callable[[Chronicle], bool] = lambda _story: False) -> Chronicle:
         """Run to the end, or until `until` (asked after every window), and return the whole story; once only."""

@@ -23,7 +23,7 @@ def faults(clients, kind, seeds=4):
     for seed in chosen[:seeds]:
         playing = play.prepare(document, seed)
         rows = [row for segment in playing.segments() for row in segment.tables["actions"]]
-        yield from (row for row in rows if row["kind"] == kind and row["at_ns"] > playing.asked()[0]["invoked_ns"])
+        yield from (row for row in rows if row["kind"] == kind and row["at_ns"] > playing.told[0]["invoked_ns"])
 
 
 def partitions_around_a_server(clients):
@@ -47,7 +47,7 @@ def test_spared_clients_are_hit_far_less_often(kind):
 @pytest.mark.parametrize(("key", "left_out"), [("raft-first-election", {"client"}), ("federated-old-answer", set())])
 def test_a_coordinator_that_invokes_operations_is_not_a_client(key, left_out):
     playing = play.prepare(builtin()[key], keep=False)
-    playing.rush(lambda: bool(playing.asked()))
+    playing.rush(lambda: bool(playing.told))
     cluster = playing._simulation.cluster
     servers = Observer(cluster, lambda *_moment: None).servers(list(cluster.nodes))
-    assert playing.asked() and {node.role for node in cluster.ordered if node.id not in servers} == left_out
+    assert playing.told and {node.role for node in cluster.ordered if node.id not in servers} == left_out

@@ -3,7 +3,8 @@
 from itertools import combinations
 
 from simulator.course import picture_options as options
-from simulator.course.scenes import REQUEST_TIMES, Scene
+from simulator.course.rows import REQUEST_TIMES
+from simulator.course.scenes import Scene
 
 TIME = {"from_ms": 0, "until_ms": 1000}
 TURN_MS = 600

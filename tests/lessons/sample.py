@@ -5,7 +5,7 @@ from functools import cache
 from simulator.course.build import Simulate, build_introduction, build_step
 from simulator.course.built import BuiltLesson
 from simulator.course.document import Lesson
-from simulator.course.parser import parse_lesson
+from simulator.course.parser import chapter_and_language, parse_content
 from simulator.course.run_data import RunData
 
 FILE = "basics.en.md"
@@ -102,3 +102,8 @@ def build_lesson(lesson: Lesson, simulate: Simulate = RunData) -> BuiltLesson:
     introduction = build_introduction(lesson)
     *steps, playground = (build_step(lesson, step, simulate) for step in lesson.sections)
     return {**introduction, "steps": steps, "playground": playground}
+
+
+def parse_lesson(text: str, file: str):
+    """What a file with this text states."""
+    return parse_content(text.encode(), file, *chapter_and_language(file))

@@ -5,9 +5,8 @@ import pickle
 import pytest
 
 from simulator.course.errors import LessonError
-from simulator.course.parser import parse_lesson
 from tests.lessons.fixture import CHAPTER, TEXT
-from tests.lessons.sample import build_lesson
+from tests.lessons.sample import build_lesson, parse_lesson
 
 
 @pytest.mark.parametrize(

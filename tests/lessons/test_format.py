@@ -8,9 +8,9 @@ import pytest
 from simulator.course.complete_text import complete_text
 from simulator.course.errors import LessonError
 from simulator.course.library import builtin_file, lesson_keys
-from simulator.course.parser import MAX_BYTES, parse_lesson, read_lesson
+from simulator.course.parser import MAX_BYTES, read_lesson
 from simulator.course.prose import with_links
-from tests.lessons.sample import FILE, TEXT, built, edited
+from tests.lessons.sample import FILE, TEXT, built, edited, parse_lesson
 
 pytestmark = pytest.mark.slow
 

@@ -9,11 +9,11 @@ import pytest
 from simulator.course import library
 from simulator.course.complete_text import complete_text
 from simulator.course.errors import LessonError
-from simulator.course.parser import parse_lesson, read_lesson
+from simulator.course.parser import read_lesson
 from simulator.runs.course import lesson_cache
 from tests.lessons import fixture
 from tests.lessons.counted_builds import builds as builds
-from tests.lessons.sample import TEXT, built
+from tests.lessons.sample import TEXT, built, parse_lesson
 
 pytestmark = pytest.mark.slow
 

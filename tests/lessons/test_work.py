@@ -7,10 +7,9 @@ import pytest
 from simulator.course import work
 from simulator.course.errors import LessonError
 from simulator.course.expressions import Evaluator
-from simulator.course.parser import parse_lesson
 from simulator.scenarios.mistake import Mistake
 from tests.lessons.fixture import CHAPTER, TEXT
-from tests.lessons.sample import build_lesson
+from tests.lessons.sample import build_lesson, parse_lesson
 
 pytestmark = pytest.mark.slow
 

@@ -121,7 +121,7 @@ class ChallengeDocument(Part):
 def parse(raw: dict[str, Any] | str | bytes) -> ChallengeDocument:
     """Parse and validate a challenge. Raises Mistake for the first invalid field.
 
-    The stored solution is not run here; see judging.py.
+    The stored solution is not run here; see grading.py.
     """
     document = checked(ChallengeDocument, loaded(raw))
     scenario = _scenario(document)

@@ -8,7 +8,7 @@ from simulator.engine.action import Action
 from simulator.judges.consistency.history import History, of_rows
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.play import prepare
-from simulator.scenarios.summary import RunSummary as RunSummary
+from simulator.scenarios.summary import RunSummary
 
 if TYPE_CHECKING:
     import numpy as np

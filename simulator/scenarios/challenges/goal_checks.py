@@ -4,13 +4,12 @@ from functools import singledispatch
 from math import isnan
 
 from simulator.engine.measure import MeasureChange, compared
-from simulator.engine.properties import Property
 from simulator.engine.system import System
 from simulator.engine.words import N_
 from simulator.judges.consistency.evidence import Evidence as HistoryEvidence
 from simulator.judges.consistency.judging import judge as judge_history
 from simulator.judges.consistency.verdict import NO, TITLES, UNKNOWN
-from simulator.scenarios.challenges.evidence import Evidence, RunSummary
+from simulator.scenarios.challenges.evidence import Evidence
 from simulator.scenarios.challenges.finding import Finding, at, figure
 from simulator.scenarios.challenges.goals import (
     BugGoal,
@@ -25,15 +24,47 @@ from simulator.scenarios.challenges.goals import (
     ServersGoal,
 )
 from simulator.scenarios.mistake import Phrase
-
-MetricRow = MeasureChange
-"""A metric of a run. `after` is its value."""
+from simulator.scenarios.summary import RunSummary
 
 
-@singledispatch
 def describe_goal(goal: Goal, system: System) -> Phrase:
     """The description of `goal` that the player reads."""
-    raise NotImplementedError(goal.kind)
+    match goal:
+        case InvariantGoal(property=""):
+            return Phrase(N_("Violate one of the system's invariants.") if goal.broken else N_("Do not violate any invariant."))
+        case InvariantGoal():
+            template = N_("Violate this invariant: {promise}") if goal.broken else N_("Preserve this invariant: {promise}")
+            return Phrase(template, promise=_property_text(system, goal.property))
+        case EventGoal():
+            template = N_("Make this happen: {event}") if goal.happens else N_("Prevent this: {event}")
+            return Phrase(template, event=_property_text(system, goal.property))
+        case GaugeGoal():
+            title = Phrase(system.reporting.gauges[goal.gauge][0])
+            if goal.at_least is not None:
+                return Phrase(N_("{title}: at least {least} at the same time"), title=title, least=figure(goal.at_least))
+            return Phrase(N_("{title}: never more than {most}"), title=title, most=figure(goal.at_most or 0))
+        case ConsistencyGoal(broken=True):
+            return Phrase(N_("The client history must violate this consistency model: {model}"), model=Phrase(TITLES[goal.model]))
+        case ConsistencyGoal():
+            return Phrase(N_("The client history must satisfy this consistency model: {model}"), model=Phrase(TITLES[goal.model]))
+        case MeasureGoal():
+            return _describe_metric(goal, system)
+        case FailuresGoal():
+            return Phrase(N_("Unsuccessful requests: at most {most}"), most=figure(goal.at_most, "share"))
+        case ObjectiveGoal():
+            return Phrase(N_("Meet the SLO."))
+        case ServersGoal():
+            return Phrase(N_("Servers: at most {most}"), most=goal.at_most)
+        case BugGoal():
+            return Phrase(N_("Identify the protocol rule that the planted bug omits."))
+
+
+def _describe_metric(goal: MeasureGoal, system: System) -> Phrase:
+    metric = next((measure for measure in system.reporting.measures if measure.at == goal.measure), None)
+    title, unit = Phrase(goal.title or (metric and metric.title) or goal.measure), metric.unit if metric else ""
+    if goal.at_most is not None:
+        return Phrase(N_("{title}: at most {most}"), title=title, most=figure(goal.at_most, unit))
+    return Phrase(N_("{title}: at least {least}"), title=title, least=figure(goal.at_least or 0, unit))
 
 
 def check_goal(goal: Goal, evidence: Evidence) -> Finding:
@@ -47,26 +78,12 @@ def _check(goal: Goal, evidence: Evidence) -> tuple[bool, Phrase]:
     raise NotImplementedError(goal.kind)
 
 
-def _find_property(system: System, key: str) -> Property | None:
-    """The system's property with this key, or None."""
-    return next((prop for prop in system.actors.properties if prop.key == key), None)
-
-
 def _property_text(system: System, key: str) -> Phrase:
     """The description of the property with this key."""
-    prop = _find_property(system, key)
-    return Phrase(prop.sentence if prop else key)
+    return Phrase(next((prop.sentence for prop in system.actors.properties if prop.key == key), key))
 
 
 # Invariants and events
-
-
-@describe_goal.register
-def _describe_invariant(goal: InvariantGoal, system: System) -> Phrase:
-    if not goal.property:
-        return Phrase(N_("Violate one of the system's invariants.") if goal.broken else N_("Do not violate any invariant."))
-    template = N_("Violate this invariant: {promise}") if goal.broken else N_("Preserve this invariant: {promise}")
-    return Phrase(template, promise=_property_text(system, goal.property))
 
 
 @_check.register
@@ -81,12 +98,6 @@ def _check_invariant(goal: InvariantGoal, evidence: Evidence) -> tuple[bool, Phr
     return not goal.broken, Phrase(N_("Holds: {promise}"), promise=_property_text(evidence.document.facts, goal.property))
 
 
-@describe_goal.register
-def _describe_event(goal: EventGoal, system: System) -> Phrase:
-    template = N_("Make this happen: {event}") if goal.happens else N_("Prevent this: {event}")
-    return Phrase(template, event=_property_text(system, goal.property))
-
-
 @_check.register
 def _check_event(goal: EventGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     event, reached_ns = _property_text(evidence.document.facts, goal.property), evidence.results.get("reached", {}).get(goal.property)
@@ -96,14 +107,6 @@ def _check_event(goal: EventGoal, evidence: Evidence) -> tuple[bool, Phrase]:
 
 
 # Gauges and histories
-
-
-@describe_goal.register
-def _describe_gauge(goal: GaugeGoal, system: System) -> Phrase:
-    title = Phrase(system.reporting.gauges[goal.gauge][0])
-    if goal.at_least is not None:
-        return Phrase(N_("{title}: at least {least} at the same time"), title=title, least=figure(goal.at_least))
-    return Phrase(N_("{title}: never more than {most}"), title=title, most=figure(goal.at_most or 0))
 
 
 @_check.register
@@ -116,16 +119,6 @@ def _check_gauge(goal: GaugeGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     enough = goal.at_least is None or peak >= goal.at_least
     sentence = Phrase(N_("{title}: peaked at {value} at {time}"), title=title, value=figure(peak), time=at(at_ns))
     return enough and (goal.at_most is None or peak <= goal.at_most), sentence
-
-
-@describe_goal.register
-def _describe_consistency(goal: ConsistencyGoal, _system: System) -> Phrase:
-    template = (
-        N_("The client history must violate this consistency model: {model}")
-        if goal.broken
-        else N_("The client history must satisfy this consistency model: {model}")
-    )
-    return Phrase(template, model=Phrase(TITLES[goal.model]))
 
 
 @_check.register
@@ -143,18 +136,9 @@ def _check_consistency(goal: ConsistencyGoal, evidence: Evidence) -> tuple[bool,
 # Metrics
 
 
-def metrics_of(system: System, summary: RunSummary) -> dict[str, MetricRow]:
-    """The comparable metrics of a summary, by key."""
+def metrics_of(system: System, summary: RunSummary) -> dict[str, MeasureChange]:
+    """The comparable metrics of a summary, by key. `after` is the value of each."""
     return {row["key"]: row for row in compared(system.reporting.measures, None, summary)}
-
-
-@describe_goal.register
-def _describe_metric(goal: MeasureGoal, system: System) -> Phrase:
-    metric = next((measure for measure in system.reporting.measures if measure.at == goal.measure), None)
-    title, unit = Phrase(goal.title or (metric and metric.title) or goal.measure), metric.unit if metric else ""
-    if goal.at_most is not None:
-        return Phrase(N_("{title}: at most {most}"), title=title, most=figure(goal.at_most, unit))
-    return Phrase(N_("{title}: at least {least}"), title=title, least=figure(goal.at_least or 0, unit))
 
 
 @_check.register
@@ -167,22 +151,12 @@ def _check_metric(goal: MeasureGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     return within, Phrase(N_("{title}: {value}"), title=Phrase(row["title"]), value=figure(value, row["unit"]))
 
 
-@describe_goal.register
-def _describe_failures(goal: FailuresGoal, _system: System) -> Phrase:
-    return Phrase(N_("Unsuccessful requests: at most {most}"), most=figure(goal.at_most, "share"))
-
-
 @_check.register
 def _check_failures(goal: FailuresGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     counts = evidence.results.get("operations") or {"ok": evidence.results["ok"], "failed": evidence.results["failed"]}
     total = sum(counts.values())
     share = (total - counts["ok"]) / total if total else 1.0
     return share <= goal.at_most, Phrase(N_("Unsuccessful requests: {share}"), share=figure(share, "share"))
-
-
-@describe_goal.register
-def _describe_slo(_goal: ObjectiveGoal, _system: System) -> Phrase:
-    return Phrase(N_("Meet the SLO."))
 
 
 @_check.register
@@ -193,11 +167,6 @@ def _check_slo(_goal: ObjectiveGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     return slo["met"], Phrase(slo["template"], **slo["values"])
 
 
-@describe_goal.register
-def _describe_servers(goal: ServersGoal, _system: System) -> Phrase:
-    return Phrase(N_("Servers: at most {most}"), most=goal.at_most)
-
-
 @_check.register
 def _check_servers(goal: ServersGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     count = len(evidence.results["servers"])
@@ -205,11 +174,6 @@ def _check_servers(goal: ServersGoal, evidence: Evidence) -> tuple[bool, Phrase]
 
 
 # Planted bugs
-
-
-@describe_goal.register
-def _describe_bug(_goal: BugGoal, _system: System) -> Phrase:
-    return Phrase(N_("Identify the protocol rule that the planted bug omits."))
 
 
 @_check.register

@@ -1,4 +1,4 @@
-"""The kinds of goal that a challenge can set, as plain data. goal_judges.py checks them."""
+"""The kinds of goal that a challenge can set, as plain data. goal_checks.py checks them."""
 
 from typing import Annotated, Literal
 

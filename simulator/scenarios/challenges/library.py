@@ -25,7 +25,10 @@ def builtin_challenge(key: str) -> ChallengeDocument:
     file = next((file for file in FOLDER.glob("*.json") if file.stem == key), None)
     if file is None:
         raise Mistake("challenge", Phrase(N_("There is no built-in challenge {key} in this version of distviz."), key=key), status=404)
-    return _parsed(file)
+    try:
+        return parse(file.read_bytes())
+    except Mistake as mistake:
+        raise AssertionError(f"built-in challenge {file.name}: {mistake.field}: {mistake.sentence}") from None
 
 
 @cache
@@ -38,16 +41,9 @@ def read_heading(key: str) -> tuple[Lines, Proses]:
 def challenge_titled(title: str) -> ChallengeDocument | None:
     """The built-in challenge with this English title. No other is parsed."""
     file = _files_by_title().get(title)
-    return _parsed(file) if file else None
+    return builtin_challenge(file.stem) if file else None
 
 
 @cache
 def _files_by_title() -> dict[str, Path]:
     return {json.loads(file.read_bytes())["title"]["en"]: file for file in sorted(FOLDER.glob("*.json"))}
-
-
-def _parsed(file: Path) -> ChallengeDocument:
-    try:
-        return parse(file.read_bytes())
-    except Mistake as mistake:
-        raise AssertionError(f"built-in challenge {file.name}: {mistake.field}: {mistake.sentence}") from None

@@ -18,7 +18,23 @@ class Choice(Part):
     label: Lines
 
 
-class Question(Part):
+class MultipleChoice(Part):
+    """A question with one right answer."""
+
+    ask: Lines
+    choices: tuple[Choice, ...] = Field(min_length=2, max_length=4)
+    answer: Key
+    explanation: Sentences
+
+    @model_validator(mode="after")
+    def _check_answer(self) -> Self:
+        keys = [choice.key for choice in self.choices]
+        if len(set(keys)) < len(keys) or self.answer not in keys:
+            raise ValueError("the choices need distinct keys, and the answer must be one of them")
+        return self
+
+
+class Question(MultipleChoice):
     """A prediction about a run. The picture plays from `from_ns` to `pause_ns`, and on to `until_ns` once the learner has chosen."""
 
     scenario: Key
@@ -29,21 +45,14 @@ class Question(Part):
     from_ns: Instant
     pause_ns: Instant
     until_ns: Instant
-    ask: Lines
     context: Sentences
-    choices: tuple[Choice, ...] = Field(min_length=2, max_length=4)
-    answer: Key
-    explanation: Sentences
 
     def resolved_lanes(self, compare: list[Lane] | None) -> list[Lane]:
         """The lanes, with each index replaced by that lane of the scenario's `compare`."""
         return [lane if isinstance(lane, Lane) else (compare or [])[lane] for lane in self.lanes]
 
     @model_validator(mode="after")
-    def _consistent(self) -> Self:
-        keys = [choice.key for choice in self.choices]
-        if len(set(keys)) < len(keys) or self.answer not in keys:
-            raise ValueError("the choices need distinct keys, and the answer must be one of them")
+    def _check_times(self) -> Self:
         if not self.from_ns <= self.pause_ns < self.until_ns:
             raise ValueError("from_ns <= pause_ns < until_ns must hold")
         return self

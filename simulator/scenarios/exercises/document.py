@@ -1,11 +1,11 @@
 """The page of an exercise. docs/guides/extend-the-course.md says how to add one."""
 
-from typing import Literal, Self
+from typing import Literal
 
-from pydantic import Field, JsonValue, model_validator
+from pydantic import Field, JsonValue
 
 from simulator.scenarios.content import Lines, Part, Sentences
-from simulator.scenarios.course.document import Choice, Key
+from simulator.scenarios.course.document import Choice, Key, MultipleChoice
 
 
 class Exchange(Part):
@@ -36,20 +36,10 @@ class Diagnosis(Choice):
     code: str = Field(min_length=1)
 
 
-class BugQuestion(Part):
+class BugQuestion(MultipleChoice):
     """A question about the planted bug."""
 
-    ask: Lines
     choices: tuple[Diagnosis, ...] = Field(min_length=2, max_length=4)
-    answer: Key
-    explanation: Sentences
-
-    @model_validator(mode="after")
-    def _consistent(self) -> Self:
-        keys = [choice.key for choice in self.choices]
-        if len(set(keys)) < len(keys) or self.answer not in keys:
-            raise ValueError("the choices need distinct keys, and the answer must be one of them")
-        return self
 
 
 class ExercisePage(Part):

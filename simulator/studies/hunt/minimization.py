@@ -38,7 +38,7 @@ def begin(document: ScenarioDocument, seed: int, property_key: str) -> dict:
             at_ns = broken[0]
             break
     if property_key in MODELS:
-        at_ns = rejection(playing.asked(), property_key)["at_ns"]
+        at_ns = rejection(playing.told, property_key)["at_ns"]
     assert at_ns is not None, f"seed {seed} does not break {property_key}: the Run is not deterministic"
     schedule = [{name: row[name] for name in ("at_ns", "kind", "target", "params")} for row in done if row["at_ns"] <= at_ns]
     return {"seed": seed, "property": property_key, "schedule": schedule, "actions": schedule, "breach": None,
@@ -83,7 +83,7 @@ def attempt(document: ScenarioDocument, seed: int, actions: list[dict], property
     """{"actions": those that were not refused, "breach"} where they break the promise, nemesis asleep; else None."""
     playing = play.prepare(rewritten(document, actions), seed, keep=False)
     playing.rush(lambda: property_key in playing.breaches or beat())
-    breach = rejection(playing.asked(), property_key) if property_key in MODELS else playing.breaches.get(property_key)
+    breach = rejection(playing.told, property_key) if property_key in MODELS else playing.breaches.get(property_key)
     if breach is None:
         return None
     refused = [action.document() for action in playing.refused]

@@ -72,7 +72,7 @@ def _checked_tally(document: ScenarioDocument, seed: int, playing, model: str) -
     """The tally of a finished run. With a model, its verdict replaces the invariants."""
     summary = playing.checks()
     if model:
-        decided, found = checked(playing.asked(), model)
+        decided, found = checked(playing.told, model)
         summary = summary | {"breaches": [found] if found else []}
     else:
         decided = bool(summary["breaches"]) or (has_invariants(document) and not summary.get("undecided"))

@@ -10,7 +10,7 @@ from tests.systems.replicated_log.logs import RESTLESS, TWINS, changed, played
 
 def complaint(playing) -> str:
     """The checker's reason for rejecting the run's history, or an empty string if the history is valid."""
-    found = rejection(playing.asked(), "linearizable")
+    found = rejection(playing.told, "linearizable")
     return found["template"] if found else ""
 
 

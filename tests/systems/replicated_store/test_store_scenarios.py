@@ -26,7 +26,7 @@ class Lived:
         if lane:
             document = with_config(document, next(one["config"] for one in document.lanes("en") if one["title"] == lane))
         playing = played(document)
-        self.rows = playing.asked()
+        self.rows = playing.told
         self.summary = playing.summary()
         self.metrics = {one["key"]: one["value"] for one in self.summary["metrics"]}
         self.history = of_rows(self.rows)
