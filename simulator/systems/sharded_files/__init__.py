@@ -5,8 +5,8 @@ A design is a subpackage that exports DESIGN: hdfs/ (a NameNode, blocks and pipe
 that builds a run's nodes, with racks and file sizes from files.py.
 
 workload.py decides which operation a client starts and when. The design's client carries it out and calls `over` when it ends, so all
-designs share one workload model. Invariants, gauges and metrics apply only to runs of their own design. tally.py keeps the counts that must
-survive a node's restart.
+designs share one workload model. Invariants, gauges and metrics apply only to runs of their own design.
+parts/run_totals.py keeps the counts that must survive a node's restart.
 """
 
 from simulator.engine.action import Param, node_action
