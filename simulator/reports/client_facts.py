@@ -55,9 +55,9 @@ def client_facts(result: Result) -> Iterator[Fact]:
         yield from _hanging(result)
 
 
-def has_client_fault(result: Result, since_ns: int = 0) -> bool:
+def has_client_fault(result: Result) -> bool:
     """Whether something was done to a client, which may be why it stopped sending."""
-    faults = (action for action in result.actions if action.at_ns >= since_ns and action.kind not in WORKLOAD)
+    faults = (action for action in result.actions if action.kind not in WORKLOAD)
     return any(fault.target.startswith(("client-", "producer-")) for fault in faults)
 
 

@@ -1,6 +1,6 @@
 """Runs the alternatives of a run that has a problem, within limits that count runs and events, so every machine gives the same report."""
 
-from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
+from collections.abc import Generator, Iterator, Mapping, Sequence
 
 from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.words import N_
@@ -29,13 +29,7 @@ TOO_MANY_RUNS = N_("Not tried, because at most {most} alternatives are simulated
 TOO_MANY_EVENTS = N_("Not tried, because the alternatives may take at most {most} events in all: {changes}.")
 
 
-def find_causes(
-    result: Result,
-    seed: int | None,
-    inputs: Mapping[str, object],
-    max_run_events: int | None = None,
-    heartbeat: Callable[[], None] = lambda: None,
-) -> Causes:
+def find_causes(result: Result, seed: int | None, inputs: Mapping[str, object], max_run_events: int | None = None) -> Causes:
     """The causes of the problem in `result`. inputs: its recordings by key. max_run_events: a quota for each alternative."""
     steps = search_causes(result, seed, inputs, max_run_events)
     with rare_collections():
@@ -45,7 +39,6 @@ def find_causes(
             except StopIteration as finished:
                 causes: Causes = finished.value
                 return causes
-            heartbeat()
 
 
 def search_causes(

@@ -25,10 +25,9 @@ from simulator.studies.question.verdict.recovery_range import RecoveryMap
 from simulator.studies.question.verdict.report import (
     TONES,
     FinalAnswer,
+    compare_variants,
     final_answer,
-    guess_range,
     question_report,
-    variant_results,
 )
 from simulator.systems.architecture.remedies.links import unbudgeted
 
@@ -110,9 +109,8 @@ class QuestionJson(TypedDict):
 def describe_question(document: ScenarioDocument, question: Question, found: Results) -> QuestionJson:
     """A question with the results of its finished tasks, in the active language."""
     report, is_map = question_report(document, question, found), question["key"] == RECOVERY
-    guessed = guess_range(document, question, found)
+    results, guessed = compare_variants(document, question, found)
     recovery_map = RecoveryMap(document, question, found) if is_map and Task() in found else None
-    results = variant_results(document, question, found)
     content = QuestionJson(
         question=question["key"],
         component=question["component"] or None,

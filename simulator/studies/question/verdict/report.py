@@ -55,9 +55,10 @@ def question_report(document: ScenarioDocument, question: Question, found: Resul
     if Task() not in found:
         return None
     report = RecoveryMap(document, question, found).report if question["key"] == RECOVERY else _answer_report(document, question, found)
+    _results, guessed = compare_variants(document, question, found)
     warnings = (
         unrecorded_warning(document),
-        guess_range(document, question, found),
+        guessed,
         _calibration_warning(document),
         *warnings_of(document.import_report or ()),
     )
@@ -153,25 +154,15 @@ def _row(case: Case, is_priced: bool) -> Row:
     return Row(case["title"], (replace(p99, severity=severity), replace(errors, severity=severity), cost))
 
 
-def guess_range(document: ScenarioDocument, question: Question, found: Results) -> Phrase | None:
-    """Names the guesses and unknown limits, if there are any. Once all variants are known, it gives their results."""
+def compare_variants(document: ScenarioDocument, question: Question, found: Results) -> tuple[dict[int, Result] | None, Phrase | None]:
+    """(the results by variant, or None while some are missing; the sentence on the guesses and unknown limits, if there are any)."""
     if Task() not in found:
-        return None
-    if question["key"] == RECOVERY:
-        doubts = doubts_of(document, question)
-    else:
-        doubts, _answers = _doubts_and_answers(document, question, found)
-    if not (doubts.guesses or doubts.limits):
-        return None
-    return range_sentence(doubts.guesses, variant_results(document, question, found), doubts.limits)
-
-
-def variant_results(document: ScenarioDocument, question: Question, found: Results) -> dict[int, Result] | None:
-    """The results of the diagram and of its variants, by variant. None while some are missing."""
-    if Task() not in found:
-        return None
+        return None, None
     if question["key"] == RECOVERY:
         recovery_map = RecoveryMap(document, question, found)
-        return recovery_map.results if AS_DRAWN in recovery_map.results and not recovery_map.is_pending else None
-    doubts, answers = _doubts_and_answers(document, question, found)
-    return {variant: answer["result"] for variant, answer in answers.items()} if len(answers) > len(doubts.variants) else None
+        doubts = recovery_map.doubts
+        results = recovery_map.results if AS_DRAWN in recovery_map.results and not recovery_map.is_pending else None
+    else:
+        doubts, answers = _doubts_and_answers(document, question, found)
+        results = {variant: answer["result"] for variant, answer in answers.items()} if len(answers) > len(doubts.variants) else None
+    return results, range_sentence(doubts.guesses, results, doubts.limits) if doubts.guesses or doubts.limits else None
