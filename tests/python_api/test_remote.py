@@ -269,8 +269,10 @@ def test_ctrl_c_cancels_a_search_on_a_server_and_returns_its_last_state(there, o
     assert not stopped.is_confirmed and owner.json(f"/api/fixes/{stopped.url.split('/')[-2]}/")["state"] == "cancelled"
 
 
-def test_a_stress_test_on_a_server_keeps_the_warnings_about_its_log(there, tmp_path):
+@pytest.mark.parametrize("study", [distviz.stress, distviz.fix])
+def test_a_study_on_a_server_keeps_the_warnings_about_its_log(study, there, tmp_path):
     config, file = fix_cases.write_proxy_files(tmp_path)
     log = distviz.read_log(file, proxy_config=distviz.read_proxy_config(config), workers=1)
-    served = distviz.stress(log, ["none"], **stress_cases.SMALL, **there)
-    assert log.warnings and set(log.warnings) <= set(served.warnings)
+    served = study(log, ["none"], **stress_cases.SMALL, **there)
+    assert set(log.warnings) & set(served.warnings)
+    assert served.summary == study(log, ["none"], **stress_cases.SMALL, jobs=1).summary

@@ -22,6 +22,7 @@ from simulator.studies.fix.subjects import SUBJECTS, Subject, load_subject
 from simulator.studies.fix.tasks import CONCLUSION, SETUP, Results, Setup, StoredTask, Task, get_setup, read_task
 from simulator.studies.fix.verdict.model import ALTERNATIVE, SERVERS, SETTINGS, Fix, FixResult
 from simulator.studies.fix.verdict.result import describe_search, describe_start, list_rows
+from simulator.studies.stress.log_warnings import renew_log_warnings
 from simulator.studies.stress.request import index_request, select_shared
 from simulator.studies.stress.study import StressStudy
 from simulator.studies.stress.watched import Watched
@@ -104,6 +105,14 @@ class FixStudy(TaskStudy[Plan, Task, FixResult]):
         texts = self._subject.describe_setup(self.document, self.plan, setup)
         describe = partial(self._subject.describe_candidate, self.document, self.plan, setup)
         return describe_search(start, read_outcome(results), texts, describe)
+
+    def load(self, dumped: JsonValue) -> dict[Task, TaskResult]:
+        """With the warnings of the log as it was read here."""
+        results = super().load(dumped)
+        if SETUP in results:
+            details = cast(dict[str, object], get_setup(results)["details"])
+            renew_log_warnings(details.get("pilot"), self.document, self.inputs)
+        return results
 
     def watch(self, results: Results, row: str, test: str) -> Watched:
         """A run of a row, or of a rejected candidate, beside the user's setup. Raises Mistake if there is none, or none yet."""

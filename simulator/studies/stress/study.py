@@ -8,6 +8,7 @@ from pydantic import JsonValue
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.studies.stress.log_warnings import renew_log_warnings
 from simulator.studies.stress.plan import Plan
 from simulator.studies.stress.request import index_request, read_request
 from simulator.studies.stress.subjects import SUBJECTS, Subject, load_subject
@@ -67,6 +68,12 @@ class StressStudy(TaskStudy[Plan, Task, StressResult]):
     def conclude(self, results: Results) -> StressResult:
         """The table and its verdict, from any number of results."""
         return self._subject.describe(self.document, self.plan, results)
+
+    def load(self, dumped: JsonValue) -> dict[Task, TaskResult]:
+        """With the warnings of the log as it was read here."""
+        results = super().load(dumped)
+        renew_log_warnings(results.get(SETUP), self.document, self.inputs)
+        return results
 
     def watch(self, results: Results, row: str, test: str) -> Watched:
         """A run of the cell with these keys, with titles in the active language. Raises Mistake if there is none, or none yet."""

@@ -5,10 +5,9 @@ from typing import NotRequired, TypedDict
 
 from pydantic import JsonValue
 
-from simulator.advice.warnings import log_warnings
 from simulator.reports.replayed_log import LogFacts
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.mistake import Mistake, kept
+from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.logged_setup import is_guessed_strategy
 from simulator.scenarios.recordings.recording import Recording
 from simulator.studies.experiment.preparation import examine_log
@@ -19,6 +18,7 @@ from simulator.studies.stress.balancer.log_gaps import LogGap, find_log_gap
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.plan import CALM, Details, build_scenario
 from simulator.studies.stress.balancer.server_fault import measure_remaining
+from simulator.studies.stress.log_warnings import list_log_warnings
 from simulator.studies.stress.request import MAX_SEEDS
 from simulator.studies.stress.suite import PlannedTest
 from simulator.systems.load_balancer.config import Config
@@ -78,7 +78,7 @@ def run_setup(document: ScenarioDocument, details: Details, runner: Runner, inpu
     scale = stated / measured if stated and measured and not config.attacks else 1.0
     log = examine_log(document, inputs) if document.recordings() else None
     # Rejected rows are counted but not quoted, because a stress test can be shared without its log.
-    warnings: list[JsonValue] = [kept(text) for key in document.recordings() for text in log_warnings(inputs[key], quotes_rows=False)]
+    warnings = list_log_warnings(document, inputs)
     setup = Setup(load=calm.load * scale, rate_per_s=measured * scale, victims=victims[: int(SERVERS.most)], log=log, warnings=warnings)
     if gap := find_log_gap(document, inputs, details["product"]):
         setup["gap"] = gap
