@@ -53,10 +53,15 @@ def check_targets(options: Mapping[str, object]) -> Targets:
 
 
 def protect_inputs(targets: Targets, inputs: "Inputs") -> None:
-    """The checks that need the inputs to be read. Raises CommandError."""
+    """The checks that need the inputs to be read. Raises CommandError or Mistake."""
     _refuse_inputs(targets, map(str, inputs.setup.included_paths) if inputs.setup else ())
     if (targets.patch or targets.prints_patch) and not (inputs.setup or inputs.scenario_file):
         raise CommandError("--patch needs your own file: --proxy-config FILE, or a scenario's file. Otherwise use --save-scenario FILE.")
+    if (targets.patch or targets.prints_patch) and inputs.setup:
+        from simulator.importers.proxies.patching.text import check_plain
+        from simulator.importers.proxies.setup import MAIN
+
+        check_plain(inputs.setup.files[MAIN])
 
 
 def format_apply_command(inputs: "Inputs", patch: Path) -> str:

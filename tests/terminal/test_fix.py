@@ -195,6 +195,14 @@ def test_invalid_input_is_refused_before_the_search_with_exit_code_2(words, mess
     assert raised.value.returncode == 2 and read_folder(tmp_path) == {}
 
 
+def test_a_file_that_cannot_be_patched_is_refused_before_the_search(no_search, tmp_path):
+    config, _log = write_proxy_files(tmp_path)
+    config.write_bytes(config.read_text().encode("utf-16"))
+    with pytest.raises(CommandError, match="UTF-16") as raised:
+        piped("fix", "--proxy-config", str(config), "--patch", "-")
+    assert raised.value.returncode == 2
+
+
 @pytest.mark.parametrize("command", ["fix", "stress", "simulate"])
 def test_the_hint_for_a_misplaced_file_names_the_command_that_was_run(command, tmp_path):
     config, log = write_proxy_files(tmp_path)

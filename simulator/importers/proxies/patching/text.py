@@ -13,7 +13,7 @@ from simulator.scenarios.mistake import Mistake
 Files = dict[str, bytes]
 """The content of each file, by its path."""
 
-_NOT_PLAIN = N_("A patch needs a plain text file with LF or CRLF line ends. Save the file uncompressed, as UTF-8, and try again.")
+_NOT_PLAIN = N_("A patch needs a plain text file with LF or CRLF line ends, not gzip or UTF-16. Save it uncompressed, as UTF-8.")
 
 
 class Splice(NamedTuple):
@@ -30,8 +30,7 @@ class Source:
     def __init__(self, content: bytes) -> None:
         self._codec = detect_encoding(content)
         self.encoding = self._codec.removesuffix("-sig")
-        if b"\0" in content or re.search(rb"\r(?!\n)", content):  # UTF-16 and gzip have zero bytes
-            raise Mistake("file", _NOT_PLAIN)
+        check_plain(content)
         written = content.decode(self._codec, "surrogateescape")
         self._newline = "\r\n" if 2 * written.count("\r\n") > written.count("\n") else "\n"
         self._is_ended = written.endswith("\n")
@@ -49,6 +48,12 @@ class Source:
         written = "".join([*parts, self._written[position:]])
         written = written if self._is_ended else written.removesuffix("\n").removesuffix("\r")
         return written.encode(self._codec, "surrogateescape")
+
+
+def check_plain(content: bytes) -> None:
+    """Raises Mistake for a file that `patch` cannot handle."""
+    if b"\0" in content or re.search(rb"\r(?!\n)", content):  # UTF-16 and gzip have zero bytes
+        raise Mistake("file", _NOT_PLAIN)
 
 
 def write_comments(sentences: Iterable[str], encoding: str = "utf-8") -> bytes:
