@@ -76,9 +76,8 @@ def chart_estimates(summary: Summary) -> list[LineChart]:
     charts = []
     for title, factor, estimates in _list_estimates(summary):
         points = [
-            (cell["at"], Point(xs[cell["at"][along]], factor * estimate["mean"], estimate["half"] and factor * estimate["half"]))
+            (cell["at"], _build_point(xs[cell["at"][along]], estimate, factor))
             for cell, estimate in zip(summary["cells"], estimates, strict=True)
-            if estimate
         ]
         charts.append(LineChart(title, group_lines(summary["axes"], along, points), Axis(x_title), Axis()))
     return charts
@@ -102,6 +101,11 @@ def chart_replay(shares: Sequence[float], curves: Iterable[tuple[str, dict[str, 
     """The latency distributions of a log and its replay, each after its name. Their "ms" are the latencies at `shares`."""
     tails = [(name, "", [Point(ms, 1 - share) for ms, share in zip(curve["ms"], shares, strict=True) if ms > 0]) for name, curve in curves]
     return _chart_distributions(_("Calibration"), tails)
+
+
+def _build_point(x: float, estimate: Estimate | None, factor: float) -> Point:
+    """A cell without a value, such as an unstable one, leaves a gap, so that the axis still spans all that was tested."""
+    return Point(x, factor * estimate["mean"], estimate["half"] and factor * estimate["half"]) if estimate else Point(x, None)
 
 
 def _list_estimates(summary: Summary) -> list[tuple[str, float, list[Estimate | None]]]:
