@@ -24,6 +24,7 @@ Texts are in the page's language.
 """
 
 from django.contrib import messages
+from django.contrib.auth.views import redirect_to_login
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -78,7 +79,7 @@ def challenge(request: HttpRequest, key: str) -> HttpResponse:
     status = 200
     if request.method == "POST":
         if not who.may_create:
-            return redirect(f"{reverse('login')}?next={request.get_full_path()}")
+            return redirect_to_login(request.get_full_path())
         try:
             check_commas(request.POST, {option["path"]: option["title"] for option in shown["options"] if not option["choices"]})
             return redirect("run", id=attempts.start_attempt(row, who, form.chosen(request.POST, shown["options"]), assignment).pk)
@@ -111,7 +112,7 @@ def new(request: HttpRequest) -> HttpResponse:
     """Create a challenge from a run or from a file."""
     who = remembered(request)
     if not who.may_create:
-        return redirect(f"{reverse('login')}?next={request.get_full_path()}")
+        return redirect_to_login(request.get_full_path())
     run = lookup.run(request.GET["run"], who) if request.GET.get("run") else None
     if run is not None or request.method == "POST":
         sender(request, who).throttle("heavy")  # drafting and saving both simulate
@@ -134,7 +135,7 @@ def assignment_new(request: HttpRequest) -> HttpResponse:
     """Create an assignment."""
     who = remembered(request)
     if not who.may_create:
-        return redirect(f"{reverse('login')}?next={request.get_full_path()}")
+        return redirect_to_login(request.get_full_path())
     rows = access.visible(who, Challenge.objects.all())
     picked, refused = request.GET.getlist("challenge"), ""
     if request.method == "POST":

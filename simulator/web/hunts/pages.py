@@ -17,6 +17,7 @@ hunt.html           GET /hunts/<uuid>/           everything written by the serve
     POST /hunts/<uuid>/run/    moment        "<seed>/<at_ns>": starts a Run of that seed and shows it at that moment
 """
 
+from django.contrib.auth.views import redirect_to_login
 from django.contrib import messages
 from django.core.paginator import Paginator
 from django.http import HttpRequest
@@ -73,7 +74,7 @@ def new(request: HttpRequest):
     values, refused = None, ""
     if request.method == "POST":
         if not who.may_create:
-            return redirect(f"{reverse('login')}?next={request.get_full_path()}")
+            return redirect_to_login(request.get_full_path())
         try:
             values = asked(request.POST, system, proposal)
             check_commas(request.POST, label_numbers(system))
