@@ -4,7 +4,7 @@ from simulator.browser_engine.studies.computation import LIMITS
 from simulator.python_api.job import Job
 from simulator.python_api.studies import run_job
 from simulator.studies.registry import load_study
-from tests.studies.test_protocol import CASES, show
+from tests.studies.cases import CASES, show
 
 
 def start_study(worker, case):

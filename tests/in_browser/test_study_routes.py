@@ -9,7 +9,7 @@ from simulator.studies.registry import STUDIES
 from simulator.studies.stress.balancer.pool import describe_pool
 from tests.in_browser.native import Worker
 from tests.in_browser.studies import compute_in_browser, compute_locally, finish_study, start_study
-from tests.studies.test_protocol import BROKEN_PAXOS, CASES, POOL
+from tests.studies.cases import BROKEN_PAXOS, CASES, POOL
 
 pytestmark = pytest.mark.slow
 

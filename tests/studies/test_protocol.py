@@ -2,32 +2,17 @@
 
 import json
 import random
-from dataclasses import asdict, is_dataclass
 from functools import cache
 
 import pytest
 
 from simulator.python_api.job import Job
 from simulator.python_api.studies import run_job
-from simulator.scenarios.document import FORMAT, parse
-from simulator.studies.experiment.exports.tables import export_cell
 from simulator.studies.hunt import minimization
-from simulator.studies.hunt.search import hunted
 from simulator.studies.registry import STUDIES, load_study
+from tests.studies.cases import BROKEN_PAXOS, CASES, show
 from tests.studies.computing import compute_all, perform, plan_study
-from tests.studies.stress_tables import pool
 
-POOL = pool(40, 3, {"duration_s": 5})
-DIAGRAM = parse({"format": FORMAT, "system": "architecture", "duration_s": 5})
-BROKEN_PAXOS = hunted(parse({"format": FORMAT, "system": "paxos", "config": {"faulty": "promise_is_not_persisted"}}))
-CASES = {
-    "grid": ("experiment", POOL, {"axes": [{"path": "arrivals.rate_per_s", "values": [20, 40]}], "seeds": 4}),
-    "sizing": ("experiment", POOL, {"kind": "sizing", "sizing": {"low": 2, "high": 6, "below_ms": 900}, "seeds": 6}),
-    "stress": ("stress", POOL, {"tests": ["crash"], "seeds": 2, "fault_s": 2, "proxy": "traefik"}),
-    "fix": ("fix", POOL, {"tests": ["crash"], "seeds": 2, "fault_s": 2, "locks": ["strategy"]}),
-    "question": ("question", DIAGRAM, {"key": "capacity"}),
-    "hunt": ("hunt", BROKEN_PAXOS, {"seeds": 12}),
-}
 pytestmark = pytest.mark.slow
 each_case = pytest.mark.parametrize("case", CASES)
 
@@ -35,13 +20,6 @@ each_case = pytest.mark.parametrize("case", CASES)
 def start(case):
     key, document, request = CASES[case]
     return plan_study(load_study(key), document, request)
-
-
-def show(verdict):
-    """As text, for comparison."""
-    if hasattr(verdict, "cells"):  # an experiment also has a random id
-        verdict = [export_cell(cell) for cell in verdict.cells]
-    return json.dumps(asdict(verdict) if is_dataclass(verdict) else verdict, sort_keys=True, default=str)
 
 
 @cache
