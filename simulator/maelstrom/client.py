@@ -8,7 +8,7 @@ from typing import NamedTuple
 from simulator.engine.action import Action
 from simulator.engine.words import N_
 from simulator.maelstrom.config import TIMEOUT_NS
-from simulator.maelstrom.endpoints import Endpoint
+from simulator.maelstrom.endpoints import Behaviour, Endpoint
 from simulator.maelstrom.messages import Message
 from simulator.maelstrom.post import Post
 from simulator.maelstrom.problems import SENTENCES
@@ -63,7 +63,7 @@ class ClientLog:
         return changes % 2 == 1 or changes < bisect(self.periods, record.completed_ns or record.invoked_ns)
 
 
-class Client:
+class Client(Behaviour):
     """Client `number` talks to one node. `idle` is called after each operation."""
 
     def __init__(

@@ -93,7 +93,7 @@ def coverage_warnings(figures: Exercised, workload: Workload, log: ClientLog) ->
     if idle := [node for node, served in sorted(_restarts(log).items()) if not any(served)]:
         sentence = N_("{nodes} served no client directly after a restart, so recovery may be untested.")
         yield Cause(sentence, {"nodes": ", ".join(idle)})
-    for records in without_success(workload, log):
+    for records in without_success(log):
         yield Cause(N_("No {f} succeeded, so its effect was not checked. Raise --rate or --time-limit."), {"f": records[0].f})
     finals = [record for record in log.history if record.final]
     worked = frozenset(record.node for record in log.history if record.outcome == "ok")

@@ -1,7 +1,7 @@
 """The engine's nodes of a test. Each only passes events on, so that a program's state can have any field names."""
 
 from collections.abc import Hashable
-from typing import TYPE_CHECKING, Protocol
+from typing import TYPE_CHECKING
 
 from simulator.engine.actor import Node
 from simulator.maelstrom.config import CLIENT, SERVER, SERVICE, SERVICES, Config
@@ -12,8 +12,8 @@ SETUP_CLIENT = "c0"
 TIMERS = ("program", "reply", "silence")
 
 
-class Behaviour(Protocol):
-    """What an endpoint does."""
+class Behaviour:
+    """What an endpoint does. By default it ignores an event."""
 
     def start(self) -> None:
         """The node starts, or restarts."""

@@ -70,7 +70,7 @@ class Phases:
         self._idle = [*self._clients]
         behaviours = [setup, *self._clients]
         for node, behaviour in zip([*self._cluster.of(ServerNode), *nodes], [*self.servers, *behaviours], strict=True):
-            node.behaviour = behaviour  # type: ignore[assignment]
+            node.behaviour = behaviour
         for node in self._cluster.of(ServiceNode):
             node.behaviour = ServiceBehaviour(node, post)
 

@@ -45,7 +45,7 @@ def progress_verdict(workload: Workload, log: ClientLog, diagnosis: Problem | No
     """Like Jepsen's `stats` checker: each kind of operation must succeed at least once. So must a final read."""
     if not log.history:
         return Verdict(PROGRESS, UNKNOWN, N_("The clients invoked no operation. Raise --rate or --time-limit."))
-    ended = ([record for record in records if record.outcome] for records in without_success(workload, log))
+    ended = ([record for record in records if record.outcome] for records in without_success(log))
     verdicts = [_of_kind(records, workload, log, diagnosis) for records in ended if records]
     finals = [record for record in log.history if record.final]
     if finals and all(record.outcome != "ok" for record in finals):
@@ -70,9 +70,9 @@ def was_served(record: Record) -> bool:
     return record.outcome == "ok" or record.error in (KEY_DOES_NOT_EXIST, PRECONDITION_FAILED)
 
 
-def without_success(workload: Workload, log: ClientLog) -> list[list[Record]]:
+def without_success(log: ClientLog) -> list[list[Record]]:
     """The operations of each kind that never succeeded."""
-    succeeded = {*workload.may_never_succeed, *(record.f for record in log.history if record.outcome == "ok")}
+    succeeded = {record.f for record in log.history if record.outcome == "ok"}
     kinds = dict.fromkeys(record.f for record in log.history if record.f not in succeeded)
     return [[record for record in log.history if record.f == kind] for kind in kinds]
 

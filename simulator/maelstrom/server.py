@@ -7,7 +7,7 @@ from simulator.engine.actor import Node
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.maelstrom.config import HOST
-from simulator.maelstrom.endpoints import SETUP_CLIENT, Endpoint
+from simulator.maelstrom.endpoints import SETUP_CLIENT, Behaviour, Endpoint
 from simulator.maelstrom.messages import MAX_NAME, Message, envelope, shown
 from simulator.maelstrom.outputs import Log, Output, Problem, Programs, Send, State, Timer
 from simulator.maelstrom.post import Post
@@ -20,7 +20,7 @@ MAX_REQUESTS = 2000
 """Requests that are remembered for each node, to find the cause of a reply."""
 
 
-class Server:
+class Server(Behaviour):
     """`fail` ends the test. `started` is called whenever a new process needs its init."""
 
     def __init__(

@@ -1,26 +1,18 @@
 """A service on the network."""
 
-from collections.abc import Hashable
-
 from simulator.engine.chance import Stream
-from simulator.maelstrom.endpoints import Endpoint
+from simulator.maelstrom.endpoints import Behaviour, Endpoint
 from simulator.maelstrom.messages import Message, shown
 from simulator.maelstrom.post import Post
 from simulator.maelstrom.services import service_for
 
 
-class ServiceBehaviour:
+class ServiceBehaviour(Behaviour):
     """Answers every request at once. It has no fields until it is first used."""
 
     def __init__(self, node: Endpoint, post: Post) -> None:
         self._node, self._post = node, post
         self._service = service_for(node.id, Stream(node.cluster.seed, f"service/{node.id}"))
-
-    def start(self) -> None:
-        """Nothing to do."""
-
-    def timeout(self, _timer: str, _about: Hashable) -> None:
-        """It sets no timers."""
 
     def receive(self, message: Message) -> None:
         """Reply to the request's `src`. A reply, such as a node's error for an unexpected message, gets no reply."""

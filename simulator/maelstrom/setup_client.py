@@ -1,9 +1,9 @@
 """The client that sends init and the workload's setup request to each new process."""
 
-from collections.abc import Callable, Hashable
+from collections.abc import Callable
 
 from simulator.engine.chance import Stream
-from simulator.maelstrom.endpoints import Endpoint
+from simulator.maelstrom.endpoints import Behaviour, Endpoint
 from simulator.maelstrom.messages import Message
 from simulator.maelstrom.outputs import Problem
 from simulator.maelstrom.post import Post
@@ -14,8 +14,11 @@ from simulator.maelstrom.values import Body, excerpt
 SEEDS = 2**32
 
 
-class SetupClient:
-    """`ready` is called whenever a process has answered both requests. Each process sees the message ids 1 and 2."""
+class SetupClient(Behaviour):
+    """`ready` is called whenever a process has answered both requests. Each process sees the message ids 1 and 2.
+
+    The servers ask for their init and keep its timers, because a crash cancels them.
+    """
 
     def __init__(
         self, node: Endpoint, post: Post, request: Body | None, fail: Callable[[Problem], None], ready: Callable[[], None]
@@ -23,12 +26,6 @@ class SetupClient:
         self._node, self._post, self._request, self._fail, self._ready = node, post, request, fail, ready
         self._open: dict[str, tuple[Server, Body]] = {}
         self._seeds: dict[str, Stream] = {}
-
-    def start(self) -> None:
-        """Nothing to do: the servers ask for their init."""
-
-    def timeout(self, _timer: str, _about: Hashable) -> None:
-        """The servers keep the timers, because a crash cancels them."""
 
     def initialise(self, server: Server) -> None:
         """Send init to a new process."""

@@ -8,10 +8,9 @@ from pathlib import Path
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.messages import Message
 from simulator.maelstrom.outputs import Output, Problem, Provenance, Send
-from simulator.maelstrom.values import dumps
 from simulator.programs.command import Command
 from simulator.programs.directories import NodeDirectories
-from simulator.programs.node_process import NodeProcess, start_failure
+from simulator.programs.node_process import NodeProcess, encode, start_failure
 from simulator.programs.recorder import Recorder
 from simulator.programs.stderr_lines import StderrLines
 
@@ -78,15 +77,11 @@ class Host:
     def log_received(self, message: Message) -> None:
         """For --log-net-recv."""
         if self._logging.receives:
-            self._logging.write(f"recv {_wire(message)}")
+            self._logging.write(f"recv {encode(message).decode()}")
 
     def log_sent(self, outputs: list[Output]) -> None:
         """For --log-net-send."""
         if self._logging.sends:
             for output in outputs:
                 if isinstance(output, Send):
-                    self._logging.write(f"send {_wire(output)}")
-
-
-def _wire(message: Message | Send) -> str:
-    return (message.wire or dumps({"src": message.src, "dest": message.dest, "body": message.body})).decode()
+                    self._logging.write(f"send {encode(output).decode()}")

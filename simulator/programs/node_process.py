@@ -29,9 +29,9 @@ EXIT_WAIT_S = 1.0
 class NodeProcess:
     """Raises OSError if the program cannot be started. `unsent` is the input that its pipe has not taken yet."""
 
-    def __init__(self, node: str, command: Command, config: Config, log: StderrLines, launch: Launch | None = None) -> None:
+    def __init__(self, node: str, command: Command, config: Config, log: StderrLines, launch: Launch) -> None:
         self.node, self._command, self.log = node, command, log
-        self._process = process = start_group(*launch) if launch else start_group(command.argv)
+        self._process = process = start_group(*launch)
         self._started_s = monotonic()
         assert process.stdin and process.stdout and process.stderr
         self.stdin, self.stdout, self.stderr = process.stdin.fileno(), process.stdout.fileno(), process.stderr.fileno()
@@ -139,8 +139,12 @@ class NodeProcess:
 
 def input_line(message: Message, event: int, extra: bytes = b"") -> bytes:
     """`message` as a program reads it."""
-    wire = message.wire or dumps({"src": message.src, "dest": message.dest, "body": message.body})
-    return b'{"id":%d,%b%b\n' % (event, extra, wire[1:])
+    return b'{"id":%d,%b%b\n' % (event, extra, encode(message)[1:])
+
+
+def encode(message: Message | Send) -> bytes:
+    """The whole envelope as JSON."""
+    return message.wire or dumps({"src": message.src, "dest": message.dest, "body": message.body})
 
 
 def start_failure(node: str, error: OSError) -> Problem:

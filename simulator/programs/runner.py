@@ -9,7 +9,6 @@ from typing import Protocol
 
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MAX_NS, MS, S
-from simulator.engine.simulation import plan
 from simulator.inputs.recorded_run import RecordedRun
 from simulator.maelstrom.client import TIMEOUT
 from simulator.maelstrom.config import Config
@@ -18,13 +17,13 @@ from simulator.maelstrom.phases import longest_ns, next_step_ns
 from simulator.maelstrom.problems import DEPEND_ON_TIMING, EXPLAINED
 from simulator.maelstrom.recording import Header, ProgramRecording
 from simulator.maelstrom.simulation import MaelstromRun
-from simulator.maelstrom.system import SYSTEM
+from simulator.maelstrom.system import start_run
 from simulator.programs.command import Command, display_path
-from simulator.programs.host import Host, Logging
+from simulator.programs.host import Logging
 from simulator.programs.lock_step import LockStepHost
 from simulator.programs.real_time import RealTimeHost
 from simulator.programs.recorder import Recorder
-from simulator.programs.repeatability import Steps, first_difference
+from simulator.programs.repeatability import Run, first_difference
 
 REPORT_NS = 50 * MS
 MAX_NAMED_FILES = 5
@@ -64,23 +63,20 @@ def run_test(trial: Trial, observer: Observer | None = None) -> RecordedRun:
     # Two runs of a module can share nothing, so the second may use another core.
     with closing(Pool(min(2, usable_cores()) if trial.command.module else 1)) as pool:
         executor = pool.fork()
-        again = executor.submit(_run_again, replace(trial, logging=Logging())) if executor else None
-        first, host = _run_once(trial, observer)
-        if not isinstance(host, LockStepHost) or first.problem in DEPEND_ON_TIMING:
-            return first
+        again = executor.submit(_run_once, replace(trial, logging=Logging())) if executor else None
+        first = _run_once(trial, observer)
+        if not trial.config.deterministic or first.recorded.problem in DEPEND_ON_TIMING:
+            return first.recorded
         forked = again.result() if again and not again.exception() else None
-    second, other = forked or _run_again(same_faults(first, host.command))
-    return _compared(first, host, second, other)
+    return _compared(first, forked or _run_once(same_faults(first.recorded, trial.command)))
 
 
 def run_hosted(trial: Trial, new_host: NewHost, observers: tuple[Observer | None, Observer | None] = (None, None)) -> RecordedRun:
     """`run_test` for a deterministic test with another kind of host. Each of the two runs has its own observer."""
-    first, host = _run_once(trial, observers[0], new_host)
-    if first.problem in DEPEND_ON_TIMING:
-        return first
-    second, other = _run_once(same_faults(first, trial.command), observers[1], new_host)
-    assert isinstance(host, LockStepHost) and isinstance(other, LockStepHost)
-    return _compared(first, host, second, other)
+    first = _run_once(trial, observers[0], new_host)
+    if first.recorded.problem in DEPEND_ON_TIMING:
+        return first.recorded
+    return _compared(first, _run_once(same_faults(first.recorded, trial.command), observers[1], new_host))
 
 
 def same_faults(recorded: RecordedRun, command: Command) -> Trial:
@@ -116,25 +112,19 @@ def drive(run: MaelstromRun, host: RealTimeHost | LockStepHost, trial: Trial, ob
     return applied
 
 
-def _compared(first: RecordedRun, host: LockStepHost, second: RecordedRun, other: LockStepHost | Steps) -> RecordedRun:
-    if second.problem in DEPEND_ON_TIMING:
-        return second
-    difference = first_difference((first.recording, host), (second.recording, other))
-    return replace(first.with_header(repeatable=not difference), difference=difference)
+def _compared(first: Run, second: Run) -> RecordedRun:
+    if second.recorded.problem in DEPEND_ON_TIMING:
+        return second.recorded
+    difference = first_difference(first, second)
+    return replace(first.recorded.with_header(repeatable=not difference), difference=difference)
 
 
-def _run_again(trial: Trial) -> tuple[RecordedRun, Steps]:
-    recorded, host = _run_once(trial, None)
-    assert isinstance(host, LockStepHost)
-    return recorded, Steps(host.checksums, host.times)
-
-
-def _run_once(trial: Trial, observer: Observer | None, new_host: NewHost = LockStepHost) -> tuple[RecordedRun, Host]:
+def _run_once(trial: Trial, observer: Observer | None = None, new_host: NewHost = LockStepHost) -> Run:
     config = trial.config
     recorder = Recorder(config, listener=observer.recorded if observer else None)
     host = (new_host if config.deterministic else RealTimeHost)(trial.command, config, recorder, trial.logging)
     with closing(host), _without_collections():
-        run = MaelstromRun(SYSTEM, config, trial.seed, plan(MAX_NS), {}, False, host, check=False)
+        run = start_run(config, trial.seed, host, check=False)
         applied = drive(run, host, trial, observer)
         diagnosis = _diagnose(run, host) if isinstance(host, RealTimeHost) else None
     problem = run.phases.problem
@@ -153,7 +143,8 @@ def _run_once(trial: Trial, observer: Observer | None, new_host: NewHost = LockS
         changed_files=tuple(map(display_path, sorted(host.directories.changed)[:MAX_NAMED_FILES])),
     )
     tails = {node: log.tail for node, log in zip(config.nodes, host.logs, strict=True)}
-    return RecordedRun(ProgramRecording(header, recorder.packed()), tails, problem=problem.kind if problem else ""), host
+    recorded = RecordedRun(ProgramRecording(header, recorder.packed()), tails, problem=problem.kind if problem else "")
+    return Run(recorded, host.checksums, host.times) if isinstance(host, LockStepHost) else Run(recorded)
 
 
 def _shifted(trial: Trial, start_ns: int) -> deque[Action]:

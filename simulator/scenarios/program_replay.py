@@ -18,8 +18,8 @@ NOT_INCLUDED = N_("This scenario names the recording of a program, but does not 
 
 def recording_of(document: ScenarioDocument, inputs: Mapping[str, object]) -> "ProgramRecording":
     """The recording that `document` names. Raises Mistake if it names none, or none of `inputs`."""
-    from simulator.maelstrom.definition import NO_PROGRAM
     from simulator.maelstrom.recording import ProgramRecording
+    from simulator.maelstrom.system import NO_PROGRAM
 
     key = cast("Config", document.options).recording
     recording = inputs.get(key or "")
@@ -41,7 +41,7 @@ def check_unchanged(document: ScenarioDocument, seed: int, actions: Sequence[Act
 def refuse_program(document: ScenarioDocument) -> None:
     """Raise Mistake if `document` is a program's. For whatever varies a run: branches, comparisons, hunts and experiments."""
     if document.facts.replays_program:
-        from simulator.maelstrom.definition import NO_PROGRAM
         from simulator.maelstrom.recording import FIXED
+        from simulator.maelstrom.system import NO_PROGRAM
 
         raise Mistake(FIELD, FIXED if document.recordings() else NO_PROGRAM)

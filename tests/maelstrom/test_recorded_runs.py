@@ -11,8 +11,8 @@ import distviz
 from simulator.histories.program_verdicts import program_flags, program_verdicts
 from simulator.histories.verdicts import verdicts_on
 from simulator.judges.consistency.history import of_rows
-from simulator.maelstrom.definition import NO_PROGRAM
 from simulator.maelstrom.recording import FIXED
+from simulator.maelstrom.system import NO_PROGRAM
 from simulator.scenarios import play
 from simulator.scenarios.program_replay import NOT_INCLUDED
 from simulator.terminal.command import CommandError

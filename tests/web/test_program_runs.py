@@ -13,9 +13,9 @@ import pytest
 from django.utils import timezone
 
 from simulator.maelstrom import recording as recordings
-from simulator.maelstrom.definition import NO_PROGRAM
 from simulator.maelstrom.entries import DAMAGED
 from simulator.maelstrom.recording import FIXED, ProgramRecording
+from simulator.maelstrom.system import NO_PROGRAM
 from simulator.runs import access, shelf
 from simulator.runs.models import Comparison, Experiment, Hunt, Recording, Run, Scenario, State, StoredRecording
 from simulator.runs.owners.quota import stored_bytes

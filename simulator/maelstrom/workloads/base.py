@@ -109,12 +109,8 @@ class Checked:
 class Workload:
     """Generates the operations of one test, and checks their history. Clients are numbered from 0."""
 
-    invariant: ClassVar[str]
-    """One sentence that says what is checked, marked with N_."""
     final_reads: ClassVar[bool] = False
     """Whether each client invokes `final_call` after the faults have ended and the recovery time has passed."""
-    may_never_succeed: ClassVar[tuple[str, ...]] = ()
-    """Every other `f` must succeed at least once for the run to be valid."""
 
     def __init__(self, config: Config, random: Stream) -> None:
         self.config, self.random = config, random

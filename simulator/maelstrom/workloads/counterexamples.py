@@ -94,7 +94,7 @@ def with_listing(found: Verdict, history: Sequence[Record]) -> Verdict:
     """A counterexample whose sentence is followed by its operations."""
     conflict, excerpts = found.conflict or (), found.more.get("excerpts", {})
     numbers = including(conflict, found.more["decisive"], MAX_LISTED)
-    listed = [_notation(history[number], excerpts.get(str(number))) for number in numbers]
+    listed = [notation(history[number], excerpts.get(str(number))) for number in numbers]
     return extended(found, N_("{sentence} Operations: {operations}."), operations="; ".join(listed + ["…"] * (len(conflict) > MAX_LISTED)))
 
 
@@ -114,7 +114,8 @@ def abridged(items: Sequence[Item], places: Iterable[int], show: Callable[[Item]
     return f"[{', '.join(parts + ['…'] * (following < len(items)))}]"
 
 
-def _notation(record: Record, result: str | None) -> str:
+def notation(record: Record, result: str | None = None) -> str:
+    """An operation of any workload as a sentence lists it. result: an excerpt to show in place of the whole."""
     if record.f == "txn":
         outcome = "" if record.outcome == "ok" else f" ({record.outcome or 'info'})"
         return f"T{record.id}@{record.node} {result or excerpt(record.result or record.value)}{outcome}"

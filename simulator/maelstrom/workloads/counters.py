@@ -8,7 +8,6 @@ from typing import ClassVar, NamedTuple
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.maelstrom.values import excerpt, shortened
-from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.base import Call, Checked, Record, Steps, Workload, WorkloadFigures
 from simulator.maelstrom.workloads.counter_explanation import delta_of, explained, total_of
 from simulator.maelstrom.workloads.counterexamples import completed_at, counterexample, precedes, sentence
@@ -40,7 +39,6 @@ class Sums(NamedTuple):
 class PnCounter(Workload):
     """Deltas range from -5 to 4."""
 
-    invariant = INVARIANTS["pn-counter"]
     final_reads = True
     lowest_delta: ClassVar[int] = -5
 
@@ -79,7 +77,6 @@ class PnCounter(Workload):
 class GCounter(PnCounter):
     """Deltas range from 0 to 4."""
 
-    invariant = INVARIANTS["g-counter"]
     lowest_delta = 0
 
 

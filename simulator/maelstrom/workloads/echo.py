@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.maelstrom.values import excerpt
-from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.base import Call, Checked, Record, Workload
 from simulator.maelstrom.workloads.replies import fetched
 
@@ -16,8 +15,6 @@ SILENCING_FAULTS = ("kill", "pause", "loss")
 
 class Echo(Workload):
     """As in Maelstrom, an error or a timeout is a violation too."""
-
-    invariant = INVARIANTS["echo"]
 
     def call(self, client: int) -> Call:
         """See Workload."""

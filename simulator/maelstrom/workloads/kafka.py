@@ -9,7 +9,6 @@ from simulator.engine.chance import Stream
 from simulator.engine.words import N_
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.values import Body, Json, excerpt
-from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.base import Call, Checked, MalformedReplyError, Record, Steps, Workload
 from simulator.maelstrom.workloads.kafka_checker import check_log
 from simulator.maelstrom.workloads.kafka_explanation import polled
@@ -37,7 +36,6 @@ class Kafka(Workload):
     30 s, which the history shows as an `assign` after which it reads from offset 0 again.
     """
 
-    invariant = INVARIANTS["kafka"]
     final_reads = True
 
     def __init__(self, config: Config, random: Stream) -> None:

@@ -10,7 +10,6 @@ from simulator.judges.consistency.history import History, completion
 from simulator.judges.consistency.judging import STEPS
 from simulator.judges.consistency.verdict import NO, TITLES
 from simulator.maelstrom.config import Config
-from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.adaptive_registers import AdaptiveRegisters
 from simulator.maelstrom.workloads.base import Call, Checked, Record, Workload
 from simulator.maelstrom.workloads.histories import call_notation, history_of, with_operations
@@ -30,8 +29,6 @@ class LinKv(Workload):
     As in Maelstrom, the search takes an operation that fails with error 20 or 22 to have had no effect and observed nothing.
     lin_kv_errors.py checks whether those errors are true.
     """
-
-    invariant = INVARIANTS["lin-kv"]
 
     def __init__(self, config: Config, random: Stream) -> None:
         super().__init__(config, random)

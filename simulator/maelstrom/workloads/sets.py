@@ -9,7 +9,6 @@ from simulator.judges.consistency.history import Operation
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.values import Body, excerpt, identity
-from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.base import Call, Checked, Record, Steps, Workload, WorkloadFigures
 from simulator.maelstrom.workloads.histories import extended, history_of
 from simulator.maelstrom.workloads.replies import acknowledged, items
@@ -28,7 +27,6 @@ class GSet(Workload):
     read must be complete. An element that a read lists twice is reported but, as in Maelstrom, not rejected.
     """
 
-    invariant = INVARIANTS["g-set"]
     final_reads = True
     add_type: ClassVar[str] = "add"
     add_field: ClassVar[str] = "element"
@@ -91,7 +89,6 @@ class GSet(Workload):
 class Broadcast(GSet):
     """A set whose nodes are told their neighbours."""
 
-    invariant = INVARIANTS["broadcast"]
     add_type, add_field, read_field = "broadcast", "message", "messages"
 
     def setup_request(self) -> Body:

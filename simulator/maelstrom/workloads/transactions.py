@@ -15,10 +15,9 @@ from simulator.judges.transactions.model_checks import judge_models, violations
 from simulator.judges.transactions.models import FURTHER_MODELS
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.values import MAX_TEXT, Json, excerpt
-from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.base import Call, Checked, MalformedReplyError, Record, Steps, Workload
 from simulator.maelstrom.workloads.consistency_models import TITLES, isolation_levels
-from simulator.maelstrom.workloads.counterexamples import with_note
+from simulator.maelstrom.workloads.counterexamples import notation, with_note
 from simulator.maelstrom.workloads.dirty_writes import write_cycle
 from simulator.maelstrom.workloads.histories import extended, history_of, with_operations
 from simulator.maelstrom.workloads.key_pool import KeyPool
@@ -90,7 +89,7 @@ class Transactions(Workload):
             verdicts = [replace(violation, model=verdict.model) if _may_have_dirty_writes(verdict) else verdict for verdict in verdicts]
         names = [found.name for found in violations(result)]
         names += [verdict.more["anomaly"] for verdict in verdicts if "anomaly" in verdict.more]
-        verdicts = [explained(with_operations(verdict, history, _notation), result.anomalies, history) for verdict in verdicts]
+        verdicts = [explained(with_operations(verdict, history, notation), result.anomalies, history) for verdict in verdicts]
         return verdicts, list(dict.fromkeys(names))
 
     def _violation_of_all_levels(self, history: History, result: CheckResult) -> Verdict | None:
@@ -117,23 +116,15 @@ class Transactions(Workload):
 class ListAppend(Transactions):
     """Each key holds a list, so reads show the order of its appends."""
 
-    invariant = INVARIANTS["txn-list-append"]
     write = "append"
 
     def _violation_of_all_levels(self, history: History, result: CheckResult) -> Verdict | None:
         """Elle allows a duplicated element at no level."""
-        return next(
-            (
-                _named(
-                    Verdict(
-                        anomaly.READ_UNCOMMITTED, NO, found.template, found.values, conflict=found.concerned, more={"anomaly": found.name}
-                    )
-                )
-                for found in result.anomalies
-                if found.name == "duplicate-elements"
-            ),
-            None,
-        )
+        found = next((found for found in result.anomalies if found.name == "duplicate-elements"), None)
+        if found is None:
+            return None
+        more = {"anomaly": found.name}
+        return _named(Verdict(anomaly.READ_UNCOMMITTED, NO, found.template, found.values, conflict=found.concerned, more=more))
 
 
 class RwRegister(Transactions):
@@ -142,7 +133,6 @@ class RwRegister(Transactions):
     No client writes 0, so a read of 0 is taken as one of the initial state. Many programs return their language's zero value for null.
     """
 
-    invariant = INVARIANTS["txn-rw-register"]
     write = "w"
     _has_read_zero = False
 
@@ -193,9 +183,3 @@ def _named(verdict: Verdict) -> Verdict:
         field: excerpt(value) if isinstance(value, str) and len(value) > MAX_TEXT else value for field, value in verdict.values.items()
     }
     return extended(replace(verdict, values=values), N_("Anomaly {name}: {sentence}"), name=name)
-
-
-def _notation(record: Record) -> str:
-    if record.outcome == "ok":
-        return f"T{record.id}@{record.node} {excerpt(record.result)}"
-    return f"T{record.id}@{record.node} {excerpt(record.value)} ({record.outcome or 'info'})"

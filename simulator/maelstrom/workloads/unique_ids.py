@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.maelstrom.values import EXACT_IN_JAVASCRIPT, excerpt, identity
-from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.base import Call, Checked, Record, Workload
 from simulator.maelstrom.workloads.counterexamples import last_completed, restated
 from simulator.maelstrom.workloads.histories import extended
@@ -17,8 +16,6 @@ ROUNDED = N_("{sentence} The node sent a number beyond 2^53, shown here in quote
 
 class UniqueIds(Workload):
     """IDs are compared as JSON values: 1, 1.0 and "1" differ."""
-
-    invariant = INVARIANTS["unique-ids"]
 
     def call(self, client: int) -> Call:
         """See Workload."""

@@ -5,14 +5,12 @@ from dataclasses import dataclass
 from itertools import zip_longest
 
 from simulator.engine.action import Action
-from simulator.engine.clock import MAX_NS
-from simulator.engine.simulation import plan
 from simulator.inputs.recorded_run import RecordedRun
 from simulator.maelstrom.messages import Message
 from simulator.maelstrom.outputs import Log, Output, Provenance, State
 from simulator.maelstrom.recording import Replay
 from simulator.maelstrom.simulation import MaelstromRun
-from simulator.maelstrom.system import SYSTEM
+from simulator.maelstrom.system import start_run
 from simulator.programs.command import Command
 from simulator.programs.runner import Trial
 
@@ -69,7 +67,7 @@ class _Steps(Replay):
 def _replay_until(recorded: RecordedRun, until_ns: int) -> tuple[MaelstromRun, list[Step]]:
     """The run at `until_ns`, before the actions of that time."""
     header, programs = recorded.recording.header, _Steps(recorded)
-    run = MaelstromRun(SYSTEM, header.config, header.seed, plan(MAX_NS), {}, False, programs, check=False)
+    run = start_run(header.config, header.seed, programs, check=False)
     for action in recorded.document.deeds():
         if action.at_ns < until_ns:
             run.advance(action.at_ns)

@@ -4,14 +4,13 @@ from contextlib import closing
 from dataclasses import dataclass, replace
 from typing import cast
 
-from simulator.engine.clock import MAX_NS, ns_from_s
-from simulator.engine.simulation import plan
+from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.maelstrom.config import MAX_TIME_LIMIT_S
 from simulator.maelstrom.results import PROGRESS, PROTOCOL, WORKLOAD, Check, Results
 from simulator.maelstrom.simulation import RESULTS, MaelstromRun
-from simulator.maelstrom.system import SYSTEM
+from simulator.maelstrom.system import start_run
 from simulator.programs.host import Logging
 from simulator.programs.lock_step import LockStepHost
 from simulator.programs.recorder import Recorder
@@ -61,7 +60,7 @@ def run_seed(trial: Trial, space: Space | None) -> SeedResult:
 def run_schedule(trial: Trial) -> SeedResult:
     """The result of exactly this test."""
     with closing(host := _host(trial)):
-        run = MaelstromRun(SYSTEM, trial.config, trial.seed, plan(MAX_NS), {}, False, host)
+        run = start_run(trial.config, trial.seed, host, check=True)
         drive(run, host, trial, None)
     return _result(trial, run, len(host.times))
 
@@ -104,7 +103,7 @@ def _with_progress_confirmed(result: SeedResult, given: Trial) -> SeedResult:
 def _run_guided(given: Trial, variant: Variant, keeps_interval: bool, max_inputs: int) -> SeedResult:
     trial = replace(given, config=with_faults(variant.config, ()))
     with closing(host := _host(trial)):
-        run = MaelstromRun(SYSTEM, trial.config, trial.seed, plan(MAX_NS), {}, False, host)
+        run = start_run(trial.config, trial.seed, host, check=True)
         GuidedNemesis(run, variant, trial.seed, keeps_interval).drive_load(lambda: len(host.times) < max_inputs)
         while run.phases.end_ns is None and len(host.times) < max_inputs:
             run.advance(run.now_ns + REPORT_NS)
