@@ -14,6 +14,8 @@ from simulator.scenarios.mistake import Mistake
 
 TEXT_BYTES = 32 * 1024 * 1024
 """The limit on the total text that is unpacked during a request."""
+LOCAL_TEXT_BYTES = 1024**3
+"""The same for commands and the Python API."""
 SKIP_FACTOR = 8
 """Up to this multiple of the limit may be unpacked and skipped, because a store also contains node logs."""
 
@@ -38,6 +40,11 @@ def texts(content: bytes, most: int = TEXT_BYTES) -> list[Text]:
         if left < 0:
             raise too_large
     return [Text(name, _decoded(found[path])) for path, name in names.items()]
+
+
+def of_path(path: Path) -> list[Text]:
+    """The histories in a local file or folder."""
+    return of_folder(path) if path.is_dir() else texts(path.read_bytes(), LOCAL_TEXT_BYTES)
 
 
 def of_folder(folder: Path) -> list[Text]:

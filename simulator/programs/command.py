@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from simulator.inputs.errors import InputError
 from simulator.programs.local_files import NO_FILES, LocalFiles, choose_local_files
 
 DEFAULT_MEMORY_MB = 2048
@@ -13,7 +14,7 @@ MAX_NAME = 100
 WASM_MAGIC = b"\0asm"
 
 
-class ProgramError(Exception):
+class ProgramError(InputError):
     """A test cannot be run. The message is for the user."""
 
 

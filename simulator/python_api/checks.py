@@ -30,7 +30,6 @@ if TYPE_CHECKING:
 Row = dict[str, object]
 HistorySource: TypeAlias = Run | str | os.PathLike[str] | Iterable[Mapping[str, object]]
 ALL_MODELS = (*MODELS, *LEVELS, *GUARANTEES)
-MAX_ARCHIVE_BYTES = 1024**3
 RESULTS = {YES: "holds", NO: "violated", UNKNOWN: "unknown"}
 
 
@@ -131,8 +130,7 @@ def _operations(run: Run) -> list[Row]:
 
 def _texts(history: HistorySource) -> list[Text]:
     if isinstance(history, str | os.PathLike):
-        path = Path(history).expanduser()
-        return files.of_folder(path) if path.is_dir() else files.texts(path.read_bytes(), MAX_ARCHIVE_BYTES)
+        return files.of_path(Path(history).expanduser())
     entries: Sequence[Mapping[str, object]] | None
     if "pandas" in sys.modules and isinstance(history, sys.modules["pandas"].DataFrame):
         entries = history.to_dict("records")

@@ -53,8 +53,7 @@ def write_changes(page: Page, changes: "ChangesJson[str]", title: str = "Lines t
     page.section(title)
     for line in changes["text"].splitlines():
         page.code(Styled(line, _DIFF_STYLES.get(line[:1], "")))
-    for note in changes["notes"]:
-        page.item(Tone.NOTE, note)
+    page.items(Tone.NOTE, changes["notes"])
 
 
 def _log(page: Page, log: Log) -> None:
@@ -63,8 +62,7 @@ def _log(page: Page, log: Log) -> None:
     mapping = log["mapping"] or {}
     columns = ", ".join(f"{title} from {mapping[name]}" for name, title in _COLUMNS.items() if mapping.get(name) is not None)
     pattern = f"Line format: {mapping['pattern']}" if mapping.get("pattern") else ""
-    for sentence in filter(None, (log["work"], columns and f"Columns: {columns}.", pattern)):
-        page.item(Tone.NOTE, sentence)
+    page.items(Tone.NOTE, filter(None, (log["work"], columns and f"Columns: {columns}.", pattern)))
     if rows := log.get("import_report"):
         write_import_report(page, rows)
 
@@ -108,9 +106,7 @@ def _endpoint(entry: EntryJson) -> tuple[str, ...]:
 
 def _prediction(page: Page, prediction: Prediction) -> None:
     if prediction["withheld"]:
-        page.section("No prediction")
-        for sentence in (prediction["sentence"], *prediction["notes"]):
-            page.item(Tone.WARNING, sentence)
+        page.items(Tone.WARNING, (prediction["sentence"], *prediction["notes"]), "No prediction")
         return
     page.section("Prediction" if prediction["trusted"] else "Prediction (only an indication)")
     rows = []
@@ -121,8 +117,7 @@ def _prediction(page: Page, prediction: Prediction) -> None:
             logged = show((prediction["logged"] or {}).get(name))
             rows.append((_LATENCIES.get(name, "Failed"), Styled(value, "bold"), f"{low} to {high}", logged))
     page.table(("", "Predicted", "Interval", "Logged successes"), rows)
-    for note in prediction["notes"]:
-        page.item(Tone.WARNING, note)
+    page.items(Tone.WARNING, prediction["notes"])
 
 
 def _directives(page: Page, report: "Report[str]") -> None:

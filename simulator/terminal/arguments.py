@@ -4,7 +4,7 @@ import json
 import os
 import re
 from argparse import ArgumentParser, _ActionsContainer
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from importlib import import_module
 from pathlib import Path
 
@@ -86,7 +86,7 @@ def add_output(parser: ArgumentParser, purpose: str) -> None:
     parser.add_argument("--force", action="store_true", help="replace that file if it exists")
 
 
-def output_path(options: Mapping[str, object], name: str = "output") -> Path | None:
+def output_path(options: Mapping[str, object], name: str = "output", suffixes: Sequence[str] = ()) -> Path | None:
     """The file of --output, or of another option. Call this before the work, so that no result is lost to a wrong path."""
     if options.get(name) is None:
         return None
@@ -99,6 +99,8 @@ def output_path(options: Mapping[str, object], name: str = "output") -> Path | N
         raise CommandError(f"{path} exists. Add --force to replace it.")
     if not os.access(path if path.exists() else path.parent, os.W_OK):
         raise CommandError(f"{flag}: {path} cannot be written.")
+    if suffixes and path.suffix.lower() not in suffixes:
+        raise CommandError(f"{flag} must end in {', '.join(suffixes[:-1])} or {suffixes[-1]}.")
     return path
 
 

@@ -14,9 +14,7 @@ from simulator.terminal.report_page import TONES, write_table
 def write_answer(page: Page, answer: Answer) -> None:
     """The verdict with its assumptions and calibration, then the findings, warnings and tables."""
     report = answer.full_report
-    page.verdict(TONES[report.severity], report.headline)
-    for line in filter(None, (report.conditions, report.basis)):
-        page.prose(line, indent=2)
+    page.verdict(TONES[report.severity], report.headline, report.conditions, report.basis)
     if answer.calibration:
         page.item(Tone.NOTE if answer.calibration["trusted"] else Tone.WARNING, answer.calibration_text)
         if known := [limit for limit in answer.calibration["limits"] if limit["origin"] == "given"]:
@@ -26,9 +24,7 @@ def write_answer(page: Page, answer: Answer) -> None:
         page.item(TONES[finding.severity], finding.title)
     if answer.recommendation:
         page.item(Tone.NOTE, f"Recommended: {answer.recommendation}")
-    page.section("Warnings")
-    for warning in report.warnings:
-        page.item(Tone.WARNING, warning)
+    page.items(Tone.WARNING, report.warnings, "Warnings")
     for table in report.tables:
         write_table(page, table)
 
@@ -46,9 +42,9 @@ def write_offers(page: Page, title: str, offers: Sequence[Offer], format_command
         page.prose(f"Finds {offer.answer}.")
         if offer.components:
             label = "COMPONENT" if offer.needs_component else "COMPONENT to disturb (optional)"
-            page.prose(Styled(f"{label}: {', '.join(offer.components)}", "dim"))
+            page.aside(f"{label}: {', '.join(offer.components)}")
         if offer.mitigations:
-            page.prose(Styled(f"--mitigation (optional): {', '.join(offer.mitigations)}", "dim"))
+            page.aside(f"--mitigation (optional): {', '.join(offer.mitigations)}")
         page.code(format_command(offer.question, *offer.components[:1] * offer.needs_component), indent=2)
     page.section()
     page.prose('Every question takes an SLO, as in --objective "p99 <= 300 ms", and changes to the diagram with --set.')

@@ -1,7 +1,7 @@
 """The causes of a run's problem, for terminals and pipes."""
 
 from simulator.studies.causes.verdict import Causes
-from simulator.terminal.page import Page, Styled, Tone
+from simulator.terminal.page import Page, Tone
 from simulator.terminal.screen import Screen
 
 
@@ -14,8 +14,7 @@ def causes_page(screen: Screen, causes: Causes) -> str:
     for note in causes.notes:
         page.item(Tone.NOTE, note.sentence)
     others = f"No better: {'; '.join(other.title for other in causes.others)}." if causes.others else ""
-    for line in filter(None, (causes.basis, others, *causes.untried)):
-        page.prose(Styled(line, "dim"))
+    page.aside(causes.basis, others, *causes.untried)
     return page.render()
 
 

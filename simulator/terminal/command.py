@@ -10,6 +10,7 @@ from typing import TextIO
 
 from simulator.inputs.errors import InputError
 from simulator.scenarios.spelling import did_you_mean
+from simulator.terminal.errors import reported_errors, with_flag
 from simulator.terminal.parser import EpilogFormatter, add_standard_options, parser_class
 from simulator.terminal.process import command_line, flags, quiet_exit
 from simulator.terminal.progress import Progress
@@ -42,6 +43,9 @@ class TerminalCommand:
     """The end of --help, with its line breaks. A command that has one is new, and also takes options between its arguments."""
     unknown_hint = ""
     """Follows the error about an unknown argument."""
+    error_code = 1
+    """The least exit code of invalid input. It is 2 where 1 is a verdict, so that CI can tell a broken file from a failed test."""
+    reword = staticmethod(with_flag)
     base_stealth_options, stealth_options = ("stdout", "stderr"), ()
     """The keywords that `call_command` accepts besides the parser's options."""
     handle: Callable[..., None]
@@ -95,13 +99,13 @@ class TerminalCommand:
         has_colours = not (no_color or stderr or os.environ.get("DJANGO_COLORS") == "nocolor")
         self.stderr = Output(errors, has_colours and errors.isatty() and self.stdout.stream.isatty())
         try:
-            with self._watching():
+            with self._watching(), reported_errors(self.say, self.reword):
                 self.handle(*args, **self.options)
         except InputError as error:
             message, screen = self._name_command(_with_fix(str(error))), Screen.of(errors)
             if screen.is_terminal:
                 message = "\n".join(map(screen.safe, self._shortened(message).split("\n")))
-            returncode = error.returncode if isinstance(error, CommandError) else 1
+            returncode = max(self.error_code, error.returncode if isinstance(error, CommandError) else 1)
             raise CommandError(message, returncode=returncode).with_traceback(error.__traceback__) from None
 
     def start(self) -> Progress:
@@ -121,6 +125,12 @@ class TerminalCommand:
         if hasattr(self, "progress"):  # an error can come before `start`
             self.progress.close()
         print(Screen.of(self.stderr.stream).safe(line), file=self.stderr.stream)
+
+    def exit_with(self, code: int) -> None:
+        """End the process with a verdict's exit code, unless that is 0."""
+        if code:
+            self.stdout.flush()
+            sys.exit(code)
 
     def flags(self, *names: str) -> list[str]:
         """The words that repeat those of the options `names` that were given."""

@@ -36,8 +36,8 @@ def _predictions(page: Page, predictions: Mapping[str, Prediction]) -> None:
     if rows and (logged := next((lane["logged"] for lane in predictions.values()), None)):
         rows.append(("Logged successes", duration(logged["p50_ms"]), "", duration(logged["p99_ms"]), "", ""))
     page.table(("Lane", "p50", "Interval", "p99", "Interval", "Trusted"), rows)
-    for note in by_lanes([(label, [lane["sentence"]] * lane["withheld"] + lane["notes"]) for label, lane in predictions.items()]):
-        page.item(Tone.WARNING, note)
+    notes = by_lanes([(label, [lane["sentence"]] * lane["withheld"] + lane["notes"]) for label, lane in predictions.items()])
+    page.items(Tone.WARNING, notes)
 
 
 def _interval(figure: Latencies | None) -> tuple[str, str]:

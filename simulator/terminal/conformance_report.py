@@ -55,8 +55,7 @@ def _add_finding(page: Page, finding: Finding, flags: Sequence[str]) -> None:
     page.item(Tone.BAD if finding.severity == "failure" else Tone.WARNING, Styled(finding.message, "bold"))
     if finding.location:
         page.code(Styled(str(finding.location), "cyan"), indent=2)
-        if finding.location.text:
-            page.prose(Styled(finding.location.text, "dim"), indent=4)
+        page.aside(finding.location.text, indent=4)
     for text in filter(None, (finding.advice, finding.context)):
         page.prose(text, indent=2)
     if finding.command:

@@ -1,12 +1,11 @@
 """Turns the errors of the Python API and of custom systems into a command's one-sentence errors."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 from simulator.inputs.errors import InputError
 from simulator.scenarios.mistake import Mistake
-from simulator.terminal.command import CommandError, TerminalCommand
 
 ANSWERS = {
     "upstream": "Add --upstream NAME.",
@@ -45,8 +44,11 @@ def with_flag(message: str) -> str:
 
 
 @contextmanager
-def reported_errors(command: TerminalCommand) -> Iterator[None]:
-    """Raise CommandError for invalid input. An exception in a custom system keeps its traceback, after a line that says where it is."""
+def reported_errors(say: Callable[[str], None], reword: Callable[[str], str] = with_flag) -> Iterator[None]:
+    """Raise InputError for invalid input. An exception in a custom system keeps its traceback, after a line that says where it is.
+
+    reword: puts a message of the Python API in the terms of the command line.
+    """
     try:
         yield
     except (InputError, BrokenPipeError):
@@ -55,14 +57,14 @@ def reported_errors(command: TerminalCommand) -> Iterator[None]:
         from simulator.custom_systems import folder
         from simulator.engine.runtime.failure import place_of  # these are imported late, for a quicker start
 
-        if message := _sentence(error):
-            raise CommandError(message) from None
+        if message := _sentence(error, reword):
+            raise InputError(message) from None
         if place := folder.custom_error_message(error) or place_of(error):
-            command.say(str(place))
+            say(str(place))
         raise
 
 
-def _sentence(error: Exception) -> str | None:
+def _sentence(error: Exception, reword: Callable[[str], str]) -> str | None:
     """The message for an error that invalid input caused."""
     from simulator.custom_systems import folder
     from simulator.engine.custom.node_warnings import NodeError
@@ -72,7 +74,7 @@ def _sentence(error: Exception) -> str | None:
     if isinstance(error, Mistake):
         return f"{error.sentence} {ANSWERS.get(error.field, '')}".strip()
     if isinstance(error, DistvizError):
-        return with_flag(str(error))
+        return reword(str(error))
     if isinstance(error, NodeError):
         return str(folder.custom_error_message(error) or error)
     if isinstance(error, BackendError):

@@ -17,9 +17,7 @@ _STYLES = {"+": "green", "-": "red", "@": "dim", "#": "dim"}
 def write_search(page: Page, found: FixSearch) -> None:
     """The result, also of a search that was stopped. A sentence that holds for several fixes appears with the first."""
     result, report = found.result, found.report
-    page.verdict(TONES[report.severity] if report else Tone.WARNING, result.headline)
-    for line in filter(None, (result.caveat, report.conditions if report else "")):
-        page.prose(line, indent=2)
+    page.verdict(TONES[report.severity] if report else Tone.WARNING, result.headline, result.caveat, report.conditions if report else "")
     write_log_lines(page, result.log_lines)
     _write_table(page, result)
     choices = result.list_choices()
@@ -29,15 +27,11 @@ def write_search(page: Page, found: FixSearch) -> None:
     for index, fix in enumerate(choices):
         _write_fix(page, found, fix)
         _write_assumptions(page, fix, choices[:index])
-    page.section("Withheld")
-    for sentence in result.withheld:
-        page.item(Tone.NOTE, sentence)
+    page.items(Tone.NOTE, result.withheld, "Withheld")
     page.section("Tried and rejected")
     for rejected in result.rejected:
         page.item(Tone.NOTE, rejected.text)
-    page.section("Warnings")
-    for warning in found.warnings:
-        page.item(Tone.WARNING, warning)
+    page.items(Tone.WARNING, found.warnings, "Warnings")
 
 
 def format_best(result: FixResult) -> str:
@@ -71,8 +65,7 @@ def _write_table(page: Page, result: FixResult) -> None:
     withheld = [permission.key.replace("_", "-") for permission in result.permissions if not permission.is_chosen]
     permissions = f"Keys for --allow: {', '.join(withheld)}." if withheld and not result.passed else ""
     legend = format_legend(page, result.legend, (*result.rows, *result.check_rows))
-    for line in filter(None, (legend, slo, result.basis, locks, permissions)):
-        page.prose(Styled(line, "dim"))
+    page.aside(legend, slo, result.basis, locks, permissions)
 
 
 def _write_fix(page: Page, found: FixSearch, fix: Fix) -> None:
@@ -83,8 +76,7 @@ def _write_fix(page: Page, found: FixSearch, fix: Fix) -> None:
     for line in _list_diff(found, fix):
         page.code(Styled(line.expandtabs(), _STYLES.get(line[:1], "")), indent=2)
     page.space()
-    for warning in fix.warnings:
-        page.item(Tone.WARNING, warning)
+    page.items(Tone.WARNING, fix.warnings)
     if fix.remaining:
         page.item(Tone.BAD, fix.remaining)
     for cost in fix.costs:

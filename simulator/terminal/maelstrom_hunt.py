@@ -5,6 +5,7 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
+from simulator.inputs.program_flags import config_of
 from simulator.inputs.recorded_run import RecordedRun, scenario_of
 from simulator.maelstrom.phases import longest_ns
 from simulator.maelstrom.results import CHANGED_FILES
@@ -14,12 +15,12 @@ from simulator.programs.hunt import Found, hunt
 from simulator.programs.runner import Trial, run_test
 from simulator.programs.search.report import program_hunt_report, with_shrunk_test
 from simulator.programs.search.space import Space, has_targets, with_faults
-from simulator.python_api.pool import MAX_JOBS
 from simulator.reports.program import HIDDEN_RACES
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake
 from simulator.studies.hunt.search import check_seeds
 from simulator.terminal import maelstrom_options as flags
+from simulator.terminal.arguments import workers
 from simulator.terminal.maelstrom_command import MaelstromCommand
 from simulator.terminal.maelstrom_files import suggest_file_cause
 from simulator.terminal.maelstrom_report import EXIT_CODES, VALID, HuntAddition, validity_of
@@ -41,9 +42,8 @@ def run_hunt(command: MaelstromCommand) -> int:
         check_seeds(first, count, MAX_SEEDS)
     except Mistake as error:
         raise ProgramError(f"--{str(error).replace('first_seed', 'first-seed', 1)}") from None
-    if options["jobs"] is not None and not 1 <= options["jobs"] <= MAX_JOBS:
-        raise ProgramError(f"--jobs must be from 1 to {MAX_JOBS}.")
-    trial = Trial(command.program(), flags.config_of(options, deterministic=True), first)
+    jobs, _server, _token = workers(options)
+    trial = Trial(command.program(), config_of(options, deterministic=True), first)
     space = Space(flags.varied_options(options))
     with command.start() as progress, command.forking():
         progress.step(f"Running seed {PROBE_SEED} twice")
@@ -63,7 +63,7 @@ def run_hunt(command: MaelstromCommand) -> int:
             if note := suggest_file_cause(trial.command, probe.tails):
                 command.say(note)
             return EXIT_CODES[validity_of(replayed)]
-        found = _search(command, trial, range(first, first + count), space, probe)
+        found = _search(command, trial, range(first, first + count), jobs, space, probe)
     if found.warned and (folder := _run_and_save(command, found.warned)):
         remarks.append(f"To see the suspicious reply of seed {found.warned.seed}: {command_line(['maelstrom', 'serve', str(folder)])}")
     if count == 1 and options["strategy"] == "guided" and has_targets(trial.config) and space.variant(trial.config, first):
@@ -92,9 +92,9 @@ def run_hunt(command: MaelstromCommand) -> int:
     return EXIT_CODES[VALID[report.outcome]]
 
 
-def _search(command: MaelstromCommand, trial: Trial, seeds: range, space: Space, probe: RecordedRun) -> Found:
+def _search(command: MaelstromCommand, trial: Trial, seeds: range, jobs: int | None, space: Space, probe: RecordedRun) -> Found:
     options = command.options
-    arguments = seeds, options["jobs"], not options["all_seeds"], command.progress.step
+    arguments = seeds, jobs, not options["all_seeds"], command.progress.step
     if options["strategy"] == "uniform":
         return hunt(replace(trial, config=space.plain(trial.config)), *arguments)
     return hunt(trial, *arguments, space.fitted(probe))

@@ -10,10 +10,6 @@ from pathlib import Path
 from typing import TypedDict
 
 from simulator.inputs import program_flags
-from simulator.inputs.errors import InputError
-from simulator.inputs.program_flags import TEST_DEFAULTS as TEST_DEFAULTS
-from simulator.inputs.program_flags import add_test as add_test
-from simulator.maelstrom.config import Config
 from simulator.programs.command import DEFAULT_MEMORY_MB, Command, ProgramError, find_command, is_module
 from simulator.programs.wasi.commands import go_command, module_command
 from simulator.programs.wasi.go_settings import read_build_settings
@@ -154,14 +150,6 @@ def seed_of(options: Options) -> int:
     if isinstance(seed, int) and not 0 <= seed <= MAX_SEED - 10**6:
         raise ProgramError(f"--seed must be from 0 to {MAX_SEED - 10**6:,}.")
     return seed if isinstance(seed, int) else secrets.randbelow(10**6)
-
-
-def config_of(options: Options, deterministic: bool) -> Config:
-    """The test. Raises ProgramError with a sentence that names the flag."""
-    try:
-        return program_flags.config_of(options, deterministic)
-    except InputError as error:
-        raise ProgramError(str(error)) from None
 
 
 def varied_options(options: Options) -> frozenset[str]:

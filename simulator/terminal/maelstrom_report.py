@@ -17,7 +17,7 @@ from simulator.reports.program import Check, checks_of, deciding_check, program_
 from simulator.reports.result import Result
 from simulator.reports.units import moment, quantity
 from simulator.scenarios.mistake import counted, restored
-from simulator.terminal.page import Page, Styled
+from simulator.terminal.page import Page
 from simulator.terminal.report_page import write_report, write_table
 
 MAX_ROWS = 12
@@ -150,7 +150,7 @@ def _write_counterexample(page: Page, title: str, replayed: Replayed, check: Ver
     page.section(title)
     page.table(("Invoked", "Completed", "Node", "Operation"), shown, ">><<")
     if len(rows) > MAX_ROWS:
-        page.prose(Styled(f"And {len(rows) - MAX_ROWS:,} more.", "dim"))
+        page.aside(f"And {len(rows) - MAX_ROWS:,} more.")
 
 
 def _operation(row: _LocatedOperation, quoted: str | None) -> tuple[str, str, str, str]:

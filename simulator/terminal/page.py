@@ -92,9 +92,23 @@ class Page:
         """Leave an empty line before whatever follows in this section."""
         self._needs_space = self._needs_space or bool(self._lines)
 
-    def verdict(self, tone: Tone, sentence: str) -> None:
-        """A sentence that stands out."""
+    def verdict(self, tone: Tone, sentence: str, *details: str) -> None:
+        """A sentence that stands out, and below it those `details` that are not empty."""
         self.item(tone, Styled(sentence, f"bold {tone.value[2]}" if tone in (Tone.GOOD, Tone.BAD) else "bold"))
+        for line in filter(None, details):
+            self.prose(line, indent=2)
+
+    def items(self, tone: Tone, sentences: Iterable[str], title: str = "") -> None:
+        """Sentences with the same mark. With a `title`, they are a section."""
+        if title:
+            self.section(title)
+        for sentence in sentences:
+            self.item(tone, sentence)
+
+    def aside(self, *paragraphs: str, indent: int = 0) -> None:
+        """Dimmed paragraphs. Empty ones are left out."""
+        for paragraph in filter(None, paragraphs):
+            self.prose(Styled(paragraph, "dim"), indent)
 
     def item(self, tone: Tone, sentence: Cell) -> None:
         """A sentence after its mark."""
@@ -110,8 +124,13 @@ class Page:
 
     def command(self, purpose: str, line: str) -> None:
         """A command to type, below what it is for."""
-        self.prose(Styled(purpose, "dim"))
+        self.aside(purpose)
         self.code(line, indent=GAP)
+
+    def symbol(self, tone: Tone) -> str:
+        """The tone's mark, or its replacement if the screen cannot show it."""
+        symbol, replacement, _colour = tone.value
+        return symbol if self._has_symbols else replacement
 
     def checks(self, rows: Iterable[tuple[Tone, str, Cell]]) -> None:
         """Marked sentences, each with its outcome on the right."""
@@ -208,8 +227,7 @@ class Page:
         return min(self.screen.width, most if most and self.screen.is_terminal else self.screen.width) - self._indent
 
     def _mark(self, tone: Tone) -> Text:
-        symbol, replacement, colour = tone.value
-        return Text(symbol if self._has_symbols else replacement, colour)
+        return Text(self.symbol(tone), tone.value[2])
 
     def _text(self, cell: Cell) -> Text:
         return Text(self.screen.safe(cell.text), cell.style) if isinstance(cell, Styled) else Text(self.screen.safe(cell))

@@ -24,20 +24,16 @@ TONES = {
 
 def write_report(page: Page, report: Report, context: Sequence[str] = (), tables: bool = True) -> None:
     """The headline, assumptions, findings and warnings, then the tables. context: what was simulated or read."""
-    page.verdict(TONES[report.severity], report.headline)
-    for line in filter(None, (report.conditions, report.basis)):
-        page.prose(line, indent=2)
+    page.verdict(TONES[report.severity], report.headline, report.conditions, report.basis)
     page.section()
     if context:
-        page.prose(Styled((" · " if page.screen.is_terminal else "; ").join(dict.fromkeys(context)), "dim"))
+        page.aside((" · " if page.screen.is_terminal else "; ").join(dict.fromkeys(context)))
     page.section("Findings")
     for finding in report.findings:
         page.item(TONES[finding.severity], finding.title)
         for line in filter(None, (finding.detail, *finding.steps)):
             page.prose(Styled(line, "" if line in finding.steps else "dim"), indent=2)
-    page.section("Warnings")
-    for warning in report.warnings:
-        page.item(Tone.WARNING, warning)
+    page.items(Tone.WARNING, report.warnings, "Warnings")
     for table in report.tables if tables else ():
         write_table(page, table)
 
@@ -60,11 +56,10 @@ def write_table(page: Page, table: Table, max_rows: int = ROWS_SHOWN) -> None:
             (table.head, *(column.title for column in table.columns)), [(name, *cells) for name, cells in rows[:max_rows]], f"<{align}"
         )
         if len(rows) > max_rows:
-            page.prose(Styled(f"{counted(len(rows) - max_rows, 'more row')} in --json.", "dim"))
+            page.aside(f"{counted(len(rows) - max_rows, 'more row')} in --json.")
     if marked and any(cell.best for row in table.rows for cell in row.cells):
-        page.prose(Styled("* The winners, in the measure that decides. One seed cannot show whether a difference is significant.", "dim"))
-    if table.note:
-        page.prose(Styled(table.note, "dim"))
+        page.aside("* The winners, in the measure that decides. One seed cannot show whether a difference is significant.")
+    page.aside(table.note)
 
 
 def write_ending(page: Page, report: Report, commands: Iterable[tuple[str, str]]) -> None:
@@ -74,9 +69,7 @@ def write_ending(page: Page, report: Report, commands: Iterable[tuple[str, str]]
         page.command(purpose, command)
     if page.screen.is_terminal and len(page) + 2 > shutil.get_terminal_size().lines:
         page.section()
-        page.verdict(TONES[report.severity], report.headline)
-        if report.conditions:
-            page.prose(report.conditions, indent=2)
+        page.verdict(TONES[report.severity], report.headline, report.conditions)
 
 
 def described(document: ScenarioDocument, *variants: ScenarioDocument) -> list[str]:

@@ -23,7 +23,7 @@ class Finished(NamedTuple):
     advice: "Advice"
     report: "Report"
     history: list[dict[str, object]]
-    result: "Result | None" = None
+    result: "Result"
 
 
 def run(inputs: "Inputs", progress: Progress) -> Finished:
@@ -50,7 +50,6 @@ def run_alternatives(finished: Finished, progress: Progress) -> "Causes":
     """The causes of the run's problem."""
     from simulator.studies.causes.tasks import find_causes
 
-    assert finished.result
     progress.step("Simulating alternatives")
     return find_causes(finished.result, finished.inputs.seed, finished.inputs.replayed)
 
@@ -58,7 +57,7 @@ def run_alternatives(finished: Finished, progress: Progress) -> "Causes":
 def report_text(screen: Screen, options: Mapping[str, object], finished: Finished) -> str:
     """The report, what the inputs were, and the commands to try next. `options` is the command line."""
     from simulator.terminal import advice_report
-    from simulator.terminal.page import Page, Styled
+    from simulator.terminal.page import Page
     from simulator.terminal.report_page import described, write_ending, write_report
 
     inputs, summary, page = finished.inputs, finished.summary, Page(screen)
@@ -76,8 +75,8 @@ def report_text(screen: Screen, options: Mapping[str, object], finished: Finishe
         advice_report.write_advice(page, summary.get("recording"), finished.advice, inputs.overridden)
     page.section()
     computed = f"{summary['events']:,} events, engine {summary['engine_version']}"
-    page.prose(Styled("Replayed from a recording; the program did not run." if inputs.programs else computed, "dim"))
-    page.prose(Styled(f"Digest {summary['digest']}", "dim"))
+    page.aside("Replayed from a recording; the program did not run." if inputs.programs else computed)
+    page.aside(f"Digest {summary['digest']}")
     write_ending(page, finished.report, commands)
     return page.render()
 

@@ -15,20 +15,15 @@ VERDICTS = ("stability", "service", "objective", "failures", "bottleneck_sentenc
 """The verdicts on a load. They come first, one sentence each."""
 
 
-def as_json(inputs: "Inputs", summary: Mapping[str, object], advice: "Advice", report: "Report | None" = None) -> str:
+def as_json(inputs: "Inputs", summary: Mapping[str, object], advice: "Advice", report: "Report") -> str:
     """The complete summary, the advice and the report."""
     document = dict(summary) | advice.document(always_warnings=bool(inputs.log or inputs.setup))
-    document |= {"report": report.document(str)} if report else {}
-    return json.dumps(document, indent=1, ensure_ascii=False, allow_nan=False)
+    return json.dumps(document | {"report": report.document(str)}, indent=1, ensure_ascii=False, allow_nan=False)
 
 
-def as_lines(summary: "RunSummary", advice: "Advice", report: "Report | None" = None) -> str:
+def as_lines(summary: "RunSummary", advice: "Advice", report: "Report") -> str:
     """The verdicts and single figures. Tables are only in the JSON. The report comes last, so that released lines keep their places."""
-    reported = (
-        [f"verdict: {report.headline}", *assumption_lines(report), *(f"finding: {finding.title}" for finding in report.findings)]
-        if report
-        else []
-    )
+    reported = [f"verdict: {report.headline}", *assumption_lines(report), *(f"finding: {finding.title}" for finding in report.findings)]
     tables = [*_classes(summary), *_connection_pools(summary)]
     leading = [*_verdicts(summary), *advice.beside_verdicts()]
     lines = [*leading, *tables, *_found(summary), *_without_repeats(_lines(summary), leading), *reported]

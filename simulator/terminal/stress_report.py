@@ -17,9 +17,7 @@ def write_stress(page: Page, result: StressResult, measure: Measure) -> None:
     """A complete result, with the table of one measure."""
     report = result.report
     assert report is not None, "the stress test is complete"
-    page.verdict(TONES[report.severity], report.headline)
-    for line in filter(None, (result.caveat, report.conditions)):
-        page.prose(line, indent=2)
+    page.verdict(TONES[report.severity], report.headline, result.caveat, report.conditions)
     write_log_lines(page, result.log_lines)
     if result.tests:
         _write_table(page, result, measure)
@@ -27,10 +25,9 @@ def write_stress(page: Page, result: StressResult, measure: Measure) -> None:
     page.section("Notes")
     for finding in report.findings:
         if finding.severity is Severity.NOTE:  # the others are the causes
-            _write_item(page, TONES[finding.severity], finding.title, finding.detail)
-    page.section("Warnings")
-    for warning in report.warnings:
-        page.item(Tone.WARNING, warning)
+            page.item(TONES[finding.severity], finding.title)
+            page.aside(finding.detail, indent=2)
+    page.items(Tone.WARNING, report.warnings, "Warnings")
 
 
 def write_outcome(page: Page, result: StressResult) -> None:
@@ -78,7 +75,7 @@ def write_turned_cells(page: Page, tests: Sequence[StressTest], rows: Sequence[S
 
 def format_legend(page: Page, legend: Mapping[str, str], rows: Sequence[StressRow]) -> str:
     """The meaning of the marks in the cells of these rows."""
-    items = [f"{_choose_mark(page, STATES[state])} {text}" for state, text in legend.items() if state in STATES]
+    items = [f"{page.symbol(STATES[state])} {text}" for state, text in legend.items() if state in STATES]
     if any(cell.is_worse and cell.mark for row in rows for cell in row.cells):
         items.append(f"{_choose_worse_mark(page)} clearly worse than your setup")
     return "   ".join(items)
@@ -90,15 +87,14 @@ def _write_table(page: Page, result: StressResult, measure: Measure) -> None:
     legend = format_legend(page, result.legend, result.rows)
     tests = "; ".join(f"{test.key} ({test.detail})" if test.detail else test.key for test in result.tests)
     slo = f"{result.slo.text}." if result.slo else ""
-    for line in filter(None, (legend, *_list_marks(result), slo, f"Keys for --tests: {tests}.", result.basis)):
-        page.prose(Styled(line, "dim"))
+    page.aside(legend, *_list_marks(result), slo, f"Keys for --tests: {tests}.", result.basis)
 
 
 def _format_cell(page: Page, cell: StressCell, measure: Measure) -> Cell:
     if cell.state not in STATES:
         return Styled("n/a  ", "dim")
     tone, worse = STATES[cell.state], _choose_worse_mark(page) * bool(cell.is_worse and cell.mark)
-    text = f"{worse}{format_value(cell, measure.key)} {_choose_mark(page, tone)}"
+    text = f"{worse}{format_value(cell, measure.key)} {page.symbol(tone)}"
     return Styled(text, "" if tone == Tone.WARNING else tone.value[2])  # yellow text is unreadable on a light background
 
 
@@ -119,20 +115,10 @@ def _write_causes(page: Page, result: StressResult) -> None:
         failures.sort(key=lambda failure: failure[2].state != "fail")
     for row, test, cell in failures[:CAUSES_SHOWN]:
         place = test.title if row.is_own else f"{row.title}, {test.title}"
-        _write_item(page, STATES[cell.state], f"{place}: {cell.cause}", cell.detail)
+        page.item(STATES[cell.state], f"{place}: {cell.cause}")
+        page.aside(cell.detail, indent=2)
     if len(failures) > CAUSES_SHOWN:
-        page.prose(Styled(f"{counted(len(failures) - CAUSES_SHOWN, 'more cause')} in --json and --open.", "dim"))
-
-
-def _write_item(page: Page, tone: Tone, title: str, detail: str) -> None:
-    page.item(tone, title)
-    if detail:
-        page.prose(Styled(detail, "dim"), indent=2)
-
-
-def _choose_mark(page: Page, tone: Tone) -> str:
-    symbol, replacement, _colour = tone.value
-    return symbol if page.screen.is_terminal and page.screen.can_show("✓✗·█─") else replacement
+        page.aside(f"{counted(len(failures) - CAUSES_SHOWN, 'more cause')} in --json and --open.")
 
 
 def _choose_worse_mark(page: Page) -> str:

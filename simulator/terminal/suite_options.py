@@ -2,8 +2,7 @@
 
 import re
 from argparse import ArgumentParser
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import TypedDict, cast
 
@@ -102,17 +101,6 @@ def fit_screen(screen: Screen) -> Screen:
     return screen if screen.is_terminal else replace(screen, width=PIPE_WIDTH)
 
 
-@contextmanager
-def reworded_errors() -> Iterator[None]:
-    """Raise the errors of the Python API as CommandError."""
-    from simulator.python_api.errors import DistvizError
-
-    try:
-        yield
-    except DistvizError as error:
-        raise CommandError(_reword(str(error))) from None
-
-
 def split_names(options: Mapping[str, object], name: str) -> list[str]:
     """The items of an option that may be repeated, and may list several with commas."""
     items = [item for text in texts(options, name) for item in split_commas(text)]
@@ -130,7 +118,7 @@ def _read_test(text: str) -> str | Mapping[str, object]:
     return text.lower()
 
 
-def _reword(message: str) -> str:
+def reword_suite(message: str) -> str:
     """A message of the Python API in the terms of the command line."""
     message = re.sub(rf"^({'|'.join(_FLAGS)})(\.\d+(\.key)?)?(?= )", lambda field: _FLAGS[field[1]], with_flag(message))
     message = re.sub(r"^(--.*) or null\.$", r"\1.", message)

@@ -5,6 +5,7 @@ import sys
 from dataclasses import replace
 from unittest.mock import patch
 
+from simulator.inputs import program_flags
 from simulator.programs.runner import Trial, _run_once
 from simulator.programs.search.seeds import run_seed
 from simulator.programs.search.space import Space
@@ -35,7 +36,7 @@ def solution_words(workload, nodes=3):
 def planned(words):
     """The trial and space of `hunt --bin python WORDS`, before its first run."""
     options = vars(Command().create_parser("distviz", "maelstrom").parse_args(["hunt", "--bin", sys.executable, *words]))
-    return Trial(flags.command_of(options), flags.config_of(options, True), 1), Space(flags.varied_options(options))
+    return Trial(flags.command_of(options), program_flags.config_of(options, True), 1), Space(flags.varied_options(options))
 
 
 def prepared(words):

@@ -8,9 +8,10 @@ import subprocess
 
 import pytest
 
+from simulator.inputs import program_flags
+from simulator.inputs.errors import InputError
 from simulator.programs.command import ProgramError
 from simulator.terminal import maelstrom_options
-from simulator.terminal.command import CommandError
 from simulator.terminal.management.commands.maelstrom import Command
 from tests.maelstrom.hosting import ECHO, GOSSIP, program
 from tests.terminal import processes
@@ -20,7 +21,7 @@ SHORT = ("-w", "echo", "--node-count", "1", "--time-limit", "0.2", "--rate", "50
 
 def parsed(*words):
     options = vars(Command().create_parser("distviz", "maelstrom").parse_args(["test", "--bin", "node", *words]))
-    return maelstrom_options.config_of(options, False), options["arguments"]
+    return program_flags.config_of(options, False), options["arguments"]
 
 
 def test_defaults_are_maelstroms():
@@ -81,7 +82,7 @@ def test_flag_with_a_typographic_dash_is_pointed_out():
     ],
 )
 def test_invalid_flag_is_named(words, message):
-    with pytest.raises((ProgramError, CommandError), match=message):
+    with pytest.raises(InputError, match=message):
         parsed(*words.split())
 
 

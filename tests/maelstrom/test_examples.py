@@ -4,6 +4,7 @@ from argparse import ArgumentParser
 
 import pytest
 
+from simulator.inputs import program_flags
 from simulator.maelstrom.config import WORKLOADS
 from simulator.programs.replay import replay
 from simulator.programs.runner import Trial, run_test
@@ -23,9 +24,9 @@ def run(tmp_path_factory):
     def run(name, flags, language="python", seed=1):
         parser = ArgumentParser()
         maelstrom_options.add_program(parser)
-        maelstrom_options.add_test(parser, maelstrom_options.TEST_DEFAULTS)
+        program_flags.add_test(parser, program_flags.TEST_DEFAULTS)
         options = vars(parser.parse_args(["--bin", str(built(language, name, tmp_path_factory)), *flags.split()]))
-        trial = Trial(maelstrom_options.command_of(options), maelstrom_options.config_of(options, True), seed)
+        trial = Trial(maelstrom_options.command_of(options), program_flags.config_of(options, True), seed)
         results = results_document(replay(run_test(trial), with_trace=False), None)
         assert results["repeatable"] is True, results["difference"]
         return results

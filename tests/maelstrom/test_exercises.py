@@ -7,6 +7,7 @@ from functools import partial
 
 import pytest
 
+from simulator.inputs import program_flags
 from simulator.programs.host import Logging
 from simulator.programs.replay import replay
 from simulator.programs.runner import Trial, _run_once, run_test
@@ -50,7 +51,7 @@ def run(kit, monkeypatch):
     def results(command, *flags, twice=False):
         distviz, maelstrom, *words = shlex.split(command)
         options = vars(Command().create_parser(distviz, maelstrom).parse_args([*words, *flags]))
-        config, lines = maelstrom_options.config_of(options, options["deterministic"]), []
+        config, lines = program_flags.config_of(options, options["deterministic"]), []
         logging = Logging(write=lines.append, sends=twice, receives=twice)
         trial = Trial(maelstrom_options.command_of(options), config, options["seed"], logging=logging)
         recorded = run_test(trial) if twice else _run_once(trial, None)[0]

@@ -4,6 +4,7 @@ import pytest
 
 from simulator.engine.clock import S
 from simulator.engine.runtime import compiled
+from simulator.inputs.errors import InputError
 from simulator.parts.backends import wasm_kernel
 from simulator.parts.backends.definition import StrategyError
 from simulator.parts.balancing.strategies import named, strategies
@@ -11,7 +12,7 @@ from simulator.runs.models import Run
 from simulator.runs.scheduling.leased_work import ending_on_error
 from simulator.scenarios.kernels import list_kernels
 from simulator.systems.load_balancer.kernel.compiled_kernel import KERNEL
-from simulator.terminal.errors import CommandError, reported_errors
+from simulator.terminal.errors import reported_errors
 from tests.own_folder import opened
 from tests.systems.architecture.diagrams import at_rate, built, chain, clients, go, service
 from tests.systems.load_balancer.twins import balancer
@@ -131,7 +132,7 @@ def test_an_error_stops_the_run_and_names_the_strategy(own, monkeypatch, body):
 def test_the_terminal_and_the_server_show_that_message(own, monkeypatch):
     monkeypatch.setenv("DISTVIZ_BACKEND", "wasm")
     own.save("mine.py", SOURCE.format("return servers[k]"))
-    with pytest.raises(CommandError, match="strategy: mine"), reported_errors(None):
+    with pytest.raises(InputError, match="strategy: mine"), reported_errors(print):
         run_both_systems()
     endings = []
     with ending_on_error(Run(document={"system": "load_balancer", "config": {}}), lambda *ending: endings.append(ending), ""):

@@ -1,20 +1,17 @@
 """Answers one of the workbench's what-if questions about a diagram, and exits with the verdict."""
 
 import json
-import sys
 from argparse import ArgumentParser
 from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
-from simulator.inputs.errors import InputError
 from simulator.scenarios.kernels import compile_on_demand
 from simulator.terminal.arguments import add_output, add_set, add_systems, add_workers, output_path, use_systems, workers
 from simulator.terminal.command import CommandError, TerminalCommand
-from simulator.terminal.errors import reported_errors
 from simulator.terminal.import_options import IMPORT_FLAGS, add_import_options
 from simulator.terminal.process import command_line
-from simulator.terminal.suite_options import INVALID_INPUT, NOT_PASSED, fit_screen, reworded_errors
+from simulator.terminal.suite_options import INVALID_INPUT, NOT_PASSED, fit_screen, reword_suite
 
 if TYPE_CHECKING:
     from simulator.python_api.question_results import Answer
@@ -41,6 +38,8 @@ exit codes:
   1    it reports a problem, or is a range or "Cannot tell"
   2    invalid input or command line
   130  interrupted"""
+    error_code = INVALID_INPUT
+    reword = staticmethod(reword_suite)
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
@@ -59,28 +58,14 @@ exit codes:
         add_output(parser, "save the measured cases or the cells of the recovery maps (.csv), or the answer (.json)")
         parser.add_argument("--json", action="store_true", help="print the answer, or the questions, as JSON")
 
-    def handle(
-        self,
-        *args: object,
-        scenario: str,
-        question: str | None = None,
-        component: str | None = None,
-        mitigation: str | None = None,
-        systems: Path | None = None,
-        **options: object,
-    ) -> None:
+    def handle(self, *args: object, scenario: str, question: str | None = None, systems: Path | None = None, **options: object) -> None:
         """Print the answer and exit with its verdict, or print the questions."""
-        try:
-            with reported_errors(self), compile_on_demand():  # traces are calibrated by simulating
-                use_systems(systems, self.stderr)
-                if question is None:
-                    return self._list(scenario)
-                answer = self._answer(scenario, question, component, mitigation)
-        except InputError as error:  # CI must be able to tell a broken file from a bad answer
-            raise CommandError(str(error), returncode=INVALID_INPUT) from None
-        if not answer.ok:
-            self.stdout.flush()
-            sys.exit(NOT_PASSED)
+        with compile_on_demand():  # traces are calibrated by simulating
+            use_systems(systems, self.stderr)
+            if question is None:
+                return self._list(scenario)
+            answer = self._answer(scenario, question)
+        self.exit_with(0 if answer.ok else NOT_PASSED)
 
     def _list(self, name: str) -> None:
         from simulator.studies.question.offered import list_offers
@@ -105,14 +90,12 @@ exit codes:
             page.command("What breaks it? Test each component against each fault:", command_line(stress))
         self.stdout.write(page.render())
 
-    def _answer(self, name: str, question: str, component: str | None, mitigation: str | None) -> "Answer":
+    def _answer(self, name: str, question: str) -> "Answer":
         from simulator.terminal.ask_inputs import read_diagram
 
-        path = output_path(self.options)
-        if path and path.suffix.lower() not in SUFFIXES:
-            raise CommandError(f"--output must end in {' or '.join(SUFFIXES)}.")
+        path = output_path(self.options, suffixes=SUFFIXES)
         with self.start():
-            answer = self._ask(read_diagram(name, self.options), question, component, mitigation)
+            answer = self._ask(read_diagram(name, self.options), question)
         self.stdout.write(json.dumps(answer.summary, indent=1, ensure_ascii=False) if self.options["json"] else self._format(answer))
         if answer.url:
             self.say(f"The question on the server: {answer.url}")
@@ -121,12 +104,13 @@ exit codes:
             self.say(f"Saved the answer as {path}.")
         return answer
 
-    def _ask(self, scenario: "Scenario", question: str, component: str | None, mitigation: str | None) -> "Answer":
+    def _ask(self, scenario: "Scenario", question: str) -> "Answer":
         from simulator.python_api.questions import ask
 
+        component, mitigation = (cast(str | None, self.options[name]) for name in ("component", "mitigation"))
         jobs, server, token = workers(self.options)
         progress = self.progress.step("Simulating")
-        with reworded_errors(), self.forking():
+        with self.forking():
             return ask(scenario, question, component, mitigation=mitigation, jobs=jobs, server=server, token=token, progress=progress)
 
     def _format(self, answer: "Answer") -> str:

@@ -2,15 +2,13 @@
 
 import faulthandler
 import json
-import sys
 import threading
 from argparse import ArgumentParser
 from collections.abc import Sequence
 from pathlib import Path
 
-from simulator.scenarios.mistake import Mistake
 from simulator.terminal.arguments import add_systems
-from simulator.terminal.command import CommandError, TerminalCommand
+from simulator.terminal.command import TerminalCommand
 
 FAILED, UNUSABLE = 1, 2
 FROZEN_S = 30
@@ -24,6 +22,7 @@ class Command(TerminalCommand):
         "Check custom systems and strategies for nondeterminism, misuse of the node API, errors under faults and invariant violations. "
         "Exit code: 0 passed, 1 failed, 2 unusable input."
     )
+    error_code = UNUSABLE
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
@@ -58,11 +57,8 @@ class Command(TerminalCommand):
         from simulator.conformance.folder import check_folder  # not for --help
         from simulator.terminal import conformance_report
 
-        try:
-            with self.start() as progress:
-                reports = check_folder(systems, keys, seeds, lambda key: progress.step(f"Checking {key}", "checks"))
-        except Mistake as mistake:
-            raise CommandError(str(mistake.sentence), returncode=UNUSABLE) from None
+        with self.start() as progress:
+            reports = check_folder(systems, keys, seeds, lambda key: progress.step(f"Checking {key}", "checks"))
         ok = all(not report.findings if options["strict"] else report.ok for report in reports)
         if options["json"]:
             document = {"ok": ok, "verdict": conformance_report.verdict(reports), "reports": [report.document() for report in reports]}
@@ -71,6 +67,4 @@ class Command(TerminalCommand):
             self.stdout.write(conformance_report.conformance_page(self.screen, reports, self.flags("systems")).render(), ending="")
         else:
             self.stdout.write("\n".join(map(self.screen.safe, conformance_report.plain_lines(reports, self.flags("systems")))))
-        if not ok:
-            self.stdout.flush()
-            sys.exit(FAILED)
+        self.exit_with(0 if ok else FAILED)

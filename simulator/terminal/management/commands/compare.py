@@ -11,7 +11,6 @@ from simulator.scenarios.kernels import compile_on_demand
 from simulator.terminal.arguments import add_inputs, add_systems, texts, use_systems, varied
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import EXIT_CODES, TerminalCommand
-from simulator.terminal.errors import reported_errors
 from simulator.terminal.process import INPUT_OPTIONS, command_line
 
 if TYPE_CHECKING:
@@ -63,7 +62,7 @@ class Command(TerminalCommand):
 
     def handle(self, *args: object, systems: Path | None = None, **options: object) -> None:
         """Print the comparison."""
-        with reported_errors(self), compile_on_demand():  # reading a log also simulates
+        with compile_on_demand():  # reading a log also simulates
             use_systems(systems, self.stderr)
             name, words = self._positionals()
             with self.start() as progress:

@@ -22,7 +22,7 @@ from simulator.terminal.arguments import (
 )
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import EXIT_CODES, CommandError, TerminalCommand
-from simulator.terminal.errors import reported_errors, with_flag
+from simulator.terminal.errors import with_flag
 from simulator.terminal.process import INPUT_OPTIONS, command_line
 
 if TYPE_CHECKING:
@@ -75,10 +75,8 @@ class Command(TerminalCommand):
 
     def handle(self, *args: object, scenario: str | None = None, systems: Path | None = None, **options: object) -> None:
         """Print the results, then save and open them."""
-        path = output_path(options)
-        if path and path.suffix.lower() not in SUFFIXES:
-            raise CommandError(f"--output must end in {', '.join(SUFFIXES[:-1])} or {SUFFIXES[-1]}.")
-        with reported_errors(self), compile_on_demand():  # reading a log also simulates
+        path = output_path(options, suffixes=SUFFIXES)
+        with compile_on_demand():  # reading a log also simulates
             use_systems(systems, self.stderr)
             with self.start():
                 result = self._run(scenario, *(options[name] for name in ("seeds", "first_seed", "warm_up")))  # type: ignore[arg-type]

@@ -1,18 +1,15 @@
 """Searches for the smallest change with which a setup passes its stress test, and writes it as a patch."""
 
 import json
-import sys
 from argparse import ArgumentParser
 from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
-from simulator.inputs.errors import InputError
 from simulator.scenarios.kernels import compile_on_demand
 from simulator.terminal.arguments import add_inputs, add_output, add_systems, add_workers, texts, use_systems
 from simulator.terminal.browser import add_open, show
-from simulator.terminal.command import CommandError, TerminalCommand
-from simulator.terminal.errors import reported_errors
+from simulator.terminal.command import TerminalCommand
 from simulator.terminal.example_files import copy_example
 from simulator.terminal.fix_files import Targets, check_targets, format_apply_command, protect_inputs
 from simulator.terminal.process import INTERRUPTED, command_line
@@ -23,7 +20,7 @@ from simulator.terminal.suite_options import (
     fit_screen,
     read_suite,
     repeat_suite,
-    reworded_errors,
+    reword_suite,
     split_names,
 )
 
@@ -52,6 +49,8 @@ exit codes:
   1    a test still fails, or there is no verdict
   2    invalid input or command line
   130  interrupted; the best fix so far is shown, and no patch is written"""
+    error_code = INVALID_INPUT
+    reword = staticmethod(reword_suite)
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
@@ -71,15 +70,10 @@ exit codes:
 
     def handle(self, *args: object, systems: Path | None = None, **options: object) -> None:
         """Print the result, save and open it, and exit with its verdict."""
-        try:
-            with reported_errors(self), compile_on_demand():  # reading a log also simulates
-                use_systems(systems, self.stderr)
-                found = self._report()
-        except InputError as error:  # CI must be able to tell a broken file from a failed test
-            raise CommandError(str(error), returncode=INVALID_INPUT) from None
-        if code := self._choose_exit_code(found):
-            self.stdout.flush()
-            sys.exit(code)
+        with compile_on_demand():  # reading a log also simulates
+            use_systems(systems, self.stderr)
+            found = self._report()
+        self.exit_with(self._choose_exit_code(found))
 
     def _report(self) -> "FixSearch":
         if self.options["example"] is not None:
@@ -115,7 +109,7 @@ exit codes:
         scenario, _plain = read_scenario(cast(str | None, options["scenario"]), {**options, "objective": None})
         protect_inputs(targets, scenario.inputs)
         progress = self.progress.step("Searching")
-        with reworded_errors(), self.forking():
+        with self.forking():
             return fix(scenario, **arguments, locks=locks, allow=allow, progress=progress, interim=self._show_best if progress else None)
 
     def _show_best(self, result: "FixResult") -> None:

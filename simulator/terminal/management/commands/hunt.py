@@ -12,7 +12,6 @@ from simulator.scenarios.kernels import compile_on_demand
 from simulator.terminal.arguments import add_output, add_set, add_systems, add_workers, output_path, texts, use_systems, workers
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import CommandError, TerminalCommand
-from simulator.terminal.errors import reported_errors
 from simulator.terminal.process import command_line
 
 if TYPE_CHECKING:
@@ -70,7 +69,7 @@ class Command(TerminalCommand):
             raise CommandError("A server always runs all seeds, so --stop-at-first cannot be combined with --server.")
         if systems is None:
             check_name(str(options["scenario"]))
-        with compile_on_demand(), self.start(), self.forking(), reported_errors(self):
+        with compile_on_demand(), self.start(), self.forking():
             use_systems(systems, self.stderr)
             document, found = self._hunt(first_seed, seeds, str(options["model"]))
         self.stdout.write(self._output(found, document))

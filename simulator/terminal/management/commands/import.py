@@ -38,16 +38,12 @@ class Command(TerminalCommand):
         output = None if options["output"] in (None, "-") else Path(str(options["output"]))
         if output and output.exists() and not options["force"]:
             raise CommandError(f"{output} already exists. Add --force to replace it.")
-        try:
-            with compile_on_demand():  # traces are calibrated by simulating
-                document = import_files(list(files), options)
-            text = json.dumps(document, indent=1, ensure_ascii=output is None)  # a terminal or a pipe may not be UTF-8
-            if output:
-                with output.open("w" if options["force"] else "x", encoding="utf-8") as file:
-                    file.write(f"{text}\n")
-        except OSError as error:
-            raise CommandError(f"{error.filename}: {error.strerror}.") from None
+        with compile_on_demand():  # traces are calibrated by simulating
+            document = import_files(list(files), options)
+        text = json.dumps(document, indent=1, ensure_ascii=output is None)  # a terminal or a pipe may not be UTF-8
         if output:
+            with output.open("w" if options["force"] else "x", encoding="utf-8") as file:
+                file.write(f"{text}\n")
             self.stdout.write(report(document, output, Screen.of(self.stdout.stream, bool(options.get("no_color")))))
         else:
             self.stdout.write(text)

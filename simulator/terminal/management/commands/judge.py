@@ -9,19 +9,16 @@ from typing import TypedDict, Unpack
 
 from simulator.histories import files
 from simulator.histories.checking import CheckedHistory, check_history, printed_json
-from simulator.histories.uploads import Hints, Text, UploadedHistory, histories, parse_value
+from simulator.histories.uploads import Hints, UploadedHistory, histories, parse_value
 from simulator.judges.consistency.objects.kind import KINDS
 from simulator.judges.consistency.verdict import MODELS
 from simulator.judges.delivery.judging import GUARANTEES
 from simulator.judges.transactions.anomaly import LEVELS
 from simulator.reports.history import histories_report
-from simulator.scenarios.mistake import Mistake
 from simulator.terminal import judge_text
 from simulator.terminal.arguments import texts
-from simulator.terminal.command import CommandError, TerminalCommand
+from simulator.terminal.command import TerminalCommand
 
-TEXT_BYTES = 1024 * 1024 * 1024
-"""The limit for all histories in one archive."""
 CODES = {"yes": 0, "no": 1, "unknown": 2}
 
 
@@ -42,6 +39,7 @@ class Command(TerminalCommand):
         "The exit code covers all checked models: 0 if all hold, 1 if one is violated, 2 if one is undecided "
         "or the file cannot be read. With several histories, 1 takes precedence over 2, and 2 over 0."
     )
+    error_code = CODES["unknown"]
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
@@ -66,18 +64,12 @@ class Command(TerminalCommand):
         hints = Hints(None if initial is None else (parse_value(initial),), options["object"])
         with self.start() as progress:
             progress.step("Checking")
-            try:
-                found = histories(_texts(file), hints)
-            except Mistake as error:
-                raise CommandError(str(error.sentence), returncode=2) from None
-            except OSError as error:
-                raise CommandError(f"{error.filename}: {error.strerror}.", returncode=2) from None
+            read = files.texts(sys.stdin.buffer.read(), files.LOCAL_TEXT_BYTES) if file == "-" else files.of_path(Path(file))
+            found = histories(read, hints)
             answers = [check_history(parsed, texts(options, "models")) for parsed in found]
         self.stdout.write(self._output(answers, found))
         codes = [CODES[answer["verdict"]] for answer in answers]
-        if any(codes):
-            self.stdout.flush()
-            sys.exit(1 if 1 in codes else 2)
+        self.exit_with(1 if 1 in codes else max(codes, default=0))
 
     def _output(self, answers: list[CheckedHistory], found: list[UploadedHistory]) -> str:
         if self.options["json"]:
@@ -98,9 +90,3 @@ class Command(TerminalCommand):
             write_report(page, report, [*judge_text.hints(dict(answer))])
         write_ending(page, overall, ())
         return page.render()
-
-
-def _texts(file: str) -> list[Text]:
-    if file != "-" and Path(file).is_dir():
-        return files.of_folder(Path(file))
-    return files.texts(sys.stdin.buffer.read() if file == "-" else Path(file).read_bytes(), TEXT_BYTES)

@@ -8,7 +8,6 @@ from pathlib import Path
 
 from simulator.terminal.arguments import add_systems, use_systems
 from simulator.terminal.command import CommandError, TerminalCommand
-from simulator.terminal.errors import reported_errors
 from simulator.terminal.process import command_line
 
 USAGE_ERROR = 2
@@ -54,7 +53,7 @@ class Command(TerminalCommand):
         if show and not step:
             raise CommandError("--show needs --step KEY.", USAGE_ERROR)
         paths = [Path(os.path.expanduser(name)) for name in names]
-        with self.start(), reported_errors(self):
+        with self.start():
             if action == "copy":
                 self._copy(names[0], paths[1])
             else:

@@ -6,7 +6,6 @@ from argparse import ArgumentParser
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
-from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.spelling import did_you_mean
 from simulator.terminal.arguments import add_set, add_systems, texts, use_systems
 from simulator.terminal.command import CommandError, TerminalCommand
@@ -60,12 +59,7 @@ exit codes:
         if options["pairs"] and kind != "options":
             raise CommandError("--set applies only to `list options`.")
         with self.start():
-            try:
-                subject, rows = self._rows(kind, words)
-            except Mistake as error:
-                raise CommandError(str(error.sentence)) from None
-            except OSError as error:
-                raise CommandError(f"{error.filename}: {error.strerror}.") from None
+            subject, rows = self._rows(kind, words)
         found = _matching(kind, rows, words[bool(subject) :], subject)
         self.stdout.write(json.dumps(found, indent=1, ensure_ascii=False) if options["json"] else self._text(kind, subject, found))
 

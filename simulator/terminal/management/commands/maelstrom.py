@@ -8,12 +8,10 @@ from contextlib import ExitStack, closing
 from dataclasses import replace
 from pathlib import Path
 
+from simulator.inputs.program_flags import TEST_DEFAULTS, add_test, config_of
 from simulator.programs.command import ProgramError
-from simulator.python_api.errors import DistvizError
 from simulator.scenarios.exercises.starter_kit import BUILD, LANGUAGES, PROGRAM, write_kit
-from simulator.scenarios.mistake import Mistake
 from simulator.terminal import maelstrom_options as flags
-from simulator.terminal.command import CommandError
 from simulator.terminal.maelstrom_command import MaelstromCommand
 from simulator.terminal.page import Page
 
@@ -30,6 +28,7 @@ class Command(MaelstromCommand):
 
     help = "Test your own program, in any language, with Maelstrom's workloads."
     unknown_hint = " (put -- before arguments that are for the program)"
+    error_code = NO_VERDICT
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
@@ -50,7 +49,7 @@ class Command(MaelstromCommand):
         test.add_argument("--deterministic", action="store_true", help="run in virtual time; the program must use the protocol extension")
         test.add_argument("--seed", type=int, help="for requests, latencies and faults (default: random)")
         test.add_argument("--test-count", type=int, default=1, metavar="N", help="repeat with the next seeds until a test is not valid")
-        flags.add_test(test, flags.TEST_DEFAULTS)
+        add_test(test, TEST_DEFAULTS)
         hunt = verb("hunt", "search seeds for a failing test of a deterministic program, and shrink it")
         _add_common(hunt)
         hunt.add_argument("--seeds", type=int, default=200, metavar="N", help="(default: %(default)s)")
@@ -63,7 +62,7 @@ class Command(MaelstromCommand):
             default="guided",
             help="guided aims faults, and varies the load and latency that you have not set; uniform does neither (default: %(default)s)",
         )
-        flags.add_test(hunt, flags.HUNT_DEFAULTS)
+        add_test(hunt, flags.HUNT_DEFAULTS)
         again = verb("again", "run a program with the options, seed and faults of a saved test")
         _add_common(again)
         again.add_argument("--run", metavar="PATH", help="the test's folder or run.json (default: the latest)")
@@ -83,21 +82,12 @@ class Command(MaelstromCommand):
 
         self.live = page = LivePage(self)
         self.addition = HuntAddition()
-        try:
-            with ExitStack() as self._cleanup, closing(page):
-                code = getattr(self, f"_{options['verb']}")()
-                if options["verb"] in ("test", "again") and not options["json"]:
-                    self._write_closing_line(code)
-                page.serve()
-        except (ProgramError, DistvizError, Mistake) as error:
-            raise CommandError(str(error), returncode=NO_VERDICT) from None
-        except BrokenPipeError:
-            raise
-        except OSError as error:
-            raise CommandError(f"{error.filename}: {error.strerror}." if error.filename else str(error), returncode=NO_VERDICT) from None
-        if code:
-            self.stdout.flush()
-            raise SystemExit(code)
+        with ExitStack() as self._cleanup, closing(page):
+            code = getattr(self, f"_{options['verb']}")()
+            if options["verb"] in ("test", "again") and not options["json"]:
+                self._write_closing_line(code)
+            page.serve()
+        self.exit_with(code)
 
     def _test(self) -> int:
         from simulator.programs.runner import Trial
@@ -106,7 +96,7 @@ class Command(MaelstromCommand):
         count = options["test_count"]
         if not 1 <= count <= 10**6:
             raise ProgramError("--test-count must be from 1 to 1,000,000.")
-        config = flags.config_of(options, options["deterministic"] or flags.names_module(options))
+        config = config_of(options, options["deterministic"] or flags.names_module(options))
         trial = Trial(self.program(), config, flags.seed_of(options))
         for warning in flags.mistyped_flags(options):
             self.say(warning)

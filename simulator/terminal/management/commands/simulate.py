@@ -16,7 +16,6 @@ from simulator.terminal import simulation_text
 from simulator.terminal.arguments import add_output, add_set, add_systems, output_path, use_systems
 from simulator.terminal.browser import add_open, save, show
 from simulator.terminal.command import CommandError, TerminalCommand
-from simulator.terminal.errors import reported_errors
 from simulator.terminal.process import INPUT_OPTIONS
 from simulator.terminal.simulate_report import Finished, report_text, run, run_alternatives
 
@@ -91,7 +90,7 @@ class Command(TerminalCommand):
         with self.start():
             if options["scenario"] is not None and systems is None:
                 check_name(str(options["scenario"]))
-            with reported_errors(self), compile_on_demand():
+            with compile_on_demand():
                 use_systems(systems, self.stderr)
                 with self._shortening_tracebacks():
                     finished, text = self._simulate()
@@ -108,19 +107,23 @@ class Command(TerminalCommand):
         from simulator.terminal.causes_text import causes_page
 
         self.stdout.stream.flush()
-        with self.start(), reported_errors(self), self._shortening_tracebacks():
+        with self.start(), self._shortening_tracebacks():
             causes = run_alternatives(finished, self.progress)
         if causes.lane is not None:
             self.stdout.write(causes_page(self.screen, causes).lstrip("\n"))
 
     @contextmanager
     def _shortening_tracebacks(self) -> Iterator[None]:
+        """On a terminal, an exception in custom code becomes a CommandError with only that code's frames."""
         try:
             yield
-        except (Mistake, InputError, OSError, CommandError):
+        except (Mistake, InputError, OSError):
             raise  # each becomes one sentence
         except Exception as error:
-            self._shorten_traceback(error)
+            from simulator.terminal.custom_traceback import custom_traceback
+
+            if self.stderr.stream.isatty() and not self.options["traceback"] and (lines := custom_traceback(error)):
+                raise CommandError("\n".join([*lines, "Add --traceback for all frames."])) from None
             raise
 
     def _simulate(self) -> tuple[Finished, str]:
@@ -152,13 +155,6 @@ class Command(TerminalCommand):
             return engine_for(Scenario(inputs))
         except DistvizError as error:
             raise CommandError(f"--interactive: {error}") from None
-
-    def _shorten_traceback(self, error: Exception) -> None:
-        """On a terminal, an exception in custom code becomes a CommandError with only that code's frames."""
-        from simulator.terminal.custom_traceback import custom_traceback
-
-        if self.stderr.stream.isatty() and not self.options["traceback"] and (lines := custom_traceback(error)):
-            raise CommandError("\n".join([*lines, "Add --traceback for all frames."])) from None
 
 
 def _stage(finished: Finished, engine: dict[str, bytes] | None) -> str:

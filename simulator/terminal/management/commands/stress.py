@@ -1,13 +1,11 @@
 """Runs a suite of faults against a load balancer's strategies or a diagram's components, and exits with the verdict."""
 
 import json
-import sys
 from argparse import ArgumentParser
 from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from simulator.inputs.errors import InputError
 from simulator.scenarios.kernels import compile_on_demand
 from simulator.terminal.arguments import (
     add_inputs,
@@ -18,8 +16,7 @@ from simulator.terminal.arguments import (
     use_systems,
 )
 from simulator.terminal.browser import add_open, show
-from simulator.terminal.command import CommandError, TerminalCommand
-from simulator.terminal.errors import reported_errors
+from simulator.terminal.command import TerminalCommand
 from simulator.terminal.process import FIND_A_FIX, command_line
 from simulator.terminal.suite_options import (
     INVALID_INPUT,
@@ -28,7 +25,7 @@ from simulator.terminal.suite_options import (
     fit_screen,
     read_suite,
     repeat_suite,
-    reworded_errors,
+    reword_suite,
     split_names,
 )
 
@@ -57,6 +54,8 @@ exit codes:
   1    it fails a test, or there is no verdict
   2    invalid input or command line
   130  interrupted"""
+    error_code = INVALID_INPUT
+    reword = staticmethod(reword_suite)
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
@@ -74,22 +73,11 @@ exit codes:
         self, *args: object, scenario: str | None = None, systems: Path | None = None, proxy: str | None = None, **options: object
     ) -> None:
         """Print the result, save and open it, and exit with its verdict."""
-        try:
-            found = self._report(scenario, systems, proxy)
-        except InputError as error:  # CI must be able to tell a broken file from a failed test
-            raise CommandError(str(error), returncode=INVALID_INPUT) from None
-        if not found.ok:
-            self.stdout.flush()
-            sys.exit(NOT_PASSED)
-
-    def _report(self, name: str | None, systems: Path | None, proxy: str | None) -> "Stress":
-        path = output_path(self.options)
-        if path and path.suffix.lower() not in SUFFIXES:
-            raise CommandError(f"--output must end in {', '.join(SUFFIXES[:-1])} or {SUFFIXES[-1]}.")
-        with reported_errors(self), compile_on_demand():  # reading a log also simulates
+        path = output_path(self.options, suffixes=SUFFIXES)
+        with compile_on_demand():  # reading a log also simulates
             use_systems(systems, self.stderr)
             with self.start():
-                found = self._run(name, proxy)
+                found = self._run(scenario, proxy)
             self.stdout.write(json.dumps(found.summary, indent=1, ensure_ascii=False) if self.options["json"] else self._format(found))
             if self.options["json"] and found.passed is None:
                 self.say("There is no verdict on your setup, so the exit code is 1.")
@@ -100,7 +88,7 @@ exit codes:
                 self.say(f"Saved the results as {path}.")
         if self.options["open"]:
             show(self, found.html, "stress")
-        return found
+        self.exit_with(0 if found.ok else NOT_PASSED)
 
     def _run(self, name: str | None, proxy: str | None) -> "Stress":
         from simulator.python_api.stress_tests import stress
@@ -108,7 +96,7 @@ exit codes:
 
         options, arguments = self.options, read_suite(self.options)
         scenario, _plain = read_scenario(name, {**options, "objective": None})
-        with reworded_errors(), self.forking():
+        with self.forking():
             return stress(
                 scenario,
                 **arguments,
