@@ -146,14 +146,10 @@ def inputs_of(exported: RunDocument) -> Inputs:
         raise InputError("seed must be an integer.")
     journal = exported.get("journal") or []
     if document.facts.replays_program:
-        return _of_program(exported, document, checked_journal(document, journal), seed)
+        from simulator.inputs.exported_programs import programs_in
+
+        return Inputs(document, {}, checked_journal(document, journal), seed, programs=programs_in(exported, document))
     return Inputs(document, recordings_in(exported), checked_journal(document, journal), seed)
-
-
-def _of_program(exported: RunDocument, document: ScenarioDocument, journal: Sequence[Action], seed: int | None) -> Inputs:
-    from simulator.inputs.exported_programs import programs_in
-
-    return Inputs(document, {}, journal, seed, programs=programs_in(exported, document))
 
 
 def _overridden(document: ScenarioDocument, options: Options) -> ScenarioDocument:

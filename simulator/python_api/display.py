@@ -1,5 +1,6 @@
 """Small pieces of text and HTML that the result objects share."""
 
+import json
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from pathlib import Path
@@ -15,12 +16,6 @@ from simulator.reports.model import Report
 def seconds(at_ns: int) -> str:
     """A simulated time."""
     return f"{at_ns / 1e9:,.6f}".rstrip("0").rstrip(".") + " s"
-
-
-def milliseconds(value: float) -> str:
-    """A latency with three significant digits."""
-    number, unit = (value / 1000, "s") if value >= 999.5 else (value, "ms")
-    return f"{number:,.0f} {unit}" if number >= 99.95 else f"{number:.3g} {unit}"
 
 
 def as_text(verdict: str, parts: Iterable[str | Table]) -> str:
@@ -73,15 +68,21 @@ def tabulate(table: model.Table) -> Table:
     return Table({" " * [*lines[0][:index]].count(name) + name: [line[index] for line in lines[1:]] for index, name in enumerate(lines[0])})
 
 
+def json_file(value: object) -> str:
+    """The content of a .json file."""
+    return json.dumps(value, indent=1, ensure_ascii=False) + "\n"
+
+
 def save_page(page: Callable[[], str], path: str | os.PathLike[str]) -> None:
     """Write an HTML page. Another suffix would suggest another format, so it is refused."""
     refusal = "save() writes the stage, so the name must end in .html. For the scenario file, use .scenario.save()."
-    save_as(path, {".html": page, ".htm": page}, refusal)
+    save_as(path, {".html": page}, refusal)
 
 
 def save_as(path: str | os.PathLike[str], writers: Mapping[str, Callable[[], str]], refusal: str) -> None:
     """Write the text that belongs to the file's suffix. refusal: the error for any other suffix."""
     file = Path(file_name(path))
-    if (write := writers.get(file.suffix.lower())) is None:
+    suffix = file.suffix.lower()
+    if (write := writers.get(".html" if suffix == ".htm" else suffix)) is None:
         raise DistvizError(refusal, "path")
     file.write_text(write(), encoding="utf-8", newline="")

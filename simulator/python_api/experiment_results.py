@@ -1,6 +1,5 @@
 """`Experiment`, the result of `experiment`."""
 
-import json
 import os
 from dataclasses import replace
 from functools import cached_property
@@ -113,13 +112,7 @@ class Experiment:
 
     def save(self, path: str | os.PathLike[str]) -> None:
         """Write `cells` to a .csv file, `summary` to a .json file, the report to an .html file, or the chart to an .svg file."""
-        writers = {
-            ".json": lambda: json.dumps(self.summary, indent=1, ensure_ascii=False) + "\n",
-            ".csv": self._csv,
-            ".html": self.html,
-            ".htm": self.html,
-            ".svg": self.chart,
-        }
+        writers = {".json": lambda: display.json_file(self.summary), ".csv": self._csv, ".html": self.html, ".svg": self.chart}
         refusal = "The name must end in .csv (the cells), .json (the results), .html (the report) or .svg (a chart)."
         display.save_as(path, writers, refusal)
 

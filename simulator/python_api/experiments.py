@@ -13,19 +13,16 @@ from simulator.python_api.experiment_axes import expanded_axis
 from simulator.python_api.experiment_results import Experiment
 from simulator.python_api.job import Job
 from simulator.python_api.pool import Progress
-from simulator.python_api.scenarios import Scenario, Source, load_scenario, variable
+from simulator.python_api.scenarios import Scenario, Source, find_recordings, load_scenario, variable
 from simulator.python_api.studies import run_job
 from simulator.python_api.tables import flattened
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.spelling import did_you_mean
 from simulator.studies.experiment import plan as planning
 from simulator.studies.experiment.axes import options as axis_options
 from simulator.studies.experiment.kinds import kind_of
 from simulator.studies.experiment.results import Axis, AxisOption
 from simulator.studies.experiment.study import ExperimentStudy
-
-__all__ = ["Experiment", "experiment"]
 
 Axes: TypeAlias = Mapping[str, Iterable[object]]
 """The values to test, by the dotted path of their option."""
@@ -83,7 +80,7 @@ def experiment(
         }
         request = {name: json.loads(as_json(value, name)) for name, value in wanted.items()}
         cells = planning.documents(document, planning.planned(document, request))
-        job = Job(ExperimentStudy, document, request, _recordings(cells, loaded), progress)
+        job = Job(ExperimentStudy, document, request, find_recordings(loaded, *cells), progress)
         data = run_job(job, jobs, server, token)
         return Experiment(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None)), data, job.url)
 
@@ -123,15 +120,6 @@ def _default_axes(document: ScenarioDocument) -> list[Axis]:
     if not axes:
         raise DistvizError("This scenario has no default axes. Pass axes: a list of values for each option's dotted path.", "axes")
     return axes
-
-
-def _recordings(cells: Iterable[ScenarioDocument], loaded: Scenario) -> dict[str, Recording]:
-    """The recordings that the configurations replay. No other is sent to a server."""
-    keys = sorted({key for cell in cells for key in cell.recordings()})
-    for key in keys:
-        if key not in loaded.recordings:
-            raise DistvizError(f"The recording {key} is not loaded. Pass its log: load_scenario(scenario, log=read_log(path)).", "scenario")
-    return {key: loaded.recordings[key] for key in keys}
 
 
 @contextmanager

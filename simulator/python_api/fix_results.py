@@ -1,6 +1,5 @@
 """`FixSearch`, the result of `fix`."""
 
-import json
 import os
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
@@ -11,11 +10,13 @@ from pydantic import JsonValue
 from simulator.inputs.simulation_inputs import Inputs
 from simulator.python_api import display
 from simulator.python_api.arguments import require_choice, require_type
-from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
+from simulator.python_api.errors import DistvizError, user_errors
+from simulator.python_api.outcome import Outcome
 from simulator.python_api.readers import ProxyConfig
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.stress_results import tabulate_numbers, tabulate_texts
 from simulator.python_api.tables import Table
+from simulator.reports.model import Report
 from simulator.scenarios.document import parse
 from simulator.studies.fix.exports import page as exports
 from simulator.studies.fix.verdict.model import Change, Fix, FixResult
@@ -25,7 +26,7 @@ FRAME_PX, FIX_PX = 480, 420
 """The height of the page in a notebook: down to the table, and for each fix."""
 
 
-class FixSearch:
+class FixSearch(Outcome):
     """A search for a fix that has finished or was stopped. In Jupyter it displays the page that `html` returns.
 
     `fixes` has at most two, with the keys "settings" and "servers". They make nothing worse. `alternative` is None, or a change with the
@@ -33,6 +34,8 @@ class FixSearch:
     `passed` is whether the scenario's own setup passes every test, and None without a verdict. `summary` is a server's results.json.
     `url` is the search's page if a server computed it.
     """
+
+    report: Report | None  # type: ignore[assignment]  # a search that was stopped has none
 
     def __init__(self, scenario: Scenario, result: FixResult, documents: Mapping[str, Mapping[str, JsonValue]], url: str | None) -> None:
         self.scenario, self.result, self.url = scenario, result, url
@@ -55,12 +58,6 @@ class FixSearch:
     def ok(self) -> bool:
         """Whether the setup or a confirmed fix passes every test."""
         return self.is_confirmed and self.result.is_solved is True
-
-    def assert_ok(self) -> None:
-        """Raise InvariantViolation, an AssertionError with the full report, unless `ok`."""
-        __tracebackhide__ = True
-        if not self.ok:
-            raise InvariantViolation(repr(self))
 
     @property
     def warnings(self) -> list[str]:
@@ -115,7 +112,7 @@ class FixSearch:
 
     def save(self, path: str | os.PathLike[str]) -> None:
         """Write `summary` to a .json file, or the page to an .html file."""
-        writers = {".json": lambda: json.dumps(self.summary, indent=1, ensure_ascii=False) + "\n", ".html": self.html, ".htm": self.html}
+        writers = {".json": lambda: display.json_file(self.summary), ".html": self.html}
         display.save_as(path, writers, "The name must end in .json (the results) or .html (the report).")
 
     def __bool__(self) -> bool:

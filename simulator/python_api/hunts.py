@@ -23,8 +23,6 @@ from simulator.studies.hunt.study import HuntStudy
 from simulator.studies.hunt.unchecked import unchecked_seeds
 from simulator.studies.hunt.verdict import Search, hunt_report
 
-__all__ = ["Hunt", "hunt"]
-
 Row = dict[str, object]
 
 

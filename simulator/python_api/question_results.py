@@ -119,7 +119,7 @@ class Answer(Outcome):
 
     def save(self, path: str | os.PathLike[str]) -> None:
         """Write `table` to a .csv file, or `summary` to a .json file."""
-        writers = {".json": lambda: json.dumps(self.summary, indent=1, ensure_ascii=False) + "\n", ".csv": self.csv}
+        writers = {".json": lambda: display.json_file(self.summary), ".csv": self.csv}
         display.save_as(path, writers, "The name must end in .csv (the table) or .json (the answer).")
 
     def __bool__(self) -> bool:

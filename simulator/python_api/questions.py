@@ -8,9 +8,8 @@ from simulator.python_api.errors import user_errors
 from simulator.python_api.job import Job
 from simulator.python_api.pool import Progress
 from simulator.python_api.question_results import Answer
-from simulator.python_api.scenarios import Scenario, Source, load_scenario
+from simulator.python_api.scenarios import Scenario, Source, find_recordings, load_scenario
 from simulator.python_api.studies import run_job
-from simulator.python_api.suite_requests import find_recordings
 from simulator.python_api.tables import Table
 from simulator.scenarios.document import parse
 from simulator.studies.question.offered import choose_question, list_offers
@@ -57,6 +56,6 @@ def ask(
     with user_errors():
         chosen = choose_question(loaded.document, question, component, mitigation)
         document = parse(loaded.to_dict())
-        job = Job(QuestionStudy, document, chosen, find_recordings(document, loaded), progress)
+        job = Job(QuestionStudy, document, chosen, find_recordings(loaded, document), progress)
         content = run_job(job, jobs, server, token)
     return Answer(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None), loaded.changes), content, job.url)

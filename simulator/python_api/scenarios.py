@@ -175,6 +175,15 @@ def variable(scenario: Scenario) -> Scenario:
     return scenario
 
 
+def find_recordings(loaded: Scenario, *documents: ScenarioDocument) -> "dict[str, Recording]":
+    """Those of its recordings that `documents` replay. No other is sent to a server."""
+    keys = sorted({key for document in documents for key in document.recordings()})
+    for key in keys:
+        if key not in loaded.recordings:
+            raise DistvizError(f"The recording {key} is not loaded. Pass its log: load_scenario(scenario, log=read_log(path)).", "scenario")
+    return {key: loaded.recordings[key] for key in keys}
+
+
 def load_systems(path: str | os.PathLike[str]) -> list[str]:
     """Load a folder of custom systems, strategies and scenarios, and return its scenarios' keys. Edits take effect in the next call."""
     chosen = Path(file_name(path))

@@ -17,7 +17,6 @@ if TYPE_CHECKING:
     from simulator.python_api.scenarios import Scenario
 
 
-MAX_LANES = 4
 MAX_INLINE_BYTES = 4_000_000
 MAX_INLINE_EVENTS = {"actors": 200_000, "traffic": 50_000_000}
 """The limits for one output of a notebook. That on events, by kernel, keeps a cell from waiting long for a stage."""
@@ -25,7 +24,7 @@ MAX_INLINE_EVENTS = {"actors": 200_000, "traffic": 50_000_000}
 
 def stage_html(
     lanes: Sequence["Scenario"],
-    labels: Sequence[str] = (),
+    labels: Sequence[str] = ("",),
     at_ns: int = 0,
     digests: Sequence[str] = (),
     engine: Mapping[str, bytes] | None = None,
@@ -35,16 +34,12 @@ def stage_html(
     It plays from the start, or opens paused at `at_ns`. If `digests` of earlier runs are given, the lanes must reproduce them.
     Raises DistvizError if they do not, or if the run is too long for a file. `engine`, from `engine_for`, makes it interactive.
     """
-    if not 1 <= len(lanes) <= MAX_LANES:
-        raise DistvizError(f"A stage shows 1 to {MAX_LANES} lanes.", "lanes")
-    if labels and len(labels) != len(lanes):
-        raise DistvizError("labels must have one entry for each lane.", "labels")
     first = lanes[0].document
     if any((lane.document.system, lane.document.duration_ns) != (first.system, first.duration_ns) for lane in lanes):
         raise DistvizError("The lanes of a stage must have the same system and duration.", "lanes")
     with user_errors():
         max_bytes = MAX_TRACE_BYTES // len(lanes)
-        played = [play_lane(lane.inputs, label, max_bytes) for lane, label in zip(lanes, labels or _labels(lanes), strict=True)]
+        played = [play_lane(lane.inputs, label, max_bytes) for lane, label in zip(lanes, labels, strict=True)]
     if digests and [lane.summary["digest"] for lane in played] != list(digests):
         raise DistvizError(
             "The stage cannot show this run, because the system's code has changed or is not deterministic. Simulate it again.", "system"
@@ -103,7 +98,3 @@ def open_in_browser(html: str, name: str) -> Path:
 def _too_large(size: str, limit: str) -> DistvizError:
     advice = 'Use .open() or .save("run.html"), or reduce duration_s.'
     return DistvizError(f"The stage is too large for a notebook: {size}, and the limit is {limit}. {advice}", "duration_s")
-
-
-def _labels(lanes: Sequence["Scenario"]) -> list[str]:
-    return [f"Lane {number + 1}" for number in range(len(lanes))] if len(lanes) > 1 else [""]

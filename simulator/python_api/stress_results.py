@@ -1,6 +1,5 @@
 """`Stress`, the result of `stress`."""
 
-import json
 import os
 from collections.abc import Iterator, Sequence
 from functools import cached_property
@@ -63,12 +62,7 @@ class Stress(Outcome):
 
     def save(self, path: str | os.PathLike[str]) -> None:
         """Write `cells` to a .csv file, `summary` to a .json file, or the page to an .html file."""
-        writers = {
-            ".json": lambda: json.dumps(self.summary, indent=1, ensure_ascii=False) + "\n",
-            ".csv": self.csv,
-            ".html": self.html,
-            ".htm": self.html,
-        }
+        writers = {".json": lambda: display.json_file(self.summary), ".csv": self.csv, ".html": self.html}
         display.save_as(path, writers, "The name must end in .csv (the cells), .json (the results) or .html (the report).")
 
     def __bool__(self) -> bool:

@@ -6,7 +6,6 @@ from typing import cast
 
 from simulator.python_api.arguments import as_json, require_type
 from simulator.python_api.errors import DistvizError
-from simulator.python_api.scenarios import Scenario
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.slo_text import parse_slo
 from simulator.studies.stress.request import read_request
@@ -33,14 +32,6 @@ def build_request(tests: Tests | None, objective: str | Mapping[str, object] | N
 def add_params(params: Mapping[str, float] | None, document: ScenarioDocument, request: Json, inputs: Inputs) -> Json:
     """The request of a stress test with these parameters in its tests."""
     return request if params is None else request | {"tests": _apply_params(params, _list_tests(document, request, inputs))}
-
-
-def find_recordings(document: ScenarioDocument, loaded: Scenario) -> Inputs:
-    """The recordings that the scenario replays. No other is sent to a server."""
-    for key in document.recordings():
-        if key not in loaded.recordings:
-            raise DistvizError(f"The recording {key} is not loaded. Pass its log: load_scenario(scenario, log=read_log(path)).", "scenario")
-    return {key: loaded.recordings[key] for key in document.recordings()}
 
 
 def list_items(name: str, items: Iterable[object], example: str) -> list[object]:

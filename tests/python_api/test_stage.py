@@ -132,9 +132,8 @@ def test_comparison_has_its_labels_and_moment():
         (label, distviz.simulate(lane).digest) for label, lane in zip("ab", lanes, strict=True)
     ]
     assert content_of(page)["at_ns"] == 1_500_000_000
-    for wrong, message in (([], "1 to 4"), (lanes * 3, "1 to 4"), ([lanes[0], distviz.load_scenario("calm")], "same system and duration")):
-        with pytest.raises(distviz.DistvizError, match=message):
-            stage.stage_html(wrong)
+    with pytest.raises(distviz.DistvizError, match="same system and duration"):
+        stage.stage_html([lanes[0], distviz.load_scenario("calm")], ["a", "b"])
 
 
 @pytest.mark.proof
