@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import Generic, TypedDict
 
 from simulator.engine.words import N_
+from simulator.importers.diagram.common import name_list
 from simulator.importers.proxies.comparison import Matcher, behaviour, fates, flat, servers_of
 from simulator.importers.proxies.derivation import Derived, name_of, nested
 from simulator.importers.proxies.new_ports import adopt_ports
@@ -199,9 +200,8 @@ def _differences(origin: ProxyOrigin, plan: Plan, goal: Goal, in_file: Config, h
         notes.append(_explain_strategy(PRODUCT_NAMES[origin.product], goal, result, has_strategy))
     names = _name_differences(paths, behaviour(goal.wanted), after) + without_directive(goal.today, goal.wanted)
     if names:
-        listed = names if len(names) <= _OPTIONS_LISTED else [*names[:_OPTIONS_LISTED], "…"]
         sentence = N_("With these lines, {product} still differs from the simulated setup in: {options}.")
-        notes.append(Phrase(sentence, product=PRODUCT_NAMES[origin.product], options=", ".join(listed)))
+        notes.append(Phrase(sentence, product=PRODUCT_NAMES[origin.product], options=name_list(names, _OPTIONS_LISTED)))
     return notes + _explain_retries(names, goal, after)
 
 

@@ -82,9 +82,9 @@ class Reader:
         for directive in directives:
             self._by_key.setdefault(key(directive.words), []).append(directive)
 
-    def all(self, key: str) -> list[Directive]:
-        """The directives with this key, in order."""
-        return self._by_key.get(key, [])
+    def all(self, *keys: str) -> list[Directive]:
+        """The directives of each of these keys, in order."""
+        return [directive for key in keys for directive in self._by_key.get(key, ())]
 
     def last(self, key: str) -> Directive | None:
         """The directive that takes effect. The others are reported as overridden."""
@@ -100,9 +100,14 @@ class Reader:
             self._noted.add(id(directive))
         self.derived.findings.append(finding(part or " ".join(directive.words), reason, directive.file, directive.line, **values))
 
-    def skip(self, directive: Directive) -> None:
-        """Leave a directive out of the report, such as the header of a block."""
-        self._noted.add(id(directive))
+    def note_all(self, reason: str, *keys: str) -> None:
+        """Report every directive with one of these keys."""
+        for directive in self.all(*keys):
+            self.note(directive, reason)
+
+    def skip(self, *directives: Directive) -> None:
+        """Leave directives out of the report, such as the headers of blocks."""
+        self._noted.update(map(id, directives))
 
     def assume(self, text: str, reason: str = "default", /, **values: int | str) -> None:
         """Report what applies although the file does not say it."""

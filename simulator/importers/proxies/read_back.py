@@ -32,8 +32,8 @@ def read_back(document: ScenarioDocument, wanted: Mapping[str, object]) -> dict[
 
     What the proxy cannot do is missing from the result. A patch towards the result gives the result again.
     """
-    config = _drop_unwritable(document, config_of(wanted))
-    origin = origin_of(document)
+    config, origin = config_of(wanted), origin_of(document)
+    config = _drop_unwritable(document, config)
     product = PRODUCTS[origin.product]
     for _ in range(_ROUNDS):
         plan, goal = plan_patch(document, config)
@@ -138,9 +138,7 @@ def _find_client_timeout(origin: ProxyOrigin, config: Config) -> float | None:
 
 def _drop_unwritable(document: ScenarioDocument, wanted: Config) -> Config:
     """`wanted` with the scenario's own values for the options that no proxy sets, such as load shedding at the servers."""
-    origin_of(document)
-    own = document.options
-    assert isinstance(own, Config)
+    own = _get_options(document)
     for path in without_directive(own, wanted):
         group, _, name = path.partition(".")
         value = getattr(own, group)

@@ -75,11 +75,7 @@ def _paths() -> list[str]:
 
 
 def _changed(today: Config, wanted: Config, paths: list[str]) -> list[str]:
-    return [path for path in paths if _value(today, path) != _value(wanted, path)]
-
-
-def _value(config: Config, path: str) -> object:
-    return attrgetter(path)(config)
+    return [path for path in paths if attrgetter(path)(today) != attrgetter(path)(wanted)]
 
 
 def _changed_in_groups(today: Config, wanted: Config, names: list[str]) -> list[str]:

@@ -64,7 +64,7 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
     new = combine(old, derived, Clients(_client_timeout(document, old), has_keys), bool(document.actions), findings)
     if recording is not None:
         new = add_logged_traffic(new, setup, recording, document.proxy)
-    actions = _actions(document, new, findings)
+    actions = _actions(document, old, new, findings)
     canonical = new.model_dump(mode="json")
     options = {name: value for name, value in canonical.items() if name not in TRAFFIC}
     return bare(document.document()) | {
@@ -90,9 +90,7 @@ def combine(old: Config, derived: Derived, clients: Clients, has_actions: bool, 
 
 def config_of(options: Mapping[str, object]) -> Config:
     """Load balancer options, validated. Raises Mistake."""
-    config = checked(Config, loaded(dict(options)), "config")
-    assert isinstance(config, Config)
-    return config
+    return checked(Config, loaded(dict(options)), "config")
 
 
 def _example(setup: ProxySetup) -> Json:
@@ -207,10 +205,8 @@ def _fit_traffic(config: Json, old: Config, derived: Derived, has_keys: bool, fi
             config["classes"] = [request_class.model_dump(mode="json") | {"group": None} for request_class in old.classes]
 
 
-def _actions(document: ScenarioDocument, new: Config, findings: list[Finding]) -> list[JsonValue]:
+def _actions(document: ScenarioDocument, old: Config, new: Config, findings: list[Finding]) -> list[JsonValue]:
     """Actions keep their targets. Servers that actions add are numbered after the others, so those targets move."""
-    old = document.options
-    assert isinstance(old, Config)
     before, after = (sum(group.count for group in config.servers) for config in (old, new))
     kept: list[JsonValue] = []
     for action in document.actions:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import Literal, NamedTuple
 
 from simulator.engine.words import N_
-from simulator.importers.diagram.common import shortened
+from simulator.importers.diagram.common import name_list
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, MAX_WORDS, Directive, Finding, Scope
 from simulator.systems.load_balancer.config import SERVERS_AT_MOST
@@ -97,7 +97,7 @@ def is_ip_address(host: str) -> bool:
 
 def choose(names: Sequence[str], wanted: str | None, likely: Collection[str] = ()) -> str:
     """The upstream that the user named, or the only one, or the only `likely` one. Otherwise Mistake lists the choices."""
-    listed = ", ".join(map(shortened, names[:_NAMES_LISTED])) + (", …" if len(names) > _NAMES_LISTED else "")
+    listed = name_list(names, _NAMES_LISTED)
     if wanted:
         matches = [wanted] if wanted in names else [name for name in names if name.lower() == wanted.strip().lower()]
         if len(matches) != 1:

@@ -37,8 +37,7 @@ def derive(directives: Sequence[Directive], clients: int) -> Derived:
         each.model_copy(update={"words": [word for word in each.words if word != vocabulary.OPEN] or each.words}) for each in directives
     ]
     reader = Reader(bare, vocabulary.key, clients)
-    for directive in reader.all("handler"):
-        reader.note(directive, "selects")
+    reader.note_all("selects", "handler")
     for directive in reader.all("transport"):
         if UNREADABLE in directive.words:
             reader.note(directive, "unknown")
@@ -87,8 +86,8 @@ def _strategy(reader: Reader) -> Directive | None:
     elif words[0] in vocabulary.HASHES:
         reader.derived.hash = vocabulary.HASHES[words[0]]
         reader.note(policy, "other_hash" if reader.derived.hash else "hash_of_sources")
-        for fallback in reader.all("fallback") if not cookie else ():
-            reader.note(fallback, "not_modelled")
+        if not cookie:
+            reader.note_all("not_modelled", "fallback")
     elif words[0] == "random_choose":
         reader.note(policy, "caddy_sampling")
         if words[1:] != [str(strategy["choices"])]:
@@ -105,8 +104,7 @@ def _servers(reader: Reader, policy: Directive | None) -> None:
     directives = reader.all("server")
     for directive in directives:
         reader.note(directive, "server")
-    for directive in reader.all("dynamic"):
-        reader.note(directive, "discovered")
+    reader.note_all("discovered", "dynamic")
     if not directives and not reader.all("dynamic"):
         reader.assume("to", "discovered")
     weights: list[float | None] = [1] * len(directives)
@@ -118,14 +116,13 @@ def _servers(reader: Reader, policy: Directive | None) -> None:
             weights = (given + [0] * len(directives))[: len(directives)]
     limit = _connection_limit(reader) if directives else None
     reader.derived.servers = [Server(weight or 1, disabled=weight == 0, max_connections=limit) for weight in weights]
-    for directive in reader.all("unhealthy_request_count") if not directives else ():
-        reader.note(directive, "not_modelled")
+    if not directives:
+        reader.note_all("not_modelled", "unhealthy_request_count")
 
 
 def _connection_limit(reader: Reader) -> int | None:
     """A server at unhealthy_request_count is skipped. At max_conns_per_host it is still chosen, which is closer to having no limit."""
-    for directive in reader.all("max_conns_per_host"):
-        reader.note(directive, "still_chosen")
+    reader.note_all("still_chosen", "max_conns_per_host")
     limit = reader.setting("unhealthy_request_count", counts(), "servers.max_connections")
     return int(limit) if limit else None
 
@@ -201,7 +198,7 @@ def _keep_alive(reader: Reader) -> None:
 
 
 def _active_checks(reader: Reader) -> None:
-    switches = [directive for name in vocabulary.CHECK_SWITCHES for directive in reader.all(name)]
+    switches = reader.all(*vocabulary.CHECK_SWITCHES)
     is_dynamic = bool(reader.all("dynamic"))
     for directive in switches:
         reader.note(directive, "dynamic_unchecked" if is_dynamic else "sets", option="health.on")
@@ -233,5 +230,4 @@ def _passive_checks(reader: Reader) -> None:
                 "outliers.statuses": [status for status in STATUSES if codes & {str(status), "5xx"}],
             }
         )
-        for directive in reader.all("unhealthy_latency"):
-            reader.note(directive, "not_modelled")
+        reader.note_all("not_modelled", "unhealthy_latency")

@@ -24,6 +24,7 @@ from simulator.systems.load_balancer.config.resilience import HealthChecks
 DEFAULT_LIMIT = 1024
 IDLE_TIMEOUT_MS = 3_600_000
 THRESHOLDS = "circuit_breakers.thresholds"
+_PER_HOST = "circuit_breakers.per_host_thresholds.max_connections"
 STRATEGIES = {
     "ROUND_ROBIN": "smooth_weighted_round_robin",
     "LEAST_REQUEST": "least_request",
@@ -32,6 +33,10 @@ STRATEGIES = {
     "MAGLEV": "maglev",
     "CLIENT_SIDE_WEIGHTED_ROUND_ROBIN": "client_side_weighted_round_robin",
 }
+_LEAST_REQUEST_FIELDS = (
+    ("choice_count", "choice_count", counts(2, 64)),
+    ("active_request_bias", "active_request_bias.default_value", Range(real, 0, 100)),
+)
 PLAIN_FIELDS: dict[str, tuple[str, Range, float]] = {
     "health.interval_ms": ("health_checks.interval", POSITIVE_TIMES, 1),
     "health.timeout_ms": ("health_checks.timeout", POSITIVE_TIMES, 1),
@@ -72,9 +77,8 @@ def plain_fields(is_tcp: bool) -> dict[str, tuple[str, Range, float]]:
 def derive(directives: Sequence[Directive], clients: int) -> Derived:
     """The options, the servers and the report."""
     reader = Reader(directives, vocabulary.key, clients)
-    for header in (*reader.all("cluster"), *reader.all("virtual_host")):
-        reader.skip(header)
-    for route in (*reader.all("route"), *reader.all("tcp_proxy")):
+    reader.skip(*reader.all("cluster", "virtual_host"))
+    for route in reader.all("route", "tcp_proxy"):
         reader.note(route, "selects" if route.words[0] == "route" else "per_connection")
     for entry in reader.all("http_filters"):
         reason = entry.words[-1] if entry.words[-1] in ("rules", "cache", "minor") else "not_modelled"
@@ -134,13 +138,7 @@ def _strategy(reader: Reader) -> None:
             directive, "sets" if policy == directive.words[-1] else "nearest_strategy", option="strategy", strategy=STRATEGIES[policy]
         )
     strategy: Json = {"name": STRATEGIES[policy]}
-    fields = {
-        "LEAST_REQUEST": (
-            ("choice_count", "choice_count", counts(2, 64)),
-            ("active_request_bias", "active_request_bias.default_value", Range(real, 0, 100)),
-        )
-    }
-    for option, path, bounds in fields.get(policy, ()):
+    for option, path, bounds in _LEAST_REQUEST_FIELDS if policy == "LEAST_REQUEST" else ():
         if (value := reader.setting(f"lb.{path}", bounds, f"strategy.{option}")) is not None:
             strategy[option] = value
     reader.set({"strategy": _hashing(reader, strategy) if directive and policy in ("RING_HASH", "MAGLEV") else strategy})
@@ -234,20 +232,13 @@ def _keep_alive(reader: Reader) -> None:
 def _connections(reader: Reader) -> None:
     """With HTTP/1.1, a request needs a connection of its own, and waits for one if all are in use."""
     if reader.all("tcp_proxy"):
-        for directive in (*reader.all(f"{THRESHOLDS}.max_requests"), *reader.all(f"{THRESHOLDS}.max_pending_requests")):
-            reader.note(directive, "no_effect")
+        reader.note_all("no_effect", f"{THRESHOLDS}.max_requests", f"{THRESHOLDS}.max_pending_requests")
         return
     if reader.all("http2"):
-        for path in (
-            f"{THRESHOLDS}.max_connections",
-            f"{THRESHOLDS}.max_pending_requests",
-            "circuit_breakers.per_host_thresholds.max_connections",
-        ):
-            for directive in reader.all(path):
-                reader.note(directive, "reuse")
+        reader.note_all("reuse", f"{THRESHOLDS}.max_connections", f"{THRESHOLDS}.max_pending_requests", _PER_HOST)
         return
     most = either(reader.setting(f"{THRESHOLDS}.max_connections", counts(1), "queue.max_in_flight", "nearest"), DEFAULT_LIMIT)
-    per_host = reader.setting("circuit_breakers.per_host_thresholds.max_connections", counts(1), "balancers.kind.connections")
+    per_host = reader.setting(_PER_HOST, counts(1), "balancers.kind.connections")
     pending = either(reader.setting(f"{THRESHOLDS}.max_pending_requests", counts(0, 10**9), "queue.limit", "nearest"), DEFAULT_LIMIT)
     is_written = any(reader.all(f"{THRESHOLDS}.{name}") for name in ("max_connections", "max_pending_requests", "max_requests"))
     if per_host:

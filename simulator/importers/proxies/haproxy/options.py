@@ -49,9 +49,8 @@ _IGNORED_PARAMETERS = {
 def derive(directives: Sequence[Directive], clients: int) -> Derived:
     """The options, the servers and the report."""
     reader = Reader(directives, vocabulary.key, clients)
-    for header in (*reader.all("frontend"), *reader.all("backend"), *reader.all("listen")):
-        reader.skip(header)
-    for directive in (*reader.all("default_backend"), *reader.all("use_backend")):
+    reader.skip(*reader.all("frontend", "backend", "listen"))
+    for directive in reader.all("default_backend", "use_backend"):
         reader.note(directive, "selects" if directive.words[-1] == NAME else "routing")
     members = _members(reader)
     is_http = _mode(reader)
@@ -151,8 +150,7 @@ def _persistence(reader: Reader, members: list[Member], is_http: bool) -> None:
         _cookie_age(reader, cookie)
     for directive in reader.all("stick"):
         reader.persist(directive, first)
-    for table in reader.all("stick-table"):
-        reader.note(table, "minor")
+    reader.note_all("minor", "stick-table")
 
 
 def _cookie_age(reader: Reader, cookie: Directive) -> None:
@@ -263,8 +261,7 @@ def _limits(reader: Reader, connect: float | None) -> None:
     if not timeout and connect and any(server.max_connections for server in reader.derived.servers):
         reader.assume("timeout queue = timeout connect")
     reader.set({"queue.on": True, "queue.timeout_ms": timeout or connect, "queue.max_in_flight": min(limits, default=None)})
-    for threads in reader.all("nbthread"):
-        reader.note(threads, "shared_state")
+    reader.note_all("shared_state", "nbthread")
     if (processes := reader.setting("nbproc", counts(1, MAX_BALANCERS), "balancers.count") or 1) > 1:
         reader.set({"balancers.count": int(processes), "balancers.placement": "at_random"})
 
@@ -294,10 +291,8 @@ def _keep_alive(reader: Reader, members: list[Member], is_http: bool) -> None:
         return
     sizes = [either(number(reader, member, "pool-max-conn", Range(signed, -1, MAX_COUNT)), -1) for member in members]
     delays = [either(number(reader, member, "pool-purge-delay", Range(milliseconds, 0, DAY_MS / 2)), PURGE_DELAY_MS) for member in members]
-    size, delay = (
-        reader.common(sizes, members[0].directive, "pool-max-conn"),
-        reader.common(delays, members[0].directive, "pool-purge-delay"),
-    )
+    size = reader.common(sizes, members[0].directive, "pool-max-conn")
+    delay = reader.common(delays, members[0].directive, "pool-purge-delay")
     if size and delay:
         reader.note(reuse, "reuse_order")
         reader.assume(f"pool-purge-delay {delay:.0f}ms", "purged")

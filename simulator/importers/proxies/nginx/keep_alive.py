@@ -1,6 +1,7 @@
 """Derives the reuse of upstream connections from `keepalive`. Source: ngx_http_upstream_module, keepalive."""
 
 from simulator.importers.proxies.derivation import DAY_MS, Parser, Range, Reader, counts
+from simulator.importers.proxies.nginx.vocabulary import REUSE
 
 IDLE_TIMEOUT_MS = 60_000
 
@@ -17,7 +18,7 @@ def derive_keep_alive(reader: Reader, milliseconds: Parser) -> None:
     if not _sends_keep_alive(reader, module):
         reader.note(pool, "closes_connections" if module == "proxy" else "reuse")
         return
-    for key in ("*_http_version", "*_set_header", "*_keep_conn"):
+    for key in REUSE:
         if directive := reader.last(key):
             reader.note(
                 directive, "sets" if directive.words[-1] in ("1.1", "keep-alive", '""', "on") else "nearest", option="keep_alive.on"
@@ -31,10 +32,7 @@ def derive_keep_alive(reader: Reader, milliseconds: Parser) -> None:
 
 def _sends_keep_alive(reader: Reader, module: str) -> bool:
     """Before 1.29.7, NGINX sends HTTP/1.0 and `Connection: close` by default."""
-    version, header, keeps = (
-        next((directive.words[-1] for directive in reversed(reader.all(key))), "")
-        for key in ("*_http_version", "*_set_header", "*_keep_conn")
-    )
+    version, header, keeps = (next((directive.words[-1] for directive in reversed(reader.all(key))), "") for key in REUSE)
     if module == "proxy":
         return version == "1.1" and header not in ("", "close")
     return keeps == "on" or module == "memcached"

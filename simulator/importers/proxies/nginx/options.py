@@ -65,10 +65,8 @@ def derive(directives: Sequence[Directive], clients: int) -> Derived:
     """The options, the servers and the report."""
     reader = Reader(outline.drop_outline(directives), vocabulary.key, clients)
     reader.derived.routes = outline.list_settings(directives)
-    for header in (*reader.all("events"), *reader.all("server_block"), *reader.all("location"), *reader.all("upstream")):
-        reader.skip(header)
-    for directive in reader.all("*_pass"):
-        reader.note(directive, "selects")
+    reader.skip(*reader.all("events", "server_block", "location", "upstream"))
+    reader.note_all("selects", "*_pass")
     _strategy(reader)
     _servers(reader)
     balancers = _workers(reader)
@@ -184,8 +182,7 @@ def _workers(reader: Reader) -> int:
         if reuseport:
             reader.note(reuseport, "sets", option="balancers.placement")
     if processes and workers is None:
-        for directive in reader.all("worker_connections"):
-            reader.note(directive, "per_worker")
+        reader.note_all("per_worker", "worker_connections")
     elif connections := _worker_connections(reader):
         reader.set({"breakers.max_requests": int(connections // 2 * (workers or 1) // count)})  # one to the client, one to the server
     return count

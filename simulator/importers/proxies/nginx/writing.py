@@ -1,6 +1,6 @@
 """Writes load balancer options as NGINX directives."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from functools import partial
 from math import inf, isclose
 
@@ -75,16 +75,11 @@ def example(words: Words, index: int) -> Original:
 
 
 def edits(plan: Plan) -> list[Edit]:
-    """The edits of the user's file."""
+    """The edits of the user's file. If the outline has changes, they include those of the simulated route."""
 
     def header(scope: Scope) -> Step | None:
         return None if scope == "process" else plan.header(scope, "upstream", "location", "server_block")
 
-    return _edit_blocks(plan, header)
-
-
-def _edit_blocks(plan: Plan, header: Callable[[Scope], Step | None]) -> list[Edit]:
-    """If the outline has changes, they include those of the simulated route."""
     blocks = list(list_changed_blocks(plan))
     steps = [step for step in plan.steps if step.directive.scope != "outline"]
     found = list(

@@ -57,10 +57,8 @@ _SWITCH = Range({"true": 1.0, "false": 0.0}.get, 0, 1)
 def derive(directives: Sequence[Directive], clients: int) -> Derived:
     """The options, the servers and the report."""
     reader = Reader(directives, vocabulary.key, clients)
-    for directive in (directive for key in (*_STRUCTURE, "serversTransport", "router.middlewares") for directive in reader.all(key)):
-        reader.skip(directive)
-    for directive in reader.all("router.service"):
-        reader.note(directive, "selects")
+    reader.skip(*reader.all(*_STRUCTURE, "serversTransport", "router.middlewares"))
+    reader.note_all("selects", "router.service")
     for directive in reader.all("tcp"):
         reader.skip(directive)
         reader.note(directive, "per_connection", "tcp")
@@ -94,8 +92,7 @@ def _strategy(reader: Reader) -> str:
     else:
         reader.note(directive, "sets", option="strategy")
     if cookie := reader.last("sticky.cookie"):
-        for parent in reader.all("sticky"):
-            reader.skip(parent)
+        reader.skip(*reader.all("sticky"))
         if name == "hrw":
             reader.note(cookie, "no_effect")
             return name
@@ -201,8 +198,7 @@ def _checks(reader: Reader) -> None:
         most = reader.setting("passiveHealthCheck.maxFailedAttempts", counts(), "outliers.consecutive") or 1
         if active:  # then only a successful check returns a server
             reader.set(passive_checks(most, DAY_MS, check_unejects=True))
-            for window in reader.all("passiveHealthCheck.failureWindow"):
-                reader.note(window, "minor")
+            reader.note_all("minor", "passiveHealthCheck.failureWindow")
         else:
             duration = reader.setting("passiveHealthCheck.failureWindow", _DURATIONS, "outliers.base_ejection_ms")
             reader.set(passive_checks(most, either(duration, FAILURE_WINDOW_MS)))
